@@ -5,8 +5,8 @@
 
 mod workload;
 
+use quorarium::catalog;
 use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocols::all_protocols;
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::hint::black_box;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -47,9 +47,11 @@ static ALLOCATOR: Counting = Counting;
 fn main() {
     let named: Vec<String> = std::env::args().skip(1).filter(|word| word != "--bench").collect();
     let wanted = |name: &str| named.is_empty() || named.iter().any(|word| word == name);
-    for kind in all_protocols().filter(|kind| wanted(kind.profile().name)) {
+    for kind in catalog::loaded().filter(|kind| wanted(kind.profile().name)) {
         figures(kind, Work::Plain, kind.profile().name);
-        if kind.profile().is_administered {
+        if !kind.profile().components.is_empty() {
+            figures(kind, Work::Kubernetes, "kubernetes");
+        } else if kind.profile().is_administered {
             figures(kind, Work::Extended, &format!("{}, all", kind.profile().name));
         }
     }

@@ -28,6 +28,8 @@ pub enum Work {
     Plain,
     /// Members that change, leaders that hand over, snapshots, and reads without the log too.
     Extended,
+    /// Kubernetes on top, with a deployment that grows and shrinks.
+    Kubernetes,
 }
 
 /// The extensions as they are used together.
@@ -42,6 +44,9 @@ const EXTENSIONS: &[(&str, &str)] = &[
 pub fn setup(kind: &'static dyn AnyProtocol, work: Work) -> Setup {
     let mut setup = Setup::new(kind, kind.cluster(5));
     setup.seed = 42;
+    if work == Work::Kubernetes {
+        setup.components = kind.profile().components.iter().map(|it| (*it, it.usual)).collect();
+    }
     if work == Work::Extended {
         let options = EXTENSIONS.iter().map(|(name, value)| (name.to_string(), value.to_string()));
         setup.options = options.collect();
@@ -73,10 +78,21 @@ fn change(world: &World) -> Option<Action> {
     Some(Action::Admin { request, to, started })
 }
 
+/// Another number of replicas.
+fn apply(world: &World) -> Option<Action> {
+    let (client, replicas) =
+        (ClientId::KUBECTL, format!("replicas={}", world.steps() / CHANGE_EVERY % 5));
+    let operation = world.protocol().service()?.parse(client, &["apply", "web", &replicas]).ok()?;
+    Some(Action::Request { client, operation, to: world.usual_server(client)? })
+}
+
 /// The request or the proposal that is due after this many events, if one is.
 fn request(world: &World, work: Work) -> Option<Action> {
     if let Some(change) = change(world).filter(|_| work == Work::Extended) {
         return Some(change);
+    }
+    if work == Work::Kubernetes {
+        return world.steps().is_multiple_of(CHANGE_EVERY).then(|| apply(world))?;
     }
     let number = world.steps() / REQUEST_EVERY;
     // A protocol without timers has nothing to do between requests.

@@ -38,6 +38,8 @@
 //! | [`sim`] | world, network, disk, clients, history, trace, linearizability |
 //! | [`scenario`] | the language: statements, conditions, parser, printer |
 //! | [`presets`] | the named scenarios of `scenarios/`, compiled in |
+//! | [`services`] | what runs on a protocol in the place of the map: the contract, etcd, Kubernetes |
+//! | [`catalog`] | protocols and services by name |
 //! | [`session`] | statements carried out on a history; scenes, facts, JSON, whole stories |
 //! | [`compare`] | one script run by several protocols, on one clock |
 //! | [`lesson`] | guided lessons: the format, the player, and the proof that a lesson holds |
@@ -63,7 +65,7 @@
 //! `tests/tidy.rs` holds them.
 //!
 //! 1. Dependencies point one way: `protocol` ← `protocols/*`, `machine` ← `protocols.rs` ← `sim` ← `scenario` ←
-//!    `session` ← `render` ← `compare` ← `lesson` ← `web`, `cli`, `api`.
+//!    `services` ← `catalog` ← `session` ← `render` ← `compare` ← `lesson` ← `web`, `cli`, `api`.
 //! 2. Nothing below the page touches the browser, the wall clock, threads, hash-ordered maps or a global generator, and no
 //!    state holds a floating-point number: the same seed gives the same history on every machine.
 //! 3. The page holds sessions and scenes, never a protocol's types.
@@ -75,12 +77,14 @@
 
 #[warn(missing_docs)]
 pub mod api;
+pub mod catalog;
 pub mod compare;
 pub mod lesson;
 pub mod presets;
 pub mod render;
 #[warn(missing_docs)]
 pub mod scenario;
+pub mod services;
 pub mod session;
 pub mod web;
 

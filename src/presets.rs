@@ -33,6 +33,7 @@ presets! {
     "multi-paxos": "gaps" "primary-order";
     "zab": "new-epoch" "truncate" "late-read";
     "register": "two-writers";
+    "etcd": "kubectl-apply" "control-plane-lost" "silent-node" "two-controllers" "keys-and-leases";
 }
 
 /// The scenario of this protocol with this name.

@@ -6,6 +6,7 @@
 
 pub mod ballots;
 pub mod count;
+pub mod etcd;
 pub mod layout;
 pub mod members;
 pub mod mermaid;

@@ -35,6 +35,9 @@
 //! exist yet; one that was removed comes back with its disk. In a log `config(A,B;C)` has C as a learner, and
 //! `config(A,B&B,C)` needs a majority of both. The variables `oldConfig` and `learners` have what `config` leaves out.
 //!
+//! `set machine etcd` and `kubernetes nodes=2` are set-up. A command then has several words, which the machine reads, and
+//! `kubectl get pods` is a request of the client `kubectl`. `docs/etcd.md` has the commands and the variables.
+//!
 //! Further extensions: the global `broken` lists all invariants that broke, in order, where `violated` names the first,
 //! and `waiting` the clients that have no reply to their last command; `holds("…")` also takes `Linearizability`,
 //! `Linearizable Writes` and `Single System Image` of the clients' record, and any invariant by name; `set client-retry

@@ -175,6 +175,16 @@ impl Session {
         let settings = self.world().settings().iter();
         settings.map(|(option, value)| (option, value.clone())).collect()
     }
+    /// The value with which an option begins.
+    pub fn default_of(&self, option: &OptionSpec) -> &'static str {
+        self.context
+            .history
+            .setup()
+            .defaults()
+            .find(|(name, _)| *name == option.name)
+            .map_or(option.default, |(_, value)| value)
+    }
+
     /// The invariants, each with the step that broke it.
     pub fn invariants(&self) -> Vec<InvariantStatus> {
         self.context.invariants()

@@ -1,11 +1,11 @@
 //! The headlines: each is short, each is reached by a scenario that the page has, and no protocol has too few.
 #![cfg(not(target_arch = "wasm32"))]
 
+use quorarium::catalog;
 use quorarium::compare::{COMPARISONS, Experiment};
 use quorarium::lesson::compile;
 use quorarium::lesson::player::{Pending, Player};
 use quorarium::presets::{PRESETS, named};
-use quorarium::protocols::all_protocols;
 use quorarium::session::{Session, open};
 use std::collections::BTreeSet;
 use std::fs;
@@ -73,7 +73,7 @@ fn each_protocol_has_enough_and_a_built_in_scenario_reaches_each() {
         }
     }
     let mut wrong = Vec::new();
-    for protocol in all_protocols() {
+    for protocol in catalog::loaded() {
         let (name, all) = (protocol.profile().name, protocol.headlines());
         let is_reached = |says: &&str| reached.contains(&(name, *says));
         let (seen, missing): (Vec<&str>, Vec<&str>) = all.into_iter().partition(is_reached);

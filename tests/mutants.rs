@@ -2,13 +2,14 @@
 //! moves with the rule on, up to the first that is not possible, end safe.
 #![cfg(not(target_arch = "wasm32"))]
 
+use quorarium::catalog;
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::profile::Guarantee;
 use quorarium::protocol::rule::{Rule, Switch};
 use quorarium::protocol::value::Value;
-use quorarium::protocols::all_protocols;
 use quorarium::scenario::parse::{parse, parse_statement};
 use quorarium::scenario::statement::{Scenario, Statement};
+use quorarium::session::runner::run_scenario;
 use quorarium::session::{Session, setup};
 use std::collections::BTreeSet;
 use std::fs;
@@ -80,11 +81,11 @@ fn broken(kind: &dyn AnyProtocol, mut session: Session) -> BTreeSet<&'static str
 
 #[test]
 fn every_safety_rule_switched_off_breaks_what_it_protects() {
-    for kind in all_protocols() {
+    for kind in catalog::loaded() {
         let mutants = mutants(kind);
-        for rule in kind.profile().rules {
+        for rule in catalog::own_rules(kind) {
             let Switch::Safety { breaks, .. } = rule.switch else { continue };
-            let caught = mutants.iter().filter(|mutant| std::ptr::eq(mutant.rule, *rule));
+            let caught = mutants.iter().filter(|mutant| std::ptr::eq(mutant.rule, rule));
             let caught =
                 caught.filter(|mutant| broken(kind, play(mutant, false)).contains(breaks)).count();
             assert!(
@@ -98,7 +99,7 @@ fn every_safety_rule_switched_off_breaks_what_it_protects() {
 
 #[test]
 fn the_same_moves_with_the_rule_on_end_safe() {
-    for kind in all_protocols() {
+    for kind in catalog::loaded() {
         for mutant in mutants(kind) {
             let session = play(&mutant, true);
             assert_eq!(broken(kind, session), BTreeSet::new(), "{}", mutant.file);
@@ -108,12 +109,18 @@ fn the_same_moves_with_the_rule_on_end_safe() {
 
 #[test]
 fn every_invariant_is_broken_by_some_mutant() {
-    for kind in all_protocols() {
+    for kind in catalog::loaded() {
         let mutants = mutants(kind);
         let seen: BTreeSet<&str> =
             mutants.iter().flat_map(|mutant| broken(kind, play(mutant, false))).collect();
         let Some(first) = mutants.first() else { panic!("{} has no mutants", kind.profile().name) };
-        for invariant in play(first, false).invariants() {
+        // Those of the protocol below a service are broken by that protocol's mutants.
+        let below = catalog::find_protocol(kind.profile().name)
+            .and_then(|it| catalog::find_protocol(it.on?)?.protocol());
+        let invariants = play(first, false).invariants();
+        for invariant in
+            &invariants[..invariants.len() - below.map_or(0, |it| it.invariants().len())]
+        {
             assert!(
                 seen.contains(invariant.name),
                 "{}: no mutant breaks {}",
@@ -128,11 +135,11 @@ fn every_invariant_is_broken_by_some_mutant() {
 /// commands, or answer fewer.
 #[test]
 fn liveness_rules_decide_less_when_off() {
-    for kind in all_protocols() {
+    for kind in catalog::loaded() {
         let mutants = mutants(kind);
-        for rule in kind.profile().rules {
+        for rule in catalog::own_rules(kind) {
             let Switch::Liveness { .. } = rule.switch else { continue };
-            let mutant = mutants.iter().find(|mutant| std::ptr::eq(mutant.rule, *rule));
+            let mutant = mutants.iter().find(|mutant| std::ptr::eq(mutant.rule, rule));
             let mutant = mutant.unwrap_or_else(|| panic!("no scenario switches {} off", rule.id));
             let decided = |session: Session| {
                 let facts = session.facts();
@@ -146,6 +153,20 @@ fn liveness_rules_decide_less_when_off() {
             };
             let (off, on) = (decided(play(mutant, false)), decided(play(mutant, true)));
             assert!(off < on, "{}: {off:?} without the rule, {on:?} with it", mutant.file);
+        }
+    }
+}
+
+/// Without a rule of efficiency no invariant breaks. Its scenario says what happens, and with the rule that does not.
+#[test]
+fn efficiency_rules_prevent_what_their_scenarios_show() {
+    for kind in catalog::loaded() {
+        let mutants = mutants(kind);
+        for rule in catalog::own_rules(kind) {
+            let Switch::Efficiency { .. } = rule.switch else { continue };
+            let mutant = mutants.iter().find(|mutant| mutant.rule == rule).expect(rule.id);
+            let with_rule = mutant.scenario.to_string().replace("rule off", "rule on");
+            assert_eq!(run_scenario(&with_rule, &mutant.file, false).code, 1, "{}", mutant.file);
         }
     }
 }

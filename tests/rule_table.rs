@@ -1,8 +1,8 @@
 //! The table of rules in `docs/rules.md` is written from the rules themselves, and so is what is said of differing sources.
 #![cfg(not(target_arch = "wasm32"))]
 
+use quorarium::catalog;
 use quorarium::protocol::rule::Switch;
-use quorarium::protocols::PROTOCOLS;
 use std::fmt::Write;
 
 const FILE: &str = "docs/rules.md";
@@ -12,7 +12,7 @@ fn table() -> String {
         "# Rules\n\nEvery step on the page cites a rule. `rule off ID` switches one off, where that is possible; the name of a \
          mutant, after the protocol's name, means the same.\n\nThis file is written by `UPDATE_GOLDEN=1 cargo test --test rule_table`.\n",
     );
-    for entry in &PROTOCOLS {
+    for entry in catalog::entries() {
         let kind = entry.protocol().unwrap();
         write!(
             text,
@@ -20,7 +20,7 @@ fn table() -> String {
             entry.title
         )
         .unwrap();
-        for rule in kind.profile().rules {
+        for rule in catalog::own_rules(kind) {
             let flags = rule
                 .flags()
                 .iter()
@@ -29,6 +29,8 @@ fn table() -> String {
                 .join(", ");
             let off = match rule.switch {
                 Switch::Fixed => "cannot be".to_string(),
+                Switch::Efficiency { costs } => format!("stays safe; {costs}"),
+                Switch::Safety { breaks, flags: [] } => format!("breaks {breaks}"),
                 Switch::Safety { breaks, .. } => format!("breaks {breaks} ({flags})"),
                 Switch::Liveness { .. } => format!("stays safe and may decide nothing ({flags})"),
             };
@@ -63,7 +65,7 @@ fn the_table_of_rules_is_up_to_date() {
 
 #[test]
 fn every_protocol_says_where_its_sources_differ() {
-    for entry in &PROTOCOLS {
+    for entry in catalog::entries() {
         let stances = entry.protocol().unwrap().profile().stances;
         assert!(!stances.is_empty(), "{} says nothing", entry.title);
         for stance in stances {

@@ -2,9 +2,9 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use quorarium::compare::COMPARISONS;
+use quorarium::presets;
 use quorarium::presets::{PRESETS, named};
 use quorarium::session::runner::run_scenario;
-use quorarium::{presets, protocols};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -48,7 +48,7 @@ fn every_preset_runs_and_proves_what_it_tells() {
         let count = |word: &str| preset.text.lines().filter(|line| line.starts_with(word)).count();
         assert!(count("note ") >= 4 && count("expect ") >= 5, "{} tells too little", preset.name);
         assert_eq!((count("title "), count("seed ")), (1, 1), "{}", preset.name);
-        assert!(protocols::find_protocol(preset.protocol).is_some());
+        assert!(quorarium::catalog::find_protocol(preset.protocol).is_some());
         assert_eq!(named(preset.protocol, preset.name), Some(preset));
     }
     assert_eq!(named("raft", "figure-9"), None);

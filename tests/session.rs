@@ -10,7 +10,7 @@ use quorarium::scenario::diagnostic::{Diagnostic, ErrorKind};
 use quorarium::scenario::parse::{parse, parse_statement};
 use quorarium::session::runner::run_scenario;
 use quorarium::session::{Session, setup};
-use quorarium::sim::world::check_order;
+use quorarium::sim::world::check_setting;
 use std::collections::BTreeMap;
 
 fn open(text: &str) -> Session {
@@ -50,9 +50,9 @@ fn set_up() -> impl Strategy<Value = String> {
     ]);
     (select(names), 2..5_u8, any::<u32>(), vec(lines, 0..4)).prop_map(
         |(name, size, seed, lines)| {
-            let kind = protocols::find_protocol(name).unwrap().protocol().unwrap();
+            let kind = quorarium::catalog::find_protocol(name).unwrap().protocol().unwrap();
             let is_possible = |line: &&str| match line.split(' ').collect::<Vec<_>>()[..] {
-                ["set", option, value] => check_order(kind, &[], option, value).is_ok(),
+                ["set", option, value] => check_setting(kind, &[], option, value).is_ok(),
                 _ => true,
             };
             let lines: Vec<&str> = lines.into_iter().filter(is_possible).collect();

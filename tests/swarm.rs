@@ -1,9 +1,11 @@
 //! The swarm, for as long as a test may take: what it must not find, and what it must.
 
+use quorarium::catalog;
+use quorarium::catalog::find_protocol;
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::profile::Workload;
 use quorarium::protocol::rule::{Rule, Switch};
-use quorarium::protocols::{ProtocolEntry, all_protocols, find_protocol};
+use quorarium::protocols::ProtocolEntry;
 use quorarium::session::runner::run_scenario;
 use quorarium::session::swarm_export;
 use quorarium::sim::swarm::shrink::shortest;
@@ -91,10 +93,22 @@ const FIRST_SEEDS: &[(&str, u32)] = &[
     ("zab.serve-after-activation", 3),
     ("zab.refuse-behind", 428),
     ("zab.sessions", 155),
+    ("etcd.compare-when-applied", 1),
+    ("etcd.confirm-reads", 43),
+    ("etcd.expire-through-log", 4),
+    ("etcd.extend-leases", 1885),
+    ("etcd.keep-create", 1),
+    ("etcd.leave-lease", 21),
+    ("etcd.one-revision", 21),
+    ("etcd.refuse-compacted", 125),
+    ("kubernetes.answer-after-commit", 1),
+    ("kubernetes.compare-version", 2),
+    ("kubernetes.resume-from-last", 20),
 ];
 
-/// No seed among 200,000 is seen to miss these. `tests/mutants.rs` shows what each one protects.
-const NOT_MISSED: &[&str] = &["raft.lease-outlives-restart"];
+/// No seed among 200,000 is seen to miss the first of these, and none among 30,000 the second.
+/// `tests/mutants.rs` shows what each one protects.
+const NOT_MISSED: &[&str] = &["raft.lease-outlives-restart", "kubernetes.bind-once"];
 
 /// Options with their values.
 type Set = &'static [(&'static str, &'static str)];
@@ -121,7 +135,8 @@ fn run(kind: &'static dyn AnyProtocol, seed: u32, rule_off: Option<&'static Rule
 }
 
 fn rules() -> impl Iterator<Item = (&'static dyn AnyProtocol, &'static Rule)> {
-    all_protocols().flat_map(|kind| kind.profile().rules.iter().map(move |rule| (kind, *rule)))
+    catalog::loaded()
+        .flat_map(|kind| catalog::own_rules(kind).into_iter().map(move |rule| (kind, rule)))
 }
 
 fn safety_rules() -> impl Iterator<Item = (&'static dyn AnyProtocol, &'static Rule)> {
@@ -130,7 +145,7 @@ fn safety_rules() -> impl Iterator<Item = (&'static dyn AnyProtocol, &'static Ru
 
 #[test]
 fn nothing_breaks_while_all_rules_are_on() {
-    for kind in all_protocols() {
+    for kind in catalog::loaded() {
         let (mut events, mut committed) = (0, 0);
         for seed in 1..=SEEDS {
             let report = run(kind, seed, None);
@@ -164,7 +179,7 @@ fn nothing_breaks_while_all_rules_are_on() {
 
 #[test]
 fn a_seed_is_the_same_run_every_time() {
-    for kind in all_protocols() {
+    for kind in catalog::loaded() {
         let runs = |seed| run(kind, seed, None);
         for seed in [1, 2, 77, u32::MAX] {
             assert_eq!(runs(seed), runs(seed), "{}, seed {seed}", kind.profile().name);

@@ -2,7 +2,8 @@
 //! and that every rule and every file says what it is for.
 #![cfg(not(target_arch = "wasm32"))]
 
-use quorarium::protocols::{PROTOCOLS, all_protocols};
+use quorarium::catalog;
+use quorarium::protocols::all_protocols;
 use quorarium::session::runner::run_scenario;
 use std::collections::BTreeSet;
 use std::fs;
@@ -15,6 +16,8 @@ const FLOORS: &[&[&str]] = &[
     &["protocols.rs"],
     &["sim"],
     &["scenario", "presets.rs"],
+    &["services"],
+    &["catalog.rs"],
     &["session"],
     &["render"],
     &["compare"],
@@ -259,11 +262,11 @@ fn every_rule_is_listed_once_cited_in_code_and_reached_by_a_scenario() {
     files_below(Path::new("tests/scenarios"), "scenario", &mut files);
     let reached: BTreeSet<String> = files.iter().flat_map(|file| cited(file)).collect();
     let mut wrong = Vec::new();
-    for entry in &PROTOCOLS {
+    for entry in catalog::entries() {
         let kind = entry.protocol().unwrap();
-        let rules = kind.profile().rules;
+        let rules = catalog::own_rules(kind);
         for (place, rule) in rules.iter().enumerate() {
-            if !rule.id.starts_with(&format!("{}.", entry.name)) {
+            if entry.on.is_none() && !rule.id.starts_with(&format!("{}.", entry.name)) {
                 wrong.push(format!("{} does not begin with its protocol's name", rule.id));
             }
             if rules[..place].iter().any(|other| other.id == rule.id) {

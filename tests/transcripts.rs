@@ -6,15 +6,20 @@
 //! A transcript begins with the whole state, so two that are equal tell of equal states after every step. It ends with the
 //! fingerprint that a shared link carries, and with the invariants that broke.
 //!
+//! A service runs for thousands of steps in which Leases are renewed, with long logs. Its transcript has no states, and tells only
+//! the first step that cites each of its rules; the fingerprint at its end covers the rest.
+//!
 //! - `git diff -I '^    ' tests/transcripts` leaves out where only words changed.
 //! - `UPDATE_GOLDEN=words cargo test --test transcripts --test json` takes new words over, and still fails if anything else
 //!   changed. The digests of `tests/json.rs` change with every word, and what changed can be read here.
 //! - `UPDATE_GOLDEN=1` in the same place takes everything over.
 #![cfg(not(target_arch = "wasm32"))]
 
+use quorarium::catalog::find_protocol;
 use quorarium::protocol::digest::Digest;
 use quorarium::scenario::parse::parse;
 use quorarium::scenario::statement::Statement;
+use quorarium::session::runner::end_of_scenario;
 use quorarium::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
 use quorarium::session::{Session, json, setup};
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,6 +30,9 @@ use std::{env, fs, thread};
 
 const SCENARIOS: &str = "tests/scenarios";
 const TRANSCRIPTS: &str = "tests/transcripts";
+
+/// The longest transcript that is stored.
+const BYTES_MAX: usize = 2 << 20;
 
 /// What a line of words begins with, and no other.
 const WORDS: &str = "    ";
@@ -125,6 +133,9 @@ fn transcript(text: &str, file: &str) -> String {
     let scenario = parse(text).unwrap_or_else(|errors| panic!("{file}: {errors:?}"));
     let mut session =
         Session::open(&scenario).unwrap_or_else(|error| panic!("{}", error.in_file(file)));
+    if session.scene().service.is_some() {
+        return excerpt(text, file);
+    }
     let start = Change::between(None, &session.scene());
     let mut text = format!("start {:08x}\n", start.fingerprint);
     for fact in start.told {
@@ -155,6 +166,34 @@ fn transcript(text: &str, file: &str) -> String {
         let changes: Vec<Change> = changes.collect();
         tell(&session, told, &changes, &mut text);
     }
+    with_end(&session, text)
+}
+
+/// The transcript of a service.
+fn excerpt(scenario: &str, file: &str) -> String {
+    let session =
+        end_of_scenario(scenario, file).unwrap_or_else(|outcome| panic!("{}", outcome.complaint));
+    let below = find_protocol(session.protocol()).and_then(|entry| entry.on).expect("a protocol");
+    let (mut text, mut cited) = (String::new(), BTreeSet::new());
+    for line in session.tell(1, session.position()) {
+        let ids = line.event.citations.iter().map(|citation| citation.rule.id);
+        let new: Vec<&str> = ids.filter(|id| !id.starts_with(below) && cited.insert(*id)).collect();
+        if !new.is_empty() {
+            writeln!(
+                text,
+                "{} {} [{}]\n{WORDS}{}",
+                line.event.step,
+                line.event.time,
+                new.join(" "),
+                line.text()
+            )
+            .unwrap();
+        }
+    }
+    with_end(&session, text)
+}
+
+fn with_end(session: &Session, mut text: String) -> String {
     // Shared links carry this number, and one that was made long ago must find it again.
     writeln!(text, "fingerprint {:016x}", session.fingerprint()).unwrap();
     for invariant in session.invariants() {
@@ -246,6 +285,11 @@ impl Pair {
 
     /// Stores what is now; the transcript of a scenario that is gone goes too.
     fn store(&self) {
+        assert!(
+            self.now.len() <= BYTES_MAX,
+            "{} would be too long to be read: shorten its scenario",
+            self.file.display()
+        );
         if self.now.is_empty() {
             fs::remove_file(&self.file).unwrap();
         } else {

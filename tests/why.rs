@@ -217,7 +217,7 @@ proptest! {
                 (0..3).flat_map(|node| (0..shown[0].variables.len()).map(move |at| About::Variable(node, at)));
             for about in [About::Step(step)].into_iter().chain(cells).chain(variables) {
                 let Some(why) = session.why(about) else { continue };
-                check_order(&why, step)?;
+                check_setting(&why, step)?;
             }
         }
     }
@@ -233,7 +233,7 @@ fn session_of(text: &str) -> Session {
     session
 }
 
-fn check_order(why: &Why, present: u64) -> Result<(), TestCaseError> {
+fn check_setting(why: &Why, present: u64) -> Result<(), TestCaseError> {
     prop_assert!(why.reasons.len() <= 24);
     let mut open: Vec<u64> = Vec::new();
     for reason in &why.reasons {

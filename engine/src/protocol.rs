@@ -20,6 +20,7 @@ pub mod options;
 pub mod outbox;
 pub mod profile;
 pub mod rule;
+pub mod service;
 pub mod shared_vec;
 pub mod snapshot;
 pub mod sort;
@@ -95,6 +96,10 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     fn stable(&self) -> &Self::Stable;
     /// The role, the epoch and whether it leads, for the timeline and conditions; cheap, since it makes no text.
     fn status(&self) -> NodeStatus;
+    /// The leader as far as this node has heard, for a service on top of it.
+    fn leader(&self) -> Option<NodeId> {
+        None
+    }
     /// The node as the stage draws it.
     fn view(&self, cluster: &Cluster) -> NodeView;
 

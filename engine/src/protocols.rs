@@ -26,6 +26,8 @@ pub struct ProtocolEntry {
     pub description: &'static str,
     /// True if one of its nodes may lead the others.
     pub leads: bool,
+    /// The protocol that it runs on, if it is a service.
+    pub on: Option<&'static str>,
     /// Its code, if that is part of the program.
     built_in: Option<&'static dyn AnyProtocol>,
     /// Its code, once it is fetched.
@@ -33,7 +35,8 @@ pub struct ProtocolEntry {
     fetch: fn() -> Pin<Box<dyn Future<Output = Fetched>>>,
 }
 
-type Fetched = Result<&'static dyn AnyProtocol, Missing>;
+/// The code of a protocol, unless it could not be fetched.
+pub type Fetched = Result<&'static dyn AnyProtocol, Missing>;
 
 /// The code could not be fetched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +50,27 @@ impl From<wasm_split_helpers::SplitLoaderError> for Missing {
 }
 
 impl ProtocolEntry {
+    /// A service with this name and description, on the protocol of that name.
+    pub const fn service(
+        name: &'static str,
+        description: &'static str,
+        on: &'static str,
+        built_in: Option<&'static dyn AnyProtocol>,
+        fetch: fn() -> Pin<Box<dyn Future<Output = Fetched>>>,
+    ) -> Self {
+        let (title, on) = (name, Some(on));
+        ProtocolEntry {
+            name,
+            title,
+            description,
+            leads: true,
+            on,
+            built_in,
+            fetched: OnceLock::new(),
+            fetch,
+        }
+    }
+
     /// The protocol, if its code is here.
     pub fn protocol(&self) -> Option<&'static dyn AnyProtocol> {
         self.built_in.or_else(|| self.fetched.get().copied())
@@ -81,6 +105,7 @@ macro_rules! registry {
                 title: $protocol::PROFILE.title,
                 description: $protocol::PROFILE.description,
                 leads: $protocol::PROFILE.roles.len() > 1,
+                on: None,
                 built_in: if cfg!(feature = "split") { None } else { Some(Erased::<$protocol>::PROTOCOL) },
                 fetched: OnceLock::new(),
                 fetch: || Box::pin($module()),
@@ -100,9 +125,4 @@ registry! {
 /// Every protocol whose code is here.
 pub fn all_protocols() -> impl Iterator<Item = &'static dyn AnyProtocol> {
     PROTOCOLS.iter().filter_map(ProtocolEntry::protocol)
-}
-
-/// The protocol with this name.
-pub fn find_protocol(name: &str) -> Option<&'static ProtocolEntry> {
-    PROTOCOLS.iter().find(|entry| entry.name == name)
 }

@@ -3,9 +3,10 @@
 use crate::block::{Block, Subject};
 use crate::settings::{Settings, Still};
 use miniz_oxide::deflate::compress_to_vec;
+use quorarium::catalog;
+use quorarium::catalog::find_protocol;
 use quorarium::lesson::course;
 use quorarium::presets;
-use quorarium::protocols::{PROTOCOLS, find_protocol};
 use quorarium::render::stylesheet::stylesheet;
 use quorarium::render::{mermaid, still};
 use quorarium::scenario::word::unknown;
@@ -49,7 +50,7 @@ pub fn open(block: &Block) -> Result<Moment, String> {
     match &block.subject {
         Subject::Lesson(name) => lesson(name),
         Subject::Named(protocol, name) => {
-            let titles: Vec<&str> = PROTOCOLS.iter().map(|entry| entry.name).collect();
+            let titles: Vec<&str> = catalog::entries().map(|entry| entry.name).collect();
             find_protocol(protocol).ok_or_else(|| unknown("protocol", protocol, &titles))?;
             let Some(preset) = presets::named(protocol, name) else {
                 let names: Vec<&str> = presets::of(protocol).map(|preset| preset.name).collect();

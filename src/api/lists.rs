@@ -1,9 +1,9 @@
 //! The protocols, scenarios and options to choose from, and lists about a session: each as records of plain fields.
 
 use super::{ApiResult, range};
+use crate::catalog;
 use crate::presets::PRESETS;
 use crate::protocol::rule::Switch;
-use crate::protocols::PROTOCOLS;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
 use crate::sim::history::{NOBODY, Record};
@@ -22,7 +22,7 @@ pub struct Protocol {
 
 /// All protocols.
 pub fn protocols() -> Vec<Protocol> {
-    let entries = PROTOCOLS.iter();
+    let entries = catalog::entries();
     entries.map(|it| Protocol { name: it.name, title: it.title, says: it.description }).collect()
 }
 
@@ -219,6 +219,7 @@ pub fn rules(session: &Session) -> Vec<Rule> {
         let (protects, breaks) = match rule.switch {
             Switch::Fixed => ("none", None),
             Switch::Safety { breaks, .. } => ("safety", Some(breaks)),
+            Switch::Efficiency { .. } => ("efficiency", None),
             Switch::Liveness { .. } => ("liveness", None),
         };
         Rule {

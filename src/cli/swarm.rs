@@ -1,8 +1,11 @@
 //! `quorarium swarm`: spreads seeds over the machine's cores, and says what they found and how fast.
 
+use quorarium::catalog::{entries, find_protocol};
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::rule::Rule;
-use quorarium::protocols::{PROTOCOLS, ProtocolEntry, find_protocol};
+use quorarium::protocols::ProtocolEntry;
+use quorarium::scenario::statement::MACHINE;
+use quorarium::session::setup::with_machine;
 use quorarium::session::swarm_export;
 use quorarium::sim::swarm::{self, Failure, Report, SwarmOptions, shrink};
 use quorarium::sim::world::{Setup, World};
@@ -17,7 +20,7 @@ use std::time::Instant;
 /// The arguments of `swarm`.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The protocol, such as raft or multi-paxos.
+    /// The protocol or the service, such as raft, multi-paxos or etcd.
     protocol: String,
     /// The number of seeds to try.
     #[arg(long, default_value_t = 2000)]
@@ -34,6 +37,13 @@ pub struct Arguments {
     /// An option that is the same in every run, such as loss=5%; may be given again for another one.
     #[arg(long, value_name = "OPTION=VALUE", value_parser = option_and_value)]
     set: Vec<(String, String)>,
+}
+
+impl Arguments {
+    /// What is set, but for the machine.
+    fn options(&self) -> Vec<(String, String)> {
+        self.set.iter().filter(|(option, _)| option != MACHINE).cloned().collect()
+    }
 }
 
 fn option_and_value(text: &str) -> Result<(String, String), String> {
@@ -70,7 +80,7 @@ pub fn run(arguments: &Arguments) -> u8 {
             return 2;
         }
     };
-    let options = SwarmOptions { events: arguments.events, rule_off, set: arguments.set.clone() };
+    let options = SwarmOptions { events: arguments.events, rule_off, set: arguments.options() };
     #[expect(clippy::disallowed_types)]
     let start = Instant::now();
     let tally = search(arguments, |seed| swarm::run(protocol, seed, &options));
@@ -84,15 +94,18 @@ pub fn run(arguments: &Arguments) -> u8 {
 fn names(
     arguments: &Arguments,
 ) -> Result<(&'static dyn AnyProtocol, Option<&'static Rule>), String> {
-    let name = &arguments.protocol;
+    let name = match arguments.set.iter().rfind(|(option, _)| option == MACHINE) {
+        Some((_, machine)) => with_machine(&arguments.protocol, machine)?.name,
+        None => &arguments.protocol,
+    };
     let Some(protocol) = find_protocol(name).and_then(ProtocolEntry::protocol) else {
-        let known: Vec<&str> = PROTOCOLS.iter().map(|entry| entry.name).collect();
+        let known: Vec<&str> = entries().map(|entry| entry.name).collect();
         return Err(format!("there is no protocol \"{name}\"; there are: {}", known.join(", ")));
     };
     let rule = arguments.rule_off.as_ref().map(|name| rule_off(protocol, name)).transpose()?;
     let mut setup = Setup::new(protocol, protocol.cluster(3));
     setup.rules_off.extend(rule);
-    setup.options.clone_from(&arguments.set);
+    setup.options = arguments.options();
     World::new(&setup)?;
     Ok((protocol, rule))
 }

@@ -69,7 +69,13 @@ impl Column<'_> {
 
     /// The protocol, and the options of this column alone.
     pub fn title(&self, session: &Session) -> String {
-        let options = self.said.options.iter().map(|(name, value)| format!(", {name} {value}"));
+        // The title names a service already.
+        let options = self
+            .said
+            .options
+            .iter()
+            .filter(|(_, value)| value.text != session.protocol())
+            .map(|(name, value)| format!(", {name} {value}"));
         options.fold(session.protocol_title().to_string(), |title, option| title + option.as_str())
     }
 }

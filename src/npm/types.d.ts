@@ -305,8 +305,8 @@ export interface Rule {
   pseudocode: string[];
   /** True if it is on. */
   on: boolean;
-  /** The loss when it is off: `safety`, `liveness`, or `none` where it cannot be switched off. */
-  protects: "safety" | "liveness" | "none";
+  /** The loss when it is off: `safety`, `liveness`, `efficiency`, or `none` where it cannot be switched off. */
+  protects: "safety" | "liveness" | "efficiency" | "none";
   /** The invariant or property that breaks without it; `null` where safety does not depend on it. */
   breaks: string | null;
 }

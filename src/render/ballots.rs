@@ -6,11 +6,13 @@ use super::layout::{Beside, Layout, Rows, count, tenths};
 use super::ring::WIDE;
 use super::stage::{Seen, Stage};
 use super::{Anchor, Form, Frame, Length, Point, Shape, hue, node};
+use crate::protocol::cluster::NodeSet;
 use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
 use crate::session::scene::Scene;
 
 /// The nodes in columns, and the ballots.
-pub static BALLOTS: Stage = Stage { layout, beside, describe, has_members_on_the_right: true };
+pub static BALLOTS: Stage =
+    Stage { layout, beside, describe, lanes: |_| Vec::new(), has_members_on_the_right: true };
 
 /// The room for the numbers of the ballots above the rows, and for the counts below them.
 const HEAD: i32 = 340;
@@ -45,6 +47,8 @@ fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {
         captions: Vec::new(),
         ends: Vec::new(),
         is_row: false,
+        ports: Vec::new(),
+        without_figure: NodeSet::EMPTY,
     };
     let mut before = 0..0;
     for (column, (part, size)) in parts.into_iter().enumerate() {

@@ -54,7 +54,7 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
 }
 
 /// A line beside these rows, with a prong to each of them.
-fn bracket(nodes: &[i32], rows: Rows) -> Option<Shape> {
+pub fn bracket(nodes: &[i32], rows: Rows) -> Option<Shape> {
     let (first, last) = (nodes.first()?, nodes.last()?);
     let (x, left) = (rows.bracket, rows.mark + 220);
     let prong = |y: &i32| format!("M{}H{}", Point::new(left, *y), Point::new(x, 0).x);

@@ -1,6 +1,7 @@
 //! The places in a picture: the nodes, the links between them, and beside each node its row.
 
 use super::{Anchor, Form, Frame, Point};
+use crate::protocol::cluster::NodeSet;
 
 /// The places of everything. All lengths are tenths of a pixel.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +24,23 @@ pub struct Layout {
     pub ends: Vec<Option<i32>>,
     /// The nodes stand in a row: messages go over them in arcs.
     pub is_row: bool,
+    /// Ends of links that are not simply at the edge of a node.
+    pub ports: Vec<Port>,
+    /// Nodes that are left out, or drawn as something else.
+    pub without_figure: NodeSet,
+}
+
+/// The end of a link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Port {
+    /// The node at this end.
+    pub from: usize,
+    /// The node at the other.
+    pub to: usize,
+    /// Its place.
+    pub at: Point,
+    /// The most that the way goes up, in an arc over those between.
+    pub rise: i32,
 }
 
 /// Rows one below the other, and the columns that they share.
@@ -150,7 +168,8 @@ impl Layout {
 
     /// The point where the line from a node to another leaves the node.
     pub fn edge(&self, from: usize, to: usize) -> Point {
-        self.exit(from, self.places[to])
+        let port = self.ports.iter().find(|port| (port.from, port.to) == (from, to));
+        port.map_or_else(|| self.exit(from, self.places[to]), |port| port.at)
     }
 
     /// The point where the line from a node to some place leaves the node, or what it holds.
@@ -169,6 +188,9 @@ impl Layout {
     /// The height by which a way between two nodes of a row goes up, as far as there is room. The way back is lower.
     fn rise(&self, from: Point, to: Point) -> i32 {
         let (across, room) = ((to.x.0 - from.x.0).abs(), from.y.0 - 200);
+        if let Some(port) = self.ports.iter().find(|port| port.at == from) {
+            return (across / 8).min(port.rise).max(0);
+        }
         let height = (across / 4 + 150).min(room);
         match (self.is_row && from.y == to.y, from.x < to.x) {
             (false, _) => 0,

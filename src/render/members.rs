@@ -12,7 +12,8 @@ use crate::protocol::inspect::{MemberGroup, MembersView};
 use crate::session::scene::{MessageEnd, Scene};
 
 /// The row, and what counts.
-pub static MEMBERS: Stage = Stage { layout, beside, describe, has_members_on_the_right: true };
+pub static MEMBERS: Stage =
+    Stage { layout, beside, describe, lanes: |_| Vec::new(), has_members_on_the_right: true };
 
 /// The least width with room for titles on the left.
 const WITH_TITLES: u32 = 640;
@@ -88,6 +89,8 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         captions: vec![None; size],
         ends: vec![None; size],
         is_row: true,
+        ports: Vec::new(),
+        without_figure: NodeSet::EMPTY,
     }
 }
 

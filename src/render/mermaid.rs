@@ -47,6 +47,7 @@ pub fn sequence(session: &Session, from: u64) -> String {
     for end in space_time.messages.iter().flat_map(|flight| [&flight.from, &flight.to]) {
         if let MessageEnd::Client(name) = end
             && !clients.contains(&&**name)
+            && !space_time.names.contains(name)
         {
             clients.push(name);
         }

@@ -135,6 +135,7 @@ pub fn kind_of(figure: Glyph) -> &'static str {
         Glyph::Hexagon => "leader",
         Glyph::Diamond => "cand",
         Glyph::Circle | Glyph::Eye | Glyph::Pentagon | Glyph::Square => "follower",
+        Glyph::Box => "program",
     }
 }
 
@@ -142,6 +143,15 @@ pub fn kind_of(figure: Glyph) -> &'static str {
 pub fn outline(figure: Glyph, radius: i32) -> Form {
     let corners: &[(i32, i32)] = match figure {
         Glyph::Circle | Glyph::Eye => return Form::Circle { radius: Length(radius) },
+        Glyph::Box => {
+            // The edges, and the ends of their straight parts.
+            let (e, s) = (Length(radius), Length(radius * 6 / 10));
+            return Form::Path {
+                data: format!(
+                    "M{s} -{e}Q{e} -{e} {e} -{s}V{s}Q{e} {e} {s} {e}H-{s}Q-{e} {e} -{e} {s}V-{s}Q-{e} -{e} -{s} -{e}z"
+                ),
+            };
+        }
         Glyph::Diamond => &[(0, -1_120), (1_120, 0), (0, 1_120), (-1_120, 0)],
         Glyph::Pentagon => &[(-800, -760), (440, -760), (1_080, 0), (440, 760), (-800, 760)],
         Glyph::Square => &[(-900, -900), (900, -900), (900, 900), (-900, 900)],
@@ -162,7 +172,7 @@ fn icon(node: &NodeScene) -> Option<Shape> {
         Some(Glyph::Eye) => {
             "M2.5 12S6 5.500 12 5.500 21.5 12 21.5 12 18 18.5 12 18.5 2.5 12 2.5 12zM12 9.2a2.800 2.800 0 1 0 .1 0z"
         }
-        Some(Glyph::Pentagon | Glyph::Square) => return None,
+        Some(Glyph::Pentagon | Glyph::Square | Glyph::Box) => return None,
         _ => "M5.2 10.5a9 9 0 0 1 13.6 0M8.4 13.2a5 5 0 0 1 7.2 0M12 16.6v.1",
     };
     let form = Form::Path { data: data.to_string() };
@@ -214,7 +224,7 @@ pub fn caption(
             .as_ref()
             .is_some_and(|view| matches!(view.glyph, Glyph::Hexagon | Glyph::Diamond));
     let class = if leads { "role now" } else { "role" };
-    let role = role(node).to_lowercase();
+    let role = role(node).to_ascii_lowercase();
     let waits = next_timer(node).filter(|_| node.synced && !scene.timers_manual);
     let more = match waits {
         Some(timer) => ("lab2 wait", waiting(timer, clock)),
@@ -251,6 +261,7 @@ pub fn role(node: &NodeScene) -> String {
 /// One line about its state: a disk that is behind and a paused process come first.
 pub fn doing(node: &NodeScene) -> String {
     match &node.view {
+        _ if !node.up && node.program.is_some() => "crashed".to_string(),
         _ if !node.up => "its disk is kept".to_string(),
         _ if node.paused => "paused".to_string(),
         _ if !node.synced => "writing to its disk".to_string(),
@@ -274,7 +285,7 @@ pub fn describe(node: &NodeScene, vocabulary: &Vocabulary) -> String {
     let log = match view.log.last() {
         None if view.covered > 0 => format!("a snapshot up to {place} {}", view.covered),
         // The card or the phase of a node with a member role says what it has to show.
-        _ if node.part.is_some() => String::new(),
+        _ if node.part.is_some() || node.program.is_some() => String::new(),
         Some(last) => format!("log ends {epoch} {} {place} {}", last.number, last.index),
         None => "its log is empty".to_string(),
     };

@@ -3,6 +3,7 @@
 use super::layout::{Beside, Layout, Rows, count, tenths};
 use super::stage::Stage;
 use super::{Anchor, Frame, Point, node, rows};
+use crate::protocol::cluster::NodeSet;
 use crate::session::scene::{NodeScene, Scene};
 
 /// The ring, the logs, and what counts.
@@ -10,6 +11,7 @@ pub static RING: Stage = Stage {
     layout,
     beside: rows::shapes,
     describe: rows::describe,
+    lanes: |_| Vec::new(),
     has_members_on_the_right: false,
 };
 
@@ -75,6 +77,8 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         captions: (0..size).map(caption).collect(),
         ends: vec![None; size],
         is_row: false,
+        ports: Vec::new(),
+        without_figure: NodeSet::EMPTY,
     }
 }
 

@@ -218,13 +218,24 @@ impl Diagram<'_> {
 
     /// The nodes before their lanes, as they are at the present step.
     fn figures(&self, all: &mut Vec<Shape>) {
+        let radius = if self.weave.names.len() > 1 {
+            ((self.y(1) - self.y(0)) / 2 - 10).clamp(120, 200)
+        } else {
+            200
+        };
         for (place, name) in self.weave.names.iter().enumerate() {
             let guise = self.guise_at(place, self.look.step);
             let kind = guise.figure.map_or("down", node::kind_of);
             let figure = guise.figure.unwrap_or(Glyph::Circle);
             let parts = vec![
-                Shape::new("body", "body", Point::default(), node::outline(figure, 200)),
-                Shape::text("name", "nm small", Point::new(0, 60), Anchor::Middle, &**name),
+                Shape::new("body", "body", Point::default(), node::outline(figure, radius)),
+                Shape::text(
+                    "name",
+                    if name.len() > 2 { "nm tiny" } else { "nm small" },
+                    Point::new(0, 60),
+                    Anchor::Middle,
+                    &**name,
+                ),
             ];
             let epoch = if guise.figure.is_some() { guise.epoch } else { Epoch::default() };
             let class = format!("node {kind} {}", hue(epoch));

@@ -7,12 +7,16 @@ use super::message::Flight;
 use super::node::{self, Attention};
 use super::ring::RING;
 use super::target::Target;
+use super::timeline::Lane;
 use super::{Anchor, Form, Frame, Point, Shape, hue, px};
+use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
 use crate::protocol::headline::in_words;
 use crate::protocol::sort::sort_by_number;
 use crate::protocol::time::Micros;
+use crate::protocols::{Missing, ProtocolEntry};
 use crate::session::scene::{ClientScene, MessageEnd, MessageScene, NodeScene, Scene};
+use std::sync::OnceLock;
 
 /// The view options of the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,12 +48,37 @@ pub struct Stage {
     pub beside: fn(&Scene, &Layout, Seen) -> Vec<Shape>,
     /// The same in words.
     pub describe: fn(&Scene) -> String,
+    /// Its own lanes of the timeline.
+    pub lanes: fn(&Scene) -> Vec<Lane>,
     /// Members stand at its right end too, which no panel may cover.
     pub has_members_on_the_right: bool,
 }
 
-/// The stage on which a scene is drawn: that of the acceptors, or of nodes that are all alike.
+/// The stage of etcd, once the page has fetched it. It comes in the file of that service.
+static FETCHED: OnceLock<&Stage> = OnceLock::new();
+
+/// Fetches the code of a protocol or a service, with what draws it.
+pub async fn fetch(entry: &ProtocolEntry) -> Result<(), Missing> {
+    #[cfg(feature = "split")]
+    if entry.on.is_some() {
+        #[wasm_split_helpers::wasm_split(etcd, fallible)]
+        fn etcd_stage() -> Result<&'static Stage, Missing> {
+            Ok(&super::etcd::ETCD)
+        }
+        let _ = FETCHED.set(etcd_stage().await?);
+    }
+    entry.fetch().await
+}
+
+/// The stage on which a scene is drawn: that of a service, of the acceptors, or of nodes that are all alike.
 pub fn of(scene: &Scene) -> &'static Stage {
+    if scene.service.is_some() {
+        return if cfg!(feature = "split") {
+            FETCHED.get().copied().unwrap_or(&RING)
+        } else {
+            &super::etcd::ETCD
+        };
+    }
     match scene.nodes.iter().any(|node| node.part.is_some()) {
         true => &BALLOTS,
         false if scene.members.is_some() => &MEMBERS,
@@ -78,7 +107,7 @@ impl Stage {
         all.extend(votes(scene, &layout));
         let (trails, messages) = flights(scene, look, &layout);
         all.extend(trails);
-        let nodes = || scene.nodes.iter().enumerate();
+        let nodes = || figures(scene, &layout);
         all.extend(nodes().filter_map(|(at, it)| node::timer_arc(at, it, &layout, look.clock)));
         let clients = scene.clients.iter().enumerate();
         all.extend(clients.map(|(at, it)| client(at, it, &layout)));
@@ -93,6 +122,15 @@ impl Stage {
         all.extend(messages);
         all
     }
+}
+
+/// The nodes that are drawn as figures, with their places.
+fn figures<'s>(scene: &'s Scene, layout: &Layout) -> impl Iterator<Item = (usize, &'s NodeScene)> {
+    scene
+        .nodes
+        .iter()
+        .enumerate()
+        .filter(|(at, _)| !layout.without_figure.contains(NodeId(*at as u8)))
 }
 
 /// The votes of nodes that look for a leader, as arrows to the node that each votes for.
@@ -126,8 +164,8 @@ pub fn set_tab_stop(shapes: &mut [Shape], thing: Option<Target>) {
 
 /// The title of the whole stage.
 pub fn title(scene: &Scene, protocol: &str) -> String {
-    let count = in_words(scene.nodes.len());
-    let nodes = if scene.nodes.len() == 1 { "node" } else { "nodes" };
+    let count = in_words(scene.members().count());
+    let nodes = if scene.members().count() == 1 { "node" } else { "nodes" };
     format!("Cluster of {count} {protocol} {nodes}")
 }
 
@@ -253,8 +291,7 @@ fn client(place: usize, client: &ClientScene, layout: &Layout) -> Shape {
 fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Vec<Shape>) {
     let clients = scene.clients.iter().enumerate();
     let clients = clients.map(|(at, it)| client_bounds(it, client_place(at, layout), layout));
-    let nodes = scene.nodes.iter().enumerate();
-    let nodes = nodes.flat_map(|(at, node)| {
+    let nodes = figures(scene, layout).flat_map(|(at, node)| {
         std::iter::once(layout.body(at)).chain(node::labels(at, node, layout))
     });
     let mut taken: Vec<Bounds> = nodes.chain(clients).collect();
@@ -266,11 +303,14 @@ fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Ve
             MessageEnd::Node(place) => layout.exit(*place, to),
             MessageEnd::Client(_) => along(at, to, 200),
         };
-        let (from_edge, to_edge) = (exit(from, start, end), exit(to, end, start));
+        let (from_edge, to_edge) = match (from, to) { (MessageEnd::Node(from), MessageEnd::Node(to)) => (layout.edge(*from, *to), layout.edge(*to, *from)), _ => (exit(from, start, end), exit(to, end, start)), };
         let is_told = is_counting
             || matches!(to, MessageEnd::Client(_))
             || messages.iter().all(|it| !it.is_reply);
-        let flight = Flight { messages, from: from_edge, to: to_edge, is_told, layout };
+        // Around a service, words are for what programs say and hear, where there is room.
+let is_program = |end: &MessageEnd| matches!(end, MessageEnd::Node(at) if scene.nodes[*at].program.is_some());
+let is_told = match scene.service { Some(_) => look.frame.width >= 800 && (is_program(from) || is_program(to)), None => is_told, };
+let flight = Flight { messages, from: from_edge, to: to_edge, is_told, layout };
         let spot = flight.spot(look.clock, &taken);
         taken.push(flight.bounds(spot));
         let way = format!("from {} to {}", scene.name_of(from), scene.name_of(to));

@@ -86,7 +86,7 @@ pub fn text(session: &Session) -> String {
     let scene = session.scene();
     let mut all = format!("{}\n{}\n\n", heading(session), place(session, &scene));
     let name_width = scene.nodes.iter().map(|node| node.name.chars().count()).max().unwrap_or(1);
-    for node in &scene.nodes {
+    for node in scene.nodes.iter().filter(|node| !node.is_unused()) {
         let _ = writeln!(all, "{:name_width$}  {}", node.name, row(node, scene.vocabulary));
     }
     for node in &scene.nodes {
@@ -140,7 +140,7 @@ fn row(node: &NodeScene, vocabulary: Vocabulary) -> String {
     let Vocabulary { epoch, decided, .. } = vocabulary;
     let Some(view) = &node.view else { return node::role(node).to_ascii_lowercase() };
     let paused = if node.paused { ", paused" } else { "" };
-    if node.part.is_some() {
+    if node.part.is_some() || node.program.is_some() {
         let said = view.phase.iter().chain([&view.doing]);
         let said = said.filter(|words| !words.is_empty()).cloned();
         let words: Vec<String> = said.chain(view.card.iter().cloned()).collect();

@@ -7,7 +7,7 @@ mod ruler;
 pub mod scale;
 
 use super::target::Target;
-use super::{Anchor, Form, Length, Point, Shape, hue, px};
+use super::{Anchor, Form, Length, Point, Shape, hue, px, stage};
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::membership::Configuration;
 use crate::session::Session;
@@ -26,6 +26,9 @@ const ROW: i32 = 24;
 
 /// The height of the ruler with its lengths.
 const RULER: i32 = 26;
+
+/// A lane: its title, and spans that begin at a step, each with its words, and true if it is only an outline.
+pub type Lane = (&'static str, Vec<(u64, String, bool)>);
 
 /// The contents of the timeline.
 #[derive(Clone, Copy, Debug)]
@@ -49,6 +52,8 @@ pub struct TimelineData<'a> {
     pub first_members: &'a [String],
     /// The calls of clients up to the present step.
     pub calls: &'a [CallRecord],
+    /// The lanes of a service.
+    pub lanes: &'a [Lane],
     /// The window is low: only leaders and ruler are drawn.
     pub is_low: bool,
 }
@@ -89,6 +94,7 @@ pub fn of(
         members: &session.members(),
         first_members: &session.first_members(),
         calls: &session.calls(),
+        lanes: &(stage::of(scene).lanes)(scene),
         is_low,
     };
     history.draw(width)
@@ -122,8 +128,12 @@ impl TimelineData<'_> {
         if !self.members.is_empty() && !self.is_low {
             bottom = members::shapes(self, &scale, bottom, &mut shapes);
         }
-        if !self.calls.is_empty() && !self.is_low {
+        if !(self.is_low || self.calls.is_empty() && self.lanes.is_empty()) {
             calls::shapes(self, &scale, bottom, &mut shapes);
+            bottom += ROW * 10;
+        }
+        for (title, spans) in self.lanes.iter().filter(|_| !self.is_low) {
+            members::lane(self, &scale, title, spans, bottom, &mut shapes);
             bottom += ROW * 10;
         }
         if self.branches.len() > 1 && !self.is_low {

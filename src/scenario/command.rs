@@ -1,7 +1,7 @@
 //! The text of a command for the replicated machine, as scenarios and logs write it.
 
-use super::token::is_one_word;
-use super::word::check_name;
+use super::token::{in_quotes, is_one_word};
+use super::word::{Word, check_name};
 use crate::protocol::command::Operation;
 use std::fmt;
 use std::str::FromStr;
@@ -13,6 +13,21 @@ pub enum CommandText {
     Operation(Operation),
     /// `config(A,B,C)`: the members from here on.
     Config(Vec<String>),
+    /// `put /a 1 lease=7`: several words, which the machine reads.
+    Words(Vec<Word>),
+}
+
+/// The words of a command as a line has them.
+pub fn joined(words: &[&str]) -> String {
+    let is_bare = |word: &str| is_one_word(word) && !matches!(word, "as" | "to");
+    let shown =
+        words.iter().map(|word| if is_bare(word) { word.to_string() } else { in_quotes(word) });
+    shown.collect::<Vec<_>>().join(" ")
+}
+
+/// The texts of these words.
+pub fn texts(words: &[Word]) -> Vec<&str> {
+    words.iter().map(|word| word.text.as_str()).collect()
 }
 
 impl fmt::Display for CommandText {
@@ -20,6 +35,7 @@ impl fmt::Display for CommandText {
         match self {
             CommandText::Operation(operation) => operation.fmt(f),
             CommandText::Config(names) => write!(f, "config({})", names.join(",")),
+            CommandText::Words(words) => f.write_str(&joined(&texts(words))),
         }
     }
 }

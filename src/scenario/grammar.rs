@@ -2,11 +2,11 @@
 
 mod cluster;
 
-use super::command::CommandText;
+use super::command::{CommandText, texts};
 use super::condition::{Condition, end_of_condition};
 use super::number;
 use super::phrase::{CheckVerb, GivenValue, Joins, Link, LinkEnd, MessageVerb, NodeVerb, Selector};
-use super::statement::Statement;
+use super::statement::{KUBECTL, Statement};
 use super::token::{Token, TokenKind, TokenReader};
 use super::word::{Mode, Switch, Word, check_name, did_you_mean};
 use crate::protocol::value::COUNTER_MAX;
@@ -39,6 +39,7 @@ const FORMS: &[Form] = &[
     }),
     form("watch COMMAND", |words| Ok(Statement::Watch(command(words)?))),
     form(IN, |words| Err(words.wanted("a protocol"))),
+    form("kubernetes nodes=2 apis=1 controllers=1 schedulers=1", |words| Ok(Statement::Kubernetes(cluster::roles(words)?))),
     form("seed 7", |words| Ok(Statement::Seed(number(words, "a seed", 0)?))),
     form("set OPTION VALUE", set),
     form("timers auto or timers manual", |words| Ok(Statement::Timers(mode(words)?))),
@@ -56,6 +57,7 @@ const FORMS: &[Form] = &[
     }),
     form("partition A B | C D E", partition),
     form("request COMMAND as CLIENT to NODE", request),
+    form("kubectl apply web replicas=2 to api1", kubectl),
     form("propose P1 VALUE n=4", propose),
     form("retry CLIENT", |words| Ok(Statement::Retry(words.word("a client")?))),
     form("elect A with A B C", elect),
@@ -320,14 +322,37 @@ fn partition(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
     }
 }
 
+/// A command ends at `as`, at `to`, or with the line. Those of the map are read here, all others by their machine.
 fn command(words: &mut TokenReader) -> Result<CommandText, Diagnostic> {
     let first = words.word("a command")?;
-    let text = match first.text.as_str() {
-        "get" => format!("get {}", words.word("a key")?),
+    let mut all = vec![first.clone()];
+    match first.text.as_str() {
+        "get" => all.push(words.value("a key")?),
         "as" | "to" => return Err(first.error(format!("\"{first}\" cannot be a command"))),
-        other => other.to_string(),
-    };
-    text.parse().map_err(|message: String| first.error(message))
+        _ => {}
+    }
+    let (of_map, is_verb) = (all.len(), first.text.chars().all(char::is_alphabetic));
+    while is_verb && words.peek().is_some_and(|next| !next.is("as") && !next.is("to")) {
+        all.push(words.value("a word")?);
+    }
+    match texts(&all).join(" ").parse() {
+        Ok(command) if all.len() == of_map => Ok(command),
+        Err(message) if all.len() == 1 => Err(first.error(message)),
+        _ => Ok(CommandText::Words(all)),
+    }
+}
+
+/// A request of the client `kubectl`.
+fn kubectl(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
+    // In the page, people type the whole line into the field behind the word.
+    while words.take(KUBECTL) {}
+    let command = command(words)?;
+    let to = if words.take("to") { Some(words.node()?) } else { None };
+    Ok(Statement::Request {
+        command,
+        client: Some(Word { text: KUBECTL.to_string(), column: 1 }),
+        to,
+    })
 }
 
 fn request(words: &mut TokenReader) -> Result<Statement, Diagnostic> {

@@ -84,6 +84,7 @@ impl Order {
         let indent = text.chars().take_while(|c| c.is_whitespace()).count();
         let column = u32::try_from(indent + 1).unwrap_or(0);
         let word = text.split_whitespace().next().unwrap_or_default();
+        let word = statement.machine().map_or(word, |_| "set machine");
         match statement.place() {
             Place::Anywhere => {}
             Place::Move | Place::Check => {

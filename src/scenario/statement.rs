@@ -12,6 +12,15 @@ use super::word::{Mode, Switch, Word};
 use crate::protocol::time::Micros;
 use std::fmt;
 
+/// The client whose requests are a statement of their own.
+pub const KUBECTL: &str = "kubectl";
+
+/// The option that chooses what the log drives. It is set-up.
+pub const MACHINE: &str = "machine";
+
+/// Its value unless a service runs on the protocol.
+pub const MAP: &str = "map";
+
 /// A whole scenario, line by line; printing keeps its comments and blank lines.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scenario {
@@ -33,13 +42,25 @@ impl Scenario {
         })
     }
 
-    /// The names of the protocols that run in it: one, or those of a comparison.
-    pub fn protocols(&self) -> impl Iterator<Item = &str> {
-        self.statements().filter_map(|(_, statement)| match statement {
-            Statement::Cluster(cluster) => Some(cluster.protocol.text.as_str()),
-            Statement::Compare(column) => Some(column.cluster.protocol.text.as_str()),
-            _ => None,
-        })
+    /// The names of the protocols that run in it, one or those of a comparison, and of the services on them.
+    pub fn protocols(&self) -> Vec<&str> {
+        let mut names = Vec::new();
+        for (_, statement) in self.statements() {
+            match statement {
+                Statement::Cluster(cluster) => names.insert(0, &cluster.protocol),
+                Statement::Compare(ColumnSpec { cluster, options }) => {
+                    names.insert(0, &cluster.protocol);
+                    names.extend(
+                        options
+                            .iter()
+                            .find(|(name, _)| name.text == MACHINE)
+                            .map(|(_, value)| value),
+                    );
+                }
+                _ => names.extend(statement.machine()),
+            }
+        }
+        names.iter().map(|name| name.text.as_str()).filter(|name| *name != MAP).collect()
     }
 
     /// The cluster it runs on, with its line; a comparison names none.
@@ -101,6 +122,8 @@ pub enum Statement {
         /// The statement for it alone.
         statement: Box<Statement>,
     },
+    /// `kubernetes nodes=2`: its components, where not as many run as usual.
+    Kubernetes(Vec<(Word, u8)>),
     /// `seed 7`
     Seed(u32),
     /// `set loss 5%`: an option of the world or of the protocol, which reads the value.
@@ -171,7 +194,7 @@ pub enum Statement {
     Heal(Vec<Link>),
     /// `partition A B | C D E`; nodes not named form one further group.
     Partition(Vec<Vec<Word>>),
-    /// `request x=1 as c2 to B`
+    /// `request x=1 as c2 to B`; for the client of Kubernetes, `kubectl get pods to api2`.
     Request {
         /// The client's command.
         command: CommandText,
@@ -241,12 +264,22 @@ pub enum Place {
 }
 
 impl Statement {
+    /// The machine that it chooses.
+    pub fn machine(&self) -> Option<&Word> {
+        match self {
+            Statement::Set { option, value } if option.text == MACHINE => Some(value),
+            Statement::In { statement, .. } => statement.machine(),
+            _ => None,
+        }
+    }
+
     /// The place where it may stand.
     pub fn place(&self) -> Place {
         match self {
             Statement::Cluster(_) | Statement::Compare(_) | Statement::Watch(_) => Place::SetUp,
             Statement::In { statement, .. } => statement.place(),
-            Statement::Seed(_) | Statement::Given { .. } => Place::SetUp,
+            Statement::Seed(_) | Statement::Given { .. } | Statement::Kubernetes(_) => Place::SetUp,
+            _ if self.machine().is_some() => Place::SetUp,
             Statement::Set { .. } | Statement::SetClock { .. } | Statement::Rule(..) => {
                 Place::Anywhere
             }
@@ -265,6 +298,10 @@ impl fmt::Display for Statement {
             Statement::Compare(column) => write!(f, "compare {column}"),
             Statement::Watch(command) => write!(f, "watch {command}"),
             Statement::In { protocol, statement } => write!(f, "in {protocol} {statement}"),
+            Statement::Kubernetes(counts) => {
+                f.write_str("kubernetes")?;
+                counts.iter().try_for_each(|(name, count)| write!(f, " {name}={count}"))
+            }
             Statement::Seed(seed) => write!(f, "seed {seed}"),
             Statement::Set { option, value } => write!(f, "set {option} {}", value.shown()),
             Statement::SetClock { node, rate } => write!(f, "set clock {node} {rate}"),
@@ -296,6 +333,9 @@ impl fmt::Display for Statement {
             Statement::Partition(groups) => {
                 let groups: Vec<String> = groups.iter().map(|group| spaced(group)).collect();
                 write!(f, "partition {}", groups.join(" | "))
+            }
+            Statement::Request { command, client: Some(client), to } if client.text == KUBECTL => {
+                write!(f, "{client} {command}{}", optional(" to ", to.as_ref()))
             }
             Statement::Request { command, client, to } => {
                 let (client, to) =

@@ -26,6 +26,11 @@ impl Word {
         Diagnostic::at(self.column, message)
     }
 
+    /// The column behind it.
+    pub fn end(&self) -> u32 {
+        self.column + self.text.chars().count() as u32
+    }
+
     /// The parts before and after its first `=`, each with its own column.
     pub fn halves(&self) -> Option<(Word, Word)> {
         let (name, value) = self.text.split_once('=')?;

@@ -75,7 +75,7 @@ pub fn command_outcome(history: &History, command: &str) -> CommandOutcome {
         if last != (now.count, now.epoch) {
             outcome.copies.push(now);
         }
-        if 2 * held.iter().filter(|has| **has).count() > held.len() {
+        if 2 * held.iter().filter(|has| **has).count() > world.cluster().running(None).len() {
             outcome.on_majority.get_or_insert(world.now());
         }
         let Some(event) = event else { return };

@@ -108,11 +108,15 @@ impl Facts for Context {
 
     fn global_names(&self) -> Vec<String> {
         let known = GLOBALS.iter().filter(|name| self.world().global(name).is_some());
-        known.map(|name| name.to_string()).collect()
+        let mut names: Vec<String> = known.map(|name| name.to_string()).collect();
+        names.extend(self.world().service_globals().iter().map(|(name, _)| name.to_string()));
+        names
     }
 
     fn holds(&self, property: &str) -> Result<bool, String> {
-        if property == "Linearizability" {
+        // The record has no commands of a service: it has an invariant of this name.
+        let is_map = self.world().protocol().service().is_none();
+        if property == "Linearizability" && is_map {
             return match self.linearizable(LINEARIZE_BUDGET) {
                 Verdict::Linearizable => Ok(true),
                 Verdict::Broken { .. } => Ok(false),
@@ -129,7 +133,7 @@ impl Facts for Context {
                 observed.committed(),
             )
         };
-        if let Some(holds) = observed.holds(property).or_else(of_clients) {
+        if let Some(holds) = observed.holds(property).or_else(|| is_map.then(of_clients)?) {
             return Ok(holds);
         }
         let invariants = self.invariants();

@@ -7,6 +7,7 @@ use super::resolve::node;
 use super::{branch_name, resolve, setup};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::membership::{AdminRequest, JoinAs};
+use crate::scenario::command::CommandText;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{CheckVerb, Joins, MessageVerb, NODES_MAX, NodeVerb, Selector};
@@ -38,6 +39,7 @@ impl Session {
             _ if statement.place() == Place::SetUp => {
                 let first = statement.to_string();
                 let word = first.split(' ').next().unwrap_or_default();
+                let word = statement.machine().map_or(word, |_| "set machine");
                 Err(Diagnostic::invalid(format!(
                     "{word} is set-up: it belongs before the first move"
                 )))
@@ -119,10 +121,7 @@ impl Session {
                 self.cut(directions)
             }
             Statement::Request { command, client, to } => {
-                let client = client.as_ref().map_or(Ok(resolve::USUAL_CLIENT), resolve::client)?;
-                let operation = resolve::operation(command)?;
-                let to = self.asked(to.as_ref())?;
-                self.act(Action::Request { client, operation, to })
+                self.send(command, client.as_ref(), to.as_ref())
             }
             Statement::Retry(client) => self.retry(client),
             Statement::Propose { proposer, value, round } => {
@@ -188,7 +187,7 @@ impl Session {
         let mut cluster = self.world().cluster().clone();
         let size = cluster.size();
         for word in words.iter().filter(|word| self.world().cluster().node(&word.text).is_none()) {
-            if cluster.size() >= usize::from(NODES_MAX) {
+            if cluster.running(None).len() >= usize::from(NODES_MAX) {
                 let message =
                     format!("there are {NODES_MAX} nodes already, and no more can be started");
                 return Err(word.error(message));
@@ -209,11 +208,7 @@ impl Session {
             NodeVerb::Resume => Action::Resume(node?),
             NodeVerb::Sync => Action::Sync(node?),
             NodeVerb::Heartbeat => return self.timeout(word, Some(&Word::new("heartbeat"))),
-            NodeVerb::Isolate => {
-                let node = node?;
-                let others = self.world().cluster().others(node);
-                return self.cut(others.flat_map(|peer| [(node, peer), (peer, node)]).collect());
-            }
+            NodeVerb::Isolate => return self.cut(resolve::around(self.world(), node?)),
             NodeVerb::Promote => self.admin(AdminRequest::Promote(node?), Vec::new())?,
             NodeVerb::Remove => self.admin(AdminRequest::Remove(node?), Vec::new())?,
             NodeVerb::Snapshot => Action::Snapshot(node?),
@@ -351,24 +346,33 @@ impl Session {
         self.act(Action::Cut(directions))
     }
 
-    /// The node that a client asks: the named one, or the present leader.
-    fn asked(&self, to: Option<&Word>) -> Result<NodeId, Diagnostic> {
+    /// A client asks the named node, or the present leader.
+    fn send(
+        &mut self,
+        command: &CommandText,
+        client: Option<&Word>,
+        to: Option<&Word>,
+    ) -> Result<(), Diagnostic> {
         let world = self.world();
-        match to {
+        let client = client
+            .map_or(Ok(resolve::USUAL_CLIENT), |word| resolve::client(world.cluster(), word))?;
+        let operation = resolve::operation(world, client, command)?;
+        let to = match to {
             Some(word) => node(world.cluster(), word),
-            None => world.leader().ok_or_else(|| {
+            None => world.usual_server(client).ok_or_else(|| {
                 let first = world.cluster().names().first().map_or("A", String::as_str);
                 Diagnostic::impossible(format!(
                     "no node leads, so say whom the client asks: request … to {first}"
                 ))
             }),
-        }
+        }?;
+        self.act(Action::Request { client, operation, to })
     }
 
     /// Retries a client's request at the present leader or, while nobody leads, at the node that it asked or was told
     /// to ask.
     fn retry(&mut self, word: &Word) -> Result<(), Diagnostic> {
-        let client = resolve::client(word)?;
+        let client = resolve::client(self.world().cluster(), word)?;
         self.act(Action::Retry { client, to: self.world().retry_target(client) })
     }
 }

@@ -3,13 +3,13 @@
 use crate::protocol::cluster::{ClientId, Cluster, NodeId};
 use crate::protocol::command::Operation;
 use crate::protocol::profile::Workload;
-use crate::scenario::command::CommandText;
+use crate::scenario::command::{CommandText, texts};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{Link, LinkEnd, Selector};
-use crate::scenario::statement::Statement;
+use crate::scenario::statement::{KUBECTL, Statement};
 use crate::scenario::word::{Word, unknown};
 use crate::sim::event::MessageLabel;
-use crate::sim::network::{CLIENT_KINDS, Endpoint};
+use crate::sim::network::{CLIENT_KINDS, CLIENT_NETWORK, Endpoint};
 use crate::sim::world::World;
 
 /// The client that asks when a line names none.
@@ -139,7 +139,7 @@ pub fn of_link(cluster: &Cluster, link: &Link) -> Result<Vec<(NodeId, NodeId)>, 
     let (from, to): (Vec<NodeId>, Vec<NodeId>) = (nodes(&link.from)?, nodes(&link.to)?);
     let mut directions = Vec::new();
     for a in &from {
-        for b in to.iter().filter(|b| *b != a) {
+        for b in to.iter().filter(|b| cluster.are_linked(*a, **b)) {
             directions.push((*a, *b));
             if link.both_ways {
                 directions.push((*b, *a));
@@ -147,12 +147,26 @@ pub fn of_link(cluster: &Cluster, link: &Link) -> Result<Vec<(NodeId, NodeId)>, 
         }
     }
     if directions.is_empty() {
-        return Err(Diagnostic::impossible(format!("{link} joins no two nodes")));
+        let which = if cluster.has_programs() { " that talk to each other" } else { "" };
+        return Err(Diagnostic::impossible(format!("{link} joins no two nodes{which}")));
     }
     Ok(directions)
 }
 
-/// The directions between groups; nodes not named form one further group.
+/// The directions from and to a node. A member stays within reach of clients that have no network.
+pub fn around(world: &World, node: NodeId) -> Vec<(NodeId, NodeId)> {
+    let cluster = world.cluster();
+    let has_network = |peer| {
+        world.settings().is_on(&CLIENT_NETWORK)
+            || cluster.program(node).is_some()
+            || cluster.program(peer).is_none()
+    };
+    let peers =
+        cluster.nodes().filter(|peer| cluster.are_linked(node, *peer) && has_network(*peer));
+    peers.flat_map(|peer| [(node, peer), (peer, node)]).collect()
+}
+
+/// The directions between groups. Members not named form one further group; programs not named reach all groups.
 pub fn between(
     cluster: &Cluster,
     groups: &[Vec<Word>],
@@ -164,11 +178,20 @@ pub fn between(
         }
     }
     let pairs = cluster.nodes().flat_map(|a| cluster.others(a).map(move |b| (a, b)));
+    let is_parted =
+        |node: NodeId| cluster.program(node).is_none() || group_of[node.index()] < groups.len();
+    let pairs = pairs.filter(|(a, b)| cluster.are_linked(*a, *b) && is_parted(*a) && is_parted(*b));
     Ok(pairs.filter(|(a, b)| group_of[a.index()] != group_of[b.index()]).collect())
 }
 
 /// The client that a word names.
-pub fn client(word: &Word) -> Result<ClientId, Diagnostic> {
+pub fn client(cluster: &Cluster, word: &Word) -> Result<ClientId, Diagnostic> {
+    if word.text == KUBECTL {
+        let lacking = || {
+            word.error("kubectl needs `set machine etcd` and `kubernetes nodes=2` in the set-up")
+        };
+        return cluster.client(ClientId::KUBECTL).map(|_| ClientId::KUBECTL).ok_or_else(lacking);
+    }
     client_of(&word.text).ok_or_else(|| {
         word.error(format!("\"{word}\" is not a client: clients are c1, c2 and so on"))
     })
@@ -180,10 +203,24 @@ fn client_of(text: &str) -> Option<ClientId> {
 }
 
 /// The operation that a client asks for.
-pub fn operation(command: &CommandText) -> Result<Operation, Diagnostic> {
-    match command {
-        CommandText::Operation(operation) => Ok(operation.clone()),
-        CommandText::Config(_) => {
+pub fn operation(
+    world: &World,
+    client: ClientId,
+    command: &CommandText,
+) -> Result<Operation, Diagnostic> {
+    match (command, world.protocol().service()) {
+(CommandText::Operation(operation), None) | (CommandText::Operation(operation @ Operation::Service(_)), _) => Ok(operation.clone()),
+(CommandText::Operation(short), Some(_)) => {
+ // It has lost its columns, and as a rule stands right behind `request` or `kubectl`.
+ let mut column = KUBECTL.len() as u32 + 2;
+ let word = |text: &str| { let word = Word { text: text.to_string(), column }; column = word.end() + 1; word };
+ operation(world, client, &CommandText::Words(short.to_string().split(' ').map(word).collect()))
+}
+(CommandText::Words(words), Some(service)) => service.parse(client, &texts(words)).map_err(|(place, message)| {
+ Diagnostic::at(words.get(place).map_or_else(|| words[place - 1].end(), |word| word.column), message)
+}),
+(CommandText::Words(words), None) => Err(words[0].error(format!("\"{command}\" is no command of the map: write key=value or get key, or `set machine etcd` in the set-up"))),
+        (CommandText::Config(_), _) => {
             Err(Diagnostic::invalid("no client asks for a configuration: use reconfigure"))
         }
     }

@@ -9,9 +9,10 @@ use crate::protocol::inspect::{
     BallotRow, Glyph, MemberGroup, MembersView, NodeView, PhaseView, Vocabulary,
 };
 use crate::protocol::profile::Workload;
+use crate::protocol::service::{Payload, Program};
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
-use crate::scenario::statement::Statement;
+use crate::scenario::statement::{KUBECTL, Statement};
 use crate::scenario::word::Word;
 use crate::sim::network::{Body, CLIENT_KINDS, Endpoint, Packet};
 use crate::sim::world::World;
@@ -23,8 +24,8 @@ use std::rc::Rc;
 pub struct Scene {
     /// The words of the protocol's paper for the things that every protocol has.
     pub vocabulary: Vocabulary,
-    /// True if a message can arrive twice: not on a connection.
-    pub can_duplicate: bool,
+    /// The service on top of the protocol, for its own stage.
+    pub service: Option<Payload>,
     /// The roles of its nodes, with the shapes that stand for them.
     pub roles: &'static [(Glyph, &'static str)],
     /// The source of its work.
@@ -39,8 +40,10 @@ pub struct Scene {
     pub messages: Vec<MessageScene>,
     /// The cut directions, by places of nodes.
     pub cuts: Vec<(usize, usize)>,
-    /// The clients that have asked, in order.
+    /// The clients that have asked, in order. Those of a service are nodes.
     pub clients: Vec<ClientScene>,
+    /// The number of commands that clients have asked for.
+    pub requests: u64,
     /// True if messages wait to be delivered by hand.
     pub network_manual: bool,
     /// True if timers wait to be fired by hand.
@@ -65,14 +68,19 @@ impl Scene {
         matches!(self.workload, Workload::Proposals(part) if node.part == Some(part))
     }
 
+    /// The nodes that are no programs.
+    pub fn members(&self) -> impl Iterator<Item = &NodeScene> {
+        self.nodes.iter().filter(|node| node.program.is_none())
+    }
+
+    /// The place of kubectl, where there is Kubernetes.
+    pub fn kubectl(&self) -> Option<usize> {
+        self.nodes.iter().position(|node| node.program.is_some() && node.name == KUBECTL)
+    }
+
     /// The names of the nodes.
     pub fn names(&self) -> Vec<String> {
         self.nodes.iter().map(|node| node.name.clone()).collect()
-    }
-
-    /// The number of commands that the clients have asked for.
-    pub fn requests(&self) -> u64 {
-        self.clients.iter().map(|client| client.sequence).sum()
     }
 
     /// The node that leads, by its place; in the highest epoch if there are several.
@@ -99,7 +107,7 @@ impl Scene {
     /// The number of nodes of each member role, in their order; where all nodes are alike, the number of nodes.
     pub fn parts(&self) -> Vec<(Option<&'static MemberRole>, usize)> {
         let mut parts: Vec<(Option<&'static MemberRole>, usize)> = Vec::new();
-        for node in &self.nodes {
+        for node in self.members() {
             match parts.last_mut().filter(|(part, _)| *part == node.part) {
                 Some((_, count)) => *count += 1,
                 None => parts.push((node.part, 1)),
@@ -135,7 +143,8 @@ impl Scene {
 
     /// True if this node can be asked.
     pub fn accepts_requests(&self, node: &NodeScene) -> bool {
-        self.workload == Workload::Requests || self.proposes(node)
+        let is_asked = node.program.is_none_or(|program| !program.commands.is_empty());
+        (self.workload == Workload::Requests && is_asked) || self.proposes(node)
     }
 }
 
@@ -149,6 +158,8 @@ pub struct NodeScene {
     pub name: String,
     /// Its member role, where nodes are not all alike.
     pub part: Option<&'static MemberRole>,
+    /// The program that it runs, if it is no member.
+    pub program: Option<&'static Program>,
     /// True if it runs.
     pub up: bool,
     /// True if its process is paused.
@@ -168,6 +179,13 @@ pub struct NodeScene {
 }
 
 impl NodeScene {
+    /// True for a client of a service that has done nothing, and to which nothing was done: pictures leave it out.
+    pub fn is_unused(&self) -> bool {
+        self.program.is_some()
+            && !self.paused
+            && self.view.as_ref().is_some_and(|view| view.doing.is_empty())
+    }
+
     /// True if it runs and leads.
     pub fn leads(&self) -> bool {
         self.view.as_ref().is_some_and(|view| view.leads)
@@ -200,6 +218,8 @@ pub struct MessageScene {
     pub to: MessageEnd,
     /// True if it answers another message.
     pub is_reply: bool,
+    /// True if it can arrive twice: not on a connection.
+    pub can_duplicate: bool,
     /// The term, ballot or epoch that it carries; 0 for a client's.
     pub epoch: Epoch,
     /// The field or two that matter most.
@@ -262,7 +282,10 @@ const GROUPS: usize = 3;
 /// The members as the node knows them that leads, or else the one in the highest epoch that runs. Two that lead may count
 /// different members: then both are shown.
 fn members(nodes: &[NodeScene]) -> Option<MembersView> {
-    let views = nodes.iter().filter_map(|node| Some((&node.name, node.view.as_ref()?)));
+    let views = nodes
+        .iter()
+        .filter(|node| node.program.is_none())
+        .filter_map(|node| Some((&node.name, node.view.as_ref()?)));
     let rank = |view: &NodeView| (view.leads, view.glyph == Glyph::Diamond, view.epoch);
     let (name, latest) = views.clone().max_by_key(|(_, view)| rank(view))?;
     let mut members = latest.members.clone()?;
@@ -275,7 +298,7 @@ fn members(nodes: &[NodeScene]) -> Option<MembersView> {
         let titled = |name: &str, groups: &[MemberGroup]| -> Vec<MemberGroup> {
             let title = |group: &MemberGroup| match groups.len() {
                 1 => format!("As {name} counts"),
-                _ => format!("{name}: {}", group.title.to_lowercase()),
+                _ => format!("{name}: {}", group.title.to_ascii_lowercase()),
             };
             groups.iter().map(|it| MemberGroup { title: title(it), ..it.clone() }).collect()
         };
@@ -290,19 +313,22 @@ fn members(nodes: &[NodeScene]) -> Option<MembersView> {
 
 /// The scene of a world; `has_changes` is true if its members change at some time.
 pub fn scene(world: &World, has_changes: bool) -> Scene {
-    let clients = world.clients().iter().map(|(id, client)| ClientScene {
-        name: id.to_string(),
-        sequence: client.sequence,
-        command: client.operation.to_string(),
-        heard: client.heard.as_ref().map(heard),
-    });
+    let clients =
+        world.clients().iter().filter(|_| !world.cluster().has_programs()).map(|(id, client)| {
+            ClientScene {
+                name: id.to_string(),
+                sequence: client.sequence,
+                command: client.operation.to_string(),
+                heard: client.heard.as_ref().map(heard),
+            }
+        });
     let (ballots, lower_ballots) = world.ballots(BALLOTS);
     let (says, claim) = world.headline();
     let nodes: Vec<NodeScene> =
         world.cluster().nodes().map(|node| node_scene(world, node)).collect();
     Scene {
         vocabulary: world.protocol().profile().vocabulary,
-        can_duplicate: !world.is_stream(),
+        service: world.service_view(),
         roles: world.protocol().profile().roles,
         workload: world.protocol().profile().workload,
         step: world.steps(),
@@ -312,6 +338,7 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
         messages: world.in_flight().iter().map(|packet| message_scene(world, packet)).collect(),
         cuts: world.links().cuts().map(|(from, to)| (from.index(), to.index())).collect(),
         clients: clients.collect(),
+        requests: world.clients().iter().map(|(_, client)| client.sequence).sum(),
         network_manual: world.network_manual(),
         timers_manual: world.timers_manual(),
         headline: fill(says, &claim.facts),
@@ -332,6 +359,7 @@ fn node_scene(world: &World, node: NodeId) -> NodeScene {
     NodeScene {
         name: world.cluster().name(node).to_string(),
         part: world.cluster().role(node),
+        program: world.cluster().program(node),
         up: host.process.is_some(),
         paused: host.paused,
         synced: host.disk.is_synced(),
@@ -366,7 +394,21 @@ fn message_scene(world: &World, packet: &Packet) -> MessageScene {
         Body::Request { .. } | Body::Reply { .. } => summary.clone(),
     };
     let (number, sent, due) = (packet.number, packet.sent, packet.due);
-    MessageScene { number, kind, from, to, is_reply, epoch, summary, word, fields, sent, due }
+    let can_duplicate = !world.arrives_once(packet);
+    MessageScene {
+        number,
+        kind,
+        from,
+        to,
+        is_reply,
+        can_duplicate,
+        epoch,
+        summary,
+        word,
+        fields,
+        sent,
+        due,
+    }
 }
 
 /// The field or two of a message that matter most.
@@ -394,6 +436,7 @@ pub(super) fn end(endpoint: Endpoint) -> MessageEnd {
 pub(super) fn heard(reply: &Reply) -> String {
     match reply {
         Reply::Done => "done".to_string(),
+        Reply::Service(answer) => answer.to_string(),
         Reply::Value(Some(value)) => value.clone(),
         Reply::Value(None) | Reply::NotLeader(_) => "none".to_string(),
     }

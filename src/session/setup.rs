@@ -3,18 +3,20 @@
 use super::Session;
 use super::facts::unknown_among;
 use super::resolve::node;
+use crate::catalog::{SERVICES, find_protocol};
 use crate::protocol::Given;
 use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
 use crate::protocol::erased::{AnyProtocol, AnyStable};
 use crate::protocol::options::{OptionSpec, Settings};
 use crate::protocol::rule::Rule;
-use crate::protocols::{PROTOCOLS, find_protocol};
+use crate::protocol::service::Program;
+use crate::protocols::{PROTOCOLS, ProtocolEntry};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{self, GivenValue, Members};
-use crate::scenario::statement::{Place, Scenario, Statement};
+use crate::scenario::statement::{MACHINE, MAP, Place, Scenario, Statement};
 use crate::scenario::word::{Mode, Switch, Word, did_you_mean, unknown};
 use crate::sim::network;
-use crate::sim::world::{Breach, Setup, World, check_order};
+use crate::sim::world::{Breach, Setup, World, check_setting};
 use litemap::LiteMap;
 use std::fmt::Write;
 
@@ -26,10 +28,24 @@ impl Session {
     /// An error carries its line.
     pub fn open(scenario: &Scenario) -> Result<Session, Diagnostic> {
         let (line, cluster) = cluster_line(scenario)?;
-        let protocol = protocol(cluster).map_err(|error| error.on_line(line))?;
-        let cluster = nodes(protocol, cluster).map_err(|error| error.on_line(line))?;
-        let parsed = ParsedSetup::read(protocol, cluster, scenario)?;
-        let mut setup = Setup::new(protocol, parsed.cluster.clone());
+        let protocol = protocol(scenario, line, &cluster.protocol)?;
+        let members = nodes(protocol, cluster).map_err(|error| error.on_line(line))?;
+        let mut setup = Setup::new(protocol, members);
+        for (line, statement) in set_up(scenario) {
+            if let Statement::Kubernetes(counts) = statement {
+                setup.components =
+                    components(protocol, counts).map_err(|error| error.on_line(line))?;
+            }
+        }
+        let all = setup.nodes();
+        if let Some(twice) = all.nodes().find(|node| all.node(all.name(*node)) != Some(*node)) {
+            let message = format!(
+                "{} is the name of a program here: give the member another one",
+                all.name(twice)
+            );
+            return Err(Diagnostic::invalid(message).on_line(line));
+        }
+        let parsed = ParsedSetup::read(protocol, all, scenario)?;
         setup.seed = parsed.seed;
         setup.options = parsed.options;
         setup.rules_off = parsed.rules_off;
@@ -82,14 +98,67 @@ fn cluster_line(scenario: &Scenario) -> Result<(u32, &phrase::ClusterSpec), Diag
     })
 }
 
-fn protocol(cluster: &phrase::ClusterSpec) -> Result<&'static dyn AnyProtocol, Diagnostic> {
-    let name = &cluster.protocol;
-    let Some(entry) = find_protocol(&name.text) else {
+/// The protocol with the name on this line, or the service that the scenario runs on it.
+fn protocol(
+    scenario: &Scenario,
+    line: u32,
+    name: &Word,
+) -> Result<&'static dyn AnyProtocol, Diagnostic> {
+    let Some(named) = find_protocol(&name.text) else {
         let names: Vec<&str> = PROTOCOLS.iter().map(|entry| entry.name).collect();
-        return Err(name.error(unknown("protocol", &name.text, &names)));
+        return Err(name.error(unknown("protocol", &name.text, &names)).on_line(line));
     };
-    let missing = || name.error(format!("the code of {} is not here yet", entry.title));
+    let entry = match set_up(scenario).filter_map(|(line, it)| Some((line, it.machine()?))).last() {
+        Some((line, machine)) => with_machine(named.on.unwrap_or(named.name), &machine.text)
+            .map_err(|message| machine.error(message).on_line(line))?,
+        None => named,
+    };
+    let missing =
+        || name.error(format!("the code of {} is not here yet", entry.title)).on_line(line);
     entry.protocol().ok_or_else(missing)
+}
+
+/// What runs if a protocol drives this machine.
+pub fn with_machine(protocol: &str, machine: &str) -> Result<&'static ProtocolEntry, String> {
+    match find_protocol(if machine == MAP { protocol } else { machine }) {
+        Some(entry) if machine == MAP || entry.on == Some(protocol) => Ok(entry),
+        Some(ProtocolEntry { on: Some(on), .. }) => {
+            Err(format!("{machine} runs on {on}: write `cluster {on} 3`"))
+        }
+        _ => {
+            let names: Vec<&str> =
+                [MAP].into_iter().chain(SERVICES.iter().map(|it| it.name)).collect();
+            Err(unknown("machine", machine, &names))
+        }
+    }
+}
+
+/// So many of each component of Kubernetes as a line says; where it says nothing, as many as usual.
+fn components(
+    protocol: &dyn AnyProtocol,
+    said: &[(Word, u8)],
+) -> Result<Vec<(&'static Program, u8)>, Diagnostic> {
+    let kinds = protocol.profile().components;
+    if kinds.is_empty() {
+        return Err(Diagnostic::invalid(
+            "Kubernetes runs on etcd: write `cluster raft 3` and `set machine etcd`",
+        ));
+    }
+    let mut all: Vec<_> = kinds.iter().map(|kind| (*kind, kind.usual)).collect();
+    for (name, count) in said {
+        match all.iter_mut().find(|(kind, _)| kind.plural == name.text) {
+            Some((kind, number)) if (1..=kind.most).contains(count) => *number = *count,
+            Some((kind, _)) => {
+                return Err(name.error(format!("there are 1 to {} {name}", kind.most)));
+            }
+            None => {
+                let names: Vec<&str> =
+                    kinds.iter().map(|it| it.plural).filter(|it| !it.is_empty()).collect();
+                return Err(name.error(unknown("component", &name.text, &names)));
+            }
+        }
+    }
+    Ok(all)
 }
 
 /// The set-up lines, read.
@@ -145,10 +214,10 @@ impl<'s> ParsedSetup<'s> {
     fn take(&mut self, line: u32, statement: &'s Statement) -> Result<(), Diagnostic> {
         match statement {
             Statement::Seed(seed) => self.seed = *seed,
-            Statement::Set { option, value } => {
+            Statement::Set { option, value } if statement.machine().is_none() => {
                 let options = self.settings.iter().map(|(spec, _)| spec);
                 check_option(options, option)?;
-                check_order(self.kind, &self.rules_off, &option.text, &value.text)
+                check_setting(self.kind, &self.rules_off, &option.text, &value.text)
                     .and_then(|()| self.settings.set(&option.text, &value.text))
                     .map_err(|message| value.error(message))?;
                 self.options.push((option.text.clone(), value.text.clone()));
@@ -167,7 +236,11 @@ impl<'s> ParsedSetup<'s> {
                 }
             }
             Statement::Given { node: whose, values } => {
-                self.given.push((line, node(&self.cluster, whose)?, values));
+                let node = node(&self.cluster, whose)?;
+                if self.cluster.program(node).is_some() {
+                    return Err(whose.error(format!("{whose} keeps nothing on a disk")));
+                }
+                self.given.push((line, node, values));
             }
             _ => {}
         }
@@ -238,7 +311,7 @@ pub fn check_option<'c>(
     if names.contains(&option.text.as_str()) {
         return Ok(());
     }
-    let meant = did_you_mean(&option.text, names);
+    let meant = did_you_mean(&option.text, [&names[..], &[MACHINE]].concat());
     Err(option.error(format!("unknown option \"{option}\"{meant}")))
 }
 

@@ -106,6 +106,16 @@ pub fn space_time(history: &History, from: u64, to: u64) -> SpaceTime {
     if weaver.weave.names.is_empty() {
         weaver.begin(history.world());
     }
+    // The last nodes are clients. Those that take no part here need no lane.
+    let SpaceTime { names, before, steps, messages, .. } = &mut weaver.weave;
+    while let Some(last) = before.len().checked_sub(1)
+        && before[last].role == "client"
+        && steps.iter().all(|event| event.node != last)
+        && messages.iter().all(|it| ![&it.from, &it.to].contains(&&MessageEnd::Node(last)))
+    {
+        names.pop();
+        before.pop();
+    }
     weaver.weave
 }
 
@@ -307,7 +317,7 @@ fn label(
     }
     let is_new = before.is_none_or(|before| before.role != after.role);
     match after.figure {
-        Some(figure) if is_new && figure != Glyph::Circle => {
+        Some(figure) if is_new && !matches!(figure, Glyph::Circle | Glyph::Box) => {
             let number = world
                 .protocol()
                 .profile()

@@ -42,6 +42,15 @@ pub fn scenario(short: &ShrunkRun, failure: Failure) -> String {
 fn set_up(setup: &Setup) -> Vec<String> {
     let mut lines =
         vec![format!("cluster {} {}", setup.protocol.profile().name, setup.cluster.members())];
+    if !setup.components.is_empty() {
+        let counted = setup.components.iter().filter(|(kind, _)| !kind.plural.is_empty());
+        lines.push(
+            Statement::Kubernetes(
+                counted.map(|(kind, count)| (Word::new(kind.plural), *count)).collect(),
+            )
+            .to_string(),
+        );
+    }
     if setup.seed != 1 {
         lines.push(format!("seed {}", setup.seed));
     }
@@ -61,6 +70,7 @@ fn expectation(failure: Failure) -> String {
         Failure::Recovery(Missing::Leader) => "expect leader != none".to_string(),
         Failure::Recovery(Missing::Answer) => format!("expect not waiting contains {CLIENT}"),
         Failure::Recovery(Missing::Copy) => format!("expect all.state[{key}] = {value}"),
+        Failure::Recovery(Missing::Convergence) => "expect converged".to_string(),
         Failure::Recovery(Missing::Decision) => "expect all.learned != none".to_string(),
     }
 }

@@ -11,8 +11,10 @@ use super::lab_host::HostProp;
 use super::location;
 use super::page::Page;
 use super::route::Route;
+use crate::catalog::find_protocol;
 use crate::lesson::course::lessons;
-use crate::protocols::{Missing, ProtocolEntry, find_protocol};
+use crate::protocols::{Missing, ProtocolEntry};
+use crate::render::stage;
 use gloo_events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -185,7 +187,7 @@ fn page_of(page: &Page, route: &Route) -> Page {
 /// Fetches the code of a place: that of its protocol, or the chunk that draws it.
 pub async fn fetch(route: &Route) -> Result<Option<(Chunk, Came)>, Missing> {
     if let Some(entry) = wanted(route) {
-        entry.fetch().await?;
+        stage::fetch(entry).await?;
     }
     match chunk(route) {
         Some(chunk) => Ok(Some((chunk, chunk.fetch().await?))),

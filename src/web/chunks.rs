@@ -12,7 +12,8 @@ use super::lab::state::LabState;
 use super::page::Page;
 use super::present::Presents;
 use super::views::Look;
-use crate::protocols::{Missing, ProtocolEntry, find_protocol};
+use crate::catalog::find_protocol;
+use crate::protocols::{Missing, ProtocolEntry};
 use crate::scenario::parse::parse;
 use std::pin::Pin;
 use yew::prelude::*;
@@ -91,7 +92,7 @@ chunks! {
 /// The protocols that a scenario or a comparison names and whose code is yet to be fetched.
 pub fn lacking_protocols(text: &str) -> Vec<&'static ProtocolEntry> {
     let scenario = parse(text).unwrap_or_default();
-    let entries = scenario.protocols().filter_map(find_protocol);
+    let entries = scenario.protocols().into_iter().filter_map(find_protocol);
     entries.filter(|entry| entry.protocol().is_none()).collect()
 }
 

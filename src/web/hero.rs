@@ -1,9 +1,10 @@
 //! The cluster of the start page: how it begins, and its picture for the time before the program is here.
 
 use super::lab::state::{LabState, SEED};
+use crate::catalog::find_protocol;
 use crate::protocol::command::Operation;
 use crate::protocol::time::Micros;
-use crate::protocols::{ProtocolEntry, find_protocol};
+use crate::protocols::ProtocolEntry;
 use crate::render::layout::Beside;
 use crate::render::stage::{Seen, StageParams};
 use crate::render::{Form, Frame, Shape, svg};
@@ -26,7 +27,7 @@ pub fn open() -> Result<LabState, String> {
     let protocol = protocol.ok_or_else(|| format!("There is no protocol {HERO}."))?;
     let mut state = LabState::fresh(protocol, SEED, &[])?;
     let is_begun = |scene: &Scene| {
-        scene.requests() > WRITES
+        scene.requests > WRITES
             && scene.count.as_ref().is_some_and(|count| count.counted().len() == 1)
     };
     while !is_begun(&state.run.session().scene())
@@ -51,7 +52,7 @@ pub fn send_request(state: &mut LabState) {
 /// Sends the next request if it is due; true if it did.
 fn ask(state: &mut LabState) -> bool {
     let scene = state.run.session().scene();
-    let asked = scene.requests();
+    let asked = scene.requests;
     let is_due = scene.now.0 / ASK_EVERY.0 > asked;
     let (key, value) = ("x".to_string(), (asked % 9 + 1).to_string());
     scene.leader().is_some()

@@ -10,8 +10,9 @@ use super::learn::{continue_link, course_overview};
 use super::page::Page;
 use super::widgets::header::brand;
 use super::widgets::icon::{self, icon};
+use crate::catalog;
 use crate::protocol::headline::capitalised;
-use crate::protocols::{PROTOCOLS, ProtocolEntry};
+use crate::protocols::ProtocolEntry;
 use crate::render::layout::Beside;
 use yew::prelude::*;
 
@@ -138,19 +139,19 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
                 <h2 id="labs">{ "Open a lab and break things" }</h2>
                 <p class="mid">{ "Real nodes, a simulated network. Step back at any time, and try it another way." }</p>
                 <ul class="cards">
-                    { for PROTOCOLS.iter().map(lab) }
+                    { for catalog::entries().map(lab) }
                     { card("#/compare".to_string(), COLUMNS, "Compare", "One script and one seed, run by several protocols on one clock.") }
                 </ul>
             </section>
             <ul class="quarter" aria-label="Only here">
                 { way("#/lab/zab?scenario=new-epoch", "A new leader learns first.", "ZAB, under ZooKeeper") }
                 { way("#/lab/raft?scenario=figure-8", "On a majority, and lost all the same.", "Raft, Figure 8") }
-                { way("#/lab/paxos?scenario=duel", "Two proposers, and no decision.", "Basic Paxos") }
+                { way("#/lab/etcd?scenario=kubectl-apply", "Created means committed.", "etcd, under Kubernetes") }
                 { way("#/compare/half-finished-write", "One crash, three answers.", "Raft, Multi-Paxos and ZAB on one clock") }
             </ul>
             <ul class="quarter tools" aria-label="Tools">
                 { way("#/studio", "Put it into your docs", "A line of HTML") }
-                { way("#/learn", "Teach with it", "27 lessons, five hours; P presents any of them") }
+                { way("#/learn", "Teach with it", "29 lessons, five hours; P presents any of them") }
             </ul>
         </main>
     }

@@ -17,8 +17,10 @@ use super::lesson_source::LessonSource;
 use super::link::quotable;
 use super::page::Page;
 use super::route::no_protocol;
+use crate::catalog::find_protocol;
 use crate::lesson::{Block, Lesson};
-use crate::protocols::{ProtocolEntry, find_protocol};
+use crate::protocols::ProtocolEntry;
+use crate::render::stage;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use course::List;
@@ -186,7 +188,7 @@ impl Learn {
                 }
             }
             Ok(entry) => ctx.link().send_future(async move {
-                let came = entry.fetch().await;
+                let came = stage::fetch(entry).await;
                 Message::Code(
                     came.map_err(|_| format!("The code of {} could not be fetched.", entry.title)),
                 )
@@ -210,6 +212,6 @@ fn protocol(lesson: &Lesson, part: usize) -> Result<&'static ProtocolEntry, Stri
     };
     let scenario = parse(text)
         .map_err(|errors| errors.iter().map(Diagnostic::sentence).collect::<String>())?;
-    let name = scenario.protocols().next().unwrap_or_default();
+    let name = scenario.protocols().pop().unwrap_or_default();
     find_protocol(name).ok_or_else(|| no_protocol(name).unwrap_or_default())
 }

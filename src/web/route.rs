@@ -1,7 +1,7 @@
 //! Addresses: the part after the `#`, and the place that it names.
 
 use super::link::quotable;
-use crate::protocols::find_protocol;
+use crate::catalog::find_protocol;
 
 /// A place of the page.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -14,6 +14,7 @@ use super::link::{Link, Source, TEXT_MAX};
 use super::route::Route;
 use super::{files, location};
 use crate::protocols::{Missing, ProtocolEntry};
+use crate::render::stage;
 use gloo_timers::future::TimeoutFuture;
 use std::pin::Pin;
 use web_sys::File;
@@ -146,7 +147,7 @@ fn lacking(text: &str) -> Option<&'static ProtocolEntry> {
 /// Fetches the code of a protocol, and then does the same task again.
 fn fetched(entry: &'static ProtocolEntry, again: Task) -> Option<Next> {
     then(async move {
-        match entry.fetch().await {
+        match stage::fetch(entry).await {
             Ok(()) => again,
             Err(Missing) => Task::Failed(entry.title),
         }

@@ -1,7 +1,7 @@
 //! The files that are fetched until a lab can be used, and the page's answer when one does not come.
 
+use quorarium::catalog;
 use quorarium::presets;
-use quorarium::protocols::PROTOCOLS;
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;
@@ -16,7 +16,12 @@ fn weights() -> Vec<Weight> {
 #[test]
 fn every_lab_and_the_fonts_stay_under_their_caps() {
     let weights = weights();
-    assert_eq!(size::labs(&weights).len(), PROTOCOLS.len(), "{}", size::report(&weights));
+    assert_eq!(
+        size::labs(&weights).len(),
+        catalog::entries().count(),
+        "{}",
+        size::report(&weights)
+    );
     assert!(!size::is_over(&weights), "{}", size::report(&weights));
 }
 

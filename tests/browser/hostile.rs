@@ -5,7 +5,8 @@
 mod noise;
 
 use noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
-use quorarium::protocols::{PROTOCOLS, find_protocol};
+use quorarium::catalog::find_protocol;
+use quorarium::protocols::PROTOCOLS;
 use quorarium::web::embed::options::{Options, Subject, is_lesson};
 use quorarium::web::link::Link;
 use quorarium::web::route::Route;

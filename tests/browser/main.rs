@@ -20,6 +20,7 @@ mod download;
 mod drawn;
 mod element;
 mod embed;
+mod etcd;
 mod fault_table;
 mod faults;
 mod gestures;

@@ -18,7 +18,7 @@ type Figure = (String, f64);
 /// Runs both benches, weighs the page, and prints the figures.
 pub fn bench(project: &Project) -> Result<()> {
     install::wasm_target()?;
-    install::browser_tools(install::FOR_CHROMIUM)?;
+    install::tools(install::FOR_CHROMIUM)?;
     build::build(project, Profile::Release)?;
     let native = figures(project.cargo().args(["bench", "-p", "quorarium", "--bench", "engine"]))?;
     let chromium = figures(

@@ -60,7 +60,7 @@ pub fn packages(folder: &Path) -> Result<()> {
         .with_context(|| format!("the tests need the packages of {}", folder.display()))
 }
 
-/// A program that the browser tests need, under any of its names.
+/// A program that tests need, under any of its names.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Tool {
     Chromium,
@@ -70,6 +70,7 @@ pub enum Tool {
     Firefox,
     WebKitDriver,
     Xvfb,
+    Etcd,
 }
 
 impl Tool {
@@ -82,6 +83,7 @@ impl Tool {
             Tool::Firefox => "Firefox",
             Tool::WebKitDriver => "WebKitWebDriver with WebKitGTK's MiniBrowser",
             Tool::Xvfb => "Xvfb",
+            Tool::Etcd => "etcd",
         }
     }
 
@@ -101,6 +103,7 @@ impl Tool {
             Tool::Firefox => &["firefox", "firefox-esr"],
             Tool::WebKitDriver => &["WebKitWebDriver"],
             Tool::Xvfb => &["Xvfb"],
+            Tool::Etcd => &["etcd"],
         };
         names.iter().any(|name| on_path(name).is_some())
     }
@@ -118,7 +121,7 @@ struct Manager {
     refresh: &'static [&'static str],
     install: &'static [&'static str],
     /// The package of each tool, in their order; a tool without a name is to be installed by hand.
-    packages: [&'static str; 7],
+    packages: [&'static str; 8],
     needs_root: bool,
 }
 
@@ -135,6 +138,7 @@ const MANAGERS: [Manager; 4] = [
             "firefox-esr",
             "webkit2gtk-driver",
             "xvfb",
+            "etcd-server",
         ],
         needs_root: true,
     },
@@ -142,33 +146,33 @@ const MANAGERS: [Manager; 4] = [
         program: "dnf",
         refresh: &[],
         install: &["install", "-y"],
-        packages: ["chromium", "chromedriver", "nodejs", "nodejs-npm", "firefox", "", ""],
+        packages: ["chromium", "chromedriver", "nodejs", "nodejs-npm", "firefox", "", "", "etcd"],
         needs_root: true,
     },
     Manager {
         program: "pacman",
         refresh: &[],
         install: &["-Sy", "--noconfirm", "--needed"],
-        packages: ["chromium", "chromium", "nodejs", "npm", "firefox", "", ""],
+        packages: ["chromium", "chromium", "nodejs", "npm", "firefox", "", "", ""],
         needs_root: true,
     },
     Manager {
         program: "brew",
         refresh: &[],
         install: &["install"],
-        packages: ["chromium", "chromedriver", "node", "node", "firefox", "", ""],
+        packages: ["chromium", "chromedriver", "node", "node", "firefox", "", "", "etcd"],
         needs_root: false,
     },
 ];
 
 /// Installs those of these tools that are missing.
-pub fn browser_tools(tools: &[Tool]) -> Result<()> {
+pub fn tools(tools: &[Tool]) -> Result<()> {
     let missing = missing(tools);
     if missing.is_empty() {
         return Ok(());
     }
     let names = missing.iter().map(|tool| tool.name()).collect::<Vec<_>>().join(", ");
-    println!("missing for the tests in a browser: {names}");
+    println!("missing for the tests: {names}");
     let advice = format!("install {names}, on the path, and run this again");
     let Some(manager) = MANAGERS.iter().find(|manager| on_path(manager.program).is_some()) else {
         bail!("{advice} (no package manager that xtask knows is here)");

@@ -19,16 +19,23 @@ const unpack = bytes => {
 };
 
 const pieces = {};
+const instantiate = async file => {
+  const answer = await fetch(new URL(file, import.meta.url));
+  if (!answer.ok) throw new TypeError(`${file}: ${answer.status}`);
+  for (const [name, bytes] of unpack(await answer.arrayBuffer())) {
+    await (pieces[name] ??= WebAssembly.instantiate(bytes, shared()));
+  }
+};
+
+// Several functions may lie in one file, which is fetched once, unless that fails.
+const files = {};
 const load = file => async (callback, data) => {
   let came = true;
   try {
-    const answer = await fetch(new URL(file, import.meta.url));
-    if (!answer.ok) throw new TypeError(`${file}: ${answer.status}`);
-    for (const [name, bytes] of unpack(await answer.arrayBuffer())) {
-      await (pieces[name] ??= WebAssembly.instantiate(bytes, shared()));
-    }
+    await (files[file] ??= instantiate(file));
   } catch (error) {
     console.error(error);
+    delete files[file];
     came = false;
   }
   shared().__wasm_split.__indirect_function_table.get(callback)(data, came);

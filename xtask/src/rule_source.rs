@@ -23,10 +23,13 @@ pub struct Excerpt {
     pub text: String,
 }
 
-/// The names of all protocols: the folders of `engine/src/protocols`.
+/// The folders in which each protocol and each service has one of its own.
+const FOLDERS: [&str; 2] = ["engine/src/protocols", "src/services"];
+
+/// The names of all protocols and services.
 pub fn protocols(root: &Path) -> io::Result<Vec<String>> {
     let mut names = Vec::new();
-    for entry in fs::read_dir(root.join("engine/src/protocols"))? {
+    for entry in fs::read_dir(root.join(FOLDERS[0]))?.chain(fs::read_dir(root.join(FOLDERS[1]))?) {
         let path = entry?.path();
         if path.is_dir() {
             names.extend(path.file_name().map(|name| name.to_string_lossy().into_owned()));
@@ -38,15 +41,29 @@ pub fn protocols(root: &Path) -> io::Result<Vec<String>> {
 
 /// The place of every rule of a protocol that is cited somewhere, by the rule's id.
 pub fn of_protocol(root: &Path, module: &str) -> io::Result<BTreeMap<String, Excerpt>> {
-    let folder = root.join("engine/src/protocols").join(module);
+    let Ok(service) = fs::read_to_string(root.join(FOLDERS[1]).join(module).with_extension("rs"))
+    else {
+        return of_folder(root, &root.join(FOLDERS[0]).join(module));
+    };
+    // A service has the rules of its protocol too.
+    let below = service.split_once("const ON:").and_then(|(_, rest)| rest.split('"').nth(1));
+    let mut all =
+        of_protocol(root, below.ok_or_else(|| io::Error::other("it names no protocol"))?)?;
+    all.extend(of_folder(root, &root.join(FOLDERS[1]).join(module))?);
+    Ok(all)
+}
+
+fn of_folder(root: &Path, folder: &Path) -> io::Result<BTreeMap<String, Excerpt>> {
     let mut paths = Vec::new();
-    rust_files(&folder, &mut paths)?;
+    rust_files(folder, &mut paths)?;
     paths.sort();
     let mut rules = Vec::new();
     let mut files = Vec::new();
     for path in paths {
         let text = fs::read_to_string(&path)?;
         if path.file_name().is_some_and(|name| name == "rules.rs") {
+            let module =
+                path.parent().and_then(Path::file_name).unwrap_or_default().to_string_lossy();
             rules.extend(rules_in(&text, &module.replace('_', "-")));
         } else {
             let name =

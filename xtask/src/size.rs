@@ -12,6 +12,12 @@ use flate2::write::GzEncoder;
 
 /// The most that is fetched until a lab can be acted in, without fonts, under brotli, in bytes.
 pub const CAP: u64 = 400 * 1024;
+/// What a service on top of a protocol may add to that, in bytes.
+pub const SERVICE_CAP: u64 = 60 * 1024;
+
+/// The services, each with the protocol whose file it needs too.
+const SERVICES: [(&str, &str); 1] = [("etcd", "raft")];
+
 /// The most that all fonts together may weigh, in bytes.
 pub const FONT_CAP: u64 = 60 * 1024;
 /// The most that the script for other people's pages may weigh, under gzip, in bytes.
@@ -73,18 +79,27 @@ pub struct Totals {
 
 /// True if something weighs more than it may.
 pub fn is_over(weights: &[Weight]) -> bool {
-    totals(weights).fonts > FONT_CAP || labs(weights).iter().any(|(_, bytes)| *bytes > CAP)
+    totals(weights).fonts > FONT_CAP || labs(weights).iter().any(|(name, bytes)| *bytes > cap(name))
+}
+
+fn protocol_below(name: &str) -> Option<&'static str> {
+    SERVICES.iter().find(|(service, _)| *service == name).map(|(_, protocol)| *protocol)
+}
+
+fn cap(lab: &str) -> u64 {
+    CAP + protocol_below(lab).map_or(0, |_| SERVICE_CAP)
 }
 
 /// For every protocol the bytes that are fetched until its lab can be acted in: the program and the protocol's own
 /// file.
 pub fn labs(weights: &[Weight]) -> Vec<(&str, u64)> {
     let first = totals(weights).first;
-    let lab = |name: &str| {
+    let own = |name: &str| {
         let file = format!("{}{}-", LATER[0], name.replace('-', "_"));
         let own = weights.iter().filter(|weight| weight.path.starts_with(&file));
-        first + own.map(|weight| weight.brotli).sum::<u64>()
+        own.map(|weight| weight.brotli).sum::<u64>()
     };
+    let lab = |name: &str| first + own(name) + protocol_below(name).map_or(0, own);
     let sources = weights.iter().filter_map(|weight| weight.path.strip_prefix(SOURCES));
     sources.filter_map(|file| file.strip_suffix(".json")).map(|name| (name, lab(name))).collect()
 }
@@ -116,7 +131,11 @@ pub fn report(weights: &[Weight]) -> String {
     let Totals { first, later, fonts, embed } = totals(weights);
     lines.push_str(&total_line("program, without fonts", first, None));
     for (name, bytes) in labs(weights) {
-        lines.push_str(&total_line(&format!("until the lab of {name} acts"), bytes, Some(CAP)));
+        lines.push_str(&total_line(
+            &format!("until the lab of {name} acts"),
+            bytes,
+            Some(cap(name)),
+        ));
     }
     lines.push_str(&total_line("fonts", fonts, Some(FONT_CAP)));
     lines.push_str(&total_line("all that is fetched later", later, None));

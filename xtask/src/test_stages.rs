@@ -17,10 +17,11 @@ struct Stage {
 }
 
 /// Cheap and telling stages come first: a run stops at the first that fails.
-const STAGES: [Stage; 8] = [
+const STAGES: [Stage; 9] = [
     Stage { name: "format", work: format },
     Stage { name: "clippy", work: clippy },
     Stage { name: "native", work: native },
+    Stage { name: "real", work: real },
     Stage { name: "page", work: page },
     Stage { name: "types", work: types::check },
     Stage { name: "wasm", work: wasm },
@@ -100,7 +101,7 @@ fn clippy(project: &Project) -> Result<()> {
     lint(project, &["-p", "quorarium-engine", "--all-targets"])?;
     lint(project, &["-p", "mdbook-quorarium", "--all-targets"])?;
     // "All" leaves out those that are run by name only.
-    let by_name = ["browser", "wasm", "bench_page"].map(|name| ["--test", name]).concat();
+    let by_name = ["browser", "real", "wasm", "bench_page"].map(|name| ["--test", name]).concat();
     lint(project, &[&["-p", "quorarium"], &by_name[..]].concat())?;
     let wasm = ["-p", "quorarium", "--target", WASM];
     lint(project, &[&wasm[..], &["--lib", "--bins", "--test", "wasm"]].concat())?;
@@ -123,13 +124,22 @@ fn native(project: &Project) -> Result<()> {
     Ok(())
 }
 
+/// Our machines beside the real programs. Not every system has these.
+fn real(project: &Project) -> Result<()> {
+    if let Err(error) = install::tools(&[install::Tool::Etcd]) {
+        println!("SKIPPED: our etcd was NOT compared with the real one: {error:#}");
+        return Ok(());
+    }
+    run(project.cargo().args(["test", "-p", "quorarium", "--test", "real", "--", "--nocapture"]))
+}
+
 fn page(project: &Project) -> Result<()> {
     build::build(project, Profile::Release)
 }
 
 fn wasm(project: &Project) -> Result<()> {
     install::wasm_target()?;
-    install::browser_tools(install::FOR_CHROMIUM)?;
+    install::tools(install::FOR_CHROMIUM)?;
     run(project
         .cargo()
         .args(["test", "-p", "quorarium", "--target", WASM])
@@ -139,19 +149,19 @@ fn wasm(project: &Project) -> Result<()> {
 }
 
 fn browser(project: &Project) -> Result<()> {
-    install::browser_tools(install::FOR_CHROMIUM)?;
+    install::tools(install::FOR_CHROMIUM)?;
     test_in(project, &[], &[])
 }
 
 fn firefox(project: &Project) -> Result<()> {
-    install::browser_tools(install::FOR_FIREFOX)?;
+    install::tools(install::FOR_FIREFOX)?;
     let driver = install::geckodriver(project)?;
     let variables = [("TEST_BROWSER", "firefox".as_ref()), ("GECKODRIVER", driver.as_os_str())];
     test_in(project, &SHORTER_HALF, &variables)
 }
 
 fn webkit(project: &Project) -> Result<()> {
-    install::browser_tools(install::FOR_WEBKIT)?;
+    install::tools(install::FOR_WEBKIT)?;
     test_in(project, &SHORTER_HALF, &[("TEST_BROWSER", "webkit".as_ref())])
 }
 

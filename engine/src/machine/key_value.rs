@@ -15,7 +15,9 @@ pub fn written_key(operation: &Operation) -> Option<&str> {
     match operation {
         Operation::Put { key, .. } => Some(key),
         Operation::Word(_) => Some(WORD_KEY),
-        Operation::Get { .. } | Operation::Noop | Operation::Config(_) => None,
+        Operation::Get { .. } | Operation::Noop | Operation::Config(_) | Operation::Service(_) => {
+            None
+        }
     }
 }
 
@@ -59,6 +61,7 @@ impl KeyValue {
                 Record::Session(client, sequence, reply) => {
                     machine.sessions.insert(client, Session { sequence, reply });
                 }
+                Record::Service(_) => {}
             }
         }
         machine

@@ -1,5 +1,6 @@
 //! The members of a cluster, by number and by name.
 
+use super::service::Program;
 use std::fmt;
 use std::ops::{BitAnd, BitOr, Sub};
 
@@ -18,9 +19,17 @@ impl NodeId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ClientId(pub u16);
 
+impl ClientId {
+    /// The client of Kubernetes, which has a name and no number.
+    pub const KUBECTL: ClientId = ClientId(0);
+}
+
 impl fmt::Display for ClientId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "c{}", self.0)
+        match *self {
+            ClientId::KUBECTL => f.write_str("kubectl"),
+            ClientId(number) => write!(f, "c{number}"),
+        }
     }
 }
 
@@ -47,8 +56,10 @@ pub struct Cluster {
     names: Vec<String>,
     /// The member roles with their numbers of nodes, in the order of the nodes; none where all nodes are alike.
     parts: Vec<(&'static MemberRole, u8)>,
-    /// The number of nodes with which it began.
+    /// The number of members with which it began.
     founders: u8,
+    /// The programs of a service, which follow these.
+    programs: Vec<&'static Program>,
 }
 
 impl Cluster {
@@ -58,7 +69,7 @@ impl Cluster {
     }
 
     fn with_parts(names: Vec<String>, parts: Vec<(&'static MemberRole, u8)>) -> Self {
-        Cluster { founders: names.len() as u8, names, parts }
+        Cluster { founders: names.len() as u8, names, parts, programs: Vec::new() }
     }
 
     /// `A B C …`: a cluster of `size` nodes with the default names.
@@ -81,9 +92,10 @@ impl Cluster {
             let count = |(role, count): &(&MemberRole, u8)| format!("{}={count}", role.plural);
             return self.parts.iter().map(count).collect::<Vec<_>>().join(" ");
         }
-        match Cluster::of_size(self.names.len() as u8) == *self {
-            true => self.names.len().to_string(),
-            false => self.names.join(" "),
+        let names = &self.names[..usize::from(self.founders)];
+        match Cluster::of_size(self.founders).names == names {
+            true => names.len().to_string(),
+            false => names.join(" "),
         }
     }
 
@@ -113,7 +125,54 @@ impl Cluster {
         self.names.push(name);
     }
 
-    /// The nodes with which it began.
+    /// Starts so many programs of a kind, before any member has joined.
+    pub fn start(&mut self, program: &'static Program, count: u8) {
+        for number in 1..=count {
+            let name = program.name;
+            self.names.push(if program.most > 1 {
+                format!("{name}{number}")
+            } else {
+                name.to_string()
+            });
+            self.programs.push(program);
+        }
+    }
+
+    /// True if a service runs on it.
+    pub fn has_programs(&self) -> bool {
+        !self.programs.is_empty()
+    }
+
+    /// The program that a node runs; none for a member.
+    #[inline]
+    pub fn program(&self, node: NodeId) -> Option<&'static Program> {
+        self.programs.get(usize::from(node.0.checked_sub(self.founders)?)).copied()
+    }
+
+    /// The nodes that run a program; for none, the members.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
+    pub fn running(&self, program: Option<&Program>) -> NodeSet {
+        self.nodes().filter(|node| self.program(*node) == program).collect()
+    }
+
+    /// The nodes that a program can connect to.
+    pub fn servers(&self, node: NodeId) -> NodeSet {
+        self.running(self.program(node).and_then(|program| program.server))
+    }
+
+    /// True if these two send each other messages: two members, or a program and one of its servers.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
+    pub fn are_linked(&self, one: NodeId, other: NodeId) -> bool {
+        let asks = |from, to| self.program(from).and_then(|it| it.server) == self.program(to);
+        one != other && (asks(one, other) || asks(other, one))
+    }
+
+    /// The node of a client, where clients are programs.
+    pub fn client(&self, client: ClientId) -> Option<NodeId> {
+        self.has_programs().then(|| self.node(&client.to_string()))?
+    }
+
+    /// The members with which it began.
     pub fn founders(&self) -> NodeSet {
         (0..self.founders).map(NodeId).collect()
     }
@@ -144,6 +203,7 @@ impl Cluster {
     }
 
     /// The node with this name.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn node(&self, name: &str) -> Option<NodeId> {
         self.names.iter().position(|n| n == name).map(|i| NodeId(i as u8))
     }
@@ -205,6 +265,11 @@ impl NodeSet {
             Some(first)
         };
         std::iter::from_fn(next)
+    }
+
+    /// The next node in turn, where the first follows the last; the same one if the set is empty.
+    pub fn after(self, node: NodeId) -> NodeId {
+        self.iter().find(|next| *next > node).or(self.iter().next()).unwrap_or(node)
     }
 
     /// All sets of nodes in it, the whole one and the empty one included.

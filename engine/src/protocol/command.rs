@@ -3,6 +3,7 @@
 use super::cluster::{ClientId, NodeId};
 use super::digest::Digest;
 use super::membership::Configuration;
+use super::service::Payload;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -29,9 +30,19 @@ pub enum Operation {
     Noop,
     /// `config(A,B,C)`: the members of the cluster.
     Config(Configuration),
+    /// A command of a service, for its own machine.
+    Service(Payload),
 }
 
 impl Operation {
+    /// What sentences and logs call it.
+    pub fn brief(&self) -> String {
+        match self {
+            Operation::Service(command) => command.brief().to_string(),
+            _ => self.to_string(),
+        }
+    }
+
     /// True if it only reads.
     pub fn is_read(&self) -> bool {
         matches!(self, Operation::Get { .. })
@@ -46,6 +57,7 @@ impl fmt::Display for Operation {
             Operation::Word(word) => f.write_str(word),
             Operation::Noop => f.write_str("noop"),
             Operation::Config(config) => write!(f, "config({config})"),
+            Operation::Service(command) => command.fmt(f),
         }
     }
 }
@@ -158,9 +170,14 @@ impl fmt::Debug for Command {
     }
 }
 
-/// A command as papers write it: `x←1` for `x=1`, and `no-op`.
+/// A command as papers write it: `x←1` for `x=1`, and `no-op`. What a service says, `put x 1 lease=7` or `x=1@4`,
+/// stays as it is.
 pub fn written(command: &str) -> String {
-    if command == "noop" { "no-op".to_string() } else { command.replacen('=', "←", 1) }
+    match command {
+        "noop" => "no-op".to_string(),
+        _ if command.contains([' ', '@']) => command.to_string(),
+        _ => command.replacen('=', "←", 1),
+    }
 }
 
 /// The reply to a client.
@@ -172,6 +189,8 @@ pub enum Reply {
     Value(Option<String>),
     /// The node that was asked does not lead; this one does, as far as it knows.
     NotLeader(Option<NodeId>),
+    /// The answer of a service, or its error, in a few words.
+    Service(Box<str>),
 }
 
 /// The broadcast from which a delivered command comes, so that orders can be compared across protocols.

@@ -11,12 +11,15 @@ pub use node::{AnyNode, Input, Step};
 pub use values::{AnyGhost, AnyMessage, AnyStable};
 
 use super::cluster::{Cluster, MemberRole, NodeId, NodeSet};
+use super::command::{Command, Origin};
 use super::headline::{Claim, Moment};
 use super::inspect::BallotRow;
 use super::invariant::{self, Invariant};
 use super::membership::Configuration;
 use super::options::Settings;
 use super::profile::Profile;
+use super::service::AnyService;
+use super::time::Micros;
 use super::value::Value;
 use super::{Message, Protocol, Timer};
 use std::fmt;
@@ -48,7 +51,12 @@ pub trait AnyProtocol: Sync {
     /// The invariants.
     fn invariants(&self) -> Vec<Invariant>;
 
-    /// The cluster given by a size alone.
+    /// The service, if this is one on top of a protocol.
+    fn service(&self) -> Option<&dyn AnyService> {
+        None
+    }
+
+    /// The members given by a size alone.
     fn cluster(&self, size: u8) -> Cluster {
         let count = |role: &'static MemberRole| (role, if role.sized { size } else { role.usual });
         match self.profile().member_roles {
@@ -86,7 +94,7 @@ pub trait AnyProtocol: Sync {
     /// The members as the latest leader counts them; none as long as they are the first ones.
     fn members<'g>(&self, ghost: &'g AnyGhost) -> Option<&'g Configuration>;
     /// Records in the ghost a message that a node is about to handle.
-    fn overhear(&self, ghost: &mut AnyGhost, node: NodeId, message: &AnyMessage);
+    fn overhear(&self, ghost: &mut AnyGhost, from: NodeId, node: NodeId, message: &AnyMessage);
     /// Forgets what binds a node: its disk was wiped.
     fn forget(&self, ghost: &mut AnyGhost, node: NodeId);
     /// The highest ballots, at most so many, and the number of ballots below them; each message in flight comes with
@@ -118,6 +126,12 @@ pub trait Witness {
     fn node(&self, node: NodeId) -> Option<&dyn AnyNode>;
     /// A node's durable state on its disk.
     fn disk(&self, node: NodeId) -> &AnyStable;
+    /// The number of the step, and its instant.
+    fn now(&self) -> (u64, Micros);
+    /// What a node's own clock shows.
+    fn time_at(&self, node: NodeId) -> Micros;
+    /// The command that was committed after so many others.
+    fn committed(&self, position: usize) -> Option<&(Origin, Command)>;
 }
 
 /// The [`AnyProtocol`] of a protocol.
@@ -196,7 +210,7 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
     fn members<'g>(&self, ghost: &'g AnyGhost) -> Option<&'g Configuration> {
         P::members(ghost.read())
     }
-    fn overhear(&self, ghost: &mut AnyGhost, node: NodeId, message: &AnyMessage) {
+    fn overhear(&self, ghost: &mut AnyGhost, _: NodeId, node: NodeId, message: &AnyMessage) {
         P::observe_message(ghost.write(), node, message.read());
     }
     fn forget(&self, ghost: &mut AnyGhost, node: NodeId) {

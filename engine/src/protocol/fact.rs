@@ -64,6 +64,7 @@ pub type Fact<'a> = (&'static str, &'a dyn Variable);
 
 /// Facts as [`Outbox::cite`](super::outbox::Outbox::cite) takes them: a variable by its own name, or a value by
 /// another, such as `facts![candidate, last = message.last]`.
+#[macro_export]
 macro_rules! facts {
     (@ $name:ident) => { &$name };
     (@ $name:ident $value:expr) => { &$value };
@@ -71,7 +72,7 @@ macro_rules! facts {
         &[$((stringify!($name), $crate::protocol::fact::facts!(@ $name $($value)?) as &dyn $crate::protocol::inspect::Variable)),*]
     };
 }
-pub(crate) use facts;
+pub use facts;
 
 /// Puts facts into a sentence: `{term}` becomes the value of `term`, and `{leader|nobody}` that of `leader`, or
 /// "nobody" if there is none. A name without a fact stays as it is, braces and all, which `tests/sentences.rs` does not

@@ -51,7 +51,11 @@ variables! {
     &'static str: |me, _cluster| Value::Word((*me).to_string());
     Micros: |me, _cluster| Value::Duration(*me);
     NodeId: |me, cluster| Value::from_text(cluster.name(*me));
-    ClientId: |me, _cluster| Value::Word(me.to_string());
+    // Below a service, the clients of a protocol are nodes, and have their numbers.
+    ClientId: |me, cluster| match cluster.has_programs() {
+        true => NodeId(me.0 as u8).value(cluster),
+        false => Value::Word(me.to_string()),
+    };
     Command: |me, _cluster| Value::from_text(&me.to_string());
     String: |me, _cluster| Value::from_text(me);
     Vec<usize>: |me, cluster| Value::List(me.iter().map(|item| item.value(cluster)).collect());
@@ -362,6 +366,8 @@ pub enum Glyph {
     Pentagon,
     /// An acceptor.
     Square,
+    /// A program: a rounded box.
+    Box,
     /// A candidate.
     Diamond,
     /// A leader.

@@ -122,6 +122,7 @@ pub struct Outbox<'a, P: Protocol> {
     protocol: PhantomData<P>,
 }
 
+// Steps call these in hundreds of places: in the page one copy of each is enough.
 impl<'a, P: Protocol> Outbox<'a, P> {
     /// An outbox that adds to these lists; `explain` is true if somebody will read the reasons.
     pub fn new(
@@ -153,12 +154,14 @@ impl<'a, P: Protocol> Outbox<'a, P> {
     }
 
     /// True if a rule is on: the code says at this very line what the rule protects.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn enforces(&self, rule: &'static Rule) -> bool {
         !self.environment.rules_off.contains(&rule)
     }
 
     /// Cites the rule that this step carries out, with its values. Only if somebody looks, a sentence is made of them;
     /// without values the rule is cited and nothing is said of it.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn cite(&mut self, rule: &'static Rule, facts: &[Fact]) {
         let reader = self.explain.then_some(&self.environment.cluster);
         self.citations.push(Citation::new(rule, self.me, facts, reader));
@@ -170,11 +173,13 @@ impl<'a, P: Protocol> Outbox<'a, P> {
     }
 
     /// Sends a message at once or after the disk.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn send_when(&mut self, to: NodeId, message: P::Message, when: When) {
         self.effects.push(Effect::Send { to, letter: AnyMessage::new(message), when });
     }
 
     /// Writes the durable state to disk, and returns the write's number.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn write(&mut self, stable: P::Stable) -> WriteId {
         self.last_write.0 += 1;
         self.effects.push(Effect::Write { write: self.last_write, saved: AnyStable::new(stable) });
@@ -182,11 +187,13 @@ impl<'a, P: Protocol> Outbox<'a, P> {
     }
 
     /// Sets a timer to a length drawn from this range.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn set_timer(&mut self, timer: P::Timer, after: RangeInclusive<Micros>) {
         self.effects.push(Effect::SetTimer { timer: place(timer), after });
     }
 
     /// Stops a timer.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn cancel_timer(&mut self, timer: P::Timer) {
         self.effects.push(Effect::CancelTimer(place(timer)));
     }

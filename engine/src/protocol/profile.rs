@@ -4,6 +4,7 @@ use super::cluster::MemberRole;
 use super::inspect::{Glyph, Vocabulary};
 use super::options::OptionSpec;
 use super::rule::Rule;
+use super::service::Program;
 use super::stance::Stance;
 
 /// A protocol's profile. `..Profile::PLAIN` fills in what most protocols have in common.
@@ -45,6 +46,14 @@ pub struct Profile {
     pub extensions: &'static [&'static OptionSpec],
     /// The points on which its sources differ.
     pub stances: &'static [Stance],
+    /// The clients, where they are programs of a service.
+    pub clients: Option<&'static Program>,
+    /// The programs that `kubernetes` starts; none if it does not run on this.
+    pub components: &'static [&'static Program],
+    /// Options that begin with another value than their default, since a service runs with these.
+    pub runs_with: &'static [(&'static str, &'static str)],
+    /// Those of them that cannot be changed.
+    pub needs: &'static [&'static str],
 }
 
 impl Profile {
@@ -72,6 +81,10 @@ impl Profile {
         options: &[],
         extensions: &[],
         stances: &[],
+        clients: None,
+        components: &[],
+        runs_with: &[],
+        needs: &[],
     };
 }
 

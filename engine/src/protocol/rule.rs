@@ -55,6 +55,11 @@ pub enum Switch {
         /// Names of the mutant that lacks it.
         flags: &'static [&'static str],
     },
+    /// Without it no invariant breaks, and work is done twice.
+    Efficiency {
+        /// What happens then: "two controllers act".
+        costs: &'static str,
+    },
 }
 
 /// The switch of a rule without which the protocol is unsafe: the names of its mutant, and what breaks.
@@ -67,6 +72,7 @@ pub const fn safety(flags: &'static [&'static str], breaks: &'static str) -> Swi
 /// `line 2` of the pseudocode, from 0, `what` it does and `why`, with the step's facts in braces. A rule that decides
 /// by counting names the fact that holds the nodes; what a step `also` does stands for it only where nothing else does.
 /// All of them are `RULES`, in this order.
+#[macro_export]
 macro_rules! rules {
     (
         $protocol:literal;
@@ -96,10 +102,10 @@ macro_rules! rules {
         pub static RULES: &[&$crate::protocol::rule::Rule] = &[$(&$name),*];
     };
 }
-pub(crate) use rules;
+pub use rules;
 
 /// An optional part of a rule.
-pub(crate) const fn optional<T: Copy>(part: &[T]) -> Option<T> {
+pub const fn optional<T: Copy>(part: &[T]) -> Option<T> {
     match part {
         [part, ..] => Some(*part),
         [] => None,
@@ -124,7 +130,7 @@ impl Rule {
     /// The names of its mutant.
     pub fn flags(&self) -> &'static [&'static str] {
         match self.switch {
-            Switch::Fixed => &[],
+            Switch::Fixed | Switch::Efficiency { .. } => &[],
             Switch::Safety { flags, .. } | Switch::Liveness { flags } => flags,
         }
     }

@@ -152,6 +152,16 @@ impl<T: Clone + Hash> SharedVec<T> {
         (position..self.len).filter_map(|position| self.get(position))
     }
 
+    /// The number of items that are before some point, where all of these come first.
+    pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
+        let (mut low, mut high) = (0, self.len);
+        while low < high {
+            let middle = low.midpoint(high);
+            if self.get(middle).is_some_and(&is_before) { low = middle + 1 } else { high = middle }
+        }
+        low
+    }
+
     fn item(&self, position: usize) -> Option<&Item<T>> {
         if position >= self.len {
             return None;

@@ -2,6 +2,7 @@
 
 use super::cluster::ClientId;
 use super::command::{Reply, written};
+use super::service::Payload;
 use std::fmt;
 
 /// The state of one copy of the machine.
@@ -20,6 +21,8 @@ pub enum Record {
     Pair(String, String),
     /// The number of a client's last command, and the reply to it, so that a retry is not applied again.
     Session(ClientId, u64, Reply),
+    /// The whole machine of a service.
+    Service(Payload),
 }
 
 impl fmt::Display for Record {
@@ -27,6 +30,7 @@ impl fmt::Display for Record {
         match self {
             Record::Pair(key, value) => f.write_str(&written(&format!("{key}={value}"))),
             Record::Session(client, sequence, _) => write!(f, "{client}#{sequence}"),
+            Record::Service(machine) => machine.fmt(f),
         }
     }
 }

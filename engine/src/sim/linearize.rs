@@ -72,7 +72,7 @@ fn access(operation: &Operation) -> Option<(&str, Option<&str>)> {
         Operation::Put { key, value } => Some((key, Some(value))),
         Operation::Get { key } => Some((key, None)),
         Operation::Word(word) => Some(("value", Some(word))),
-        Operation::Noop | Operation::Config(_) => None,
+        Operation::Noop | Operation::Config(_) | Operation::Service(_) => None,
     }
 }
 
@@ -116,7 +116,7 @@ impl<'r> KeyHistory<'r> {
         let value =
             write.or(heard).map_or(UNSET, |text| *self.values.entry(text).or_insert_with(|| next));
         match (write, answer) {
-            (Some(_), None | Some((_, Reply::NotLeader(_)))) => {
+            (Some(_), None | Some((_, Reply::NotLeader(_) | Reply::Service(_)))) => {
                 self.unanswered_writes.push((value, invoked))
             }
             (Some(_), Some((answered, Reply::Done))) => {
@@ -126,7 +126,7 @@ impl<'r> KeyHistory<'r> {
                 self.reads.push((Call { write: false, value, invoked, answered }, record));
             }
             // Nobody heard the value that it read, so it constrains nothing.
-            (None, None | Some((_, Reply::NotLeader(_)))) => {}
+            (None, None | Some((_, Reply::NotLeader(_) | Reply::Service(_)))) => {}
             (_, Some((event, Reply::Done | Reply::Value(_)))) => {
                 let CallRecord { client, operation, .. } = record;
                 let kind = write.map_or("a read with none", |_| "a write with a value");

@@ -261,6 +261,24 @@ impl Links {
         self.noticed.insert((me, peer), ()).is_none()
     }
 
+    /// `me` has tried the broken connection to `peer` again, and has yet to notice that this failed too.
+    pub fn try_again(&mut self, me: NodeId, peer: NodeId) {
+        self.noticed.remove(&(me, peer));
+    }
+
+    /// The ends of broken connections that have not noticed, although their link is whole; each with its peer.
+    pub fn unaware(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
+        let ends = self.broken.keys().flat_map(|(a, b)| [(*a, *b), (*b, *a)]);
+        ends.filter(|(me, peer)| {
+            !self.noticed.contains_key(&(*me, *peer)) && self.is_whole(*me, *peer)
+        })
+    }
+
+    /// True if some connection is broken.
+    pub fn has_broken(&self) -> bool {
+        !self.broken.is_empty()
+    }
+
     /// True if messages pass in both directions.
     pub fn is_whole(&self, a: NodeId, b: NodeId) -> bool {
         !self.is_cut(a, b) && !self.is_cut(b, a)

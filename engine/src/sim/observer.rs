@@ -91,6 +91,11 @@ impl Observer {
         self.committed.iter().map(|(_, command)| command)
     }
 
+    /// The command that was committed after so many others.
+    pub fn committed_at(&self, position: usize) -> Option<&(Origin, Command)> {
+        self.committed.get(position)
+    }
+
     /// The number of committed commands.
     pub fn committed_len(&self) -> usize {
         self.committed.len()

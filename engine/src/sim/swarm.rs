@@ -113,6 +113,7 @@ fn begin(
     let config = RunConfig::draw(protocol, &options.set, &mut rng);
     let mut setup = Setup::new(protocol, config.cluster.clone());
     setup.seed = seed;
+    setup.components = config.components.clone();
     setup.options = config.options.clone();
     setup.rules_off.extend(options.rule_off);
     match World::new(&setup) {
@@ -200,6 +201,8 @@ fn judge(world: &World, lack: Option<Missing>) -> (Option<(Failure, u64, String)
 fn broken_guarantee(world: &World) -> (Option<(&'static str, String)>, bool) {
     let calls = || world.clients().calls();
     match world.protocol().profile().guarantee {
+        // Only a service can read its commands: its invariants have judged every answer.
+        _ if world.protocol().service().is_some() => (None, false),
         Guarantee::Linearizable => match linearize::check(&calls(), BUDGET) {
             Verdict::Linearizable => (None, false),
             Verdict::Undecided { .. } => (None, true),

@@ -9,7 +9,7 @@ mod preconditions;
 pub mod queries;
 mod scheduler;
 
-pub use connections::check_order;
+pub use connections::check_setting;
 
 use super::action::Action;
 use super::client::Clients;
@@ -30,6 +30,7 @@ use crate::protocol::options::Settings;
 use crate::protocol::outbox::{Effect, Environment, Proposal, Request, When, WriteId};
 use crate::protocol::profile::{Transport, Workload};
 use crate::protocol::rule::Rule;
+use crate::protocol::service::{Instruction, Payload, Program};
 use crate::protocol::time::Micros;
 use crate::protocol::{LinkState, NodeStatus, Protocol};
 use litemap::LiteMap;
@@ -41,8 +42,10 @@ use std::rc::Rc;
 pub struct Setup {
     /// The protocol.
     pub protocol: &'static dyn AnyProtocol,
-    /// The nodes.
+    /// The members.
     pub cluster: Cluster,
+    /// The components of Kubernetes, each with their number.
+    pub components: Vec<(&'static Program, u8)>,
     /// The seed of all randomness.
     pub seed: u32,
     /// Options that differ from their defaults, as written.
@@ -70,6 +73,7 @@ impl Setup {
         Setup {
             protocol,
             cluster,
+            components: Vec::new(),
             seed: 1,
             options: Vec::new(),
             rules_off: Vec::new(),
@@ -78,6 +82,22 @@ impl Setup {
             timers_manual: false,
             network_manual: false,
         }
+    }
+
+    /// The options that begin with another value than their own default.
+    pub fn defaults(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        let travels = (!self.components.is_empty()).then_some((network::CLIENT_NETWORK.name, "on"));
+        self.protocol.profile().runs_with.iter().copied().chain(travels)
+    }
+
+    /// All nodes: the members, and then the programs of a service.
+    pub fn nodes(&self) -> Cluster {
+        let mut cluster = self.cluster.clone();
+        let clients = self.protocol.profile().clients.map(|clients| (clients, clients.usual));
+        for (program, count) in self.components.iter().copied().chain(clients) {
+            cluster.start(program, count);
+        }
+        cluster
     }
 }
 
@@ -119,6 +139,8 @@ pub struct Host {
     pub machine: KeyValue,
     /// The speed of its timers, in thousandths.
     pub clock: u32,
+    /// The instant at which its clock got that speed, and what it showed then.
+    clock_set: (Micros, Micros),
     held: Vec<UnsentMessage>,
     /// The status of its process after the last event; none while it is down.
     status: Option<NodeStatus>,
@@ -196,16 +218,19 @@ impl World {
         if protocol.profile().transport == Transport::Connection {
             settings.set(network::ORDER.name, "fifo")?;
         }
+        for (option, value) in setup.defaults() {
+            settings.set(option, value)?;
+        }
         for (option, value) in &setup.options {
-            check_order(protocol, &setup.rules_off, option, value)?;
+            check_setting(protocol, &setup.rules_off, option, value)?;
             settings.set(option, value)?;
         }
         let options = NetworkOptions::new(&settings);
         let kinds = protocol.messages().len() + CLIENT_KINDS.len();
-        let empty = |node| protocol.empty_disk(node, &setup.cluster);
+        let cluster = setup.nodes();
+        let empty = |node| protocol.empty_disk(node, &cluster);
         let disk = |node: &NodeId| setup.disks.get(node).cloned().unwrap_or_else(|| empty(*node));
-        let hosts = setup.cluster.nodes().map(|node| Host::new(protocol, disk(&node))).collect();
-        let cluster = setup.cluster.clone();
+        let hosts = cluster.nodes().map(|node| Host::new(protocol, disk(&node))).collect();
         let mut world = World {
             protocol,
             environment: Rc::new(Environment {
@@ -236,7 +261,7 @@ impl World {
         for (node, rate) in setup.clocks.iter() {
             world.hosts[node.index()].clock = *rate;
         }
-        for node in setup.cluster.nodes() {
+        for node in world.cluster().nodes() {
             world.start(node);
         }
         world.settle_step();
@@ -252,6 +277,12 @@ impl Host {
         Clock { now, rate: self.clock, timers: &self.timers }
     }
 
+    /// What that clock shows.
+    fn time_at(&self, now: Micros) -> Micros {
+        let (since, showed) = self.clock_set;
+        showed + Micros((now - since).0.saturating_mul(u64::from(self.clock)) / 1000)
+    }
+
     fn new(protocol: &dyn AnyProtocol, disk: AnyStable) -> Self {
         Host {
             process: None,
@@ -261,6 +292,7 @@ impl Host {
             next_timer: None,
             machine: KeyValue::default(),
             clock: 1000,
+            clock_set: (Micros::ZERO, Micros::ZERO),
             held: Vec::new(),
             status: None,
             variables: Vec::new(),

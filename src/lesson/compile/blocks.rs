@@ -5,9 +5,9 @@ use super::super::player::statements;
 use super::super::prose::{LinkTarget, Prose, Text};
 use super::super::{Block, Choice, Detail, Do, Part, Predict, has_cluster};
 use super::{BlockLines, PartLines, from_toml, lines};
+use crate::catalog;
 use crate::compare::{COMPARISONS, find_comparison};
 use crate::protocol::digest::Digest;
-use crate::protocols::all_protocols;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::{parse, parse_statement};
@@ -330,7 +330,7 @@ impl Reader<'_> {
 
     /// Checks that a rule that is referred to exists.
     pub(super) fn rule(&mut self, id: &str, line: u32) {
-        let rules: Vec<&str> = all_protocols()
+        let rules: Vec<&str> = catalog::loaded()
             .flat_map(|protocol| protocol.profile().rules)
             .map(|rule| rule.id)
             .collect();

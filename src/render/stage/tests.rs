@@ -101,7 +101,9 @@ fn every_step_of_every_scenario_is_legible_at_every_size() {
     // Each complaint once, with the first step that has it.
     let mut wrong: BTreeMap<String, u64> = BTreeMap::new();
     for (name, mut session) in sessions() {
-        for step in 0..=session.last_step() {
+        // Of thousands of steps in which Leases are renewed, some hundred will do.
+        for step in (0..=session.last_step()).step_by(1 + session.last_step() as usize / 1_000 * 4)
+        {
             session.seek(step);
             let (scene, before) = (session.scene(), session.previous_scene());
             for frame in FRAMES {

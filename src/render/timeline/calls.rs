@@ -2,7 +2,7 @@
 
 use super::scale::Scale;
 use super::{BAND, TimelineData};
-use crate::protocol::command::written;
+use crate::protocol::command::{Reply, written};
 use crate::render::layout::count;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 
@@ -18,6 +18,7 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
         let right = scale.x(end).0.min(next.unwrap_or(i32::MAX)).max(left + LEAST);
         let command = written(&call.operation.to_string());
         let (class, words) = match &call.answered {
+            Some((_, Reply::Service(answer))) => ("call done", format!("{command}: {answer}")),
             Some(_) => ("call done", format!("{command} done")),
             None => ("call", format!("{command} waits for an answer")),
         };
@@ -28,8 +29,17 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
         };
         let mut parts = vec![Shape::new("part", "", Point::default(), form)];
         let fits = |text: &String| 64 * count(text.chars().count()) + 140 <= right - left;
-        if let Some(text) = [words, command].into_iter().find(fits) {
-            parts.push(Shape::text("word", "", Point::new(90, 143), Anchor::Start, text));
+        let brief = match &call.answered {
+            Some((_, Reply::Service(answer))) => answer.to_string(),
+            _ => command,
+        };
+        if let Some(text) = [words, brief].into_iter().find(fits) {
+            // An answer stands at the moment in which it came.
+            let (x, anchor) = match call.answered {
+                Some((_, Reply::Service(_))) => (right - left - 90, Anchor::End),
+                _ => (90, Anchor::Start),
+            };
+            parts.push(Shape::text("word", "", Point::new(x, 143), anchor, text));
         }
         let at = Point::new(left, top);
         shapes.push(Shape::new(format!("call{place}"), class, at, Form::Group { parts }));

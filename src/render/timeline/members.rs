@@ -3,7 +3,7 @@
 use super::scale::Scale;
 use super::{BAND, ROW, TimelineData};
 use crate::protocol::membership::Configuration;
-use crate::render::layout::count;
+use crate::render::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 
 /// The two lanes at this height; returns the height below them.
@@ -40,7 +40,7 @@ fn said(members: &Configuration) -> String {
 }
 
 /// One lane: spans that begin at a step, each as far as the next one that says something else.
-fn lane(
+pub fn lane(
     history: &TimelineData,
     scale: &Scale,
     title: &str,
@@ -66,9 +66,10 @@ fn lane(
             corner: Length(40),
         };
         let mut parts = vec![Shape::new("part", "", Point::default(), form)];
-        if 66 * count(says.chars().count()) + 140 <= right - left {
+        let letters = usize::try_from((right - left - 140) / 66).unwrap_or_default();
+        if letters >= says.len().min(5) {
             let at = Point::new(90, 143);
-            parts.push(Shape::text("word", "", at, Anchor::Start, says.clone()));
+            parts.push(Shape::text("word", "", at, Anchor::Start, shortened(says, letters)));
         }
         let class = if *is_open { "call" } else { "call done" };
         let key = format!("{}{place}", title.to_ascii_lowercase());

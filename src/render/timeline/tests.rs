@@ -28,6 +28,7 @@ fn drawn(session: &Session, step: u64, width: u32) -> Timeline {
         branches: &branches,
         members: &[],
         first_members: &names,
+        lanes: &[],
         calls: &[],
         is_low: false,
     }
@@ -118,6 +119,7 @@ fn the_parts_of_the_band_tile_the_line() {
         branches: &branches,
         members: &[],
         first_members: &names,
+        lanes: &[],
         calls: &[],
         is_low: false,
     };

@@ -25,7 +25,8 @@ pub(super) fn cluster(words: &mut TokenReader) -> Result<ClusterSpec, Diagnostic
     Ok(ClusterSpec { protocol, members })
 }
 
-fn roles(words: &mut TokenReader) -> Result<Vec<(Word, u8)>, Diagnostic> {
+/// Roles, each with its number of nodes.
+pub(super) fn roles(words: &mut TokenReader) -> Result<Vec<(Word, u8)>, Diagnostic> {
     let mut roles: Vec<(Word, u8)> = Vec::new();
     while words.list_goes_on() {
         let word = words.word("ROLE=NUMBER")?;

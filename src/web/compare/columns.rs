@@ -126,7 +126,7 @@ fn stage_words(scene: &Scene, protocol: &str) -> String {
         let role = node.view.as_ref().map_or("crashed", |view| view.role);
         format!("{} {role}", node.name)
     };
-    let roles: Vec<String> = scene.nodes.iter().map(role).collect();
+    let roles: Vec<String> = scene.members().map(role).collect();
     let messages = scene.messages.len();
     format!("{}: {}; {messages} in flight", stage::title(scene, protocol), roles.join(", "))
 }

@@ -5,6 +5,7 @@ use super::{Compare, Message};
 use crate::compare::{COMPARISONS, Experiment, find_comparison};
 use crate::protocol::time::Micros;
 use crate::protocols::Missing;
+use crate::render::stage;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::web::chunks::lacking_protocols;
 use crate::web::lab::view_options::View;
@@ -86,7 +87,7 @@ impl Compare {
         self.is_waiting = true;
         ctx.link().send_future(async move {
             for entry in lacking {
-                if let Err(missing) = entry.fetch().await {
+                if let Err(missing) = stage::fetch(entry).await {
                     return Message::Came(Came::Code(text, Err(missing)));
                 }
             }

@@ -3,7 +3,8 @@
 use super::host::EmbedHost;
 use super::messages;
 use super::options::{Options, Subject};
-use crate::protocols::{ProtocolEntry, find_protocol};
+use crate::catalog::find_protocol;
+use crate::protocols::ProtocolEntry;
 use crate::web::app::lost;
 use crate::web::lab::Lab;
 use crate::web::lab::state::{LabState, SEED};

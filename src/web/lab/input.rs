@@ -50,6 +50,10 @@ fn press(lab: &LabState, target: Target) -> Option<UiAction> {
         Target::Step(step) => Some(UiAction::Seek(step)),
         Target::Branch(place) => switch(&lab.run, place),
         _ if lab.view_options.is_about(target) => Some(UiAction::Close),
+        // Who presses a terminal wants to type.
+        Target::Node(place) if lab.run.shown.scene.kubectl() == Some(place) => {
+            Some(UiAction::OpenRequest(place))
+        }
         _ => Some(UiAction::Open(target)),
     }
 }
@@ -100,7 +104,10 @@ fn on_node(lab: &LabState, letter: char, place: usize) -> Option<UiAction> {
 /// cut ones before the others.
 pub fn targets(run: &LabRun) -> Vec<Target> {
     let scene = &run.shown.scene;
-    let mut targets: Vec<Target> = (0..scene.nodes.len()).map(Target::Node).collect();
+    let mut targets: Vec<Target> = (0..scene.nodes.len())
+        .filter(|place| !scene.nodes[*place].is_unused())
+        .map(Target::Node)
+        .collect();
     targets.extend(scene.messages.iter().map(|message| Target::Message(message.number)));
     targets.extend((0..scene.clients.len()).map(Target::Client));
     let is_cut = |(from, to): &(usize, usize)| {

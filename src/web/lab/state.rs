@@ -91,7 +91,7 @@ impl LabState {
 
     /// The command that a client would send next: what a lesson asks for, otherwise x=1, x=2 and so on.
     pub fn next_command(&self) -> String {
-        let sent = self.run.shown.scene.requests();
+        let sent = self.run.shown.scene.requests;
         self.asked_for.clone().unwrap_or_else(|| format!("x={}", sent + 1))
     }
 

@@ -1,11 +1,12 @@
 //! The text of a lesson's part: its bar, its prose, questions and goals.
 
 use super::lesson::LessonPart;
+use crate::catalog::find_protocol;
 use crate::lesson::course::{lessons, place};
 use crate::lesson::player::{Goal, Outcome, Pending, Question, ShownBlock};
 use crate::lesson::prose::{Inline, LinkTarget, Prose, Text};
 use crate::lesson::{Block, Detail, Part as Page};
-use crate::protocols::{ProtocolEntry, find_protocol};
+use crate::protocols::ProtocolEntry;
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::lab::view_options::View;

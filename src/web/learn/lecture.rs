@@ -23,7 +23,7 @@ impl LessonPart {
         });
         Lecture {
             title: page.map(|page| page.title.clone()).unwrap_or_default(),
-            place: format!("{}, {}", self.lesson.title, self.place().to_lowercase()),
+            place: format!("{}, {}", self.lesson.title, self.place().to_ascii_lowercase()),
             questions: questions.collect(),
             goals: player.goals().map(|(_, goal)| plain(&goal.task.goal)).collect(),
             notes: seen.chain(ahead).flat_map(notes).collect(),

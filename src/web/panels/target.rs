@@ -84,7 +84,9 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
     } else {
         acts.push(act(icon::POWER, "Restart", Some("K"), format!("restart {name}")));
     }
-    acts.push(act(icon::WIPE, "Wipe its disk", None, format!("wipe {name}")));
+    if node.program.is_none() {
+        acts.push(act(icon::WIPE, "Wipe its disk", None, format!("wipe {name}")));
+    }
     if scene.nodes.len() > 1 {
         let is_cut = scene.cuts.iter().any(|(from, to)| [*from, *to].contains(&place));
         acts.push(match is_cut {
@@ -174,7 +176,7 @@ fn status(node: &NodeScene) -> Html {
             if let Some(view) = view {
                 <span class={format!("pill tb {}", hue(view.epoch))}>{ &view.badge }</span>
             }
-            <span class="mid">{ node::role(node).to_lowercase() }</span>
+            <span class="mid">{ node::role(node).to_ascii_lowercase() }</span>
         </>
     }
 }
@@ -207,7 +209,7 @@ fn of_message(scene: &Scene, message: &MessageScene) -> Menu {
                 </div>
             </dl>
         },
-        acts: acts.into_iter().take(if scene.can_duplicate { 4 } else { 3 }).collect(),
+        acts: acts.into_iter().take(if message.can_duplicate { 4 } else { 3 }).collect(),
     }
 }
 

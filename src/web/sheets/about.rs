@@ -1,7 +1,7 @@
 //! A description of this lab's protocol, and the differences between its sources.
 
+use crate::catalog::find_protocol;
 use crate::protocol::stance::Stance;
-use crate::protocols::find_protocol;
 use crate::web::lab::state::LabState;
 use yew::prelude::*;
 

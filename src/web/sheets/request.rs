@@ -1,6 +1,9 @@
 //! The sheet for a client's request, or for a value that is proposed.
 
-use crate::protocols::find_protocol;
+use crate::catalog::find_protocol;
+use crate::protocol::service::Program;
+use crate::render::target::Target;
+use crate::web::action::fill;
 use crate::web::lab::state::LabState;
 use crate::web::memo::memo;
 use crate::web::widgets::field::Field;
@@ -15,6 +18,13 @@ pub fn request(state: &LabState) -> Html {
     let scene = &state.run.shown.scene;
     let leads = find_protocol(state.run.session().protocol()).is_some_and(|entry| entry.leads);
     let asked = state.view_options.request_to;
+    if let Some(place) = scene.kubectl().filter(|place| asked.is_none_or(|it| it == *place)) {
+        return kubectl(state, place);
+    }
+    let program = scene.nodes.iter().rev().find_map(|node| node.program);
+    let client =
+        asked.and_then(|place| scene.nodes.get(place)).filter(|node| node.program.is_some());
+    let (asked, client) = client.map_or((asked, "c1"), |node| (None, &node.name));
     html! {
         <>
             <form data-do="do request {command}{to} as {client}">
@@ -29,7 +39,7 @@ pub fn request(state: &LabState) -> Html {
                         if leads {
                             <option value="" selected={asked.is_none()}>{ "the leader" }</option>
                         }
-                        { for scene.nodes.iter().enumerate().map(|(place, node)| html! {
+                        { for scene.nodes.iter().enumerate().filter(|(_, node)| node.program.is_none()).map(|(place, node)| html! {
                             <option
                                 value={format!(" to {}", node.name)}
                                 selected={asked == Some(place)}
@@ -42,18 +52,51 @@ pub fn request(state: &LabState) -> Html {
                 <label>
                     <span>{ "Client" }</span>
                     <select name="client" class="field">
-                        { for (1..=4).map(|number| html! {
-                            <option selected={number == 1}>{ format!("c{number}") }</option>
+                        { for (1..=5).map(|number| format!("c{number}")).map(|name| html! { <option selected={name == client}>{ name.clone() }</option>
                         }) }
                     </select>
                 </label>
                 <button type="submit" class="btn pri">{ "Send" }</button>
             </form>
             <p class="mid">
-                { "A command is " }<code>{ "key=value" }</code>{ ", which writes, or " }
+                { if program.is_some() { "Press an example to send it. Two short forms are " } else { "A command is " } }<code>{ "key=value" }</code>{ ", which writes, or " }
                 <code>{ "get key" }</code>{ ", which reads." }
             </p>
+            { for program.map(|program| examples(program, "request")) }
         </>
+    }
+}
+
+/// A command line for Kubernetes.
+fn kubectl(state: &LabState, place: usize) -> Html {
+    let value = state.asked_for.clone().unwrap_or_else(|| "apply web replicas=3".to_string());
+    html! {
+        <>
+            <form data-do="do kubectl {command}">
+                <label>
+                    <span>{ "kubectl" }</span>
+                    { memo(Field { name: Some("command"), value, is_code: true, ..Field::default() }) }
+                </label>
+                <button type="submit" class="btn pri">{ "Run" }</button>
+            </form>
+            { for state.run.shown.scene.nodes[place].program.map(|program| examples(program, "kubectl")) }
+            <button type="button" class="btn quiet" data-do={format!("open {}", Target::Node(place))}>
+                { "Crash, cut or pause kubectl" }
+            </button>
+        </>
+    }
+}
+
+/// The commands of a service's client, each of which is sent by a press.
+fn examples(program: &Program, statement: &str) -> Html {
+    let values = [("key", "x"), ("value", "1"), ("number", "2"), ("revision", "2")];
+    let commands = program.commands.iter().map(|command| fill(command, values.into_iter()));
+    html! {
+        <div class="examples" role="group" aria-label="Examples">
+            { for commands.map(|command| html! {
+                <button type="button" data-do={format!("do {statement} {command}")}>{ command.clone() }</button>
+            }) }
+        </div>
     }
 }
 

@@ -1,8 +1,8 @@
 //! Search: lessons, labs, accidents, terms and events of the present branch, by the words with which people ask.
 
+use crate::catalog;
 use crate::lesson::course::{ABOUT, ASKED, TERMS, lessons};
 use crate::presets::PRESETS;
-use crate::protocols::PROTOCOLS;
 use crate::web::lab::sharing::search::SEARCHED_MAX;
 use crate::web::lab::state::LabState;
 use yew::prelude::*;
@@ -60,7 +60,7 @@ fn found(state: &LabState) -> Html {
         })
         .map(|((entry, about), _)| way(format!("#/learn/{}", entry.id), entry.title, about));
     let lessons: Vec<Html> = lessons.collect();
-    let labs = PROTOCOLS.iter().filter_map(|entry| {
+    let labs = catalog::entries().filter_map(|entry| {
         let (_, systems) =
             SYSTEMS.iter().find(|(name, _)| *name == entry.name).unwrap_or(&("", ""));
         let is_found = finds(&query, &format!("{} {} {systems}", entry.title, entry.name));

@@ -24,7 +24,7 @@ pub fn settings(state: &LabState) -> Html {
             <p class="dim">{ "A change takes effect at the present step." }</p>
             { manual("network", "Messages wait to be told", state.run.shown.scene.network_manual) }
             { manual("timers", "Timers wait to be told", state.run.shown.scene.timers_manual) }
-            { for session.options().iter().map(|(choice, setting)| option(choice, setting)) }
+            { for session.options().iter().map(|(choice, setting)| option(choice, setting, session.default_of(choice))) }
             <h3>{ "Rules" }</h3>
             <p class="dim">{ "A rule that is off is not followed by any node. What breaks then is named." }</p>
             { for session.rules().iter().filter(|(rule, _)| rule.can_be_off()).map(|(it, on)| rule(it, *on)) }
@@ -38,7 +38,7 @@ fn cluster(state: &LabState) -> Html {
     let counts =
         |(part, _): &(Option<&'static MemberRole>, usize)| part.is_none_or(|part| part.sized);
     let (part, count) = scene.parts().into_iter().find(counts).unwrap_or_default();
-    let others = scene.nodes.len() - count;
+    let others = scene.members().count() - count;
     html! {
         <div class="pairs">
             <label>
@@ -73,10 +73,10 @@ fn manual(what: &'static str, says: &'static str, is_manual: bool) -> Html {
     }
 }
 
-fn option(choice: &'static OptionSpec, setting: &OptionValue) -> Html {
+fn option(choice: &'static OptionSpec, setting: &OptionValue, default: &str) -> Html {
     let name = choice.name;
     let value = setting.to_string();
-    let is_default = value == choice.default;
+    let is_default = value == default;
     let action = format!("do set {name} {{}}");
     let control = match (choice.kind, setting) {
         (OptionKind::Switch, OptionValue::Switch(on)) => html! {
@@ -105,8 +105,8 @@ fn option(choice: &'static OptionSpec, setting: &OptionValue) -> Html {
             if is_default {
                 <span class="dim">{ "default" }</span>
             } else {
-                <button type="button" class="btn" data-do={format!("do set {name} {}", choice.default)}>
-                    { format!("Back to {}", choice.default) }
+                <button type="button" class="btn" data-do={format!("do set {name} {default}")}>
+                    { format!("Back to {default}") }
                 </button>
             }
         </div>
@@ -117,6 +117,7 @@ fn rule(rule: &'static Rule, is_on: bool) -> Html {
     let next = if is_on { "off" } else { "on" };
     let breaks = match rule.switch {
         Switch::Safety { breaks, .. } => format!("Off: {breaks} can break."),
+        Switch::Efficiency { costs } => format!("Off: {costs}."),
         Switch::Liveness { .. } => "Off: nothing may ever be decided.".to_string(),
         Switch::Fixed => String::new(),
     };

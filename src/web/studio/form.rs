@@ -1,9 +1,9 @@
 //! The form of the studio.
 
 use super::spec::{HEIGHTS, SIZES, Size, Spec, WIDTHS};
+use crate::catalog;
 use crate::lesson::course::lessons;
 use crate::presets::PRESETS;
-use crate::protocols::PROTOCOLS;
 use crate::web::dom_events;
 use crate::web::embed::options::{Controls, Panel, Theme};
 use crate::web::lab::view_options::View;
@@ -93,9 +93,9 @@ fn subjects(spec: &Spec) -> Html {
         <>
             if !is_known { <option value="" selected=true disabled=true>{ "the moment that you came with" }</option> }
             <optgroup label="A cluster at its start">
-                { for PROTOCOLS.iter().map(|entry| option(entry.name.to_string(), entry.title.to_string())) }
+                { for catalog::entries().map(|entry| option(entry.name.to_string(), entry.title.to_string())) }
             </optgroup>
-            { for PROTOCOLS.iter().map(|entry| html! {
+            { for catalog::entries().map(|entry| html! {
                 <optgroup label={entry.title}>
                     { for PRESETS.iter().filter(|it| it.protocol == entry.name).map(|it| {
                         option(format!("{}/{}", it.protocol, it.name), titled(it.text, it.name))

@@ -108,9 +108,9 @@ fn cell(cell: &Cell) -> Html {
     }
 }
 
-fn heads(first: &str, scene: &Scene) -> Vec<String> {
+fn heads<'s>(first: &str, nodes: impl Iterator<Item = &'s NodeScene>) -> Vec<String> {
     let mut heads = vec![first.to_string()];
-    heads.extend(scene.names());
+    heads.extend(nodes.map(|node| node.name.clone()));
     heads
 }
 
@@ -137,17 +137,30 @@ fn variables(scene: &Scene, before: Option<&Scene>) -> Table {
             let is_new = is_written && was.is_none_or(|was| was.value != found.value);
             Cell { is_new, ..plain(found.value.to_string()) }
         };
-        let cells = scene.nodes.iter().enumerate().map(cell).collect();
+        let cells = scene
+            .nodes
+            .iter()
+            .enumerate()
+            .filter(|(_, node)| !node.is_unused())
+            .map(cell)
+            .collect();
         rows.push(Row { head: name.to_string(), cells });
     }
     let caption = format!("Variables after step {}", scene.step);
-    Table { class: "vartable", caption, heads: heads("Variable", scene), rows }
+    Table {
+        class: "vartable",
+        caption,
+        heads: heads("Variable", scene.nodes.iter().filter(|node| !node.is_unused())),
+        rows,
+    }
 }
 
 /// The headings and names of all variables that some node has: nodes of other member roles have others.
 fn names_of_variables(scene: &Scene) -> Vec<(&'static str, &'static str)> {
     let mut names = Vec::new();
-    for variable in scene.nodes.iter().flat_map(|node| &node.variables) {
+    for variable in
+        scene.nodes.iter().filter(|node| !node.is_unused()).flat_map(|node| &node.variables)
+    {
         let name = (variable.group, variable.name);
         if !names.contains(&name) {
             names.push(name);
@@ -192,10 +205,10 @@ fn logs(scene: &Scene) -> Table {
     };
     let row = |index: u64| Row {
         head: index.to_string(),
-        cells: scene.nodes.iter().map(|node| entry(node, index, decided)).collect(),
+        cells: scene.members().map(|node| entry(node, index, decided)).collect(),
     };
     let rows = (first..=last).map(row).collect();
-    Table { class: "logtable", caption, heads: heads(&capitalised(place), scene), rows }
+    Table { class: "logtable", caption, heads: heads(&capitalised(place), scene.members()), rows }
 }
 
 fn entry(node: &NodeScene, index: u64, decided: &str) -> Cell {
@@ -246,7 +259,12 @@ fn clients(scene: &Scene) -> Table {
         let cells = vec![plain(&*client.command), plain(heard)];
         rows.push(Row { head: client.name.clone(), cells });
     }
-    let caption = if rows.is_empty() { "Clients: none has asked" } else { "Clients" }.to_string();
+    let caption = match scene.requests {
+        0 => "Clients: none has asked",
+        _ if rows.is_empty() => "Clients: see their variables",
+        _ => "Clients",
+    }
+    .to_string();
     Table { class: "", caption, heads: words(&["Client", "Last command", "Heard"]), rows }
 }
 

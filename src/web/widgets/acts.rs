@@ -63,6 +63,16 @@ fn write(scene: &Scene, command: &str) -> Option<Act> {
             "sheet request".to_string(),
         ));
     }
+    if let Some(place) = scene.kubectl() {
+        return Some((icon::CLIENT, "kubectl".to_string(), format!("ask {place}")));
+    }
+    if scene.service.is_some() {
+        return Some((
+            icon::CLIENT,
+            scene.request_label().to_string(),
+            "sheet request".to_string(),
+        ));
+    }
     let nobody_leads = !scene.roles.iter().any(|(glyph, _)| *glyph == Glyph::Hexagon);
     let to = scene.leader().map(|place| &scene.nodes[place]);
     let to = to.or_else(|| scene.nodes.iter().find(|node| node.up && nobody_leads))?;

@@ -7,7 +7,9 @@ use crate::protocol::fact::Citation;
 use crate::protocol::inspect::{Inspect, NodeView};
 use crate::protocol::membership::AdminRequest;
 use crate::protocol::outbox::{Effect, Environment, Outbox, Proposal, Request, WriteId};
+use crate::protocol::service::Instruction;
 use crate::protocol::snapshot::SavedState;
+use crate::protocol::time::Micros;
 use crate::protocol::{LinkState, NodeStatus, Protocol, Stable, Timer};
 use std::any::Any;
 use std::fmt;
@@ -38,6 +40,8 @@ pub enum Input {
     Synced(WriteId),
     /// A connection opened or broke.
     Link(NodeId, LinkState),
+    /// A client of a service is told to send a command.
+    Instruction(Instruction),
 }
 
 /// A node's surroundings in one step, and the lists that the step adds to.
@@ -52,6 +56,10 @@ pub struct Step<'a> {
     pub last_write: WriteId,
     /// The node's clock.
     pub clock: Clock<'a>,
+    /// What that clock shows. Only services read it.
+    pub time: Micros,
+    /// The number of the step: with it a program makes names that its earlier lives did not use.
+    pub number: u64,
     /// The node's effects.
     pub effects: &'a mut Vec<Effect>,
     /// The rules that it cites.
@@ -68,6 +76,8 @@ pub trait AnyNode: Any {
     fn inspect(&self, see: &mut dyn Inspect);
     /// The role, the epoch and whether it leads.
     fn status(&self) -> NodeStatus;
+    /// The leader, as far as it has heard.
+    fn leader(&self) -> Option<NodeId>;
     /// The node as the stage draws it.
     fn view(&self, cluster: &Cluster) -> NodeView;
 }
@@ -116,6 +126,7 @@ pub(super) fn handle<P: Protocol>(node: &mut dyn AnyNode, input: Input, step: &m
         Input::Snapshot(state) => node.on_snapshot(state, &mut out),
         Input::Synced(write) => node.on_synced(write, &mut out),
         Input::Link(peer, state) => node.on_link(peer, state, &mut out),
+        Input::Instruction(_) => unreachable!("only a service has programs"),
     }
 }
 
@@ -131,6 +142,10 @@ impl<P: Protocol> AnyNode for P {
     }
     fn status(&self) -> NodeStatus {
         Protocol::status(self)
+    }
+
+    fn leader(&self) -> Option<NodeId> {
+        Protocol::leader(self)
     }
     fn view(&self, cluster: &Cluster) -> NodeView {
         Protocol::view(self, cluster)

@@ -68,8 +68,14 @@ impl AnyMessage {
         own(content.downcast_ref())
     }
 
+    /// True if it has this type.
+    pub fn is<M: Message>(&self) -> bool {
+        let content: &dyn Any = &*self.0;
+        content.is::<M>()
+    }
+
     /// Unwraps the message; it is copied only if it is shared.
-    pub(super) fn open<M: Message>(self) -> M {
+    pub fn open<M: Message>(self) -> M {
         let content: Rc<dyn Any> = self.0;
         Rc::unwrap_or_clone(own(content.downcast().ok()))
     }
@@ -198,16 +204,19 @@ impl<G: Clone + 'static> Remembered for G {
 }
 
 impl AnyGhost {
-    pub(super) fn new<G: Clone + 'static>(ghost: G) -> Self {
+    /// Wraps a ghost.
+    pub fn new<G: Clone + 'static>(ghost: G) -> Self {
         AnyGhost(Box::new(ghost))
     }
 
-    pub(super) fn read<G: 'static>(&self) -> &G {
+    /// The ghost, for those who know its type.
+    pub fn read<G: 'static>(&self) -> &G {
         let ghost: &dyn Any = &*self.0;
         own(ghost.downcast_ref())
     }
 
-    pub(super) fn write<G: 'static>(&mut self) -> &mut G {
+    /// The same, to be changed.
+    pub fn write<G: 'static>(&mut self) -> &mut G {
         let ghost: &mut dyn Any = &mut *self.0;
         own(ghost.downcast_mut())
     }

@@ -284,7 +284,7 @@ pub fn portrait(server: &Raft, cluster: &Cluster) -> NodeView {
         label: match entry.command.config() {
             Some(config) if config.is_joint() => "old and new".to_string(),
             Some(config) => config.names(config.voters).join(" "),
-            None => entry.command.to_string(),
+            None => entry.command.operation().brief(),
         },
         committed: index <= server.commit_index,
     };

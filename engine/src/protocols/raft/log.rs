@@ -21,7 +21,7 @@ pub struct Entry {
 /// `term:command`, as scenarios write it.
 impl fmt::Display for Entry {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}:{}", self.term, self.command)
+        write!(f, "{}:{}", self.term, self.command.operation().brief())
     }
 }
 

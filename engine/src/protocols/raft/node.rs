@@ -394,6 +394,10 @@ impl Protocol for Raft {
         }
     }
 
+    fn leader(&self) -> Option<NodeId> {
+        self.leader
+    }
+
     fn view(&self, cluster: &Cluster) -> NodeView {
         super::inspect::portrait(self, cluster)
     }

@@ -23,7 +23,7 @@ impl Progress {
 impl Raft {
     /// Appends a client's command to the log, and sends it at once to every follower that owes no answer.
     pub(super) fn append_command(&mut self, command: Command, out: &mut Outbox<Self>) {
-        let (term, text) = (self.stable.current_term, command.to_string());
+        let (term, text) = (self.stable.current_term, command.operation().brief());
         let index = self.append(command, out);
         out.note_broadcast(Origin { epoch: term, counter: index });
         out.cite(&APPEND_COMMAND, facts![command = text, index, term]);

@@ -7,6 +7,7 @@ use crate::protocol::membership::{AdminRequest, JoinAs};
 use crate::protocol::options::OptionValue;
 use crate::protocol::profile::Workload;
 use crate::protocol::time::Micros;
+use crate::protocol::value::Value;
 use crate::sim::action::Action;
 use crate::sim::world::World;
 use rand::RngExt;
@@ -60,6 +61,7 @@ impl FaultInjector {
         Some(match fault {
             Fault::Ask => {
                 return match world.protocol().profile().workload {
+                    _ if world.cluster().has_programs() => self.instruct(world),
                     Workload::Requests => self.ask(world),
                     Workload::Proposals(role) => self.propose(role, world),
                 };
@@ -123,7 +125,7 @@ impl FaultInjector {
     /// An operator wants other members, or another leader.
     fn administer(&mut self, world: &World) -> Option<Action> {
         let (rng, to) = (&mut self.rng, world.leader()?);
-        let nodes: NodeSet = world.cluster().nodes().collect();
+        let nodes = world.cluster().running(None);
         let voters = world.voters();
         let mut any = |of: NodeSet| of.iter().choose(rng);
         let (some, other) = (any(nodes)?, any(voters));
@@ -132,8 +134,8 @@ impl FaultInjector {
         let request = match rng.random_range(0..10) {
             // Nobody has more than seven servers, running or not.
             0..3 if nodes.len() < 7 => {
-                let next = NodeId(nodes.len() as u8);
-                started.push(char::from(b'A' + next.0).to_string());
+                let next = NodeId(world.cluster().size() as u8);
+                started.push(char::from(b'A' + nodes.len() as u8).to_string());
                 AdminRequest::Add(next, joins)
             }
             0..4 => AdminRequest::Add(some, joins),
@@ -187,6 +189,31 @@ impl FaultInjector {
         Some(Action::Request { client, operation, to })
     }
 
+    /// A client of a service sends one of its commands to any server, or seldom the last one again.
+    fn instruct(&mut self, world: &World) -> Option<Action> {
+        let (rng, cluster) = (&mut self.rng, world.cluster());
+        let client = match cluster.client(ClientId::KUBECTL) {
+            Some(_) if rng.random_ratio(2, 3) => ClientId::KUBECTL,
+            _ => ClientId(rng.random_range(1..=self.config.clients)),
+        };
+        if rng.random_ratio(1, 10) {
+            return Some(Action::Retry { client, to: world.retry_target(client) });
+        }
+        let Value::Number(revision) = world.global("committedRevision")? else { return None };
+        self.written += 1;
+        let command = cluster
+            .program(cluster.client(client)?)?
+            .commands
+            .choose(rng)?
+            .replace("{key}", ["x", "y", "z"][..usize::from(self.config.keys)].choose(rng)?)
+            .replace("{value}", &self.written.to_string())
+            .replace("{number}", &rng.random_range(1..=3).to_string())
+            .replace("{revision}", &(revision - rng.random_range(-1..6)).max(1).to_string());
+        let words: Vec<&str> = command.split(' ').collect();
+        let operation = world.protocol().service()?.parse(client, &words).ok()?;
+        Some(Action::Request { client, operation, to: world.servers(client).iter().choose(rng)? })
+    }
+
     /// One of the proposers proposes a value that nobody has proposed before.
     fn propose(&mut self, role: &'static MemberRole, world: &World) -> Option<Action> {
         let proposers: Vec<NodeId> = world.cluster().with_role(role).collect();
@@ -203,7 +230,8 @@ impl FaultInjector {
         which: fn(&mut ChaCha8Rng, &[NodeId]) -> Vec<Link>,
     ) -> Vec<Action> {
         let nodes: Vec<NodeId> = world.cluster().nodes().collect();
-        let cut = which(&mut self.rng, &nodes);
+        let mut cut = which(&mut self.rng, &nodes);
+        cut.retain(|(from, to)| world.cluster().are_linked(*from, *to));
         let healed: Vec<Link> = world.links().cuts().filter(|link| !cut.contains(link)).collect();
         let mut actions = Vec::new();
         if !healed.is_empty() {
@@ -241,7 +269,10 @@ fn pairs(nodes: &[NodeId]) -> Vec<Link> {
 /// All link directions that are not cut.
 fn links(world: &World) -> Vec<Link> {
     let nodes: Vec<NodeId> = world.cluster().nodes().collect();
-    pairs(&nodes).into_iter().filter(|(from, to)| !world.links().is_cut(*from, *to)).collect()
+    let is_whole = |(from, to): &Link| {
+        world.cluster().are_linked(*from, *to) && !world.links().is_cut(*from, *to)
+    };
+    pairs(&nodes).into_iter().filter(is_whole).collect()
 }
 
 fn message(rng: &mut ChaCha8Rng, world: &World) -> Option<u64> {

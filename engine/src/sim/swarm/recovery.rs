@@ -21,7 +21,7 @@ const ATTEMPTS: u64 = 30;
 const EVENTS_MAX: u64 = 1_000_000;
 
 /// The client that sends a request when all is well again. No client of a swarm has its number.
-pub const CLIENT: ClientId = ClientId(9);
+pub const CLIENT: ClientId = ClientId(5);
 
 /// Its request, as key and value.
 pub const PROBE_WRITE: (&str, &str) = ("healed", "yes");
@@ -40,6 +40,8 @@ pub enum Missing {
     Copy,
     /// Some node that learns values has learned none.
     Decision,
+    /// The programs of a service have not brought about what is wished.
+    Convergence,
 }
 
 impl fmt::Display for Missing {
@@ -49,6 +51,7 @@ impl fmt::Display for Missing {
             Missing::Answer => "a new request is not answered",
             Missing::Copy => "some node has not caught up",
             Missing::Decision => "some learner has learned no value",
+            Missing::Convergence => "what runs is not what is wished",
         })
     }
 }
@@ -162,7 +165,8 @@ impl RecoveryRun<'_, '_> {
     /// and the entries that the last node lacks may come to it one by one.
     fn patience(&self) -> Micros {
         let (now, observed) = (self.world().now(), self.world().observer());
-        let least = self.world().cluster().nodes().map(|node| observed.position(node)).min();
+        let least =
+            self.world().cluster().running(None).iter().map(|node| observed.position(node)).min();
         let backlog = (observed.committed_len() as u64).saturating_sub(least.unwrap_or_default());
         let late = self.world().in_flight().iter().map(|packet| packet.due.saturating_sub(now));
         whole_seconds(
@@ -230,9 +234,19 @@ impl RecoveryRun<'_, '_> {
             self.run(whole_seconds(late));
         }
         match self.lasting_leader() {
-            Some(leader) => self.ask(leader),
+            Some(leader) => self.ask(leader).or_else(|| self.converge()),
             None => Some(Missing::Leader),
         }
+    }
+
+    /// Where programs work towards a wish, they get there.
+    fn converge(&mut self) -> Option<Missing> {
+        let patience = self.patience();
+        if self.wait(patience, |world| world.global("converged") != Some(Value::Bool(false))) {
+            return None;
+        }
+        self.stages.push(RecoveryStep::Run(patience));
+        Some(Missing::Convergence)
     }
 
     /// An oracle may err for a while, but not for ever: it names one node after the other, until the cluster works.
@@ -264,7 +278,7 @@ impl RecoveryRun<'_, '_> {
             world.clients().get(CLIENT).is_some_and(|client| client.heard.is_some())
         };
         let have_it = |world: &World| {
-            let has = |node| world.host(node).machine.map().get(PROBE_WRITE.0).is_some();
+            let has = |node| matches!(world.variable(node, "state"), Some(Value::Map(state)) if state.contains_key(PROBE_WRITE.0));
             world.voters().iter().all(|node| has(node) || is_excused(world, node))
         };
         let patience = self.patience();

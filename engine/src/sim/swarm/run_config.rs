@@ -6,7 +6,8 @@
 use crate::protocol::cluster::{Cluster, MemberRole};
 use crate::protocol::erased;
 use crate::protocol::options::{OptionKind, OptionSpec, Settings};
-use crate::protocol::profile::Transport;
+use crate::protocol::profile::{Profile, Transport};
+use crate::protocol::service::Program;
 use crate::protocol::time::{Micros, display_range};
 use crate::sim::network;
 use rand::RngExt;
@@ -95,6 +96,8 @@ pub struct RunConfig {
     /// roles, the size is that of the role that it means, and of the others there are as many as usual or one more. Where
     /// members change there are from 1 to 7.
     pub cluster: Cluster,
+    /// Kubernetes, in half of the runs that can have it: of each component as many as usual, or one more.
+    pub components: Vec<(&'static Program, u8)>,
     /// From 1 to 4 clients, each with one call at a time.
     pub clients: u16,
     /// From 1 to 3 keys that they put and get.
@@ -138,16 +141,29 @@ impl RunConfig {
         if is_administered {
             menu.extend(ADMINISTRATION);
         }
+        let Profile { components, runs_with, .. } = *protocol.profile();
+        let components =
+            if !components.is_empty() && rng.random_ratio(1, 2) { components } else { &[] };
+        let count = |it: &&'static Program| (*it, it.most.min(it.usual + rng.random_range(0..2)));
+        let components = components.iter().map(count).collect();
+        options.retain(|(name, _)| runs_with.iter().all(|(other, _)| other != name));
         options.retain(|(name, _)| fixed.iter().all(|(other, _)| other != name));
         options.extend_from_slice(fixed);
         if has_oracle(protocol, &options) {
             menu.push(ORACLE);
         }
+        // What a service does takes many steps one behind the other.
+        let paces = if protocol.service().is_some() {
+            [4, 10, 20, 60, 200]
+        } else {
+            [20, 60, 120, 250, 400]
+        };
         RunConfig {
             cluster,
+            components,
             clients: rng.random_range(1..=4) as u16,
             keys: rng.random_range(1..=3) as u16,
-            pace: [20, 60, 120, 250, 400].choose(rng).copied().unwrap_or(60),
+            pace: paces.choose(rng).copied().unwrap_or(60),
             longest_delay: Micros::from_millis(
                 [30, 300, 2_000].choose(rng).copied().unwrap_or(300),
             ),

@@ -4,7 +4,7 @@
 use super::trial::Change;
 use crate::protocol::cluster::ClientId;
 use crate::protocol::digest::Digest;
-use crate::protocol::profile::Transport;
+
 use crate::sim::action::Action;
 use crate::sim::event::{Event, EventKind};
 use crate::sim::network::{Endpoint, Packet};
@@ -120,7 +120,11 @@ impl Recorder {
         self.names.note(world, self.schedule.lines.len() + 1);
         match happening {
             Some(RecordedAction::Lose(name))
-                if world.protocol().profile().transport == Transport::Connection =>
+                if name
+                    .from
+                    .node()
+                    .zip(name.to.node())
+                    .is_some_and(|pair| world.is_connection(pair)) =>
             {
                 self.note_break(&name);
             }

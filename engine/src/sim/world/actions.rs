@@ -17,7 +17,7 @@ impl World {
         }
         match action {
             Action::Set { option, value } => {
-                check_order(self.protocol, &self.environment.rules_off, option, value)?;
+                check_setting(self.protocol, &self.environment.rules_off, option, value)?;
                 Rc::make_mut(&mut self.environment).settings.set(option, value)?;
                 self.options = NetworkOptions::new(&self.environment.settings);
             }
@@ -78,9 +78,7 @@ impl World {
         let (from, to) = (self.endpoint_name(packet.from), self.endpoint_name(packet.to));
         self.remark(|_| format!("The {} from {from} to {to} is dropped.", label.kind));
         event.message = Some(label);
-        if self.has_connections()
-            && let Some((a, b)) = nodes_of(&packet)
-        {
+        if let Some((a, b)) = nodes_of(&packet).filter(|pair| self.is_connection(*pair)) {
             self.break_connection((a, b));
             if self.network_manual {
                 for (me, peer) in [(a, b), (b, a)] {
@@ -88,8 +86,8 @@ impl World {
                         self.notify_link_down(me, peer);
                     }
                 }
-                self.run_inputs();
             }
+            self.run_inputs();
         }
         self.finish(event)
     }
@@ -113,7 +111,7 @@ impl World {
         packet.order = order;
         let (label, to, due) = (label(packet), packet.to.node(), packet.due);
         let (ways, number) = ((packet.from, packet.to), packet.number);
-        if self.is_fifo() {
+        if self.is_fifo(&self.in_flight[place]) {
             // In first-in first-out order the messages behind it wait for it.
             for behind in &mut self.in_flight[place + 1..] {
                 if (behind.from, behind.to) == ways && behind.number > number {
@@ -132,9 +130,15 @@ impl World {
     fn crash_event(&mut self, node: NodeId) -> Event {
         let event = self.begin(EventKind::Crash, Some(node), Cause::You, true);
         self.remark(|cluster| {
-            format!("{} crashes. What is not on its disk is lost.", cluster.name(node))
+            let lost = if cluster.program(node).is_some() {
+                "All that it knew"
+            } else {
+                "What is not on its disk"
+            };
+            format!("{} crashes. {lost} is lost.", cluster.name(node))
         });
         self.stop(node);
+        self.run_inputs();
         self.finish(event)
     }
 
@@ -150,8 +154,8 @@ impl World {
         host.machine = KeyValue::default();
         host.variables.clear();
         self.observer.crash(node);
-        if self.has_connections() {
-            for peer in self.environment.cluster.clone().others(node) {
+        for peer in self.cluster().others(node) {
+            if self.is_connection((node, peer)) {
                 self.break_connection(network::pair(node, peer));
                 self.links.notice(node, peer);
             }
@@ -161,7 +165,10 @@ impl World {
 
     fn restart_event(&mut self, node: NodeId) -> Event {
         let event = self.begin(EventKind::Restart, Some(node), Cause::You, true);
-        self.remark(|cluster| format!("{} starts again from its disk.", cluster.name(node)));
+        self.remark(|cluster| {
+            let from = if cluster.program(node).is_some() { "" } else { " from its disk" };
+            format!("{} starts again{from}.", cluster.name(node))
+        });
         self.start(node);
         self.finish(event)
     }
@@ -196,7 +203,7 @@ impl World {
         let lost_before = self.counts.lost;
         for (from, to) in links {
             self.links.cut(*from, *to);
-            if self.has_connections() {
+            if self.is_connection((*from, *to)) {
                 self.break_connection(network::pair(*from, *to));
             }
         }
@@ -224,11 +231,17 @@ impl World {
     }
 
     fn request_event(&mut self, client: ClientId, operation: &Operation, to: NodeId) -> Event {
-        let event = self.begin(EventKind::Request, Some(to), Cause::You, true);
+        let event =
+            self.begin(EventKind::Request, Some(self.first_to_act(client, to)), Cause::You, true);
         let step = self.steps;
         let sequence = self.clients.ask(client, operation.clone(), to, step);
-        self.remark(|cluster| {
-            format!("{client} sends {} to {}.", written(&operation.to_string()), cluster.name(to))
+        self.remark(|cluster| match client {
+            ClientId::KUBECTL => format!("You run {client} {operation}."),
+            _ => format!(
+                "{client} sends {} to {}.",
+                written(&operation.to_string()),
+                cluster.name(to)
+            ),
         });
         self.send_request(client, sequence, operation.clone(), to);
         self.finish(event)
@@ -313,6 +326,7 @@ impl World {
             );
             pending.due = now + at_rate(rest, thousandths);
         }
+        host.clock_set = (now, host.time_at(now));
         host.clock = thousandths;
         host.find_next_timer();
     }

@@ -1,6 +1,7 @@
 //! After every event: invariants, ghosts, last writers, and new leaders.
 
 use super::*;
+use crate::protocol::command::Origin;
 use crate::protocol::erased::Witness;
 use crate::protocol::headline::Claim;
 use crate::protocol::inspect::{Inspect, Variable};
@@ -26,7 +27,13 @@ impl World {
 
     /// Records breaches; an invariant that broke before is not reported again.
     fn check_invariants(&mut self, changed: NodeId) {
-        let seen = Seen { cluster: &self.environment.cluster, hosts: &self.hosts, changed };
+        let seen = Seen {
+            cluster: &self.environment.cluster,
+            hosts: &self.hosts,
+            observer: &self.observer,
+            now: (self.steps, self.now),
+            changed,
+        };
         let (breaches, step) = (&mut self.breaches, self.steps);
         self.protocol.observe(&mut self.ghost, &seen, &mut |invariant, because| {
             if !breaches.iter().any(|breach| breach.invariant == invariant) {
@@ -43,9 +50,13 @@ impl World {
             return ("{invariant} is broken.", Claim { facts, count: None });
         }
         let cuts: Vec<(NodeId, NodeId)> = self.links.cuts().collect();
-        let changed = NodeId::default();
-        let seen = Seen { cluster: &self.environment.cluster, hosts: &self.hosts, changed };
-        self.protocol.headline(&self.ghost, &seen, &cuts)
+        self.protocol.headline(&self.ghost, &self.witness(), &cuts)
+    }
+
+    /// The world as an observer sees it between two events.
+    pub(super) fn witness(&self) -> impl Witness {
+        let (now, changed) = ((self.steps, self.now), NodeId::default());
+        Seen { cluster: self.cluster(), hosts: &self.hosts, observer: &self.observer, now, changed }
     }
 
     /// Compares every variable's digest with the last one, so that each knows the step that last wrote it.
@@ -57,6 +68,7 @@ impl World {
                 process.inspect_stable(&mut writers);
                 process.inspect(&mut writers);
             }
+            None if self.environment.cluster.program(node).is_some() => {}
             None => host.disk.durable.inspect(&mut writers),
         }
     }
@@ -66,6 +78,8 @@ impl World {
 struct Seen<'a> {
     cluster: &'a Cluster,
     hosts: &'a [Host],
+    observer: &'a Observer,
+    now: (u64, Micros),
     changed: NodeId,
 }
 
@@ -81,6 +95,18 @@ impl Witness for Seen<'_> {
     }
     fn disk(&self, node: NodeId) -> &AnyStable {
         &self.hosts[node.index()].disk.durable
+    }
+
+    fn now(&self) -> (u64, Micros) {
+        self.now
+    }
+
+    fn time_at(&self, node: NodeId) -> Micros {
+        self.hosts[node.index()].time_at(self.now.1)
+    }
+
+    fn committed(&self, position: usize) -> Option<&(Origin, Command)> {
+        self.observer.committed_at(position)
     }
 }
 

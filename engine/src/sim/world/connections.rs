@@ -1,29 +1,62 @@
 //! Connections: first-in first-out, broken as a whole, noticed by each end for itself, and opened anew.
+//!
+//! Members have them if their protocol says so. A program always has, and it notices that one is gone as soon as the link is
+//! whole: the other computer resets it, or refuses a new one. Behind a cut there is silence.
 
+use super::scheduler::nodes_of;
 use super::*;
+use crate::protocol::profile::Profile;
 
 impl World {
-    /// True if nodes talk over connections.
-    pub(super) fn has_connections(&self) -> bool {
+    /// True if members talk over connections.
+    fn has_connections(&self) -> bool {
         self.protocol.profile().transport == Transport::Connection
     }
 
-    /// True if nodes talk over connections on which nothing overtakes and nothing is doubled.
-    pub fn is_stream(&self) -> bool {
-        is_stream(self.protocol, &self.environment.rules_off)
+    /// True if one of these two is a program.
+    pub(super) fn has_program(&self, (a, b): (NodeId, NodeId)) -> bool {
+        self.cluster().program(a).is_some() || self.cluster().program(b).is_some()
     }
 
-    /// True if messages of one link direction arrive in the order in which they left.
-    pub(super) fn is_fifo(&self) -> bool {
-        match self.protocol.profile().transport {
-            Transport::Connection => self.is_stream(),
-            Transport::Datagram => self.options.fifo,
+    /// True if these two talk over a connection.
+    pub fn is_connection(&self, pair: (NodeId, NodeId)) -> bool {
+        match self.has_program(pair) {
+            true => self.cluster().are_linked(pair.0, pair.1),
+            false => self.has_connections(),
         }
+    }
+
+    /// True if nothing overtakes this message, not even by hand.
+    pub(super) fn is_in_stream(&self, packet: &Packet) -> bool {
+        is_stream(self.protocol, &self.environment.rules_off)
+            || nodes_of(packet).is_some_and(|pair| self.has_program(pair))
+    }
+
+    /// True if this message cannot arrive twice. A service relies on that also between members.
+    pub fn arrives_once(&self, packet: &Packet) -> bool {
+        match (&packet.body, self.protocol.service()) {
+            (Body::Protocol(message), Some(service)) if service.owns(message) => true,
+            _ => self.is_in_stream(packet),
+        }
+    }
+
+    /// True if this message arrives after those that left before it in the same direction.
+    pub(super) fn is_fifo(&self, packet: &Packet) -> bool {
+        self.is_in_stream(packet) || (self.options.fifo && !self.has_connections())
     }
 
     /// True if a message that leaves now cannot arrive.
     pub(super) fn is_barred(&self, from: NodeId, to: NodeId) -> bool {
-        self.links.is_cut(from, to) || (self.has_connections() && self.links.is_broken(from, to))
+        self.links.is_cut(from, to) || self.links.is_broken(from, to)
+    }
+
+    /// True if a message that leaves now arrives within this step, since clients have no network.
+    pub(super) fn is_immediate(&self, pair @ (from, to): (NodeId, NodeId)) -> bool {
+        !self.options.client_network
+            && self.has_program(pair)
+            && !self.is_barred(from, to)
+            && self.host(to).is_awake()
+            && self.in_flight.iter().all(|packet| nodes_of(packet) != Some(pair))
     }
 
     /// Breaks a connection as a whole: no message in flight on it arrives, in either direction, and an unsent message
@@ -46,7 +79,9 @@ impl World {
     /// Answers a message on a broken connection with a reset, as TCP does, unless nothing gets through or the receiver
     /// is not awake: then there is silence.
     pub(super) fn reset(&mut self, from: NodeId, to: NodeId) {
-        if self.has_connections() && self.is_reached(to, from) {
+        if self.has_program((from, to)) {
+            self.links.try_again(from, to);
+        } else if self.has_connections() && self.is_reached(to, from) {
             self.notify_link_down(to, from);
             self.notify_link_down(from, to);
         }
@@ -66,6 +101,14 @@ impl World {
 
     /// Opens the connections that can be opened, and tells both ends.
     pub(super) fn reopen_connections(&mut self) {
+        if !self.links.has_broken() {
+            return;
+        }
+        let notices =
+            |ends: &(NodeId, NodeId)| self.has_program(*ends) && self.host(ends.0).is_awake();
+        for (node, peer) in self.links.unaware().filter(notices).collect::<Vec<_>>() {
+            self.notify_link_down(node, peer);
+        }
         for (a, b) in self.open_connections() {
             self.scratch.inputs.push_back((a, Input::Link(b, LinkState::Up)));
             self.scratch.inputs.push_back((b, Input::Link(a, LinkState::Up)));
@@ -87,9 +130,6 @@ impl World {
     }
 
     fn open_connections(&mut self) -> Vec<(NodeId, NodeId)> {
-        if !self.has_connections() {
-            return Vec::new();
-        }
         let hosts = &self.hosts;
         self.links.reopen(|node| hosts[node.index()].is_awake())
     }
@@ -101,13 +141,20 @@ fn is_stream(protocol: &dyn AnyProtocol, rules_off: &[&'static Rule]) -> bool {
         && !protocol.profile().fifo.is_some_and(is_off)
 }
 
-/// Refuses an option that would contradict connections: they are first-in first-out and deliver nothing twice.
-pub fn check_order(
+/// Refuses an option that a service cannot run with, or that would contradict connections: they are first-in first-out and
+/// deliver nothing twice.
+pub fn check_setting(
     protocol: &dyn AnyProtocol,
     rules_off: &[&'static Rule],
     option: &str,
     value: &str,
 ) -> Result<(), String> {
+    let Profile { title, runs_with, needs, .. } = protocol.profile();
+    if let Some((_, needed)) =
+        runs_with.iter().find(|it| it.0 == option && it.1 != value && needs.contains(&option))
+    {
+        return Err(format!("{title} needs {option} {needed}"));
+    }
     if !is_stream(protocol, rules_off) {
         return Ok(());
     }
@@ -118,6 +165,6 @@ pub fn check_order(
     } else {
         return Ok(());
     };
-    let title = protocol.profile().title;
+
     Err(format!("{title}'s {says}: the paper assumes first-in first-out connections, as TCP gives"))
 }

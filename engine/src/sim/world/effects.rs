@@ -14,6 +14,8 @@ impl World {
             telling: self.scratch.telling,
             last_write: host.disk.last_write(),
             clock: host.clock_at(self.now),
+            time: host.time_at(self.now),
+            number: self.steps,
             effects: &mut self.scratch.effects,
             citations: &mut self.scratch.citations,
         };
@@ -29,6 +31,7 @@ impl World {
         while let Some((node, input)) = self.next_input() {
             let environment = Rc::clone(&self.environment);
             let host = &mut self.hosts[node.index()];
+            let time = host.time_at(self.now);
             if let Some(process) = &mut host.process {
                 let clock = Clock { now: self.now, rate: host.clock, timers: &host.timers };
                 let mut step = Step {
@@ -37,6 +40,8 @@ impl World {
                     telling: self.scratch.telling,
                     last_write: host.disk.last_write(),
                     clock,
+                    time,
+                    number: self.steps,
                     effects: &mut self.scratch.effects,
                     citations: &mut self.scratch.citations,
                 };
@@ -91,6 +96,10 @@ impl World {
                     if let Some(reply) = self.hosts[node.index()].machine.read(&operation) {
                         self.reply(node, client, sequence, reply);
                     }
+                }
+                // The client is this node itself.
+                Effect::Reply { client, sequence, reply: reply @ Reply::Service(_) } => {
+                    self.clients.hear(client, sequence, &reply, 0, self.steps);
                 }
                 Effect::Reply { client, sequence, reply } => {
                     self.reply(node, client, sequence, reply)
@@ -177,6 +186,11 @@ impl World {
         host.put_timer(timer, Some(pending));
     }
 
+    /// The node that a request happens to: the client, if it is a program whose messages travel.
+    pub(super) fn first_to_act(&self, client: ClientId, to: NodeId) -> NodeId {
+        self.options.client_network.then(|| self.cluster().client(client)).flatten().unwrap_or(to)
+    }
+
     /// Sends a client's command to a node: at once, or as a message.
     pub(super) fn send_request(
         &mut self,
@@ -190,7 +204,11 @@ impl World {
             self.clients.set_retry(client, Some((self.now + length, self.scheduled)));
         }
         let seen = self.clients.seen(client);
-        if self.options.client_network {
+        if let Some(node) = self.cluster().client(client) {
+            let instruction = Instruction { client, sequence, operation, to };
+            self.scratch.inputs.push_back((node, Input::Instruction(instruction)));
+            self.run_inputs();
+        } else if self.options.client_network {
             let body = Body::Request { sequence, operation, seen };
             self.send_message(Endpoint::Client(client), Endpoint::Node(to), body, self.steps);
         } else if !self.hosts[to.index()].is_awake() {
@@ -209,6 +227,9 @@ impl World {
             (to, &body, self.options.client_network)
         {
             return self.hear(client, *sequence, reply, *seen);
+        }
+        if from.node().zip(to.node()).is_some_and(|pair| self.is_immediate(pair)) {
+            return self.hand_over(from, to, body);
         }
         self.count(&body, true);
         self.messages += 1;
@@ -249,7 +270,7 @@ impl World {
             doomed,
         };
         let doubled = !self.network_manual
-            && !self.is_stream()
+            && !self.arrives_once(&packet)
             && self.streams.happens(Source::Duplicate(ends.0, ends.1), self.options.duplicate);
         let copy = doubled.then(|| packet.clone());
         self.schedule(packet);
@@ -272,7 +293,7 @@ impl World {
     fn schedule(&mut self, mut packet: Packet) {
         self.scheduled += 1;
         packet.order = self.scheduled;
-        if self.is_fifo() {
+        if self.is_fifo(&packet) {
             let ahead = self
                 .in_flight
                 .iter()
@@ -284,12 +305,9 @@ impl World {
     }
 
     pub(super) fn count(&mut self, body: &Body, sent: bool) {
-        let kinds = self.protocol.messages();
-        let place = match body {
-            Body::Protocol(message) => kinds.iter().position(|known| *known == message.kind()),
-            Body::Request { .. } => Some(kinds.len()),
-            Body::Reply { .. } => Some(kinds.len() + 1),
-        };
+        let kind = body.kind();
+        let place =
+            self.protocol.messages().iter().chain(CLIENT_KINDS).position(|known| *known == kind);
         let counts = if sent { &mut self.counts.sent } else { &mut self.counts.delivered };
         if let Some(count) = place.and_then(|place| counts.get_mut(place)) {
             *count += 1;

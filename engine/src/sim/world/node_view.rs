@@ -9,11 +9,18 @@ impl World {
         self.host(node).process.as_ref().map(|process| process.view(self.cluster()))
     }
 
-    /// A crashed node as it would start again from its disk, as the stage draws it.
+    /// A crashed node as it would start again from its disk, as the stage draws it. Below a service also a member whose
+    /// disk is behind: that stage counts disks.
     pub fn disk_view(&self, node: NodeId) -> Option<NodeView> {
         let host = self.host(node);
         let started = || self.started(node, &host.disk.durable).view(self.cluster());
-        host.process.is_none().then(started)
+        let is_writing = self.cluster().has_programs() && !host.disk.is_synced();
+        (host.process.is_none() || is_writing).then(started)
+    }
+
+    /// The service as its stage draws it, if there is one.
+    pub fn service_view(&self) -> Option<Payload> {
+        Some(self.protocol.service()?.view(&self.ghost, &self.witness()))
     }
 
     /// The highest ballots, at most so many, and the number of ballots below them; none where there are no ballots.

@@ -14,22 +14,55 @@ impl World {
         };
         // A schedule may have left out the step in which a node joined.
         match action.nodes().iter().all(|node| node.index() < self.hosts.len() + started) {
-            true => self.check_nodes(action),
+            true => self.check_programs(action).and_then(|()| self.check_nodes(action)),
             false => Err("there is no such node yet".to_string()),
+        }
+    }
+
+    /// A client of a service has to run, and to ask one of its servers; and no program is a member.
+    fn check_programs(&self, action: &Action) -> Result<(), String> {
+        let cluster = self.cluster();
+        match action {
+            _ if !cluster.has_programs() => Ok(()),
+            Action::Request { client, to, .. } | Action::Retry { client, to } => {
+                let Some(node) = cluster.client(*client) else {
+                    let clients =
+                        cluster.list(cluster.running(self.protocol.profile().clients).iter());
+                    return Err(format!("there is no client {client} here: there are {clients}"));
+                };
+                let servers = cluster.servers(node);
+                match servers.contains(*to) {
+                    true => self.check_awake(node),
+                    false => {
+                        Err(format!("{client} talks to {} only", cluster.list(servers.iter())))
+                    }
+                }
+            }
+            Action::Admin { .. } | Action::Snapshot(_) => {
+                match action.nodes().iter().find(|node| cluster.program(*node).is_some()) {
+                    Some(node) => {
+                        Err(format!("{} is a program: this is for members", cluster.name(node)))
+                    }
+                    None => Ok(()),
+                }
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn check_awake(&self, node: NodeId) -> Result<(), String> {
+        let (host, name) = (self.host(node), self.cluster().name(node));
+        match host.process {
+            None => Err(format!("{name} is down")),
+            Some(_) if host.paused => Err(format!("{name} is paused")),
+            Some(_) => Ok(()),
         }
     }
 
     fn check_nodes(&self, action: &Action) -> Result<(), String> {
         let name = |node: NodeId| self.environment.cluster.name(node);
         let host = |node: NodeId| &self.hosts[node.index()];
-        let up = |node: NodeId| match host(node).process {
-            Some(_) => Ok(()),
-            None => Err(format!("{} is down", name(node))),
-        };
-        let awake = |node: NodeId| match host(node).paused {
-            true => Err(format!("{} is paused", name(node))),
-            false => up(node),
-        };
+        let awake = |node: NodeId| self.check_awake(node);
         match action {
             Action::Deliver(number)
             | Action::Drop(number)
@@ -38,7 +71,9 @@ impl World {
                 let packet = self.in_flight.iter().find(|packet| packet.number == *number);
                 let packet = packet.ok_or_else(|| format!("no message #{number} is in flight"))?;
                 match (action, packet.to.node()) {
-                    (Action::Duplicate(_), _) if self.is_stream() && nodes_of(packet).is_some() => {
+                    (Action::Duplicate(_), _)
+                        if self.arrives_once(packet) && nodes_of(packet).is_some() =>
+                    {
                         Err(format!(
                             "message #{number} arrives once: the connection is first-in first-out, as TCP gives"
                         ))
@@ -57,7 +92,7 @@ impl World {
             Action::Sync(node) | Action::Crash(node) | Action::Pause(node)
                 if host(*node).process.is_none() =>
             {
-                up(*node)
+                awake(*node)
             }
             Action::Sync(node) if host(*node).paused => {
                 Err(format!("{0} is paused: it hears of its disk at `resume {0}`", name(*node)))
@@ -97,7 +132,7 @@ impl World {
                 Err(format!("{client} has sent no command yet"))
             }
             Action::Set { option, value } => {
-                check_order(self.protocol, &self.environment.rules_off, option, value)?;
+                check_setting(self.protocol, &self.environment.rules_off, option, value)?;
                 self.environment.settings.clone().set(option, value)
             }
             Action::Clock(_, 0) => {
@@ -164,7 +199,7 @@ impl World {
         let is_ahead =
             |other: &&Packet| (other.from, other.to) == ways && other.number < packet.number;
         match self.in_flight.iter().find(is_ahead) {
-            Some(ahead) if self.is_stream() => Err(format!(
+            Some(ahead) if self.is_in_stream(packet) => Err(format!(
                 "message #{} is ahead of it on this connection, which is first-in first-out",
                 ahead.number
             )),

@@ -134,7 +134,22 @@ impl World {
     /// or was told to ask.
     pub fn retry_target(&self, client: ClientId) -> NodeId {
         let target = self.clients.get(client).map(|known| known.target);
-        self.leader().or(target).unwrap_or_default()
+        self.usual_server(client).or(target).unwrap_or_default()
+    }
+
+    /// The nodes that a client can ask.
+    pub fn servers(&self, client: ClientId) -> NodeSet {
+        self.cluster().servers(self.cluster().client(client).unwrap_or_default())
+    }
+
+    /// The node that a client asks unless it is told: the leader. Of a service any server will do, at best one within reach.
+    pub fn usual_server(&self, client: ClientId) -> Option<NodeId> {
+        if !self.cluster().has_programs() {
+            return self.leader();
+        }
+        let from = self.cluster().client(client).unwrap_or_default();
+        let rank = |node: &NodeId| (self.leader() != Some(*node), !self.is_reached(*node, from));
+        self.servers(client).iter().min_by_key(rank)
     }
 
     /// A running node's status.
@@ -162,7 +177,7 @@ impl World {
                 process.inspect(&mut viewer);
             }
             None => {
-                host.disk.durable.inspect(&mut viewer);
+                self.inspect_disk(node, &mut viewer);
                 viewer.alive = false;
                 self.stand_in(node).inspect(&mut viewer);
             }
@@ -187,7 +202,7 @@ impl World {
                 process.inspect(&mut finder);
             }
             None => {
-                host.disk.durable.inspect(&mut finder);
+                self.inspect_disk(node, &mut finder);
                 if finder.found.is_none() {
                     finder.alive = false;
                     self.stand_in(node).inspect(&mut finder);
@@ -195,6 +210,13 @@ impl World {
             }
         }
         finder.found
+    }
+
+    /// Shows what a crashed member has kept.
+    fn inspect_disk(&self, node: NodeId, see: &mut dyn Inspect) {
+        if self.cluster().program(node).is_none() {
+            self.host(node).disk.durable.inspect(see);
+        }
     }
 
     /// The messages in flight, in order of number, as events name them.
@@ -229,6 +251,8 @@ impl World {
             telling: false,
             last_write: WriteId(0),
             clock: Clock::STOPPED,
+            time: Micros::ZERO,
+            number: 0,
             effects: &mut Vec::new(),
             citations: &mut Vec::new(),
         };
@@ -257,10 +281,13 @@ impl World {
             "role" => {
                 self.status(node).map_or(Value::None, |status| Value::Word(status.role.to_string()))
             }
+            _ if self.cluster().program(node).is_some() => return None,
             "disk" => {
                 let disk = if host.disk.is_synced() { "synced" } else { "syncing" };
                 Value::Word(disk.to_string())
             }
+            // The machine of a service shows its own.
+            "state" if self.cluster().has_programs() => return None,
             "state" if up => host.machine.map().value(self.cluster()),
             "state" => Value::None,
             _ => {
@@ -303,8 +330,15 @@ impl World {
             "lost" => Value::Number(self.counts.lost as i64),
             "sent" => self.by_kind(&self.counts.sent),
             "delivered" => self.by_kind(&self.counts.delivered),
-            _ => return None,
+            _ => self.service_globals().into_iter().find(|(known, _)| *known == name)?.1,
         })
+    }
+
+    /// The globals that a service adds.
+    pub fn service_globals(&self) -> Vec<(&'static str, Value)> {
+        self.protocol
+            .service()
+            .map_or_else(Vec::new, |service| service.globals(&self.ghost, &self.witness()))
     }
 
     fn by_kind(&self, counts: &[u64]) -> Value {

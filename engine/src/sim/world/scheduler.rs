@@ -45,9 +45,22 @@ impl World {
             let Some(event) = ahead.advance(false) else { break };
             let number = event.message.filter(|_| event.changed).map(|message| message.number);
             let flight = self.in_flight.iter().find(|packet| Some(packet.number) == number);
-            flights.extend(flight.map(|packet| (packet.sent, packet.due)));
+            flights.extend(
+                flight
+                    .filter(|packet| !ahead.is_upkeep(packet))
+                    .map(|packet| (packet.sent, packet.due)),
+            );
         }
         (flights, *self.options.latency.start())
+    }
+
+    /// True if a message that has just arrived is not worth a look, although it changed something. An election always is.
+    fn is_upkeep(&self, packet: &Packet) -> bool {
+        let (Some(service), Body::Protocol(message)) = (self.protocol.service(), &packet.body)
+        else {
+            return false;
+        };
+        service.is_idle(&self.ghost, self.now) && (service.owns(message) || self.leader().is_some())
     }
 
     pub(super) fn next(&self) -> Option<((Micros, u64), Due)> {
@@ -80,7 +93,9 @@ impl World {
         }
         if !self.timers_manual && self.options.client_retry.is_some() {
             for (id, client) in self.clients.iter() {
-                if let Some(key) = client.retry {
+                let is_awake =
+                    || self.cluster().client(id).is_none_or(|node| self.host(node).is_awake());
+                if let Some(key) = client.retry.filter(|_| is_awake()) {
                     consider(key, Due::Retry(id));
                 }
             }
@@ -107,26 +122,26 @@ impl World {
             let why =
                 if down { format!("{to} is down.") } else { "The network lost it.".to_string() };
             self.remark(|_| format!("The {} to {to} is lost. {why}", label.kind));
-            if self.has_connections()
-                && let Some(pair) = nodes_of(&packet)
-            {
+            if let Some(pair) = nodes_of(&packet).filter(|pair| self.is_connection(*pair)) {
                 self.break_connection(pair);
+                self.run_inputs();
             }
             event.message = Some(label);
             return self.finish(event);
         }
         let mut event = self.begin(EventKind::Deliver, receiver, cause, by_hand);
         event.message = Some(label);
-        self.hand_over(packet);
+        self.count(&packet.body, false);
+        self.hand_over(packet.from, packet.to, packet.body);
+        self.run_inputs();
         self.finish(event)
     }
 
-    /// The receiver handles a message.
-    fn hand_over(&mut self, packet: Packet) {
-        self.count(&packet.body, false);
-        match (packet.to, packet.from, packet.body) {
+    /// A message becomes an input of its receiver.
+    pub(super) fn hand_over(&mut self, from: Endpoint, to: Endpoint, body: Body) {
+        match (to, from, body) {
             (Endpoint::Node(node), Endpoint::Node(from), Body::Protocol(letter)) => {
-                self.protocol.overhear(&mut self.ghost, node, &letter);
+                self.protocol.overhear(&mut self.ghost, from, node, &letter);
                 self.scratch.inputs.push_back((node, Input::Message { from, letter }));
             }
             (
@@ -142,7 +157,6 @@ impl World {
             }
             _ => unreachable!("a client was sent what only a node handles, or the other way round"),
         }
-        self.run_inputs();
     }
 
     /// A client hears from a node that has applied so many commands.
@@ -152,6 +166,7 @@ impl World {
         self.remark(|cluster| match reply {
             Reply::Done => format!("{client} hears that command {sequence} is done."),
             Reply::Value(Some(value)) => format!("{client} hears that the value is {value}."),
+            Reply::Service(answer) => format!("{client} hears: {answer}."),
             Reply::Value(None) => format!("{client} hears that there is no value."),
             Reply::NotLeader(Some(leader)) => {
                 format!("{client} hears that {} leads.", cluster.name(*leader))
@@ -207,12 +222,17 @@ impl World {
             Some(node) => node,
             // The node that it was told to ask is down: it asks the next in turn.
             None if self.hosts[target.index()].process.is_none() => {
-                NodeId(((target.index() + 1) % self.hosts.len()) as u8)
+                self.servers(client).after(target)
             }
             None => target,
         };
         let cause = Cause::Step(sent_in);
-        let event = self.begin(EventKind::Retry, Some(target), cause, to.is_some());
+        let event = self.begin(
+            EventKind::Retry,
+            Some(self.first_to_act(client, target)),
+            cause,
+            to.is_some(),
+        );
         let step = self.steps;
         let again = self
             .clients

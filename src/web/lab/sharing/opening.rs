@@ -1,8 +1,8 @@
 //! Opens a scenario in place of the present history, or says in a sentence why it cannot be opened.
 
 use super::LabState;
+use crate::catalog::find_protocol;
 use crate::presets::{self, Preset};
-use crate::protocols::find_protocol;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::{Session, open};
 use crate::web::crash::{self, Notes};
@@ -11,7 +11,7 @@ use crate::web::link::{Link, Source, TEXT_MAX, quotable};
 /// A text to open, by its origin, which decides the step that it opens at.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ScenarioText {
-    /// A preset: it opens at its start.
+    /// A preset: it opens at its first note.
     Preset(&'static Preset),
     /// The text of a link: it opens where the address says, otherwise where the text does.
     Packed(String),
@@ -126,7 +126,10 @@ fn go_to(session: &mut Session, text: &ScenarioText, link: &Link) -> Result<(), 
         None => branches.iter().find(|branch| branch.is_current),
     };
     let wanted = match (link.step, text) {
-        (None, ScenarioText::Preset(_)) => Some(0),
+        (None, ScenarioText::Preset(_)) => (0..=session.last_step()).find(|step| {
+            session.seek(*step);
+            session.caption().is_some()
+        }),
         (None, _) => link.branch.as_ref().and(line).map(|line| line.last_step),
         (step, _) => step,
     };

@@ -1,0 +1,285 @@
+//! The stage of etcd: above what its users see, below the members with their logs. A write goes down into the column of the
+//! entry in question, and its answer comes up from there.
+//!
+//! Lengths are whole pixels in here.
+
+mod keys;
+mod kubernetes;
+mod logs;
+
+use super::layout::{Beside, Layout, Rows, count};
+use super::stage::{Seen, Stage};
+use super::target::Target;
+use super::timeline::Lane;
+use super::{Anchor, Form, Frame, Point, Shape, node, px};
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::services::etcd::kubernetes::{API_SERVER, KUBECTL};
+use crate::services::etcd::view::View;
+use crate::session::scene::{NodeScene, Scene};
+
+/// The service above, the cluster below.
+pub static ETCD: Stage = Stage { layout, beside, describe, lanes, has_members_on_the_right: true };
+
+/// The width of a letter of code, rounded up, and the height of a line.
+const LETTER: i32 = 8;
+const LINE: i32 = 18;
+
+/// The nodes by what they are, and the measures that all parts of the picture share.
+struct Plan<'s> {
+    scene: &'s Scene,
+    view: &'s View,
+    members: Vec<usize>,
+    clients: Vec<usize>,
+    kubectl: Option<usize>,
+    apis: Vec<usize>,
+    components: Vec<usize>,
+    width: i32,
+    is_narrow: bool,
+    /// The terminal stands above the programs, and not before them.
+    is_stacked: bool,
+    /// There is no room for what only explains.
+    is_small: bool,
+    margin: i32,
+    radius: i32,
+    /// The upper edge of the members' rows, and the height of one.
+    top: i32,
+    pitch: i32,
+    /// The right edge of the members themselves.
+    ring: i32,
+    /// Where the earlier entries end, and where the entry in question begins. The lines of API servers come down between.
+    gutter: (i32, i32),
+}
+
+impl<'s> Plan<'s> {
+    fn new(scene: &'s Scene, frame: Frame) -> Plan<'s> {
+        let those = |are: &dyn Fn(&NodeScene) -> bool| -> Vec<usize> {
+            (0..scene.nodes.len()).filter(|at| are(&scene.nodes[*at])).collect()
+        };
+        let (members, apis) =
+            (those(&|it| it.program.is_none()), those(&|it| it.program == Some(&API_SERVER)));
+        let (width, height, is_narrow) =
+            (frame.width as i32, frame.height as i32, frame.is_narrow());
+        let is_small = width < 800 || height < 400;
+        let top = (height * if members.len() > 3 { 48 } else { 56 } / 100).clamp(140, 360);
+        let pitch = ((height - top - 14) / count(members.len())).clamp(8, 76);
+        let radius = if is_small { 19 } else { (pitch * 2 / 5).min(width / 40).clamp(19, 30) };
+        let is_stacked = is_narrow || (width < 1_000 && top >= 240);
+        let (ring, left) = match (is_narrow, apis.is_empty()) {
+            (true, _) => (124, 124),
+            (false, true) => (width * 30 / 100, width * 62 / 100),
+            (false, false) if is_stacked => (210, if width < 800 { 224 } else { 320 }),
+            (false, false) => {
+                ((width * 17 / 100 + 20).max(200), width * 45 / 100 - 30 * count(apis.len() - 1))
+            }
+        };
+        Plan {
+            scene,
+            view: view(scene),
+            clients: those(&|it| {
+                it.program.is_some_and(|it| it.role == "client") && !it.is_unused()
+            }),
+            kubectl: those(&|it| it.program == Some(&KUBECTL)).pop(),
+            components: those(&|it| {
+                it.program.is_some_and(|it| it.server.is_some() && *it != KUBECTL)
+            }),
+            gutter: (
+                left,
+                left + if apis.is_empty() {
+                    14
+                } else {
+                    24 + (2 * radius + 8) * count(apis.len() - 1)
+                },
+            ),
+            margin: if is_narrow { 12 } else { 28 },
+            members,
+            apis,
+            width,
+            is_narrow,
+            is_stacked,
+            is_small,
+            radius,
+            top,
+            pitch,
+            ring,
+        }
+    }
+
+    /// The middle of a member's row.
+    fn row(&self, row: usize) -> i32 {
+        self.top + self.pitch * count(row) + self.pitch / 2
+    }
+
+    /// The first member stands in the middle, and the others to its sides, so that all links can be seen.
+    fn member(&self, row: usize) -> Point {
+        let middle = (self.margin + self.ring) / 2;
+        let reach = middle - self.margin - self.radius - if self.is_narrow { 6 } else { 16 };
+        at(middle + reach * [0, 10, -10, 6, -6, 10, -10, 4, -4][row % 9] / 10, self.row(row))
+    }
+
+    /// Those who use each other, and all between whom something is cut.
+    fn links(&self) -> Vec<(usize, usize)> {
+        let size = self.scene.nodes.len();
+        let is_drawn = |from: usize, to: usize| {
+            let is_used = self.view.connections.contains(&(id(from), id(to)))
+                || (Some(from) == self.kubectl && to == self.apis[0]);
+            is_used
+                || (self.members.contains(&from) && self.members.contains(&to))
+                || self.scene.cuts.contains(&(from, to))
+        };
+        let mut links = Vec::new();
+        for from in 0..size {
+            for to in from + 1..size {
+                let is_seen =
+                    !self.scene.nodes[from].is_unused() && !self.scene.nodes[to].is_unused();
+                if is_seen && (is_drawn(from, to) || is_drawn(to, from)) {
+                    links.push((from, to));
+                }
+            }
+        }
+        links
+    }
+
+    /// The lines that the view has about a node.
+    fn notes(&self, place: usize) -> Vec<&'s str> {
+        self.view
+            .notes
+            .iter()
+            .filter(|(node, _)| *node == id(place))
+            .map(|(_, note)| &**note)
+            .collect()
+    }
+
+    /// The entry that made a revision, as something that can be pressed: in the leader's log, or else in the first.
+    fn entry_of(&self, revision: u64) -> Option<Target> {
+        Some(Target::Cell(self.scene.leader().unwrap_or(0), self.view.commit_of(revision)?.0))
+    }
+}
+
+fn view(scene: &Scene) -> &View {
+    scene
+        .service
+        .as_ref()
+        .and_then(|it| it.open())
+        .unwrap_or_else(|| unreachable!("this stage is for etcd"))
+}
+
+fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
+    let (plan, size) = (Plan::new(scene, frame), scene.nodes.len());
+    let is_hidden = |place: &usize| scene.nodes[*place].is_unused() || plan.kubectl == Some(*place);
+    let mut layout = Layout {
+        frame,
+        beside,
+        places: vec![at(plan.margin, plan.margin); size],
+        radius: px(plan.radius).0,
+        links: plan.links(),
+        rows: Rows::between(0, 0, 1),
+        captions: vec![None; size],
+        ends: vec![None; size],
+        is_row: false,
+        ports: Vec::new(),
+        without_figure: (0..size).filter(is_hidden).map(id).collect::<NodeSet>(),
+    };
+    for (row, member) in plan.members.iter().enumerate() {
+        layout.places[*member] = plan.member(row);
+    }
+    match plan.kubectl {
+        Some(kubectl) => kubernetes::place(&plan, kubectl, &mut layout),
+        None => keys::place(&plan, &mut layout),
+    }
+    layout
+}
+
+fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
+    let (plan, mut pen) = (Plan::new(scene, layout.frame), Pen::default());
+    let selected = match seen.selected {
+        Some(Target::Cell(_, index)) => Some(index),
+        _ => None,
+    };
+    match plan.kubectl.zip(plan.view.census.as_ref()) {
+        Some((kubectl, census)) => {
+            kubernetes::terminal(&plan, kubectl, &mut pen);
+            kubernetes::components(&plan, layout, census, selected, &mut pen);
+        }
+        None => keys::draw(&plan, selected, &mut pen),
+    }
+    if matches!(layout.beside, Beside::All | Beside::Logs) {
+        logs::draw(&plan, selected, layout.beside == Beside::All, &mut pen);
+    }
+    pen.0
+}
+
+fn describe(scene: &Scene) -> String {
+    scene.service.as_ref().map_or_else(String::new, ToString::to_string)
+}
+
+fn lanes(scene: &Scene) -> Vec<Lane> {
+    let view = view(scene);
+    if view.census.is_some() { kubernetes::lanes(view, scene.step) } else { Vec::new() }
+}
+
+fn id(place: usize) -> NodeId {
+    NodeId(place as u8)
+}
+
+fn at(x: i32, y: i32) -> Point {
+    Point { x: px(x), y: px(y) }
+}
+
+/// A text, or as much of it as fits into a width.
+fn fitted(text: &str, width: i32) -> String {
+    node::shortened(text, (width * 10 / 75).max(1) as usize)
+}
+
+/// Shapes in the making. Those that cannot be pressed have their places in the list as keys.
+#[derive(Default)]
+struct Pen(Vec<Shape>);
+
+impl Pen {
+    fn add(&mut self, class: &str, x: i32, y: i32, form: Form) {
+        self.0.push(Shape::new(format!("part{}", self.0.len()), class, at(x, y), form));
+    }
+
+    fn text(&mut self, class: &str, x: i32, y: i32, text: &str) {
+        self.add(class, x, y, Form::Text { text: text.to_string(), anchor: Anchor::Start });
+    }
+
+    fn centred(&mut self, class: &str, x: i32, y: i32, text: &str) {
+        self.add(class, x, y, Form::Text { text: text.to_string(), anchor: Anchor::Middle });
+    }
+
+    fn rect(&mut self, class: &str, (x, y): (i32, i32), (width, height): (i32, i32), corner: i32) {
+        self.add(
+            class,
+            x,
+            y,
+            Form::Rect { width: px(width.max(0)), height: px(height), corner: px(corner) },
+        );
+    }
+
+    /// Shapes that belong together. With a target they can be pressed, and are called by their words and by what they are.
+    fn group(&mut self, class: &str, parts: Pen, target: Option<Target>, what: &str) {
+        let mut label = String::new();
+        for part in &parts.0 {
+            if let Form::Text { text, .. } = &part.form {
+                label = label + text + " ";
+            }
+        }
+        let mut shape =
+            Shape::new("parts", class, Point::default(), Form::Group { parts: parts.0 });
+        if let Some(target) = target {
+            shape = Shape { key: target.to_string(), ..shape }
+                .labelled("button", format!("{label}({what})"));
+        }
+        // Several things can stand for one entry, and keys have to differ only among neighbours.
+        self.add("", 0, 0, Form::Group { parts: vec![shape] });
+    }
+
+    /// The Tab key stops at the last group.
+    fn stop_here(&mut self) {
+        if let Some(Shape { form: Form::Group { parts }, .. }) = self.0.last_mut()
+            && let Some(label) = &mut parts[0].label
+        {
+            label.is_tab_stop = true;
+        }
+    }
+}

@@ -1,0 +1,183 @@
+//! The lower half: the entry in question on each member, those before it, and how many disks have it.
+
+use super::{LINE, Pen, Plan, fitted, id};
+use crate::protocol::command::written;
+use crate::protocol::headline::{capitalised, in_words};
+use crate::protocol::inspect::{LogCell, NodeView};
+use crate::render::count::bracket;
+use crate::render::layout::{Rows, count};
+use crate::render::node::{self, latest_view};
+use crate::render::target::Target;
+use crate::render::{hue, px};
+use crate::services::etcd::kubernetes::object::Kind;
+use crate::session::scene::NodeScene;
+
+/// The widths of an earlier entry with its gap, and of a member's role.
+const EARLIER: i32 = 104;
+const ROLE: i32 = 104;
+
+/// The entry in question is the selected one, or else the last that is more than the renewal of a Lease.
+pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, pen: &mut Pen) {
+    let nodes = &plan.scene.nodes;
+    let has_roles = plan.gutter.0 - plan.ring >= ROLE && plan.pitch >= 2 * LINE;
+    if plan.width >= 1_000 || plan.top > 220 {
+        pen.text("role now", plan.margin, plan.top - 2, "etcd");
+    }
+    for (row, member) in plan.members.iter().enumerate().filter(|_| has_roles) {
+        let (node, x, y) = (&nodes[*member], plan.ring + 12, plan.row(row));
+        pen.text(
+            if node.leads() { "role now" } else { "role" },
+            x,
+            y - 2,
+            &node::role(node).to_ascii_lowercase(),
+        );
+        pen.text(
+            "lab2",
+            x,
+            y + 14,
+            if node.paused { "paused" } else { plan.notes(*member).pop().unwrap_or("") },
+        );
+    }
+    let views = plan.members.iter().filter_map(|member| latest_view(&nodes[*member]));
+    let Some(newest) =
+        views.max_by_key(|view| view.log.last().map(|last| (last.epoch.number, last.index)))
+    else {
+        return;
+    };
+    let is_news = |cell: &&LogCell| cell.label != "noop" && !cell.label.contains(" Lease ");
+    let entry =
+        selected.and_then(|index| find(newest, index)).or_else(|| newest.log.iter().rfind(is_news));
+    let Some((entry, last)) = entry.or(newest.log.last()).zip(newest.log.last()) else { return };
+    let first = plan.ring + if has_roles { ROLE + 16 } else { 0 };
+    for before in (1..=(plan.gutter.0 - first) / EARLIER).filter(|it| (*it as u64) < entry.index) {
+        column(
+            plan,
+            entry.index - before as u64,
+            (plan.gutter.0 - EARLIER * before + 4, EARLIER - 4),
+            false,
+            pen,
+        );
+    }
+    let width = (plan.width - plan.gutter.1 - if plan.is_narrow { 120 } else { 170 })
+        .clamp(24, plan.width / 8 + 60);
+    column(plan, entry.index, (plan.gutter.1, width), true, pen);
+    if counts {
+        tally(plan, newest, entry, last.index - entry.index, plan.gutter.1 + width, pen);
+    }
+}
+
+fn find(view: &NodeView, index: u64) -> Option<&LogCell> {
+    view.log.get(index.checked_sub(view.covered + 1)? as usize)
+}
+
+/// As much of an entry as there is room for. Of "bind Pod web-x7k2p" the name goes first, and of a transaction the middle.
+fn said(label: &str, room: i32) -> String {
+    let fits = |text: &str| fitted(text, room) == text;
+    let words: Vec<&str> = label.split(' ').collect();
+    match words[..] {
+        _ if fits(label) => written(label),
+        [verb, kind, name] if Kind::ALL.iter().any(|it| it.name() == kind) => {
+            let two = if kind == Kind::Pod.name() { [verb, kind] } else { [kind, name] }.join(" ");
+            fitted([&*two, kind].into_iter().find(|text| fits(text)).unwrap_or(name), room)
+        }
+        ["txn", .., last] => fitted(&format!("txn … {last}"), room),
+        _ => fitted(&written(label), room),
+    }
+}
+
+fn is_on_disk(node: &NodeScene, entry: &LogCell) -> bool {
+    let disk = node.disk_view.as_ref().or(node.view.as_ref());
+    disk.is_some_and(|disk| {
+        disk.covered >= entry.index
+            || find(disk, entry.index).is_some_and(|it| it.epoch == entry.epoch)
+    })
+}
+
+/// One index on all members. An entry is solid where the member itself knows it to be committed.
+fn column(plan: &Plan, index: u64, (left, width): (i32, i32), is_in_question: bool, pen: &mut Pen) {
+    let (middle, height) = (left + width / 2, (plan.pitch * 7 / 8).min(52));
+    pen.centred("axis m", middle, plan.row(0) - height / 2 - 5, &index.to_string());
+    let mut needs_stop = is_in_question;
+    for (row, member) in plan.members.iter().enumerate() {
+        let (node, y, mut parts) = (&plan.scene.nodes[*member], plan.row(row), Pen::default());
+        let Some(view) = latest_view(node) else { continue };
+        parts.rect("c", (left, y - height / 2), (width, height), 4);
+        let found = find(view, index);
+        let Some(cell) = found.filter(|cell| is_on_disk(node, cell)) else {
+            let says = match found {
+                Some(_) => "writing",
+                None if index <= view.covered => "snapshot",
+                None => "not there",
+            };
+            if height >= 14 {
+                parts.centred("lab2", middle, y + 4, &fitted(says, width));
+            }
+            pen.group("cell none", parts, None, "");
+            continue;
+        };
+        let room = width - 24;
+        let says = said(&cell.label, room);
+        if height >= 14 {
+            parts.text("n", left + 5, y + 4, &cell.number);
+            let is_large = is_in_question && height >= 30 && 10 * count(says.len()) <= room;
+            parts.centred(if is_large { "v large" } else { "v" }, middle + 7, y + 5, &says);
+        }
+        let (sure, known) = if cell.committed { ("ok", ", known committed") } else { ("hol", "") };
+        pen.group(
+            &format!("cell {sure} {}", hue(cell.epoch)),
+            parts,
+            Some(Target::Cell(*member, index)),
+            &format!("index {index} of {}{known}", node.name),
+        );
+        if std::mem::take(&mut needs_stop) {
+            pen.stop_here();
+        }
+    }
+}
+
+/// The bracket around the voters that have an entry on disk, and what that means.
+fn tally(plan: &Plan, newest: &NodeView, entry: &LogCell, later: u64, left: i32, pen: &mut Pen) {
+    let Some(members) = &newest.members else { return };
+    let (voters, mut holding, mut running) = (members.voters(), Vec::new(), Vec::new());
+    let mut is_committed = plan.view.commits.last().is_some_and(|(index, _)| *index >= entry.index);
+    for (row, member) in plan.members.iter().enumerate() {
+        let node = &plan.scene.nodes[*member];
+        let y = voters.contains(id(*member)).then_some(px(plan.row(row)).0);
+        holding.extend(y.filter(|_| is_on_disk(node, entry)));
+        running.extend(y.filter(|_| node.up));
+        is_committed |= node
+            .view
+            .as_ref()
+            .and_then(|view| find(view, entry.index))
+            .is_some_and(|it| it.committed);
+    }
+    // Once the entry is safe, what matters is whether enough are left for the next one.
+    let counts_members = is_committed && running.len() < voters.len();
+    let (rows, what) = if counts_members { (running, "up") } else { (holding, "on disk") };
+    pen.0.extend(bracket(
+        &rows,
+        Rows { mark: px(left - 17).0, bracket: px(left + 14).0, ..Rows::between(0, 0, 1) },
+    ));
+    let (x, y) = (
+        left + if plan.is_narrow { 22 } else { 36 },
+        (plan.row(0) + plan.row(plan.members.len() - 1)) / 2,
+    );
+    let (number, needed) = (format!("{} of {}", rows.len(), voters.len()), voters.len() / 2 + 1);
+    let is_tight = plan.width - x < 350;
+    let state = if is_committed { "committed" } else { "not committed" };
+    let verdict = match counts_members || (!is_committed && rows.len() < needed) {
+        true if !members.is_joint() => format!("{} needed.", capitalised(&in_words(needed))),
+        _ if is_tight => capitalised(state) + ".",
+        _ => format!("Entry {} is {state}.", entry.index),
+    };
+    if is_tight {
+        pen.text("of small", x, y - 4, &number);
+        pen.text("lab2", x, y + 16, what);
+        return pen.text("enough small", x, y + 32, &verdict);
+    }
+    pen.text("of", x, y, &format!("{number} {what}"));
+    pen.text("enough large", x, y + 28, &verdict);
+    if later > 0 {
+        pen.text("lab2", x, y + 48, &format!("The log goes on to index {}.", entry.index + later));
+    }
+}

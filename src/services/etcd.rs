@@ -1,0 +1,290 @@
+//! etcd 3.6 on Raft, and Kubernetes on etcd.
+//!
+//! The log holds requests, and every member carries them out on its own copy of the store. What is not in the log is lost
+//! with its member: who waits for an answer, who watches, and on the leader when each lease runs out.
+//!
+//! | in etcd | here |
+//! |---|---|
+//! | the API, as `etcdctl` words it | [`command`], [`parse`] |
+//! | `mvcc`, `txn` | [`store`] |
+//! | `v3_server.go`, `read.go` | `server` |
+//! | `lessor.go` | `lessor` |
+//! | `watchable_store.go` | `watchers` |
+//! | the client library | `calls`, `client` |
+//! | the robustness tests | `invariants` |
+//!
+//! What is left out stands in `stances`, which the page shows.
+
+mod calls;
+mod client;
+pub mod command;
+mod headlines;
+mod invariants;
+pub mod kubernetes;
+mod lessor;
+mod message;
+pub mod parse;
+mod rules;
+mod server;
+mod stances;
+pub mod store;
+pub mod view;
+mod watchers;
+
+use super::contract::{self, Call, Headline, Nodes, Service};
+use crate::protocol::cluster::{ClientId, NodeId};
+use crate::protocol::command::{Command, Operation};
+use crate::protocol::inspect::Inspect;
+use crate::protocol::invariant::Invariant;
+use crate::protocol::options::{MIN_TIMER, OptionKind, OptionSpec};
+use crate::protocol::profile::Profile;
+use crate::protocol::rule::Rule;
+use crate::protocol::service::{Instruction, Payload};
+use crate::protocol::time::Micros;
+use crate::protocol::value::Value;
+use crate::protocol::{self, LinkState};
+use calls::Calls;
+use client::{CLIENT, Client};
+use invariants::Ghost;
+use kubernetes::{API_SERVER, ApiServer, Component, KUBECTL, Kubectl};
+use message::Message;
+use server::Server;
+
+type Outbox<'o, 's> = contract::Outbox<'o, 's, Etcd>;
+
+/// Five seconds and two election timeouts in etcd (`server/config/config.go`).
+static REQUEST_TIMEOUT: OptionSpec = OptionSpec {
+    name: "request-timeout",
+    kind: OptionKind::Length { least: MIN_TIMER },
+    default: "1s",
+    description: "How long a member of etcd works on a request before it answers \"request timed out\".",
+};
+
+/// The process on a node.
+#[derive(Clone)]
+pub enum Etcd {
+    /// On a member.
+    Server(Server),
+    /// A client of etcd.
+    Client(Client),
+    /// The client of Kubernetes.
+    Kubectl(Kubectl),
+    /// An API server.
+    ApiServer(ApiServer),
+    /// A controller manager, a scheduler or a kubelet.
+    Component(Component),
+}
+
+/// What every process does.
+trait Process {
+    fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox);
+    fn on_timer(&mut self, _timer: Timer, _out: &mut Outbox) {}
+    /// One of its clients has lost the connection.
+    fn on_client_gone(&mut self, _client: NodeId, _out: &mut Outbox) {}
+    /// Its own calls, if it makes any.
+    fn calls(&mut self) -> Option<&mut Calls> {
+        None
+    }
+}
+
+/// The timers of all processes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// The call that has least time left is given up.
+    Request,
+    /// The leader: the next lease runs out.
+    Expiry,
+    /// Members: watches that require a leader are cancelled.
+    NoLeader,
+    /// Kubernetes: what has failed, or not begun, is tried.
+    Retry,
+    /// API servers: the cache is given up.
+    Cache,
+    /// A Lease object is renewed, or looked at.
+    Renew,
+    /// The holder of a Lease object stops.
+    RenewDeadline,
+    /// A controller manager looks at the nodes, a scheduler binds, a kubelet's containers have started.
+    Work,
+}
+
+impl protocol::Timer for Timer {
+    const ALL: &'static [Self] = &[
+        Timer::Request,
+        Timer::Expiry,
+        Timer::NoLeader,
+        Timer::Retry,
+        Timer::Cache,
+        Timer::Renew,
+        Timer::RenewDeadline,
+        Timer::Work,
+    ];
+
+    fn name(self) -> &'static str {
+        ["request", "expiry", "no-leader", "retry", "cache", "renew", "deadline", "work"]
+            [self as usize]
+    }
+}
+
+impl Etcd {
+    fn process(&mut self) -> &mut dyn Process {
+        match self {
+            Etcd::Server(it) => it,
+            Etcd::Client(it) => it,
+            Etcd::Kubectl(it) => it,
+            Etcd::ApiServer(it) => it,
+            Etcd::Component(it) => it,
+        }
+    }
+
+    fn server(&mut self) -> &mut Server {
+        match self {
+            Etcd::Server(server) => server,
+            _ => unreachable!("only members run the protocol"),
+        }
+    }
+}
+
+impl Service for Etcd {
+    const PROFILE: Profile = Profile {
+        name: "etcd",
+        description: "Keys with revisions, leases and watches, on Raft: where Kubernetes keeps all that it knows.",
+        options: &[&REQUEST_TIMEOUT],
+        stances: stances::STANCES,
+        clients: Some(&CLIENT),
+        components: kubernetes::COMPONENTS,
+        runs_with: &[
+            ("pre-vote", "on"),
+            ("check-quorum", "on"),
+            ("reads", "read-index"),
+            ("no-op", "on"),
+        ],
+        needs: &["reads", "no-op"],
+        ..Profile::PLAIN
+    };
+    const ON: &'static str = "raft";
+    const RULES: &'static [&'static [&'static Rule]] = &[rules::RULES, kubernetes::RULES];
+    const WITHOUT: &'static [&'static str] = &["raft.sessions", "raft.snapshot-has-sessions"];
+    const RETOLD: &'static [&'static str] =
+        &["raft.redirect", "raft.still-leads", "raft.answer-read", "raft.transfer-stops-commands"];
+    const INVARIANTS: &'static [&'static Invariant] = invariants::INVARIANTS;
+    const HEADLINES: &'static [Headline<Self>] = headlines::HEADLINES;
+
+    type Message = Message;
+    type Timer = Timer;
+    type Ghost = Ghost;
+
+    fn parse(client: ClientId, words: &[&str]) -> Result<Payload, (usize, String)> {
+        match client {
+            ClientId::KUBECTL => Kubectl::parse(words),
+            _ => parse::command(words, None),
+        }
+    }
+
+    fn start(out: &mut Outbox) -> Etcd {
+        match out.cluster().program(out.me) {
+            None => Etcd::Server(Server::default()),
+            Some(program) if *program == CLIENT => Etcd::Client(Client::start(out)),
+            Some(program) if *program == KUBECTL => Etcd::Kubectl(Kubectl::start(out)),
+            Some(program) if *program == API_SERVER => Etcd::ApiServer(ApiServer::start(out)),
+            Some(program) => Etcd::Component(Component::start(program, out)),
+        }
+    }
+
+    fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox) {
+        self.process().on_message(from, message, out);
+    }
+
+    fn on_timer(&mut self, timer: Timer, out: &mut Outbox) {
+        match self.process().calls().filter(|_| timer == Timer::Request) {
+            Some(calls) => {
+                for reply in calls.on_deadline(out) {
+                    self.on_message(out.me, reply, out);
+                }
+            }
+            None => self.process().on_timer(timer, out),
+        }
+    }
+
+    fn on_link(&mut self, peer: NodeId, state: LinkState, out: &mut Outbox) {
+        match self.process().calls().filter(|_| out.cluster().servers(out.me).contains(peer)) {
+            Some(calls) => {
+                for reply in calls.on_link(peer, state, out) {
+                    self.on_message(peer, reply, out);
+                }
+            }
+            None if state == LinkState::Down => self.process().on_client_gone(peer, out),
+            None => {}
+        }
+    }
+
+    fn on_instruction(&mut self, instruction: Instruction, out: &mut Outbox) {
+        match self {
+            Etcd::Client(client) => client.send(instruction, out),
+            Etcd::Kubectl(kubectl) => kubectl.run(instruction, out),
+            _ => {}
+        }
+    }
+
+    fn on_leader(&mut self, out: &mut Outbox) {
+        self.server().on_leader(out);
+    }
+
+    fn prepare(&mut self, command: Operation, out: &mut Outbox) -> Operation {
+        self.server().prepare(command, out)
+    }
+
+    fn apply(&mut self, index: u64, command: &Command, is_own: bool, out: &mut Outbox) {
+        self.server().apply(index, command, is_own, out);
+    }
+
+    fn read(&mut self, call: Call, out: &mut Outbox) {
+        self.server().on_confirmed(call, out);
+    }
+
+    fn on_refused(&mut self, call: Call, out: &mut Outbox) {
+        self.server().on_refused(call, out);
+    }
+
+    fn save(&self) -> Option<Payload> {
+        if let Etcd::Server(server) = self { Some(server.save()) } else { None }
+    }
+
+    fn restore(&mut self, saved: &Payload, out: &mut Outbox) {
+        self.server().restore(saved, out);
+    }
+
+    fn inspect(&self, see: &mut dyn Inspect) {
+        match self {
+            Etcd::Server(it) => it.inspect(see),
+            Etcd::Client(it) => it.inspect(see),
+            Etcd::Kubectl(it) => it.inspect(see),
+            Etcd::ApiServer(it) => it.inspect(see),
+            Etcd::Component(it) => it.inspect(see),
+        }
+    }
+
+    fn doing(&self) -> String {
+        view::doing(self)
+    }
+
+    fn overhear(ghost: &mut Ghost, from: NodeId, to: NodeId, message: &Message) {
+        ghost.overhear(from, to, message);
+    }
+
+    fn observe(ghost: &mut Ghost, nodes: Nodes<Self>) -> Vec<(&'static str, String)> {
+        ghost.observe(&nodes)
+    }
+
+    fn is_idle(ghost: &Ghost, now: Micros) -> bool {
+        ghost.idle_from.is_some_and(|from| from < now)
+    }
+
+    fn globals(ghost: &Ghost, nodes: Nodes<Self>) -> Vec<(&'static str, Value)> {
+        view::globals(ghost, &nodes)
+    }
+
+    fn view(ghost: &Ghost, nodes: Nodes<Self>) -> Payload {
+        view::view(ghost, &nodes)
+    }
+}

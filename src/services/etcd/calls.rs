@@ -1,0 +1,155 @@
+//! The calls of a program that have no answer yet, its watches, and the server that it turns to.
+//!
+//! Every call ends with a reply. If none can come, since the connection is gone or the time is up, one is made here.
+
+use super::command::Error;
+use super::kubernetes::api::{Status, Verb};
+use super::message::Message;
+use super::rules::{GIVE_UP, RECONNECT};
+use super::{Outbox, Timer};
+use crate::protocol::LinkState;
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::fact::facts;
+use crate::protocol::service::Payload;
+use crate::protocol::time::Micros;
+use std::rc::Rc;
+
+/// The shortest wait before a retry, and how often it is doubled.
+const BACK_OFF: Micros = Micros::from_millis(25);
+const DOUBLINGS: u32 = 5;
+
+#[derive(Clone)]
+pub struct Calls {
+    /// The server that the next call goes to.
+    pub server: NodeId,
+    open: Vec<Open>,
+    last: u64,
+    /// Servers to which it has no connection.
+    lost: NodeSet,
+    /// Retries since something went well.
+    retries: u32,
+}
+
+#[derive(Clone, Copy)]
+struct Open {
+    number: u64,
+    server: NodeId,
+    /// None for a watch that has begun.
+    deadline: Option<Micros>,
+}
+
+impl Calls {
+    /// Programs of one kind begin at different servers.
+    pub fn new(out: &Outbox) -> Calls {
+        let servers = out.cluster().servers(out.me);
+        let kind = out.cluster().running(out.cluster().program(out.me));
+        let place = kind.iter().filter(|other| *other < out.me).count();
+        let server = servers.iter().nth(place % servers.len()).unwrap_or_default();
+        Calls {
+            server,
+            open: Vec::new(),
+            last: out.fresh_number(),
+            lost: NodeSet::EMPTY,
+            retries: 0,
+        }
+    }
+
+    /// Asks a member, and returns the number of the call.
+    pub fn ask_etcd(&mut self, command: Payload, patience: Micros, out: &mut Outbox) -> u64 {
+        out.send(self.server, Message::Request(self.last + 1, command));
+        self.open(patience, out)
+    }
+
+    /// Asks an API server, likewise.
+    pub fn ask_api(&mut self, verb: Verb, patience: Micros, out: &mut Outbox) -> u64 {
+        out.send(self.server, Message::ApiRequest(self.last + 1, Rc::new(verb)));
+        self.open(patience, out)
+    }
+
+    fn open(&mut self, patience: Micros, out: &mut Outbox) -> u64 {
+        self.last += 1;
+        self.open.push(Open {
+            number: self.last,
+            server: self.server,
+            deadline: Some(out.now() + patience),
+        });
+        self.set_timer(out);
+        self.last
+    }
+
+    /// A reply has come. The call is over, unless it is a watch that `goes_on`.
+    pub fn on_reply(&mut self, number: u64, goes_on: bool, out: &mut Outbox) {
+        let Some(place) = self.open.iter().position(|call| call.number == number) else { return };
+        if goes_on {
+            (self.open[place].deadline, self.retries) = (None, 0);
+        } else {
+            self.open.remove(place);
+        }
+        self.set_timer(out);
+    }
+
+    /// The timer: a server that is silent for so long is left. Returns the replies to all that was asked of it.
+    pub fn on_deadline(&mut self, out: &mut Outbox) -> Vec<Message> {
+        let Some(Open { server, .. }) = self.most_urgent() else { return Vec::new() };
+        out.cite(&GIVE_UP, facts![server]);
+        out.close(server);
+        self.fail(server, Error::DeadlineExceeded, out)
+    }
+
+    /// Returns the replies to all that was asked over a connection that broke.
+    pub fn on_link(&mut self, server: NodeId, state: LinkState, out: &mut Outbox) -> Vec<Message> {
+        if state == LinkState::Up {
+            self.lost.remove(server);
+            return Vec::new();
+        }
+        let replies = self.fail(server, Error::ConnectionLost, out);
+        if !replies.is_empty() {
+            out.cite(&RECONNECT, facts![server]);
+        }
+        replies
+    }
+
+    fn fail(&mut self, server: NodeId, error: Error, out: &Outbox) -> Vec<Message> {
+        self.lost.insert(server);
+        if self.server == server {
+            self.move_on(out);
+        }
+        let reply = |call: &Open| match out.cluster().program(server) {
+            None => Message::Reply(call.number, error.into()),
+            Some(_) => Message::ApiReply(call.number, Err(Status::Unanswered(error))),
+        };
+        self.open.iter().filter(|call| call.server == server).map(reply).collect()
+    }
+
+    /// Turns to the next server, if possible one that it is connected to.
+    pub fn move_on(&mut self, out: &Outbox) {
+        let all = out.cluster().servers(out.me);
+        let connected = all - self.lost;
+        self.server = if connected.is_empty() { all } else { connected }.after(self.server);
+    }
+
+    /// True unless it knows that it has no connection to its server.
+    pub fn is_connected(&self) -> bool {
+        !self.lost.contains(self.server)
+    }
+
+    /// Sets the timer for a retry: the more have failed, the later.
+    pub fn back_off(&mut self, out: &mut Outbox) {
+        out.keep_timer(Timer::Retry, Micros(BACK_OFF.0 << self.retries));
+        self.retries = DOUBLINGS.min(self.retries + 1);
+    }
+
+    fn most_urgent(&self) -> Option<Open> {
+        self.open.iter().filter(|it| it.deadline.is_some()).min_by_key(|it| it.deadline).copied()
+    }
+
+    fn set_timer(&self, out: &mut Outbox) {
+        out.wake_at(Timer::Request, self.most_urgent().and_then(|call| call.deadline));
+    }
+}
+
+/// Takes what a program has noted for a call out of its list.
+pub fn take<T>(noted: &mut Vec<(u64, T)>, number: u64) -> Option<T> {
+    let place = noted.iter().position(|(known, _)| *known == number)?;
+    Some(noted.remove(place).1)
+}

@@ -1,0 +1,151 @@
+//! A client of etcd: it sends what it is told, once, and keeps what it hears.
+
+use super::calls::{Calls, take};
+use super::command::{Answer, Error, Outcome, Request};
+use super::message::Message;
+use super::rules::*;
+use super::{Outbox, Process, REQUEST_TIMEOUT, parse};
+
+use crate::protocol::cluster::NodeId;
+use crate::protocol::fact::facts;
+use crate::protocol::inspect::Inspect;
+use crate::protocol::service::{Instruction, Program};
+use crate::protocol::shared_vec::SharedVec;
+use crate::protocol::time::Micros;
+use crate::protocol::value::Value;
+use crate::services::contract::{Derived, Text, list};
+use std::rc::Rc;
+
+pub static CLIENT: Program = Program {
+    role: "client",
+    name: "c",
+    plural: "",
+    usual: 5,
+    most: 5,
+    server: None,
+    commands: &[
+        "put {key} {value}",
+        "get {key}",
+        "get * serializable",
+        "get {key} rev={revision}",
+        "delete {key}",
+        "txn if {key} mod < {revision} then put {key} {value} ; put w {value} else get {key}",
+        "grant {number} ttl=500ms",
+        "put {key} {value} lease={number}",
+        "keepalive {number}",
+        "revoke {number}",
+        "watch * from={revision}",
+        "watch {key} require-leader",
+        "unwatch",
+        "compact {revision}",
+    ],
+};
+
+/// A client.
+#[derive(Clone)]
+pub struct Client {
+    calls: Calls,
+    /// What it was told, for each call that is not over.
+    open: Vec<(u64, Instruction)>,
+    /// The command that it has sent last, or heard of last.
+    pub(super) last: Option<Instruction>,
+    /// The answer to that.
+    pub(super) heard: Option<Answer>,
+    /// The highest revision that it has heard of.
+    seen: u64,
+    pub(super) events: SharedVec<Rc<str>>,
+}
+
+impl Client {
+    pub(super) fn start(out: &Outbox) -> Client {
+        Client {
+            calls: Calls::new(out),
+            open: Vec::new(),
+            last: None,
+            heard: None,
+            seen: 0,
+            events: SharedVec::new(),
+        }
+    }
+
+    pub(super) fn send(&mut self, instruction: Instruction, out: &mut Outbox) {
+        let Some(command) = parse::from_operation(&instruction.operation) else { return };
+        let patience = Micros(2 * out.length(&REQUEST_TIMEOUT).0);
+        // Its watches end wherever they are.
+        while let Request::Unwatch = Request::of(&command)
+            && let Some(place) = self.open.iter().position(|(_, it)| is_watch(it))
+        {
+            let (number, watch) = self.open.remove(place);
+            self.calls.on_reply(number, false, out);
+            if watch.to != instruction.to {
+                self.calls.server = watch.to;
+                self.calls.ask_etcd(command.clone(), patience, out);
+            }
+        }
+        self.calls.server = instruction.to;
+        self.open.push((self.calls.ask_etcd(command, patience, out), instruction.clone()));
+        (self.last, self.heard) = (Some(instruction), None);
+    }
+
+    fn on_reply(&mut self, number: u64, answer: Answer, out: &mut Outbox) {
+        let goes_on = answer.outcome == Outcome::Watching;
+        self.calls.on_reply(number, goes_on, out);
+        let Some(instruction) = take(&mut self.open, number) else { return };
+        let said = answer.outcome.to_string();
+        out.cite(&HEAR, facts![answer = said]);
+        out.report(&instruction, &said);
+        if goes_on {
+            self.open.push((number, instruction.clone()));
+        }
+        self.seen = self.seen.max(answer.revision);
+        (self.last, self.heard) = (Some(instruction), Some(answer));
+    }
+
+    pub(super) fn inspect(&self, see: &mut dyn Inspect) {
+        let outcome = self.heard.as_ref().map(|answer| &answer.outcome);
+        let compacted = match outcome {
+            Some(Outcome::Error(Error::Compacted(first))) => Some(*first),
+            _ => None,
+        };
+        see.group("On clients");
+        see.variable(
+            "heard",
+            &Derived::of(&self.heard, &|| outcome.map_or(Value::None, Outcome::value)),
+        );
+        see.variable("branch", &outcome.and_then(Outcome::branch));
+        see.variable("compactRevision", &compacted);
+        see.variable("seen", &self.seen);
+        see.variable(
+            "events",
+            &Derived::of(&self.events.len(), &|| list(&mut self.events.iter().map(Rc::to_string))),
+        );
+    }
+}
+
+fn is_watch(instruction: &Instruction) -> bool {
+    parse::from_operation(&instruction.operation)
+        .is_some_and(|it| matches!(Request::of(&it), Request::Watch(_)))
+}
+
+impl Process for Client {
+    fn on_message(&mut self, _from: NodeId, message: Message, out: &mut Outbox) {
+        match message {
+            Message::Reply(number, answer) => self.on_reply(number, answer, out),
+            Message::Event(number, events)
+                if self.open.iter().any(|(known, _)| *known == number) =>
+            {
+                for event in events {
+                    let said = event.event();
+                    out.cite(&HEAR, facts![answer = Text(&said)]);
+                    self.seen = self.seen.max(event.modified);
+                    self.events.push(said.into());
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn calls(&mut self) -> Option<&mut Calls> {
+        Some(&mut self.calls)
+    }
+}

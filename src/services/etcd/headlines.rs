@@ -1,0 +1,127 @@
+//! The headlines, in the order in which one hides the next. During an election those of Raft stand.
+
+use super::Etcd;
+use super::kubernetes::census::Census;
+use super::kubernetes::object::Kind;
+use super::kubernetes::{CONTROLLERS, Kubectl};
+use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
+use crate::protocol::fact::facts;
+use crate::protocol::headline::Claim;
+use crate::services::contract::{self, Headline, Text};
+
+type Moment<'w> = contract::Moment<'w, Etcd>;
+
+pub const HEADLINES: &[Headline<Etcd>] = &[
+    ("etcd has no quorum. The pods run on.", |now| {
+        now.claim(now.with_quorum.is_empty() && census(now).running() > 0, &[])
+    }),
+    ("No API server. The pods run on.", lacks_api_server),
+    ("{managers} believe they lead.", several_lead),
+    ("kubectl waits for an answer.", |now| {
+        let kubectl = kubectl(now)?;
+        now.claim(kubectl.last.is_some() && kubectl.printed.is_none(), &[])
+    }),
+    ("Created means committed.", is_only_committed),
+    ("{node} is given up. Its pods run on.", is_given_up),
+    ("{manager} holds the Lease.", |now| {
+        let has_rival = now.nodes.witness.cluster().running(Some(&CONTROLLERS)).len() > 1;
+        let manager = acting_managers(now)
+            .iter()
+            .next()
+            .filter(|it| has_rival && now.is_led && is_holder(now, *it))?;
+        now.claim(census(now).wanted() == 0, facts![manager])
+    }),
+    ("Nothing is wanted, and nothing runs.", |now| {
+        let census = kubectl(now).map(|_| census(now))?;
+        now.claim(census.wanted() + census.running() == 0, &[])
+    }),
+    ("{count}.", |now| now.claim(kubectl(now).is_some(), facts![count = census(now).summary()])),
+    ("{client} has read the past.", |now| {
+        now.claim(now.is_led, facts![client = now.ghost.has_read_the_past?])
+    }),
+    ("{client}'s watch is silent, and behind.", is_silent),
+    ("Revision {revision} is committed.", is_committed),
+];
+
+fn census(now: &Moment) -> Census {
+    Census::take(&now.ghost.store, &now.nodes)
+}
+
+/// The nodes whose processes are so.
+fn those(now: &Moment, are: &dyn Fn(NodeId, &Etcd) -> bool) -> NodeSet {
+    now.nodes
+        .all()
+        .iter()
+        .filter(|(node, process)| are(*node, process))
+        .map(|(node, _)| *node)
+        .collect()
+}
+
+/// kubectl, if Kubernetes runs on an etcd that has a leader.
+fn kubectl<'w>(now: &Moment<'w>) -> Option<&'w Kubectl> {
+    match now.nodes.get(now.nodes.witness.cluster().client(ClientId::KUBECTL)?)? {
+        Etcd::Kubectl(kubectl) if now.is_led => Some(kubectl),
+        _ => None,
+    }
+}
+
+fn lacks_api_server(now: &Moment) -> Option<Claim> {
+    now.claim(
+        those(now, &|_, it| matches!(it, Etcd::ApiServer(_))).is_empty()
+            && census(now).running() > 0,
+        &[],
+    )
+}
+
+fn acting_managers(now: &Moment) -> NodeSet {
+    now.nodes.witness.cluster().running(Some(&CONTROLLERS))
+        & those(now, &|_, it| matches!(it, Etcd::Component(it) if it.leads() == Some(true)))
+}
+
+fn is_holder(now: &Moment, node: NodeId) -> bool {
+    census(now).objects.of(Kind::Lease).iter().any(|lease| *lease.owner == *now.nodes.name(node))
+}
+
+fn several_lead(now: &Moment) -> Option<Claim> {
+    let managers = acting_managers(now);
+    now.claim(managers.len() > 1, facts![managers])
+}
+
+/// kubectl has printed `created`, and a deployment has no replica set yet.
+fn is_only_committed(now: &Moment) -> Option<Claim> {
+    let (printed, objects) = (kubectl(now)?.printed.as_ref()?, census(now).objects);
+    now.claim(
+        printed.text == "created"
+            && objects.of(Kind::Deployment).len() > objects.of(Kind::ReplicaSet).len(),
+        &[],
+    )
+}
+
+fn is_given_up(now: &Moment) -> Option<Claim> {
+    let census = kubectl(now).map(|_| census(now))?;
+    let is_unknown =
+        |node: &str| census.objects.get(&Kind::Node.named(node)).is_some_and(|it| !it.is_ready);
+    let pod = census.containers.items.iter().find(|pod| is_unknown(&pod.node))?;
+    now.claim(census.running() == census.wanted(), facts![node = Text(&pod.node)])
+}
+
+/// A member without a quorum has a watch whose keys have changed elsewhere.
+fn is_silent(now: &Moment) -> Option<Claim> {
+    now.nodes.all().iter().find_map(|(member, process)| {
+        let Etcd::Server(server) = process else { return None };
+        let mut watches = server.watchers.0.iter();
+        let (call, _) =
+            watches.find(|(_, it)| !now.ghost.store.next_events(&it.keys, it.from).is_empty())?;
+        now.claim(now.is_led && !now.with_quorum.contains(*member), facts![client = call.client])
+    })
+}
+
+/// While a client waits, Raft says how far its entry has come.
+fn is_committed(now: &Moment) -> Option<Claim> {
+    let waiting = those(
+        now,
+        &|_, it| matches!(it, Etcd::Client(it) if it.last.is_some() && it.heard.is_none()),
+    );
+    let revision = now.ghost.store.revision();
+    now.claim(now.is_led && waiting.is_empty() && revision > 1, facts![revision])
+}

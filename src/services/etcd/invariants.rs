@@ -1,0 +1,474 @@
+//! The invariants of etcd and Kubernetes.
+//!
+//! The observer keeps a store of its own, on which it carries out each command once, when the first member has committed it,
+//! with every rule on. Against that it holds every message that reaches a client, and every process that has changed.
+
+use super::command::{Answer, Error, Outcome, Request, Txn, Watch};
+use super::kubernetes::api::{self, Selector, Verb};
+use super::kubernetes::object::{Kind, Object, Objects};
+use super::message::Message;
+use super::server::Server;
+use super::store::{Change, KeyValue, Store};
+use super::{Etcd, parse};
+use crate::protocol::cluster::NodeId;
+use crate::protocol::digest::Digest;
+use crate::protocol::invariant::Invariant;
+use crate::protocol::shared_vec::SharedVec;
+use crate::protocol::time::Micros;
+use crate::services::contract::{Call, Nodes};
+use std::rc::Rc;
+
+macro_rules! invariants {
+    ($($constant:ident $name:literal, $section:literal, $says:literal;)*) => {
+        $(const $constant: &str = $name;)*
+        /// All invariants. Of several that break at once, the first here is reported first.
+        pub const INVARIANTS: &[&Invariant] = &[$(&Invariant { name: $name, section: $section, description: $says }),*];
+    };
+}
+
+invariants! {
+    SAME_MACHINE "Same Machine", "etcd, API guarantees",
+        "Members that have applied equally much hold equal keys, leases and compactions.";
+    KEY_FIELDS "Key Fields", "etcd, data model",
+        "A key's create revision is that of its first put, and its version counts the puts since then.";
+    LEASES_AGREE "Leases and Keys Agree", "etcd, lessor.go",
+        "A key names a lease exactly if that lease exists and names the key.";
+    WATCH_COMPLETE "Watch Complete", "etcd, API guarantees",
+        "A watch gets the history of its keys from its start: in order, whole revisions, no gap, nothing twice.";
+    REVISIONS "Revisions Count Changes", "etcd, data model",
+        "The revision is 1 and the number of applied commands that changed a key.";
+    LEASE_KEPT "Lease Kept", "etcd, lessor.go",
+        "While the members' clocks are right, no lease runs out sooner than its ttl after the last renewal that was answered.";
+    FRESH_READS "Fresh Reads", "etcd, API guarantees",
+        "A linearizable read is at least as new as every answer that was given before it was asked.";
+    LINEARIZABILITY "Linearizability", "etcd, API guarantees",
+        "Every answer is the one that a single store gives, at a moment between the question and the answer. Serializable reads may be of an earlier one.";
+    ACKNOWLEDGED "Acknowledged Is Committed", "apiserver, store.go",
+        "A write that an API server has acknowledged is committed, at the revision that it names.";
+    NO_LOST_UPDATE "No Lost Update", "apiserver, registry/store.go",
+        "A write that names a resourceVersion succeeds on that version only.";
+    BOUND_ONCE "Bound Once", "Kubernetes, pod/storage.go",
+        "No binding changes the node of a pod that has one.";
+    CACHES "Caches Are a Past", "client-go, reflector.go",
+        "A cache at a revision holds what etcd held at that revision.";
+}
+
+/// The most calls that are remembered. Those whose answers were lost never end; the one that was silent longest makes room.
+const CALLS_MAX: usize = 256;
+
+/// What only the observer knows.
+#[derive(Clone, Default)]
+pub struct Ghost {
+    /// The store after all that is committed.
+    pub store: Store,
+    /// The commands that changed a key, in order: the first made revision 2.
+    pub commits: SharedVec<Mark>,
+    /// The number of containers, from each step on in which it changed.
+    pub containers: Rc<Vec<(u64, usize)>>,
+    /// Under Kubernetes: the instant by which the last request that was no upkeep should have had its effects.
+    pub idle_from: Option<Micros>,
+    /// The deployments that were deleted.
+    pub deleted: Objects,
+    /// The client that has had the last answer, if that was older than an answer before it.
+    pub has_read_the_past: Option<NodeId>,
+    /// The number of commands that are committed.
+    position: usize,
+    /// The digest of the store of the first member that was seen to have applied up to an index.
+    digests: SharedVec<Mark>,
+    /// For each node, a digest of what was checked of it last.
+    checked: Vec<u64>,
+    /// The highest revision in any answer.
+    acknowledged: u64,
+    calls: Vec<Rc<Asked>>,
+    leases: Vec<LeaseLife>,
+    /// The clock of some member has been wrong.
+    is_skewed: bool,
+    /// The messages of this step, and what broke in it.
+    overheard: Vec<(Call, Message)>,
+    broken: Vec<(&'static str, String)>,
+}
+
+/// An index of the log, and a number that belongs to it: the step in which it was committed, or a digest.
+pub type Mark = (u64, u64);
+
+/// A call that a server has got.
+#[derive(Clone)]
+struct Asked {
+    call: Call,
+    request: Message,
+    at: Micros,
+    /// The highest revision in any answer by then.
+    acknowledged: u64,
+    /// For a write that is committed: its answer.
+    expected: Option<Answer>,
+    /// For a watch: the first revision that it has not got.
+    next: u64,
+}
+
+/// The first lease with an id. A later one may be ended by what was proposed for the first, in etcd too.
+#[derive(Clone)]
+struct LeaseLife {
+    id: u64,
+    /// Its clients may rely on it until then.
+    promised: Micros,
+    /// When its end was committed, and whether it had run out.
+    ended: Option<(Micros, bool)>,
+    is_granted_again: bool,
+}
+
+impl Ghost {
+    pub(super) fn overhear(&mut self, from: NodeId, to: NodeId, message: &Message) {
+        let (client, number) = match *message {
+            Message::Request(number, _) | Message::ApiRequest(number, _) => (from, number),
+            Message::Reply(number, _)
+            | Message::ApiReply(number, _)
+            | Message::Event(number, _) => (to, number),
+            _ => return,
+        };
+        self.overheard.push((Call { client, number }, message.clone()));
+    }
+
+    /// Within one step a request may arrive, be committed and be answered: so they are looked at in this order.
+    pub(super) fn observe(&mut self, nodes: &Nodes<Etcd>) -> Vec<(&'static str, String)> {
+        let (overheard, (_, at)) = (std::mem::take(&mut self.overheard), nodes.witness.now());
+        let is_request =
+            |message: &Message| matches!(message, Message::Request(..) | Message::ApiRequest(..));
+        for (call, request) in overheard.iter().filter(|(_, it)| is_request(it)).cloned() {
+            if self.calls.len() == CALLS_MAX {
+                self.calls.remove(0);
+            }
+            self.calls.push(Rc::new(Asked {
+                call,
+                request,
+                at,
+                acknowledged: self.acknowledged,
+                expected: None,
+                next: 0,
+            }));
+        }
+        let is_news = |(call, message): &(Call, Message)| match message {
+            Message::ApiRequest(_, verb) if !verb.is_upkeep() => true,
+            _ => {
+                self.idle_from.is_some()
+                    && nodes
+                        .witness
+                        .cluster()
+                        .program(call.client)
+                        .is_some_and(|it| !it.commands.is_empty())
+            }
+        };
+        if overheard.iter().any(is_news) {
+            self.idle_from = Some(at + Micros::from_millis(15));
+        }
+        self.commit(nodes);
+        for (call, message) in overheard.iter().filter(|(_, it)| !is_request(it)) {
+            self.check_message(*call, message, nodes.name(call.client));
+        }
+        self.check_process(nodes);
+        self.check_leases_kept();
+        let mut broken = Vec::new();
+        for invariant in INVARIANTS.iter().take_while(|_| !self.broken.is_empty()) {
+            broken.extend(self.broken.iter().find(|(name, _)| *name == invariant.name).cloned());
+        }
+        self.broken.clear();
+        broken
+    }
+
+    fn breach(&mut self, invariant: &'static str, seen: std::fmt::Arguments) {
+        self.broken.push((invariant, seen.to_string()));
+    }
+
+    /// Carries out what was committed in this step.
+    fn commit(&mut self, nodes: &Nodes<Etcd>) {
+        let (step, now) = nodes.witness.now();
+        while let Some((origin, entry)) = nodes.witness.committed(self.position) {
+            self.position += 1;
+            let command = parse::from_operation(entry.operation());
+            let Some(request) = command.as_ref().map(Request::of).filter(|it| it.is_logged())
+            else {
+                continue;
+            };
+            let (call, changes) = (entry.call().map(Call::from), self.store.history.len());
+            let undecided = match request {
+                Request::Txn(txn) if txn.decided.is_some() => Some(self.store.clone().execute(
+                    &Request::Txn(Box::new(Txn { decided: None, ..Txn::clone(txn) })),
+                    &[],
+                )),
+                _ => None,
+            };
+            let answer = self.store.execute(request, &[]);
+            if self.store.history.len() > changes {
+                self.commits.push((origin.counter, step));
+            }
+            for Change { after, .. } in
+                self.store.history.iter_from(changes).filter(|it| it.after.version == 0)
+            {
+                self.deleted.items.extend(
+                    Object::decode(after).filter(|it| it.id.kind == Kind::Deployment).map(Rc::new),
+                );
+            }
+            let is_of_member =
+                call.is_some_and(|it| nodes.witness.cluster().program(it.client).is_none());
+            match (request, &answer.outcome) {
+                (Request::Grant(id, _), Outcome::Ttl(_)) => {
+                    let life = self.life(*id);
+                    life.is_granted_again = life.ended.is_some();
+                }
+                (Request::Revoke(id), Outcome::Ok) => {
+                    self.life(*id).ended.get_or_insert((now, is_of_member));
+                }
+                _ => {}
+            }
+            if let Some(asked) = self.calls.iter_mut().find(|asked| Some(asked.call) == call) {
+                Rc::make_mut(asked).expected = undecided.or(Some(answer));
+            }
+        }
+    }
+
+    fn life(&mut self, id: u64) -> &mut LeaseLife {
+        let place = self.leases.iter().position(|life| life.id == id).unwrap_or(self.leases.len());
+        if place == self.leases.len() {
+            self.leases.push(LeaseLife {
+                id,
+                promised: Micros::ZERO,
+                ended: None,
+                is_granted_again: false,
+            });
+        }
+        &mut self.leases[place]
+    }
+
+    fn check_leases_kept(&mut self) {
+        let is_early =
+            |life: &&LeaseLife| matches!(life.ended, Some((at, true)) if at < life.promised);
+        if !self.is_skewed
+            && let Some(&LeaseLife { id, promised, .. }) = self.leases.iter().find(is_early)
+        {
+            self.breach(
+                LEASE_KEPT,
+                format_args!("Lease {id} has run out, and was promised until {promised}."),
+            );
+        }
+    }
+
+    fn check_message(&mut self, call: Call, message: &Message, client: &str) {
+        let Some(place) = self.calls.iter().position(|asked| asked.call == call) else { return };
+        let mut asked = self.calls.remove(place);
+        let next = match (&asked.request, message) {
+            (Message::ApiRequest(_, verb), Message::ApiReply(_, Ok(objects))) => {
+                return self.check_write(verb, objects, client);
+            }
+            (Message::Request(_, command), _) => match (Request::of(command), message) {
+                (
+                    Request::Watch(watch),
+                    Message::Reply(_, Answer { revision, outcome: Outcome::Watching }),
+                ) => {
+                    if watch.from == 0 {
+                        revision + 1
+                    } else {
+                        watch.from
+                    }
+                }
+                (Request::Watch(watch), Message::Event(_, events)) => {
+                    self.check_events(watch, asked.next, events, client)
+                }
+                (request, Message::Reply(_, answer)) => {
+                    return self.check_answer(&asked, request, answer, client);
+                }
+                _ => return,
+            },
+            _ => return,
+        };
+        Rc::make_mut(&mut asked).next = next;
+        self.calls.push(asked);
+    }
+
+    /// Returns the revision after them.
+    fn check_events(
+        &mut self,
+        watch: &Watch,
+        next: u64,
+        events: &[Rc<KeyValue>],
+        client: &str,
+    ) -> u64 {
+        if self.store.next_events(&watch.keys, next) != events {
+            let got = events[0].event();
+            self.breach(WATCH_COMPLETE, format_args!("{client} gets {got}, which is not the whole next change from revision {next} on."));
+        }
+        events[0].modified + 1
+    }
+
+    fn check_answer(&mut self, asked: &Asked, request: &Request, answer: &Answer, client: &str) {
+        let (Answer { revision, outcome }, before) = (answer, asked.acknowledged);
+        if matches!(
+            outcome,
+            Outcome::Error(Error::TimedOut | Error::ProposalDropped | Error::DuplicateKey)
+        ) {
+            return;
+        }
+        self.acknowledged = self.acknowledged.max(*revision);
+        let is_past = request.is_read() && *revision < before;
+        self.has_read_the_past = is_past.then_some(asked.call.client);
+        let is_stale = is_past && !request.is_serializable();
+        if is_stale {
+            self.breach(FRESH_READS, format_args!("{client} reads revision {revision}, and {before} was acknowledged before it asked."));
+        }
+        let is_right = match outcome {
+            _ if request.is_logged() => asked.expected.as_ref() == Some(answer),
+            Outcome::Error(Error::Compacted(first)) => *first <= self.store.compacted,
+            _ => !request.is_read() || self.store.at(*revision).execute(request, &[]) == *answer,
+        };
+        if is_stale || !is_right {
+            self.breach(LINEARIZABILITY, format_args!("{client} hears \"{outcome}\" at revision {revision}, which a single store would not have said."));
+        }
+        if let (Request::Grant(id, _) | Request::KeepAlive(id), Outcome::Ttl(ttl)) =
+            (request, outcome)
+        {
+            let life = self.life(*id);
+            if !life.is_granted_again {
+                life.promised = life.promised.max(asked.at + *ttl);
+            }
+        }
+    }
+
+    /// An API server has said that a request has succeeded.
+    fn check_write(&mut self, verb: &Verb, answer: &Objects, client: &str) {
+        let (Verb::Create(_) | Verb::Update(..), [object]) = (verb, &answer.items[..]) else {
+            return;
+        };
+        let (id, key, revision) = (&object.id, object.id.key(), answer.revision);
+        let change = self
+            .store
+            .since(revision)
+            .find(|it| it.after.modified == revision && *it.after.key == key);
+        let Some(Change { before, .. }) = change else {
+            return self.breach(
+                ACKNOWLEDGED,
+                format_args!(
+                    "{client} hears that {id} is written, and no such write is committed."
+                ),
+            );
+        };
+        let Object { version, node, .. } =
+            before.as_deref().and_then(Object::decode).unwrap_or_default();
+        match verb {
+            // An update that changes nothing is answered with the version that it named.
+            Verb::Update(_, _, Some(named)) if ![version, revision].contains(named) => {
+                self.breach(
+                    NO_LOST_UPDATE,
+                    format_args!(
+                        "{client} named version {named} of {id}, and has overwritten {version}."
+                    ),
+                );
+            }
+            Verb::Update(_, api::Change::Bind(new), _) if !node.is_empty() && node != *new => {
+                self.breach(
+                    BOUND_ONCE,
+                    format_args!("{id} was bound to {node}, and {client} has bound it to {new}."),
+                );
+            }
+            _ => {}
+        }
+    }
+
+    fn check_process(&mut self, nodes: &Nodes<Etcd>) {
+        let (node, (step, now)) = (nodes.witness.changed(), nodes.witness.now());
+        let name = nodes.name(node);
+        match nodes.get(node) {
+            Some(Etcd::Server(server)) => {
+                self.is_skewed |= nodes.witness.time_at(node) != now;
+                let digest = Digest::of(&server.store);
+                if self.is_news(node, digest ^ server.applied) {
+                    self.check_store(server, digest, name);
+                }
+                return;
+            }
+            Some(Etcd::ApiServer(server)) => {
+                return server
+                    .cached()
+                    .into_iter()
+                    .for_each(|it| self.check_cache(node, it, None, name));
+            }
+            Some(Etcd::Client(_) | Etcd::Kubectl(_)) => return,
+            Some(Etcd::Component(component)) => {
+                let (cache, selector) = component.cached();
+                self.check_cache(node, cache, Some(selector), name);
+            }
+            None => {}
+        }
+        let containers = |(_, process): &(NodeId, &Etcd)| {
+            if let Etcd::Component(it) = process { it.containers().len() } else { 0 }
+        };
+        let running = nodes.all().iter().map(containers).sum();
+        if running != self.containers.last().map_or(0, |(_, before)| *before) {
+            Rc::make_mut(&mut self.containers).push((step, running));
+        }
+    }
+
+    /// True unless this is what was checked of a node last.
+    fn is_news(&mut self, node: NodeId, digest: u64) -> bool {
+        self.checked.resize(self.checked.len().max(node.index() + 1), 0);
+        std::mem::replace(&mut self.checked[node.index()], digest) != digest
+    }
+
+    fn check_store(&mut self, Server { store, applied, .. }: &Server, digest: u64, name: &str) {
+        match self.digests.get(marks_before(&self.digests, *applied)) {
+            None => self.digests.push((*applied, digest)),
+            Some((index, other)) if index == applied && *other != digest => {
+                self.breach(SAME_MACHINE, format_args!("{name} has applied up to index {applied}, and holds another store than was seen there before."));
+            }
+            Some(_) => {}
+        }
+        let (revision, changes) = (store.revision(), marks_before(&self.commits, applied + 1));
+        if revision != 1 + changes as u64 {
+            self.breach(REVISIONS, format_args!("{name} is at revision {revision}, and the commands that changed a key are {changes}."));
+        }
+        for Change { after, before } in
+            store.history.iter().rev().take_while(|it| it.after.modified == revision)
+        {
+            let KeyValue { key, create, version, .. } = &**after;
+            if *version > 0
+                && (*create, *version)
+                    != before.as_ref().map_or((revision, 1), |old| (old.create, old.version + 1))
+            {
+                self.breach(KEY_FIELDS, format_args!("On {name}, {key} has create {create}, mod {revision} and version {version}."));
+            }
+        }
+        let named: usize = store.leases.iter().map(|lease| lease.keys.len()).sum();
+        let mut leased = store.keys.iter().filter(|key| key.lease > 0);
+        if leased.clone().count() != named
+            || !leased
+                .all(|it| store.lease(it.lease).is_some_and(|lease| lease.keys.contains(&it.key)))
+        {
+            self.breach(
+                LEASES_AGREE,
+                format_args!("On {name}, the leases name other keys than those that name them."),
+            );
+        }
+    }
+
+    fn check_cache(
+        &mut self,
+        node: NodeId,
+        cache: &Objects,
+        selector: Option<&Selector>,
+        name: &str,
+    ) {
+        let revision = cache.revision;
+        if !self.is_news(node, revision << 16 | cache.items.len() as u64) {
+            return;
+        }
+        let past = Objects::decode(revision, &self.store.at(revision).keys)
+            .select(&|it| selector.is_none_or(|own| own.matches(it)));
+        for (one, other) in [(&past, cache), (cache, &past)] {
+            if let Some(object) = one.items.iter().find(|it| other.get(&it.id) != Some(it)) {
+                self.breach(CACHES, format_args!("{name} is at revision {revision}, and does not have {} as etcd had it then.", object.id));
+            }
+        }
+    }
+}
+
+/// The number of marks before an index.
+pub fn marks_before(marks: &SharedVec<Mark>, index: u64) -> usize {
+    marks.partition_point(|(known, _)| *known < index)
+}

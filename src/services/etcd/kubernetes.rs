@@ -1,0 +1,55 @@
+//! Kubernetes, as far as the road of a `kubectl apply` goes.
+//!
+//! Only an API server talks to etcd, and all others talk only to an API server. Nobody is told what to do: a component compares
+//! what is wished with what it sees, makes one write, and may be restarted at any time. Slow times are a tenth of the real ones.
+
+pub mod api;
+mod api_server;
+pub mod census;
+mod component;
+mod controllers;
+mod election;
+mod informer;
+mod kubectl;
+mod kubelet;
+pub mod object;
+mod rules;
+mod scheduler;
+mod watch_cache;
+
+pub use api_server::ApiServer;
+pub use component::Component;
+pub use kubectl::Kubectl;
+pub use rules::RULES;
+
+use crate::protocol::service::Program;
+
+/// All kinds of components, in the order of their nodes.
+pub const COMPONENTS: &[&Program] = &[&KUBECTL, &API_SERVER, &CONTROLLERS, &SCHEDULER, &KUBELET];
+
+const fn component(role: &'static str, name: &'static str, plural: &'static str) -> Program {
+    Program { role, name, plural, usual: 1, most: 3, server: Some(&API_SERVER), commands: &[] }
+}
+
+/// The command line.
+pub static KUBECTL: Program = Program {
+    most: 1,
+    commands: &[
+        "apply web replicas={number}",
+        "get pods",
+        "get pods rv=0",
+        "get nodes",
+        "create db replicas={number}",
+        "replace web replicas={number} at={revision}",
+        "delete db",
+    ],
+    ..component("kubectl", "kubectl", "")
+};
+/// The API server.
+pub static API_SERVER: Program = Program { server: None, ..component("api-server", "api", "apis") };
+/// The controller manager.
+pub static CONTROLLERS: Program = component("controllers", "cm", "controllers");
+/// The scheduler.
+pub static SCHEDULER: Program = component("scheduler", "s", "schedulers");
+/// The kubelet, and its node.
+pub static KUBELET: Program = Program { usual: 2, most: 5, ..component("kubelet", "n", "nodes") };

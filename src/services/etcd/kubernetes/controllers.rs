@@ -1,0 +1,140 @@
+//! The controllers: of deployments, of replica sets, of garbage, of nodes, and of evictions.
+
+use super::api::{Change, Verb};
+use super::informer::Informer;
+use super::object::{Kind, Object};
+use super::rules::*;
+use crate::protocol::fact::facts;
+use crate::protocol::headline::More;
+use crate::protocol::time::Micros;
+use crate::services::contract::Text;
+use crate::services::etcd::{Outbox, Timer};
+use std::rc::Rc;
+
+/// 5, 50 and 300 s in Kubernetes.
+const MONITOR_PERIOD: Micros = Micros::from_millis(500);
+const GRACE_PERIOD: Micros = Micros::from_millis(5_000);
+const TOLERATION: Micros = Micros::from_millis(30_000);
+
+#[derive(Clone, Default)]
+pub struct Controllers {
+    nodes: Vec<Health>,
+}
+
+/// A node and the version of its Lease as they were seen last, and since when they have been so, on this clock.
+#[derive(Clone)]
+struct Health {
+    node: Rc<Object>,
+    lease: u64,
+    since: Micros,
+}
+
+impl Controllers {
+    pub fn reconcile(&mut self, informer: &mut Informer, out: &mut Outbox) {
+        collect_garbage(informer, out);
+        sync_deployments(informer, out);
+        sync_replica_sets(informer, out);
+        self.note_health(informer, out.now());
+        out.keep_timer(Timer::Work, MONITOR_PERIOD);
+    }
+
+    fn note_health(&mut self, informer: &Informer, now: Micros) {
+        let before = std::mem::take(&mut self.nodes);
+        for node in informer.cache.of(Kind::Node) {
+            let lease =
+                informer.cache.get(&Kind::Lease.named(&node.id.name)).map_or(0, |it| it.version);
+            let same = before.iter().find(|known| known.node == node && known.lease == lease);
+            self.nodes.push(Health { node, lease, since: same.map_or(now, |known| known.since) });
+        }
+    }
+
+    /// The timer: a silent node is given up and tainted, and after a further wait its pods are evicted.
+    pub fn monitor_nodes(&self, informer: &mut Informer, out: &mut Outbox) {
+        let now = out.now();
+        let is_heard = |health: &Health| health.node.is_ready && now < health.since + GRACE_PERIOD;
+        let heard = self.nodes.iter().filter(|health| is_heard(health)).count();
+        out.cite(&MONITOR_NODES, facts![heard, all = self.nodes.len()]);
+        for health @ Health { node: object, since, .. } in &self.nodes {
+            let node = Text(&object.id.name);
+            // If all are silent, the fault is more likely the control plane's own.
+            let needs_taint = !object.is_ready && heard > 0;
+            if !informer.is_settled(&object.id) {
+                continue;
+            }
+            if object.is_ready && !is_heard(health) {
+                out.cite(&GIVE_UP_NODE, facts![node, grace = GRACE_PERIOD]);
+                informer.update(object, Change::Ready(false), out);
+            } else if object.is_tainted != needs_taint {
+                let rule = if needs_taint { &TAINT } else { &UNTAINT };
+                out.cite(rule, facts![node]);
+                informer.update(object, Change::Taint(needs_taint), out);
+            } else if object.is_tainted && now >= *since + TOLERATION {
+                for pod in informer.settled(Kind::Pod).pods(&|pod| pod.node == object.id.name) {
+                    out.cite(&EVICT, facts![pod = Text(&pod.id), node, toleration = TOLERATION]);
+                    informer.update(&pod, Change::Delete, out);
+                }
+            }
+        }
+    }
+}
+
+/// Each deployment has one replica set, of the same name and size.
+fn sync_deployments(informer: &mut Informer, out: &mut Outbox) {
+    for deployment in informer.settled(Kind::Deployment).items {
+        let (name, replicas) = (&deployment.id.name, deployment.replicas);
+        let id = Kind::ReplicaSet.named(name);
+        let verb = match informer.cache.get(&id) {
+            None => Verb::Create(Object { owner: name.clone(), replicas, ..Object::new(id) }),
+            Some(set) if set.replicas != replicas => {
+                Verb::Update(id, Change::Scale(replicas), Some(set.version))
+            }
+            Some(_) => continue,
+        };
+        out.cite(&SYNC_DEPLOYMENT, facts![name = Text(name), replicas]);
+        informer.write(&deployment.id, verb, out);
+    }
+}
+
+/// Each replica set has as many pods as it wants. Of too many, those go first that have come least far.
+fn sync_replica_sets(informer: &mut Informer, out: &mut Outbox) {
+    for set in informer.settled(Kind::ReplicaSet).items {
+        let (name, wanted) = (&set.id.name, set.replicas as usize);
+        let mut pods = informer.cache.pods(&|pod| pod.owner == *name);
+        let seen = pods.len();
+        if seen < wanted {
+            out.cite(
+                &CREATE_PODS,
+                facts![pods = More(wanted - seen, "pod"), name = Text(name), wanted, seen],
+            );
+        }
+        for _ in seen..wanted {
+            let pod =
+                Object { owner: name.clone(), ..Object::new(Kind::Pod.named(&format!("{name}-"))) };
+            informer.write(&set.id, Verb::Create(pod), out);
+        }
+        while pods.len() > wanted {
+            let progress = |place: &usize| {
+                u8::from(!pods[*place].node.is_empty()) + u8::from(pods[*place].is_ready)
+            };
+            let pod = pods.remove((0..pods.len()).rev().min_by_key(progress).unwrap_or(0));
+            out.cite(&DELETE_POD, facts![pod = Text(&pod.id), name = Text(name), wanted, seen]);
+            informer.write(&set.id, Verb::Update(pod.id.clone(), Change::Delete, None), out);
+        }
+    }
+}
+
+/// An object goes when its owner has gone.
+fn collect_garbage(informer: &mut Informer, out: &mut Outbox) {
+    for (kind, of_owner) in [(Kind::ReplicaSet, Kind::Deployment), (Kind::Pod, Kind::ReplicaSet)] {
+        for object in informer.settled(kind).items {
+            let owner = of_owner.named(&object.owner);
+            if !object.is_deleting
+                && !object.owner.is_empty()
+                && informer.cache.get(&owner).is_none()
+            {
+                out.cite(&COLLECT_GARBAGE, facts![object = Text(&object.id), owner = Text(&owner)]);
+                informer.update(&object, Change::Delete, out);
+            }
+        }
+    }
+}

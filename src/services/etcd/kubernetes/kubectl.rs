@@ -1,0 +1,218 @@
+//! kubectl: it asks an API server, and prints the answer.
+
+use super::api::{Change, Response, Selector, Status, Verb};
+use super::informer::patience;
+use super::object::{Id, Kind, Object, REPLICAS_MAX, is_name};
+use super::rules::*;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::command::Operation;
+use crate::protocol::fact::facts;
+use crate::protocol::inspect::Inspect;
+use crate::protocol::service::{Instruction, Payload};
+use crate::protocol::time::Micros;
+use crate::scenario::command::joined;
+use crate::services::contract::Text;
+use crate::services::etcd::calls::{Calls, take};
+use crate::services::etcd::message::Message;
+use crate::services::etcd::parse::{Parsed, Words};
+use crate::services::etcd::{Outbox, Process};
+
+const FORMS: &[&str] = &[
+    "apply NAME replicas=N",
+    "create NAME replicas=N",
+    "replace NAME replicas=N [at=VERSION]",
+    "get pods [rv=0]",
+    "delete NAME or delete pod NAME",
+];
+
+/// A request, and what follows if it succeeds.
+#[derive(Clone)]
+struct Command(Verb, Then);
+
+#[derive(Clone, Copy)]
+enum Then {
+    /// It prints this word.
+    Print(&'static str),
+    /// It prints the objects.
+    List,
+    /// It makes the deployment that it has asked for want so many replicas.
+    Apply(u64),
+}
+
+/// The terminal in which kubectl is run.
+#[derive(Clone)]
+pub struct Kubectl {
+    calls: Calls,
+    open: Vec<(u64, (Instruction, Command))>,
+    /// The last command, and when it was run.
+    pub last: Option<(Instruction, Micros)>,
+    /// What that has printed.
+    pub printed: Option<Printed>,
+}
+
+/// The output of a command.
+#[derive(Clone)]
+pub struct Printed {
+    pub text: String,
+    pub is_error: bool,
+    pub after: Micros,
+}
+
+impl Kubectl {
+    pub(crate) fn parse(all: &[&str]) -> Parsed<Payload> {
+        let words = &mut Words::new(all);
+        let command = match words.form("command", FORMS)? {
+            "get" => {
+                let kinds = ["deployments", "replicasets", "pods", "nodes", "leases"];
+                let selector = Selector::Kind(Kind::ALL[words.one_of("kind", &kinds)?]);
+                Command(
+                    if words.take("rv=0") {
+                        Verb::ListCached(selector)
+                    } else {
+                        Verb::List(selector)
+                    },
+                    Then::List,
+                )
+            }
+            "delete" => {
+                let kind = if all.len() > 2 {
+                    [Kind::Pod, Kind::Deployment][words.one_of("kind", &["pod", "deployment"])?]
+                } else {
+                    Kind::Deployment
+                };
+                Command(
+                    Verb::Update(name(kind, words)?, Change::Delete, None),
+                    Then::Print("deleted"),
+                )
+            }
+            verb => {
+                let id = name(Kind::Deployment, words)?;
+                let replicas =
+                    words.numbered("replicas=")?.ok_or_else(|| words.wanted("replicas=N"))?;
+                if replicas > REPLICAS_MAX {
+                    return Err(words
+                        .wrong(format!("a deployment has at most {REPLICAS_MAX} replicas here")));
+                }
+                match verb {
+                    "apply" => Command(Verb::Get(id), Then::Apply(replicas)),
+                    "create" => create(id, replicas),
+                    _ => Command(
+                        Verb::Update(id, Change::Scale(replicas), words.numbered("at=")?),
+                        Then::Print("replaced"),
+                    ),
+                }
+            }
+        };
+        words.finish()?;
+        Ok(Payload::new(command, joined(all), None))
+    }
+
+    pub(crate) fn start(out: &Outbox) -> Kubectl {
+        Kubectl { calls: Calls::new(out), open: Vec::new(), last: None, printed: None }
+    }
+
+    pub(crate) fn run(&mut self, instruction: Instruction, out: &mut Outbox) {
+        if let Operation::Service(command) = &instruction.operation
+            && let Some(command) = command.open::<Command>().cloned()
+        {
+            (self.last, self.printed) = (Some((instruction.clone(), out.now())), None);
+            self.ask(instruction, command, out);
+        }
+    }
+
+    fn ask(&mut self, instruction: Instruction, command: Command, out: &mut Outbox) {
+        out.cite(&ASK, facts![server = instruction.to, request = Text(&command.0)]);
+        self.calls.server = instruction.to;
+        self.open.push((
+            self.calls.ask_api(command.0.clone(), patience(out), out),
+            (instruction, command),
+        ));
+    }
+
+    fn on_reply(&mut self, number: u64, response: Response, out: &mut Outbox) {
+        let Some((instruction, Command(verb, then))) = take(&mut self.open, number) else { return };
+        let text = match (verb, then, &response) {
+            (Verb::Get(id), Then::Apply(replicas), Err(Status::NotFound)) => {
+                return self.ask(instruction, create(id, replicas), out);
+            }
+            (Verb::Get(id), Then::Apply(replicas), Ok(found))
+                if found.items[0].replicas != replicas =>
+            {
+                return self.ask(
+                    instruction,
+                    Command(
+                        Verb::Update(id, Change::Scale(replicas), None),
+                        Then::Print("configured"),
+                    ),
+                    out,
+                );
+            }
+            (_, _, Err(status)) => status.to_string(),
+            (_, Then::Apply(_), _) => "unchanged".to_string(),
+            (_, Then::Print(word), _) => word.to_string(),
+            (_, Then::List, Ok(found)) if found.items.is_empty() => {
+                "No resources found".to_string()
+            }
+            (_, Then::List, Ok(found)) => {
+                found.items.iter().map(|it| row(it)).collect::<Vec<_>>().join(", ")
+            }
+        };
+        out.cite(&PRINT, facts![text]);
+        out.report(&instruction, &text);
+        if let Some((_, since)) =
+            self.last.as_ref().filter(|(last, _)| last.sequence == instruction.sequence)
+        {
+            self.printed = Some(Printed {
+                text,
+                is_error: response.is_err(),
+                after: out.now().saturating_sub(*since),
+            });
+        }
+    }
+
+    pub(crate) fn inspect(&self, see: &mut dyn Inspect) {
+        see.group("On kubectl");
+        see.variable("heard", &self.printed.as_ref().map(|it| Text(&it.text)));
+        see.variable("failed", &self.printed.as_ref().is_some_and(|it| it.is_error));
+        see.variable("asked", &self.open.last().map(|(_, (_, command))| Text(&command.0)));
+    }
+}
+
+impl Process for Kubectl {
+    fn on_message(&mut self, _from: NodeId, message: Message, out: &mut Outbox) {
+        if let Message::ApiReply(number, response) = message {
+            self.calls.on_reply(number, false, out);
+            self.on_reply(number, response, out);
+        }
+    }
+
+    fn calls(&mut self) -> Option<&mut Calls> {
+        Some(&mut self.calls)
+    }
+}
+
+fn create(id: Id, replicas: u64) -> Command {
+    Command(Verb::Create(Object { replicas, ..Object::new(id) }), Then::Print("created"))
+}
+
+fn name(kind: Kind, words: &mut Words) -> Parsed<Id> {
+    let name = words.word("a name")?;
+    match is_name(name) {
+        true => Ok(kind.named(name)),
+        false => Err(words.wrong(format!(
+            "\"{name}\" is no name: write small letters and digits, such as web or web-2"
+        ))),
+    }
+}
+
+/// An object as `get` prints it.
+fn row(object: &Object) -> String {
+    let name = &object.id.name;
+    match object.id.kind {
+        Kind::Pod | Kind::Node => {
+            format!("{name} {}", if object.is_deleting { "Terminating" } else { object.phase() })
+        }
+        Kind::Lease => format!("{name} {}", object.owner),
+        _ => format!("{name} replicas={} at={}", object.replicas, object.version),
+    }
+}

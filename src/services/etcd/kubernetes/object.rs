@@ -1,0 +1,229 @@
+//! The objects of Kubernetes, and how they lie in etcd.
+
+use crate::protocol::time::Micros;
+use crate::protocol::value::Value;
+use crate::services::contract::table;
+use crate::services::etcd::store::KeyValue;
+use std::fmt;
+use std::rc::Rc;
+
+/// The most replicas of a deployment.
+pub const REPLICAS_MAX: u64 = 20;
+
+/// The kinds of objects.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub enum Kind {
+    #[default]
+    Deployment,
+    ReplicaSet,
+    Pod,
+    Node,
+    Lease,
+}
+
+impl Kind {
+    /// All kinds.
+    pub const ALL: [Kind; 5] =
+        [Kind::Deployment, Kind::ReplicaSet, Kind::Pod, Kind::Node, Kind::Lease];
+
+    /// Its name.
+    pub fn name(self) -> &'static str {
+        ["Deployment", "ReplicaSet", "Pod", "Node", "Lease"][self as usize]
+    }
+
+    /// The beginning of its keys. Nodes were once called minions.
+    pub fn prefix(self) -> &'static str {
+        [
+            "/registry/deployments/default/",
+            "/registry/replicasets/default/",
+            "/registry/pods/default/",
+            "/registry/minions/",
+            "/registry/leases/default/",
+        ][self as usize]
+    }
+
+    /// The object of this kind with a name.
+    pub fn named(self, name: &str) -> Id {
+        Id { kind: self, name: name.into() }
+    }
+}
+
+/// True for small letters and digits, with single hyphens between them.
+pub fn is_name(name: &str) -> bool {
+    let is_letter = |it: u8| it.is_ascii_lowercase() || it.is_ascii_digit();
+    name.split('-').all(|part| !part.is_empty() && part.bytes().all(is_letter))
+}
+
+/// What names an object.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Id {
+    pub kind: Kind,
+    pub name: Rc<str>,
+}
+
+impl Id {
+    /// The object under a key, if the key is one of Kubernetes.
+    pub fn of_key(key: &str) -> Option<Id> {
+        Kind::ALL.iter().find_map(|kind| {
+            Some(kind.named(key.strip_prefix(kind.prefix()).filter(|name| is_name(name))?))
+        })
+    }
+
+    /// Its key.
+    pub fn key(&self) -> String {
+        format!("{}{}", self.kind.prefix(), self.name)
+    }
+}
+
+impl fmt::Display for Id {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {}", self.kind.name(), self.name)
+    }
+}
+
+/// An object. Fields that its kind does not have are empty.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Object {
+    /// Its kind and name.
+    pub id: Id,
+    /// Its resourceVersion: the `mod` revision of its key.
+    pub version: u64,
+    /// Deployments and replica sets: the pods that are wanted.
+    pub replicas: u64,
+    /// The deployment of a replica set, the replica set of a pod, the holder of a Lease.
+    pub owner: Rc<str>,
+    /// Pods: the node, once it is bound.
+    pub node: Rc<str>,
+    /// A pod is `Running`, a node `Ready`.
+    pub is_ready: bool,
+    /// Pods: it is to go when its kubelet has stopped it.
+    pub is_deleting: bool,
+    /// Nodes: its pods are to be evicted.
+    pub is_tainted: bool,
+    /// Leases: the last renewal, on the holder's clock.
+    pub renewed: Micros,
+    /// In an event: it is deleted, and this is what it was.
+    pub is_gone: bool,
+}
+
+impl Object {
+    /// An object with nothing but its name.
+    pub fn new(id: Id) -> Object {
+        Object { id, ..Object::default() }
+    }
+
+    /// The object under a key of Kubernetes. Any client of etcd can write there: what makes no sense is left out.
+    pub fn decode(stored: &KeyValue) -> Option<Object> {
+        let mut object = Object::new(Id::of_key(&stored.key)?);
+        (object.version, object.is_gone) = (stored.modified, stored.version == 0);
+        for field in stored.value.split(',') {
+            match field.split_once(':').unwrap_or((field, "")) {
+                ("replicas", count) => {
+                    object.replicas = count.parse().unwrap_or(0).min(REPLICAS_MAX)
+                }
+                ("owner" | "holder", name) => object.owner = name.into(),
+                ("node", name) => object.node = name.into(),
+                ("renewed", time) => object.renewed = time.parse().unwrap_or_default(),
+                ("Running" | "Ready", _) => object.is_ready = true,
+                ("deleting", _) => object.is_deleting = true,
+                ("tainted", _) => object.is_tainted = true,
+                _ => {}
+            }
+        }
+        Some(object)
+    }
+
+    /// Its value in etcd.
+    pub fn encode(&self) -> String {
+        let Object { replicas, owner, node, renewed, .. } = self;
+        let deleting = if self.is_deleting { ",deleting" } else { "" };
+        let tainted = if self.is_tainted { ",tainted" } else { "" };
+        match self.id.kind {
+            Kind::Deployment => format!("replicas:{replicas}"),
+            Kind::ReplicaSet => format!("owner:{owner},replicas:{replicas}"),
+            Kind::Pod => format!("owner:{owner},node:{node},{}{deleting}", self.phase()),
+            Kind::Node => format!("{}{tainted}", self.phase()),
+            Kind::Lease => format!("holder:{owner},renewed:{renewed}"),
+        }
+    }
+
+    /// The phase of a pod, or the condition of a node.
+    pub fn phase(&self) -> &'static str {
+        match (self.id.kind, self.is_ready) {
+            (Kind::Node, true) => "Ready",
+            (Kind::Node, false) => "Unknown",
+            (_, true) => "Running",
+            (_, false) => "Pending",
+        }
+    }
+}
+
+/// Objects at a revision: a list, an event, or a cache.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Objects {
+    pub revision: u64,
+    pub items: Vec<Rc<Object>>,
+}
+
+impl Objects {
+    /// The objects among these keys.
+    pub fn decode(revision: u64, keys: &[Rc<KeyValue>]) -> Objects {
+        Objects {
+            revision,
+            items: keys.iter().filter_map(|key| Object::decode(key).map(Rc::new)).collect(),
+        }
+    }
+
+    /// One object, at its own revision.
+    pub fn one(object: Object) -> Objects {
+        Objects { revision: object.version, items: vec![Rc::new(object)] }
+    }
+
+    /// The object with this name.
+    pub fn get(&self, id: &Id) -> Option<&Rc<Object>> {
+        self.items.iter().find(|object| object.id == *id)
+    }
+
+    /// Those of which something is true.
+    pub fn select(&self, is_meant: &dyn Fn(&Object) -> bool) -> Objects {
+        Objects {
+            revision: self.revision,
+            items: self.items.iter().filter(|it| is_meant(it)).cloned().collect(),
+        }
+    }
+
+    /// Those of a kind.
+    pub fn of(&self, kind: Kind) -> Vec<Rc<Object>> {
+        self.select(&|it| it.id.kind == kind).items
+    }
+
+    /// The pods that count, since they are not being deleted, and of which something is true.
+    pub fn pods(&self, is_meant: &dyn Fn(&Object) -> bool) -> Vec<Rc<Object>> {
+        self.select(&|it| it.id.kind == Kind::Pod && !it.is_deleting && is_meant(it)).items
+    }
+
+    /// A cache takes an event.
+    pub fn update(&mut self, event: &Objects) {
+        self.revision = event.revision;
+        for object in &event.items {
+            match self.items.iter().position(|known| known.id == object.id) {
+                Some(place) if object.is_gone => drop(self.items.remove(place)),
+                Some(place) => self.items[place] = object.clone(),
+                None if object.is_gone => {}
+                None => self.items.push(object.clone()),
+            }
+        }
+    }
+
+    /// As the inspector shows them.
+    pub fn value(&self) -> Value {
+        let said =
+            |it: &Object| Value::Word(if it.is_gone { "deleted".to_string() } else { it.encode() });
+        table(
+            &mut self
+                .items
+                .iter()
+                .map(|it| (format!("{}/{}", it.id.kind.name(), it.id.name), said(it))),
+        )
+    }
+}

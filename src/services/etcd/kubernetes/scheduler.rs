@@ -1,0 +1,53 @@
+//! The scheduler: it chooses a node for each pod that has none, and binds the pod in a later step.
+
+use super::api::{Change, Verb};
+use super::informer::Informer;
+use super::object::{Kind, Object, Objects};
+use super::rules::*;
+use crate::protocol::fact::facts;
+use crate::protocol::time::Micros;
+use crate::services::contract::Text;
+use crate::services::etcd::{Outbox, Timer};
+use std::rc::Rc;
+
+/// The time from a choice to its binding.
+const BINDING: Micros = Micros::from_millis(1);
+
+#[derive(Clone, Default)]
+pub struct Scheduler {
+    /// Pods with the nodes that it has chosen, until its copy shows them bound. They count as if they were.
+    assumed: Objects,
+}
+
+impl Scheduler {
+    pub fn choose(&mut self, informer: &Informer, out: &mut Outbox) {
+        let cache = &informer.cache;
+        self.assumed =
+            self.assumed.select(&|pod| cache.get(&pod.id).is_some_and(|it| it.node.is_empty()));
+        let nodes =
+            cache.select(&|it| it.id.kind == Kind::Node && it.is_ready && !it.is_tainted).items;
+        for pod in cache.pods(&|pod| pod.node.is_empty() && self.assumed.get(&pod.id).is_none()) {
+            let load = |node: &&Rc<Object>| {
+                let is_there = |pod: &Object| pod.node == node.id.name;
+                cache.pods(&is_there).len() + self.assumed.pods(&is_there).len()
+            };
+            let Some(node) = nodes.iter().min_by_key(load) else { break };
+            out.cite(&CHOOSE_NODE, facts![node = Text(&node.id.name), pod = Text(&pod.id)]);
+            self.assumed.items.push(Rc::new(Change::Bind(node.id.name.clone()).of(&pod)));
+        }
+        if self.assumed.items.iter().any(|pod| informer.is_settled(&pod.id)) {
+            out.keep_timer(Timer::Work, BINDING);
+        }
+    }
+
+    pub fn bind(&self, informer: &mut Informer, out: &mut Outbox) {
+        for pod in self.assumed.pods(&|pod| informer.is_settled(&pod.id)) {
+            out.cite(&BIND, facts![node = Text(&pod.node), pod = Text(&pod.id)]);
+            informer.write(
+                &pod.id,
+                Verb::Update(pod.id.clone(), Change::Bind(pod.node.clone()), None),
+                out,
+            );
+        }
+    }
+}

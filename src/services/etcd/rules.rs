@@ -1,0 +1,152 @@
+//! The rules of etcd, each with the file of its source in which it stands.
+
+use crate::protocol::rule::{Switch, rules, safety};
+
+rules! {
+    "etcd";
+
+    REFUSE_DUPLICATE = "refuse-duplicate", "etcd, key.go", Switch::Fixed,
+        "A transaction that writes a key twice in one branch is refused before the log.",
+        ["if a branch puts a key twice, or puts and deletes it: refuse"],
+        what "{me} refuses {client}'s transaction.",
+        why "One branch writes a key twice.";
+
+    FORWARD = "forward", "etcd, v3_server.go", Switch::Fixed,
+        "Any member takes a request. For a write, a linearizable read or a renewal it turns to its leader.",
+        ["send to the leader", "wait"],
+        what "{me} turns to {leader} with {client}'s request.",
+        why "As far as {me} knows, {leader} leads.";
+
+    HOLD = "hold", "etcd, v3_server.go", Switch::Fixed,
+        "A member without a leader holds requests until it has one.",
+        ["if no leader: wait"],
+        what "{me} holds {client}'s request.",
+        why "{me} knows of no leader.";
+
+    DROP_FORWARDED = "drop-forwarded", "etcd, v3_server.go", Switch::Fixed,
+        "A request may be lost on its way to the leader, and nobody is told.",
+        ["if not leader: drop"],
+        what "{me} drops {client}'s request.",
+        why "It was meant for the leader, and {me} does not lead.";
+
+    DROP_PROPOSAL = "drop-proposal", "etcd, raft.go", Switch::Fixed,
+        "A leader that hands over takes no writes.",
+        ["during a transfer: drop"],
+        what "{me} drops {client}'s write.",
+        why "{me} is handing over to another leader.";
+
+    COMPARE_WHEN_APPLIED = "compare-when-applied", "etcd, txn.go", safety(&[], "Linearizability"),
+        "The log holds the request. Every member makes a transaction's comparisons when it applies the entry.",
+        ["on apply: if all comparisons hold: then, otherwise: else"];
+
+    ONE_REVISION = "one-revision", "etcd, kvstore_txn.go", safety(&[], "Watch Complete"),
+        "A command that changes keys makes one new revision, however many keys it changes.",
+        ["revision ← revision + 1", "for each changed key: mod ← revision"],
+        what "{me} carries out {command}.",
+        why "That makes revision {revision}.";
+
+    NO_REVISION = "no-revision", "etcd, kvstore_txn.go", Switch::Fixed,
+        "A command that changes no key makes no new revision.",
+        ["if no key changed: revision stays"],
+        what "{me} works out {command}: {outcome}.",
+        why "No key changes, so the revision stays {revision}.";
+
+    KEEP_CREATE = "keep-create", "etcd, kvstore_txn.go", safety(&[], "Key Fields"),
+        "A put raises the version of a key. Its create revision stays as long as the key lives.",
+        ["version ← version + 1", "if the key is new: create ← revision"];
+
+    LEAVE_LEASE = "leave-lease", "etcd, kvstore_txn.go", safety(&[], "Leases and Keys Agree"),
+        "A put that names no lease takes the key from the lease that it had.",
+        ["detach the key from its lease"],
+        why "The put names no lease, so {key} leaves lease {lease}.";
+
+    ANSWER = "answer", "etcd, v3_server.go", Switch::Fixed,
+        "The member that was asked answers. It answers a write when it has applied the entry itself.",
+        ["send the outcome and the revision"],
+        what "{me} answers {client}: {answer}.";
+
+    TIME_OUT = "time-out", "etcd, v3_server.go", Switch::Fixed,
+        "A request that takes too long ends with an error. A write may still be committed afterwards.",
+        ["after request-timeout: answer \"request timed out\""],
+        what "{me} gives up {client}'s request.",
+        why "Its time is up, and {me} does not know what became of it.";
+
+    CONFIRM_READS = "confirm-reads", "etcd, read.go", safety(&[], "Fresh Reads"),
+        "For a linearizable read the leader makes sure that it still leads, and names its commit index.",
+        ["wait until a majority confirms the leader", "readIndex ← commitIndex"],
+        what "{me} names index {index} for {client}'s read.",
+        why "{me} has made sure that it still leads.";
+
+    AWAIT_INDEX = "await-index", "etcd, read.go", Switch::Fixed,
+        "A member reads its own copy when it has applied as much as the leader named.",
+        ["wait until lastApplied ≥ readIndex", "read"],
+        what "{me} holds {client}'s read.",
+        why "It needs index {index}, and {me} has applied {applied}.";
+
+    READ_SERIALIZABLE = "read-serializable", "etcd, v3_server.go", Switch::Fixed,
+        "A serializable read is answered at once from the member's own copy, which may be old.",
+        ["read"],
+        what "{me} reads its own copy for {client}, at revision {revision}.",
+        why "A serializable read asks no other member.";
+
+    WATCH = "watch", "etcd, watchable_store.go", Switch::Fixed,
+        "A watch lives at the member that was asked. Unless it names a revision, it begins with the next change there.",
+        ["next ← from, or revision + 1"],
+        what "{me} begins a watch for {client}, from revision {from}.";
+
+    SEND_EVENT = "send-event", "etcd, watchable_store.go", Switch::Fixed,
+        "A watch gets what its member has applied: in order, whole revisions, none left out.",
+        ["for each revision from next on: send its changes"],
+        what "{me} tells {client} of revision {revision}.";
+
+    REFUSE_COMPACTED = "refuse-compacted", "etcd, watcher_group.go", safety(&[], "Watch Complete"),
+        "A watch that needs a compacted revision is cancelled, and told the first that is left.",
+        ["if next < compacted: cancel"],
+        what "{me} cancels {client}'s watch.",
+        why "It needs revision {from}, and all before {compacted} is compacted.";
+
+    REQUIRE_LEADER = "require-leader", "etcd, interceptor.go", Switch::Fixed,
+        "A member without a leader refuses a watch that requires one, and cancels those that it has after three election timeouts.",
+        ["if no leader and require-leader: cancel"],
+        what "{me} cancels {client}'s watch.",
+        why "The watch requires a leader, and {me} knows of none.";
+
+    RENEW = "renew", "etcd, lessor.go", Switch::Fixed,
+        "A renewal does not go through the log. The leader moves the end of the lease in its memory.",
+        ["wait until a majority confirms the leader", "expires ← now + ttl"],
+        what "{me} renews lease {lease} for {ttl}.",
+        why "That is in {me}'s memory, and in no log.";
+
+    REFUSE_RENEWAL = "refuse-renewal", "etcd, lessor.go", Switch::Fixed,
+        "A lease that has run out cannot be renewed.",
+        ["if the lease has run out: refuse"],
+        what "{me} does not renew lease {lease}.",
+        why "It has ended, or was never granted.";
+
+    EXPIRE_THROUGH_LOG = "expire-through-log", "etcd, server.go", safety(&[], "Same Machine"),
+        "Only the leader's clock ends a lease, and the end goes through the log.",
+        ["on the leader, if expires ≤ now: propose revoke"],
+        what "Lease {lease} has run out on {me}'s clock.";
+
+    EXTEND_LEASES = "extend-leases", "etcd, lessor.go", safety(&[], "Lease Kept"),
+        "A new leader gives every lease its whole ttl again, and an election timeout.",
+        ["for each lease: expires ← now + ttl + election timeout"],
+        what "{me} gives every lease its whole ttl again, and {extra} more.",
+        why "{me} does not know what earlier leaders have renewed.";
+
+    HEAR = "hear", "etcd, retry.go", Switch::Fixed,
+        "A client does not repeat a write by itself: etcd would carry it out again.",
+        ["keep the answer"],
+        what "{me} hears: {answer}.";
+
+    RECONNECT = "reconnect", "etcd, client design", Switch::Fixed,
+        "Calls and watches end with their connection. A program turns to the next server.",
+        ["fail all calls to this server", "server ← the next"],
+        what "{me} has no connection to {server}.";
+
+    GIVE_UP = "give-up", "etcd, client design", Switch::Fixed,
+        "A program closes the connection to a server that stays silent.",
+        ["at the deadline: close the connection"],
+        what "{me} gives up on {server}.",
+        why "No answer came in time.";
+}

@@ -1,0 +1,284 @@
+//! The replicated machine of etcd: keys with all their versions, and leases. It knows no clock and no client.
+//!
+//! A compaction only moves the first revision that may be asked for; nothing is freed.
+
+use super::command::{Answer, Compare, Error, Field, Keys, Op, Outcome, Request, Txn};
+use super::rules::{KEEP_CREATE, LEAVE_LEASE, ONE_REVISION};
+use crate::protocol::rule::Rule;
+use crate::protocol::shared_vec::SharedVec;
+use crate::protocol::time::Micros;
+use std::fmt;
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+/// One version of a key, and so also the event that made it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct KeyValue {
+    /// The key.
+    pub key: Rc<str>,
+    /// The value.
+    pub value: Rc<str>,
+    /// The revision since which the key has lived.
+    pub create: u64,
+    /// The revision of this version: `mod`.
+    pub modified: u64,
+    /// The number of puts since `create`; 0 if the key is deleted.
+    pub version: u64,
+    /// Its lease.
+    pub lease: u64,
+}
+
+impl KeyValue {
+    /// As a watch tells it: `PUT:/a=1@4`, `DELETE:/a@5`.
+    pub fn event(&self) -> String {
+        match self.version {
+            0 => format!("DELETE:{}@{}", self.key, self.modified),
+            _ => format!("PUT:{self}"),
+        }
+    }
+}
+
+impl fmt::Display for KeyValue {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}={}@{}", self.key, self.value, self.modified)
+    }
+}
+
+/// A new version of a key, and the one that it replaced.
+#[derive(Clone, Hash)]
+pub struct Change {
+    pub after: Rc<KeyValue>,
+    pub before: Option<Rc<KeyValue>>,
+}
+
+/// A lease.
+#[derive(Clone, Hash)]
+pub struct Lease {
+    /// Its number.
+    pub id: u64,
+    /// How long it lasts without a renewal.
+    pub ttl: Micros,
+    /// The keys that go with it.
+    pub keys: Vec<Rc<str>>,
+}
+
+/// One copy of the store. Clones share nearly everything.
+#[derive(Clone, Default)]
+pub struct Store {
+    /// The first revision that can still be asked for; 0 before any compaction.
+    pub compacted: u64,
+    /// All changes, in order.
+    pub history: SharedVec<Change>,
+    /// The keys that live, in order.
+    pub keys: Rc<Vec<Rc<KeyValue>>>,
+    /// The leases.
+    pub leases: Rc<Vec<Lease>>,
+}
+
+/// The keys follow from the history.
+impl Hash for Store {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        (self.compacted, &self.history, &self.leases).hash(state);
+    }
+}
+
+impl Store {
+    /// The revision of the last change; 1 before the first.
+    pub fn revision(&self) -> u64 {
+        self.history.last().map_or(1, |change| change.after.modified)
+    }
+
+    /// A key that lives.
+    pub fn get(&self, key: &str) -> Option<&Rc<KeyValue>> {
+        self.keys.get(self.place(key).ok()?)
+    }
+
+    /// A lease that has not ended.
+    pub fn lease(&self, id: u64) -> Option<&Lease> {
+        self.leases.iter().find(|lease| lease.id == id)
+    }
+
+    /// The changes from a revision on.
+    pub fn since(&self, revision: u64) -> impl Iterator<Item = &Change> {
+        self.history.iter_from(self.history.partition_point(|it| it.after.modified < revision))
+    }
+
+    /// The changes of these keys in the first revision that has any, from this one on.
+    pub fn next_events(&self, keys: &Keys, from: u64) -> Vec<Rc<KeyValue>> {
+        let mut events: Vec<Rc<KeyValue>> = Vec::new();
+        for Change { after, .. } in self.since(from) {
+            if events.first().is_some_and(|first| first.modified < after.modified) {
+                break;
+            }
+            if keys.contains(&after.key) {
+                events.push(after.clone());
+            }
+        }
+        events
+    }
+
+    /// The keys as they were at a revision, without leases and as if nothing were compacted.
+    pub fn at(&self, revision: u64) -> Store {
+        let mut past =
+            Store { history: self.history.clone(), keys: self.keys.clone(), ..Store::default() };
+        for change in self.history.iter().rev().take_while(|it| it.after.modified > revision) {
+            past.set(&change.after.key, change.before.clone());
+            past.history.truncate(past.history.len() - 1);
+        }
+        past
+    }
+
+    /// Carries out a request, without the rules that are `off`. One that fails changes nothing.
+    pub fn execute(&mut self, request: &Request, off: &[&Rule]) -> Answer {
+        let outcome = self.try_execute(request, off).unwrap_or_else(Outcome::Error);
+        Answer { revision: self.revision(), outcome }
+    }
+
+    fn try_execute(&mut self, request: &Request, off: &[&Rule]) -> Result<Outcome, Error> {
+        let next = self.revision() + 1;
+        match *request {
+            Request::Op(ref op) => {
+                self.check(op)?;
+                Ok(self.run(op, next, off))
+            }
+            Request::Txn(ref txn) => {
+                let held = txn.decided.unwrap_or_else(|| self.holds(txn));
+                let ops = if held { &txn.then } else { &txn.otherwise };
+                ops.iter().try_for_each(|op| self.check(op))?;
+                let run = |op| {
+                    self.run(
+                        op,
+                        if off.contains(&&ONE_REVISION) { self.revision() + 1 } else { next },
+                        off,
+                    )
+                };
+                Ok(Outcome::Txn(held, ops.iter().map(run).collect()))
+            }
+            Request::Grant(id, _) if self.lease(id).is_some() => Err(Error::LeaseExists),
+            Request::Grant(id, ttl) => {
+                Rc::make_mut(&mut self.leases).push(Lease { id, ttl, keys: Vec::new() });
+                Ok(Outcome::Ttl(ttl))
+            }
+            Request::KeepAlive(id) => {
+                Ok(Outcome::Ttl(self.lease(id).ok_or(Error::LeaseNotFound)?.ttl))
+            }
+            Request::Revoke(id) => {
+                let place = self
+                    .leases
+                    .iter()
+                    .position(|lease| lease.id == id)
+                    .ok_or(Error::LeaseNotFound)?;
+                let lease = Rc::make_mut(&mut self.leases).remove(place);
+                self.delete(&|key| lease.keys.contains(key), next);
+                Ok(Outcome::Ok)
+            }
+            Request::Compact(revision) if revision <= self.compacted => {
+                Err(Error::Compacted(self.compacted))
+            }
+            Request::Compact(revision) if revision >= next => Err(Error::FutureRevision),
+            Request::Compact(revision) => {
+                self.compacted = revision;
+                Ok(Outcome::Ok)
+            }
+            Request::Watch(_) | Request::Unwatch => Ok(Outcome::Ok),
+        }
+    }
+
+    /// True if all comparisons hold. An absent key has 0 in every field, and no comparison of its value holds.
+    pub fn holds(&self, txn: &Txn) -> bool {
+        txn.compares.iter().all(|Compare { key, field, order }| {
+            let absent = KeyValue::default();
+            let known = self.get(key).map_or(&absent, |known| known);
+            let actual = match field {
+                Field::Create(revision) => known.create.cmp(revision),
+                Field::Mod(revision) => known.modified.cmp(revision),
+                Field::Version(version) => known.version.cmp(version),
+                Field::Lease(id) => known.lease.cmp(id),
+                Field::Value(_) if known.version == 0 => return false,
+                Field::Value(value) => known.value.cmp(value),
+            };
+            order.map_or(actual.is_ne(), |order| order == actual)
+        })
+    }
+
+    fn check(&self, op: &Op) -> Result<(), Error> {
+        match *op {
+            Op::Put { lease: id @ 1.., .. } if self.lease(id).is_none() => {
+                Err(Error::LeaseNotFound)
+            }
+            Op::Get { revision, .. } if revision > self.revision() => Err(Error::FutureRevision),
+            Op::Get { revision: revision @ 1.., .. } if revision < self.compacted => {
+                Err(Error::Compacted(self.compacted))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// An operation that was checked; what it changes gets the revision `modified`.
+    fn run(&mut self, op: &Op, modified: u64, off: &[&Rule]) -> Outcome {
+        match op {
+            Op::Put { key, value, lease } => {
+                let (create, puts) =
+                    self.get(key).map_or((modified, 0), |old| (old.create, old.version));
+                let create = if off.contains(&&KEEP_CREATE) { modified } else { create };
+                if *lease > 0 || !off.contains(&&LEAVE_LEASE) {
+                    self.attach(key, *lease);
+                }
+                self.write(KeyValue {
+                    key: key.clone(),
+                    value: value.clone(),
+                    create,
+                    modified,
+                    version: puts + 1,
+                    lease: *lease,
+                });
+                Outcome::Ok
+            }
+            Op::Get { keys, revision, .. } => {
+                let all = if *revision == 0 { self.keys.clone() } else { self.at(*revision).keys };
+                Outcome::Found(all.iter().filter(|it| keys.contains(&it.key)).cloned().collect())
+            }
+            Op::Delete(keys) => Outcome::Deleted(self.delete(&|key| keys.contains(key), modified)),
+        }
+    }
+
+    fn delete(&mut self, is_meant: &dyn Fn(&Rc<str>) -> bool, modified: u64) -> usize {
+        let before = self.keys.clone();
+        for known in before.iter().filter(|known| is_meant(&known.key)) {
+            self.attach(&known.key, 0);
+            self.write(KeyValue { key: known.key.clone(), modified, ..KeyValue::default() });
+        }
+        before.len() - self.keys.len()
+    }
+
+    /// A key belongs to this lease, and to no other.
+    fn attach(&mut self, key: &Rc<str>, id: u64) {
+        for lease in Rc::make_mut(&mut self.leases) {
+            lease.keys.retain(|other| other != key);
+            if lease.id == id {
+                lease.keys.push(key.clone());
+            }
+        }
+    }
+
+    fn write(&mut self, after: KeyValue) {
+        let after = Rc::new(after);
+        let before = self.set(&after.key, (after.version > 0).then(|| after.clone()));
+        self.history.push(Change { after, before });
+    }
+
+    /// Replaces the living version of a key, and returns the old one.
+    fn set(&mut self, key: &str, new: Option<Rc<KeyValue>>) -> Option<Rc<KeyValue>> {
+        let found @ (Ok(place) | Err(place)) = self.place(key);
+        let keys = Rc::make_mut(&mut self.keys);
+        let old = found.is_ok().then(|| keys.remove(place));
+        if let Some(new) = new {
+            keys.insert(place, new);
+        }
+        old
+    }
+
+    fn place(&self, key: &str) -> Result<usize, usize> {
+        self.keys.binary_search_by(|known| (*known.key).cmp(key))
+    }
+}

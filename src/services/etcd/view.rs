@@ -1,0 +1,127 @@
+//! etcd and Kubernetes as an observer sees them: for the stage, and for conditions.
+
+use super::Etcd;
+use super::invariants::{Ghost, Mark, marks_before};
+use super::kubernetes::Kubectl;
+use super::kubernetes::census::Census;
+use super::store::Store;
+use crate::protocol::cluster::{ClientId, NodeId};
+use crate::protocol::command::written;
+use crate::protocol::service::Payload;
+use crate::protocol::shared_vec::SharedVec;
+use crate::protocol::time::Micros;
+use crate::protocol::value::Value;
+use crate::services::contract::Nodes;
+use std::rc::Rc;
+
+/// What the stage draws beside the nodes.
+#[derive(Default)]
+pub struct View {
+    /// The store after all that is committed.
+    pub store: Store,
+    /// For each revision from 2 on: the index of its entry, and the step in which that was committed.
+    pub commits: SharedVec<Mark>,
+    /// The number of containers, from each step on in which it changed.
+    pub containers: Rc<Vec<(u64, usize)>>,
+    /// Each program with a server that it asks or watches.
+    pub connections: Vec<(NodeId, NodeId)>,
+    /// Lines about a node: the revision of a member, the watches of a client and its last event.
+    pub notes: Vec<(NodeId, String)>,
+    /// The leases as each member that leads counts them: that member, the lease, and the time that is left.
+    pub leases: Vec<(NodeId, u64, Micros)>,
+    /// kubectl, if it runs.
+    pub kubectl: Option<Kubectl>,
+    /// The pods, where there is Kubernetes.
+    pub census: Option<Census>,
+}
+
+impl View {
+    /// The revision after the entry at an index.
+    pub fn revision_at(&self, index: u64) -> u64 {
+        1 + marks_before(&self.commits, index.saturating_add(1)) as u64
+    }
+
+    /// The index of the entry that made a revision, and the step in which it was committed.
+    pub fn commit_of(&self, revision: u64) -> Option<Mark> {
+        self.commits.get(revision.checked_sub(2)? as usize).copied()
+    }
+}
+
+fn census(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Option<Census> {
+    nodes.witness.cluster().client(ClientId::KUBECTL).map(|_| Census::take(&ghost.store, nodes))
+}
+
+pub(super) fn globals(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Vec<(&'static str, Value)> {
+    let mut all =
+        census(ghost, nodes).map_or_else(Vec::new, |census| census.globals(&ghost.deleted));
+    all.push(("committedRevision", Value::Number(ghost.store.revision() as i64)));
+    all
+}
+
+pub(super) fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Payload {
+    let mut view = View {
+        store: ghost.store.clone(),
+        commits: ghost.commits.clone(),
+        containers: ghost.containers.clone(),
+        census: census(ghost, nodes),
+        ..View::default()
+    };
+    for (node, process) in nodes.all() {
+        let server = match process {
+            Etcd::Server(server) => {
+                view.notes.push((node, format!("rev {}", server.store.revision())));
+                for (call, watch) in &server.watchers.0 {
+                    view.connections.push((call.client, node));
+                    view.notes.push((
+                        call.client,
+                        format!("watch at {}, next {}", nodes.name(node), watch.from),
+                    ));
+                }
+                for expiry in server.lessor.expiries().unwrap_or_default() {
+                    let left = expiry.at.saturating_sub(nodes.witness.time_at(node));
+                    view.leases.push((
+                        node,
+                        expiry.lease,
+                        if expiry.is_over { Micros::ZERO } else { left },
+                    ));
+                }
+                None
+            }
+            Etcd::Client(client) => {
+                view.notes.extend(client.events.last().map(|event| (node, event.to_string())));
+                client.last.as_ref().map(|last| last.to)
+            }
+            Etcd::Kubectl(kubectl) => {
+                view.kubectl = Some(kubectl.clone());
+                kubectl.last.as_ref().map(|(last, _)| last.to)
+            }
+            Etcd::ApiServer(server) => Some(server.member()),
+            Etcd::Component(component) => Some(component.server()),
+        };
+        view.connections.extend(server.map(|server| (node, server)));
+    }
+    let pods = view.census.as_ref().map_or_else(String::new, |it| format!(" {}.", it.summary()));
+    let words = format!("Revision {} of etcd is committed.{pods}", view.store.revision());
+    Payload::new(view, words, None)
+}
+
+pub(super) fn doing(process: &Etcd) -> String {
+    let cache = |revision: u64| {
+        if revision == 0 { "no cache".to_string() } else { format!("rev {revision}") }
+    };
+    match process {
+        Etcd::Server(_) => String::new(),
+        Etcd::Client(client) => client.last.as_ref().map_or_else(String::new, |last| {
+            let heard =
+                client.heard.as_ref().map_or("waits".to_string(), |it| it.outcome.to_string());
+            format!("{}: {heard}", written(&last.operation.to_string()))
+        }),
+        Etcd::Kubectl(Kubectl { printed: Some(printed), .. }) => printed.text.clone(),
+        Etcd::Kubectl(kubectl) => {
+            if kubectl.last.is_some() { "waits" } else { "ready" }.to_string()
+        }
+        Etcd::ApiServer(server) => cache(server.cached().map_or(0, |it| it.revision)),
+        Etcd::Component(component) if component.leads() == Some(false) => "stands by".to_string(),
+        Etcd::Component(component) => cache(component.cached().0.revision),
+    }
+}

@@ -1,0 +1,416 @@
+//! A service and the protocol below it, as one protocol.
+//!
+//! The protocol does not know of the service. Its clients' requests come from the server beside it, which also takes what it
+//! applies and answers; to its invariants a program is a server that never joined and does not run.
+
+use super::contract::{Moment, Nodes, Outbox, Service};
+use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
+use crate::protocol::command::{CallId, Command, Operation, Origin};
+use crate::protocol::epoch::Epoch;
+use crate::protocol::erased::{
+    AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Input, Step, TimerNames, Witness,
+};
+use crate::protocol::headline::Claim;
+use crate::protocol::inspect::{BallotRow, Glyph, Inspect, NodeView};
+use crate::protocol::invariant::Invariant;
+use crate::protocol::membership::Configuration;
+use crate::protocol::options::Settings;
+use crate::protocol::outbox::Effect;
+use crate::protocol::profile::Profile;
+use crate::protocol::rule::Rule;
+use crate::protocol::service::{AnyService, Payload};
+use crate::protocol::snapshot::Record;
+use crate::protocol::time::Micros;
+use crate::protocol::value::Value;
+use crate::protocol::{Message, NodeStatus, Timer};
+use crate::protocols::all_protocols;
+use std::any::Any;
+use std::marker::PhantomData;
+use std::sync::OnceLock;
+
+/// The [`AnyProtocol`] of a service. The code of the protocol below has to be here when it is first used.
+pub struct Layer<S>(OnceLock<&'static Parts>, PhantomData<fn() -> S>);
+
+/// The protocol below, and the tables of both.
+pub(super) struct Parts {
+    pub below: &'static dyn AnyProtocol,
+    profile: Profile,
+    kinds: Vec<&'static str>,
+    without: Vec<&'static Rule>,
+}
+
+/// The process of the service, and on a member the node of the protocol beside it.
+#[derive(Clone)]
+pub(super) struct Node<S> {
+    pub process: S,
+    member: Option<Box<dyn AnyNode>>,
+    /// The role of a program.
+    role: &'static str,
+}
+
+/// The ghosts of the protocol and of the service.
+type Ghosts<S> = (AnyGhost, <S as Service>::Ghost);
+
+impl<S: Service> Layer<S> {
+    /// The service on its protocol.
+    pub(crate) const fn new() -> Self {
+        Layer(OnceLock::new(), PhantomData)
+    }
+
+    fn parts(&self) -> &'static Parts {
+        self.0.get_or_init(|| {
+            let Some(below) = all_protocols().find(|it| it.profile().name == S::ON) else {
+                unreachable!("a service is fetched after its protocol")
+            };
+            let (own, lower) = (S::PROFILE, below.profile());
+            let (mut rules, mut without) = (S::RULES.concat(), Vec::new());
+            for rule in lower.rules {
+                if S::WITHOUT.contains(&rule.id) { without.push(*rule) } else { rules.push(rule) }
+            }
+            let profile = Profile {
+                name: own.name,
+                title: own.name,
+                description: own.description,
+                stances: own.stances,
+                clients: own.clients,
+                components: own.components,
+                runs_with: own.runs_with,
+                needs: own.needs,
+                rules: rules.leak(),
+                options: [own.options, lower.options].concat().leak(),
+                ..*lower
+            };
+            let kinds = [below.messages(), S::Message::KINDS].concat();
+            Box::leak(Box::new(Parts { below, profile, kinds, without }))
+        })
+    }
+
+    fn below(&self) -> &'static dyn AnyProtocol {
+        self.parts().below
+    }
+
+    fn outbox<'o, 's>(&self, leader: Option<NodeId>, step: &'o mut Step<'s>) -> Outbox<'o, 's, S> {
+        Outbox {
+            me: step.me,
+            leader,
+            step,
+            parts: self.parts(),
+            inputs: Vec::new(),
+            service: PhantomData,
+        }
+    }
+}
+
+impl<S: Service> Node<S> {
+    pub fn of(node: &dyn AnyNode) -> Option<&Self> {
+        (node as &dyn Any).downcast_ref()
+    }
+
+    /// The protocol handles its inputs, the server hears what came of each, and may have further ones.
+    fn run_protocol(&mut self, out: &mut Outbox<S>) {
+        while let Some(member) = self.member.as_mut().filter(|_| !out.inputs.is_empty()) {
+            let (mut input, mut proposed) = (out.inputs.remove(0), None);
+            match &mut input {
+                Input::Request(request) if !request.operation.is_read() => {
+                    proposed = Some(CallId { client: request.client, sequence: request.sequence });
+                    request.operation = self.process.prepare(request.operation.clone(), out);
+                }
+                Input::Snapshot(state) => {
+                    state.records = self.process.save().map(Record::Service).into_iter().collect()
+                }
+                _ => {}
+            }
+            let (first, epoch) = (out.step.effects.len(), member.status().epoch);
+            out.parts.below.handle(&mut **member, input, out.step);
+            if let Some(call) = proposed.filter(|_| out.step.effects.len() == first) {
+                self.process.on_refused(call.into(), out);
+            }
+            if member.leader() != out.leader
+                || (out.leader.is_some() && member.status().epoch != epoch)
+            {
+                out.leader = member.leader();
+                self.process.on_leader(out);
+            }
+            self.take_effects(first, out);
+        }
+        out.step.citations.retain(|citation| !out.parts.without.contains(&citation.rule));
+        for citation in out.step.citations.iter_mut().filter(|it| !it.facts.is_empty()) {
+            if S::RETOLD.contains(&citation.rule.id) {
+                citation.facts.clear();
+            }
+        }
+    }
+
+    /// What the protocol has meant for the map and for clients goes to the server. The world still sees what is applied.
+    fn take_effects(&mut self, mut place: usize, out: &mut Outbox<S>) {
+        while let Some(effect) = out.step.effects.get_mut(place) {
+            match effect {
+                Effect::Write { write, .. } => out.step.last_write = *write,
+                Effect::Apply { origin, command, answer, .. } => {
+                    let (index, command) = (origin.counter, command.clone());
+                    let is_own = std::mem::take(answer) && out.leads();
+                    self.process.apply(index, &command, is_own, out);
+                }
+                Effect::Restore(state) => {
+                    if let [Record::Service(saved)] = &state.clone().records[..] {
+                        self.process.restore(saved, out);
+                    }
+                }
+                Effect::Read { client, sequence, .. } | Effect::Reply { client, sequence, .. } => {
+                    let call = CallId { client: *client, sequence: *sequence }.into();
+                    match out.step.effects.remove(place) {
+                        Effect::Read { .. } => self.process.read(call, out),
+                        _ => self.process.on_refused(call, out),
+                    }
+                    continue;
+                }
+                _ => {}
+            }
+            place += 1;
+        }
+    }
+}
+
+impl<S: Service> AnyNode for Node<S> {
+    fn copy(&self) -> Box<dyn AnyNode> {
+        Box::new(self.clone())
+    }
+
+    fn inspect_stable(&self, see: &mut dyn Inspect) {
+        self.member.iter().for_each(|it| it.inspect_stable(see));
+    }
+
+    fn inspect(&self, see: &mut dyn Inspect) {
+        self.member.iter().for_each(|it| it.inspect(see));
+        self.process.inspect(see);
+    }
+
+    fn status(&self) -> NodeStatus {
+        let program = NodeStatus { role: self.role, epoch: Epoch::default(), leads: false };
+        self.member.as_ref().map_or(program, |member| member.status())
+    }
+
+    fn leader(&self) -> Option<NodeId> {
+        self.member.as_ref()?.leader()
+    }
+
+    fn view(&self, cluster: &Cluster) -> NodeView {
+        match &self.member {
+            Some(member) => member.view(cluster),
+            None => NodeView {
+                doing: self.process.doing(),
+                badge: String::new(),
+                ..NodeView::new(self.status(), Glyph::Box, "")
+            },
+        }
+    }
+}
+
+impl<S: Service> AnyProtocol for Layer<S> {
+    fn profile(&self) -> &'static Profile {
+        &self.parts().profile
+    }
+
+    fn service(&self) -> Option<&dyn AnyService> {
+        Some(self)
+    }
+
+    fn has_oracle(&self, settings: &Settings) -> bool {
+        self.below().has_oracle(settings)
+    }
+
+    fn messages(&self) -> &'static [&'static str] {
+        &self.parts().kinds
+    }
+
+    fn timer_count(&self) -> usize {
+        self.below().timer_count() + S::Timer::ALL.len()
+    }
+
+    fn timer(&self, place: usize) -> TimerNames {
+        match place.checked_sub(self.below().timer_count()) {
+            Some(own) => {
+                TimerNames { name: S::Timer::ALL[own].name(), variable: None, is_extension: true }
+            }
+            None => self.below().timer(place),
+        }
+    }
+
+    fn invariants(&self) -> Vec<Invariant> {
+        let mut all: Vec<Invariant> = S::INVARIANTS.iter().map(|it| **it).collect();
+        all.append(&mut self.below().invariants());
+        all
+    }
+
+    fn empty_disk(&self, me: NodeId, cluster: &Cluster) -> AnyStable {
+        self.below().empty_disk(me, cluster)
+    }
+
+    fn empty_ghost(&self) -> AnyGhost {
+        AnyGhost::new((self.below().empty_ghost(), S::Ghost::default()))
+    }
+
+    fn start(&self, me: NodeId, disk: &AnyStable, step: &mut Step) -> Box<dyn AnyNode> {
+        let (program, first) = (step.environment.cluster.program(me), step.effects.len());
+        let member = program.is_none().then(|| self.below().start(me, disk, step));
+        let out = &mut self.outbox(None, step);
+        let mut node =
+            Node { process: S::start(out), member, role: program.map_or("", |it| it.role) };
+        node.take_effects(first, out);
+        Box::new(node)
+    }
+
+    fn handle(&self, node: &mut dyn AnyNode, input: Input, step: &mut Step) {
+        let Some(node) = (node as &mut dyn Any).downcast_mut::<Node<S>>() else { return };
+        let (out, timers) = (&mut self.outbox(node.leader(), step), self.below().timer_count());
+        let process = &mut node.process;
+        match input {
+            Input::Message { from, letter } if self.owns(&letter) => {
+                process.on_message(from, letter.open(), out)
+            }
+            Input::Timer(place) if place >= timers => {
+                process.on_timer(S::Timer::ALL[place - timers], out)
+            }
+            Input::Link(peer, state)
+                if node.member.is_none() || out.cluster().program(peer).is_some() =>
+            {
+                process.on_link(peer, state, out)
+            }
+            Input::Instruction(instruction) => process.on_instruction(instruction, out),
+            _ => out.inputs.push(input),
+        }
+        node.run_protocol(out);
+    }
+
+    fn observe(
+        &self,
+        ghost: &mut AnyGhost,
+        witness: &dyn Witness,
+        broken: &mut dyn FnMut(&'static str, String),
+    ) {
+        let (lower, own) = ghost.write::<Ghosts<S>>();
+        if witness.cluster().program(witness.changed()).is_none() {
+            self.below().observe(lower, &Members(nodes::<S>(witness)), broken);
+        }
+        for (invariant, seen) in S::observe(own, nodes(witness)) {
+            broken(invariant, seen);
+        }
+    }
+
+    fn headline(
+        &self,
+        ghost: &AnyGhost,
+        witness: &dyn Witness,
+        cuts: &[(NodeId, NodeId)],
+    ) -> (&'static str, Claim) {
+        let voters = self.voters(ghost, witness.cluster());
+        let (lower, ghost) = ghost.read::<Ghosts<S>>();
+        let running = || voters.iter().filter(|node| witness.node(*node).is_some());
+        let talk = |a, b| !cuts.contains(&(a, b)) && !cuts.contains(&(b, a));
+        let has_quorum =
+            |node: &NodeId| 2 * running().filter(|it| talk(*node, *it)).count() > voters.len();
+        let with_quorum: NodeSet = running().filter(has_quorum).collect();
+        let is_led =
+            with_quorum.iter().any(|node| witness.node(node).is_some_and(|it| it.status().leads));
+        let now = Moment { nodes: nodes(witness), ghost, with_quorum, is_led };
+        let own = S::HEADLINES.iter().find_map(|(says, holds)| Some((*says, holds(&now)?)));
+        own.unwrap_or_else(|| self.below().headline(lower, &Members(now.nodes), cuts))
+    }
+
+    fn headlines(&self) -> Vec<&'static str> {
+        S::HEADLINES.iter().map(|(says, _)| *says).collect()
+    }
+
+    fn voters(&self, ghost: &AnyGhost, cluster: &Cluster) -> NodeSet {
+        self.below().voters(&ghost.read::<Ghosts<S>>().0, cluster)
+    }
+
+    fn members<'g>(&self, ghost: &'g AnyGhost) -> Option<&'g Configuration> {
+        self.below().members(&ghost.read::<Ghosts<S>>().0)
+    }
+
+    fn overhear(&self, ghost: &mut AnyGhost, from: NodeId, node: NodeId, message: &AnyMessage) {
+        let (lower, own) = ghost.write::<Ghosts<S>>();
+        match self.owns(message) {
+            true => S::overhear(own, from, node, message.read()),
+            false => self.below().overhear(lower, from, node, message),
+        }
+    }
+
+    fn forget(&self, ghost: &mut AnyGhost, node: NodeId) {
+        self.below().forget(&mut ghost.write::<Ghosts<S>>().0, node);
+    }
+
+    fn ballots(
+        &self,
+        _: &AnyGhost,
+        _: &[(NodeId, &AnyMessage)],
+        _: &Cluster,
+        _: usize,
+    ) -> (Vec<BallotRow>, usize) {
+        (Vec::new(), 0)
+    }
+
+    fn chosen(&self, _: &AnyGhost) -> Option<Value> {
+        None
+    }
+}
+
+impl<S: Service> AnyService for Layer<S> {
+    fn parse(&self, client: ClientId, words: &[&str]) -> Result<Operation, (usize, String)> {
+        S::parse(client, words).map(Operation::Service)
+    }
+
+    fn owns(&self, message: &AnyMessage) -> bool {
+        message.is::<S::Message>()
+    }
+
+    fn is_idle(&self, ghost: &AnyGhost, now: Micros) -> bool {
+        S::is_idle(&ghost.read::<Ghosts<S>>().1, now)
+    }
+
+    fn globals(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Vec<(&'static str, Value)> {
+        S::globals(&ghost.read::<Ghosts<S>>().1, nodes(witness))
+    }
+
+    fn view(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Payload {
+        S::view(&ghost.read::<Ghosts<S>>().1, nodes(witness))
+    }
+}
+
+fn nodes<S>(witness: &dyn Witness) -> Nodes<'_, S> {
+    Nodes { witness, service: PhantomData }
+}
+
+/// The world as the protocol sees it.
+struct Members<'w, S>(Nodes<'w, S>);
+
+impl<S: Service> Witness for Members<'_, S> {
+    fn node(&self, node: NodeId) -> Option<&dyn AnyNode> {
+        Node::<S>::of(self.0.witness.node(node)?)?.member.as_deref()
+    }
+
+    fn cluster(&self) -> &Cluster {
+        self.0.witness.cluster()
+    }
+
+    fn changed(&self) -> NodeId {
+        self.0.witness.changed()
+    }
+
+    fn disk(&self, node: NodeId) -> &AnyStable {
+        self.0.witness.disk(node)
+    }
+
+    fn now(&self) -> (u64, Micros) {
+        self.0.witness.now()
+    }
+
+    fn time_at(&self, node: NodeId) -> Micros {
+        self.0.witness.time_at(node)
+    }
+
+    fn committed(&self, position: usize) -> Option<&(Origin, Command)> {
+        self.0.witness.committed(position)
+    }
+}

@@ -1,0 +1,83 @@
+//! etcd and Kubernetes in the page.
+
+use quorarium::presets;
+use quorarium::protocol::value::Value;
+use quorarium::session::open::open_scenario;
+use thirtyfour::prelude::*;
+
+use crate::harness::Browser;
+
+/// Goes to each step in turn, and notes whether `created` stands anywhere, and whether the leader's entry for web is solid.
+const EACH_STEP: &str = r#"
+    const [last, done] = arguments;
+    const seen = [];
+    (async () => {
+        for (let step = 0; step <= last; step++) {
+            const slider = document.querySelector('.scrub');
+            slider.value = step;
+            slider.dispatchEvent(new Event('input', { bubbles: true }));
+            do await new Promise(go => setTimeout(go));
+            while (document.querySelector('.transport .steps b').textContent !== `Step ${step}`);
+            const solid = [...document.querySelectorAll('.stage .cell.ok[data-key^=cell-0-]')];
+            seen.push([
+                /created/i.test(document.querySelector('.lab').textContent),
+                solid.some(cell => cell.textContent.includes('Deployment')),
+            ]);
+        }
+        done(seen);
+    })();"#;
+
+#[test]
+fn created_is_never_on_the_screen_before_its_entry_is_committed() {
+    let mut session =
+        open_scenario(presets::named("etcd", "kubectl-apply").unwrap().text).unwrap().session;
+    let last = session.last_step();
+    let committed = (0..=last).position(|step| { session.seek(step); matches!(session.facts().global("replicas"), Some(Value::Map(all)) if all.contains_key("web")) });
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.viewport(1440, 900).await?;
+        page.open("#/lab/etcd?scenario=kubectl-apply").await?;
+        page.until("the terminal", "document.querySelector('.terminal')").await?;
+        let seen: Vec<(bool, bool)> =
+            page.execute_async(EACH_STEP, vec![last.into()]).await?.convert()?;
+        let created = seen.iter().position(|(is_said, _)| *is_said).expect("it is said");
+        let solid = seen.iter().position(|(_, is_solid)| *is_solid).expect("it turns solid");
+        println!("{} steps: committed in {solid}, created in {created}", seen.len());
+        assert_eq!(Some(solid), committed);
+        assert!(solid < created);
+        assert_eq!(page.count(".pod.runs").await?, 2);
+        assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn one_types_in_the_terminal_and_looks_at_an_old_revision() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.viewport(1440, 900).await?;
+        page.open("#/lab/etcd?scenario=control-plane-lost").await?;
+        page.query(By::Css(".terminal")).first().await?.click().await?;
+        let field = page.query(By::Css(".sheet [name=command]")).first().await?;
+        for (command, shown) in
+            [("aply web", "did you mean \"apply\""), ("get nodes", "$ kubectl get nodes")]
+        {
+            field.clear().await?;
+            field.send_keys(command + Key::Enter).await?;
+            page.until(shown, &format!("document.body.textContent.includes('{shown}')")).await?;
+        }
+        page.change("do settle").await?;
+        page.until(
+            "the answer",
+            "document.querySelector('.terminal').textContent.includes('n1 Ready')",
+        )
+        .await?;
+
+        page.open("#/lab/etcd?scenario=keys-and-leases&k=70").await?;
+        page.query(By::Css("[aria-label='2 (revision)']")).first().await?.click().await?;
+        page.until("the old value", "document.querySelector('[aria-label^=\"/a 1 \"]')").await?;
+        page.settle().await?;
+        assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
+        page.assert_no_console_errors().await
+    });
+}

@@ -1,0 +1,31 @@
+//! Our machines beside the real programs, which have to be on the path: `cargo xtask test --only real` installs them.
+
+mod etcd;
+mod etcd_member;
+
+/// The shortest run that was found to differ, with its difference. `differs` says after how many commands a run does, and how.
+fn shortest<C: Clone>(
+    mut run: Vec<C>,
+    differs: impl Fn(&[C]) -> Option<(usize, String)>,
+) -> Option<(Vec<C>, String)> {
+    let (length, mut difference) = differs(&run)?;
+    run.truncate(length);
+    let mut size = run.len();
+    while size > 0 {
+        let before = run.len();
+        // The last command is the one that differs.
+        let mut end = run.len() - 1;
+        while end > 0 {
+            let start = end.saturating_sub(size);
+            let rest = [&run[..start], &run[end..]].concat();
+            if let Some((length, other)) = differs(&rest) {
+                (run, difference) = (rest[..length].to_vec(), other);
+            }
+            end = start.min(run.len() - 1);
+        }
+        if size > 1 || run.len() == before {
+            size /= 2;
+        }
+    }
+    Some((run, difference))
+}
