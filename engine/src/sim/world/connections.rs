@@ -104,10 +104,12 @@ impl World {
         if !self.links.has_broken() {
             return;
         }
-        let notices =
-            |ends: &(NodeId, NodeId)| self.has_program(*ends) && self.host(ends.0).is_awake();
-        for (node, peer) in self.links.unaware().filter(notices).collect::<Vec<_>>() {
-            self.notify_link_down(node, peer);
+        if self.cluster().has_programs() {
+            let notices =
+                |ends: &(NodeId, NodeId)| self.has_program(*ends) && self.host(ends.0).is_awake();
+            for (node, peer) in self.links.unaware().filter(notices).collect::<Vec<_>>() {
+                self.notify_link_down(node, peer);
+            }
         }
         for (a, b) in self.open_connections() {
             self.scratch.inputs.push_back((a, Input::Link(b, LinkState::Up)));
