@@ -46,7 +46,7 @@ pub const COLUMNS_MAX: usize = 3;
 pub const STEPS_MAX: u64 = 10_000;
 
 /// A script that was run by several protocols.
-pub struct Experiment {
+pub struct Comparison {
     /// Its question: its `title`.
     pub question: String,
     /// Its description: the `note` before the first move.
@@ -107,14 +107,14 @@ impl Run {
     }
 }
 
-impl Experiment {
+impl Comparison {
     /// The watched command as people read it.
     pub fn question(&self) -> Option<String> {
         self.watched.as_deref().map(written)
     }
 
     /// Runs a comparison to its end. The errors are those of all bad lines, or of the first that cannot be carried out.
-    pub fn open(text: &str) -> Result<Experiment, Vec<Diagnostic>> {
+    pub fn open(text: &str) -> Result<Comparison, Vec<Diagnostic>> {
         let scenario = parse(text)?;
         let columns = column::columns(&scenario).map_err(|error| vec![error])?;
         let mut opened = Vec::new();
@@ -140,7 +140,7 @@ impl Experiment {
             session,
         });
         let runs = runs.collect();
-        Ok(Experiment {
+        Ok(Comparison {
             question: said(&scenario, true),
             about: said(&scenario, false),
             seed: seed.last().unwrap_or(1),

@@ -1,26 +1,26 @@
 //! Comparisons: one script on several protocols, what became of the watched command, and what each command cost.
 #![cfg(not(target_arch = "wasm32"))]
 
-use quorarium::compare::{COMPARISONS, Experiment, Run, find_comparison, report, with_seed};
+use quorarium::compare::{COMPARISONS, Comparison, Run, find_comparison, report, with_seed};
 use quorarium::protocol::time::Micros;
 use quorarium::session::cost::Cost;
 
-fn open(name: &str) -> Experiment {
+fn open(name: &str) -> Comparison {
     let text = find_comparison(name).unwrap_or_else(|| panic!("there is no {name}")).text;
-    experiment(text)
+    comparison(text)
 }
 
-fn experiment(text: &str) -> Experiment {
-    Experiment::open(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"))
+fn comparison(text: &str) -> Comparison {
+    Comparison::open(text).unwrap_or_else(|errors| panic!("{errors:?}\n{text}"))
 }
 
 fn errors(text: &str) -> Vec<String> {
-    let errors = Experiment::open(text).err().unwrap_or_default();
+    let errors = Comparison::open(text).err().unwrap_or_default();
     errors.iter().map(ToString::to_string).collect()
 }
 
-fn run<'e>(experiment: &'e Experiment, title: &str) -> &'e Run {
-    let found = experiment.runs.iter().find(|run| run.title == title);
+fn run<'e>(comparison: &'e Comparison, title: &str) -> &'e Run {
+    let found = comparison.runs.iter().find(|run| run.title == title);
     found.unwrap_or_else(|| panic!("there is no column {title}"))
 }
 
@@ -39,12 +39,12 @@ fn one_command(columns: &[&str], settings: &str) -> String {
 #[test]
 fn every_comparison_runs_on_one_clock_and_finds_what_it_watches() {
     for known in COMPARISONS {
-        let experiment = experiment(known.text);
-        assert_eq!(known.asks(), (&*experiment.question, &*experiment.about), "{}", known.name);
-        assert!(experiment.question.ends_with('?') && !experiment.about.is_empty());
-        assert!(experiment.runs.len() >= 2 && !experiment.moves.is_empty());
-        for run in &experiment.runs {
-            assert_eq!(run.session.now(), experiment.end, "{}", run.title);
+        let comparison = comparison(known.text);
+        assert_eq!(known.asks(), (&*comparison.question, &*comparison.about), "{}", known.name);
+        assert!(comparison.question.ends_with('?') && !comparison.about.is_empty());
+        assert!(comparison.runs.len() >= 2 && !comparison.moves.is_empty());
+        for run in &comparison.runs {
+            assert_eq!(run.session.now(), comparison.end, "{}", run.title);
             assert!(run.is_safe(), "{}", run.title);
             let fate = run.fate.as_ref().expect("every comparison watches a command");
             let Some(safe) = &fate.committed else { continue };
@@ -52,7 +52,7 @@ fn every_comparison_runs_on_one_clock_and_finds_what_it_watches() {
             assert!(fate.on_majority.is_some_and(|spread| spread <= safe.event.time));
         }
         let answers =
-            experiment.runs.iter().filter_map(|run| run.fate.as_ref()?.committed.as_ref());
+            comparison.runs.iter().filter_map(|run| run.fate.as_ref()?.committed.as_ref());
         assert!(answers.count() > 0, "{}: never safe", known.name);
         assert_eq!(find_comparison(known.name), Some(known));
     }
@@ -60,9 +60,9 @@ fn every_comparison_runs_on_one_clock_and_finds_what_it_watches() {
 
 #[test]
 fn a_half_finished_write_is_safe_with_a_later_entry_in_raft_and_by_a_new_ballot_in_multi_paxos() {
-    let experiment = open("half-finished-write");
+    let comparison = open("half-finished-write");
     let answer =
-        |title| run(&experiment, title).fate.clone().expect("watched").committed.expect("safe");
+        |title| run(&comparison, title).fate.clone().expect("watched").committed.expect("safe");
     let raft = answer("Raft, no-op off");
     assert!(raft.section.contains("Raft §5.4.2"), "{}", raft.section);
     assert!(raft.says.contains("That commits index 3 too."), "{}", raft.says);
@@ -72,7 +72,7 @@ fn a_half_finished_write_is_safe_with_a_later_entry_in_raft_and_by_a_new_ballot_
     assert!(paxos.why.contains("ballot 2.B"), "{}", paxos.why);
     assert!(paxos.event.time < raft.event.time);
     let asked = |run: &Run| cost(run, "w=4").asked_at;
-    let runs = &experiment.runs;
+    let runs = &comparison.runs;
     assert!(runs.iter().all(|run| asked(run) == asked(&runs[0])), "one clock");
     assert!(raft.event.time > asked(&runs[0]), "in Raft z=3 waits for w=4");
     assert!(paxos.event.time < asked(&runs[1]), "in Multi-Paxos it does not");
@@ -82,8 +82,8 @@ fn a_half_finished_write_is_safe_with_a_later_entry_in_raft_and_by_a_new_ballot_
 /// Each answer with its own words: by synchronization, before anything new, and under its old zxid.
 #[test]
 fn a_half_finished_write_is_safe_by_synchronization_in_zab() {
-    let experiment = open("half-finished-write");
-    let zab = run(&experiment, "ZAB, election oracle");
+    let comparison = open("half-finished-write");
+    let zab = run(&comparison, "ZAB, election oracle");
     let safe = zab.fate.clone().expect("watched").committed.expect("safe");
     assert!(safe.section.contains("Zab, Phase 2, step l.2.2"), "{}", safe.section);
     assert!(safe.says.contains("B delivers 1.3"), "{}", safe.says);
@@ -93,12 +93,12 @@ fn a_half_finished_write_is_safe_by_synchronization_in_zab() {
 /// MP3 and ZB8: Multi-Paxos delivers the second of two commands without the first, and ZAB neither.
 #[test]
 fn order_is_kept_in_zab_and_not_in_multi_paxos() {
-    let experiment = open("order-kept");
-    let safe = |title| run(&experiment, title).fate.as_ref().expect("watched").committed.is_some();
+    let comparison = open("order-kept");
+    let safe = |title| run(&comparison, title).fate.as_ref().expect("watched").committed.is_some();
     assert!(safe("Multi-Paxos"), "write is delivered");
     assert!(!safe("ZAB, election oracle"), "write is dropped with mkdir");
     let committed = |title| {
-        let facts = run(&experiment, title).session.facts();
+        let facts = run(&comparison, title).session.facts();
         facts.global("committed").map(|value| value.to_string())
     };
     assert_eq!(committed("Multi-Paxos").as_deref(), Some("[list write done]"));
@@ -108,18 +108,18 @@ fn order_is_kept_in_zab_and_not_in_multi_paxos() {
 /// Figure 8 (e): Primary Integrity fails in Raft and holds in ZAB, and both keep to their own invariants.
 #[test]
 fn an_old_entry_arrives_late_in_raft_and_never_in_zab() {
-    let experiment = open("old-entry");
-    let raft = run(&experiment, "Raft, no-op off").fate.clone().expect("watched").committed;
+    let comparison = open("old-entry");
+    let raft = run(&comparison, "Raft, no-op off").fate.clone().expect("watched").committed;
     assert!(raft.expect("safe").says.contains("That commits index 1 "));
-    let zab = run(&experiment, "ZAB, election oracle").fate.clone().expect("watched");
+    let zab = run(&comparison, "ZAB, election oracle").fate.clone().expect("watched");
     assert!(zab.committed.is_none() && zab.holders.is_empty());
 }
 
 #[test]
 fn the_leaders_are_the_same_by_the_same_moves_in_every_column() {
-    let mut experiment = open("half-finished-write");
+    let mut comparison = open("half-finished-write");
     for (at, leader) in [(200, "A"), (420, "B"), (600, "B")] {
-        for run in &mut experiment.runs {
+        for run in &mut comparison.runs {
             let step = run.step_at(Micros::from_millis(at));
             run.session.seek(step);
             let scene = run.session.scene();
@@ -136,8 +136,8 @@ fn the_leaders_are_the_same_by_the_same_moves_in_every_column() {
 #[test]
 fn with_a_stable_leader_of_five_a_command_costs_four_messages_and_four_answers() {
     for disk in ["", "set disk 2ms\n"] {
-        let experiment = experiment(&one_command(&["raft 5", "multi-paxos 5"], disk));
-        let (raft, paxos) = (&experiment.runs[0].costs[0], &experiment.runs[1].costs[0]);
+        let comparison = comparison(&one_command(&["raft 5", "multi-paxos 5"], disk));
+        let (raft, paxos) = (&comparison.runs[0].costs[0], &comparison.runs[1].costs[0]);
         assert_eq!(raft.messages, [("AppendEntries", 4), ("AppendEntriesReply", 4)]);
         assert_eq!(raft.after, []);
         assert_eq!(paxos.messages, [("Accept", 4), ("Accepted", 4)]);
@@ -158,9 +158,9 @@ fn with_a_stable_leader_of_five_a_command_costs_four_messages_and_four_answers()
 fn without_a_stable_leader_every_command_takes_both_phases() {
     let columns = ["multi-paxos 5", "multi-paxos 5 with stable-leader=off"];
     for disk in ["", "set disk 2ms\n"] {
-        let experiment = experiment(&one_command(&columns, disk));
-        assert_eq!(experiment.runs[1].title, "Multi-Paxos, stable-leader off");
-        let cost = &experiment.runs[1].costs[0];
+        let comparison = comparison(&one_command(&columns, disk));
+        assert_eq!(comparison.runs[1].title, "Multi-Paxos, stable-leader off");
+        let cost = &comparison.runs[1].costs[0];
         for kind in ["Prepare", "Promise", "Accept", "Accepted"] {
             assert!(cost.messages.contains(&(kind, 4)), "{:?}", cost.messages);
         }
@@ -172,17 +172,17 @@ fn without_a_stable_leader_every_command_takes_both_phases() {
 #[test]
 fn a_parallel_disk_takes_the_leaders_sync_off_the_chain() {
     let columns = ["raft 5", "raft 5 with parallel-disk=on"];
-    let experiment = experiment(&one_command(&columns, "set disk 2ms\n"));
-    let waited: Vec<usize> = experiment.runs.iter().map(|run| run.costs[0].waited).collect();
+    let comparison = comparison(&one_command(&columns, "set disk 2ms\n"));
+    let waited: Vec<usize> = comparison.runs.iter().map(|run| run.costs[0].waited).collect();
     assert_eq!(waited, [2, 1]);
-    assert!(experiment.runs.iter().all(|run| run.costs[0].syncs == 5));
+    assert!(comparison.runs.iter().all(|run| run.costs[0].syncs == 5));
 }
 
 #[test]
 fn a_client_on_the_network_adds_time_and_no_messages_between_nodes() {
     let columns = ["raft 5", "raft 5 with client-network=on"];
-    let experiment = experiment(&one_command(&columns, ""));
-    let [near, far] = [0, 1].map(|column| &experiment.runs[column].costs[0]);
+    let comparison = comparison(&one_command(&columns, ""));
+    let [near, far] = [0, 1].map(|column| &comparison.runs[column].costs[0]);
     assert_eq!((&near.messages, near.hops, near.waited), (&far.messages, far.hops, far.waited));
     assert!(far.latency() > near.latency());
 }
@@ -190,8 +190,8 @@ fn a_client_on_the_network_adds_time_and_no_messages_between_nodes() {
 #[test]
 fn a_cluster_of_one_waits_for_its_disk_and_for_nobody() {
     for disk in ["", "set disk 2ms\n"] {
-        let experiment = experiment(&one_command(&["raft 1", "multi-paxos 1"], disk));
-        for run in &experiment.runs {
+        let comparison = comparison(&one_command(&["raft 1", "multi-paxos 1"], disk));
+        for run in &comparison.runs {
             let cost = &run.costs[0];
             assert_eq!(
                 (cost.sent(), cost.hops, cost.waited, cost.syncs),
@@ -206,17 +206,17 @@ fn a_cluster_of_one_waits_for_its_disk_and_for_nobody() {
 #[test]
 fn a_command_that_waits_for_another_is_not_said_to_have_messages_of_its_own() {
     let text = "compare raft 3\ncompare raft 3 with pipeline=on\nset latency 5ms\ntimeout A\nrun 70ms\nrequest x=1\nrun 1ms\nrequest y=2 as c2\nrun 40ms\n";
-    let experiment = experiment(text);
-    let [waits, goes] = [0, 1].map(|column| cost(&experiment.runs[column], "y=2"));
+    let comparison = comparison(text);
+    let [waits, goes] = [0, 1].map(|column| cost(&comparison.runs[column], "y=2"));
     assert!(!waits.is_alone && waits.latency() > goes.latency());
     assert_eq!((goes.is_alone, goes.sent()), (true, 4));
-    assert!(report::text(&experiment).contains("with others"));
+    assert!(report::text(&comparison).contains("with others"));
 }
 
 #[test]
 fn what_is_never_safe_has_a_fate_too() {
     let text = "compare raft 3\ncompare multi-paxos 3\nwatch z=3\ntimeout A\nrun 20ms\ncut A-B A-C\nrequest z=3\nrun 10ms\n";
-    for run in experiment(text).runs {
+    for run in comparison(text).runs {
         let fate = run.fate.clone().expect("watched");
         assert_eq!(
             (fate.committed, fate.on_majority, &fate.holders[..]),
@@ -225,7 +225,7 @@ fn what_is_never_safe_has_a_fate_too() {
         assert!(fate.last_change.expect("it stands in a log").says.contains("z←3"));
         assert_eq!(report::verdict(&run).as_deref(), Some("not safe; in the logs of A"));
     }
-    let crashed = experiment(&format!("{text}crash A\nrun 10ms\n"));
+    let crashed = comparison(&format!("{text}crash A\nrun 10ms\n"));
     assert_eq!(
         report::verdict(&crashed.runs[0]).as_deref(),
         Some("not safe, and in no log any more")
@@ -234,17 +234,17 @@ fn what_is_never_safe_has_a_fate_too() {
 
 #[test]
 fn the_clock_goes_from_event_to_event_of_any_column() {
-    let experiment = open("one-command");
+    let comparison = open("one-command");
     let (mut at, mut seen) = (Micros::ZERO, vec![Micros::ZERO]);
-    while let Some(next) = experiment.next(at) {
-        assert_eq!(experiment.previous(next), Some(at));
+    while let Some(next) = comparison.next(at) {
+        assert_eq!(comparison.previous(next), Some(at));
         at = next;
         seen.push(at);
     }
-    assert_eq!((at, experiment.previous(Micros::ZERO)), (experiment.end, None));
-    for run in &experiment.runs {
+    assert_eq!((at, comparison.previous(Micros::ZERO)), (comparison.end, None));
+    for run in &comparison.runs {
         assert!(run.records().all(|record| seen.contains(&record.time)), "{}", run.title);
-        assert_eq!(run.step_at(experiment.end), run.session.last_step());
+        assert_eq!(run.step_at(comparison.end), run.session.last_step());
         for (step, record) in (1..).zip(run.records()) {
             assert!(run.step_at(record.time) >= step);
             let just_before = record.time.0.checked_sub(1).map(Micros);
@@ -256,21 +256,21 @@ fn the_clock_goes_from_event_to_event_of_any_column() {
 #[test]
 fn another_seed_is_another_run_of_the_same_script() {
     let text = find_comparison("half-finished-write").expect("it is there").text;
-    let (one, other) = (experiment(text), experiment(&with_seed(text, 8).expect("a seed")));
+    let (one, other) = (comparison(text), comparison(&with_seed(text, 8).expect("a seed")));
     assert_eq!((one.seed, other.seed), (7, 8));
     assert_eq!(one.moves, other.moves);
-    let safe = |it: &Experiment| {
+    let safe = |it: &Comparison| {
         it.runs[0].fate.clone().map(|fate| fate.committed.map(|it| it.event.time))
     };
     assert_ne!(safe(&one), safe(&other));
     let without = "compare raft 3\ncompare raft 3\n\nrun 10ms\n";
-    assert_eq!(experiment(&with_seed(without, 3).expect("a seed")).seed, 3);
+    assert_eq!(comparison(&with_seed(without, 3).expect("a seed")).seed, 3);
 }
 
 #[test]
 fn a_column_is_an_ordinary_scenario_that_runs_to_the_same_state() {
     for known in COMPARISONS {
-        for run in experiment(known.text).runs {
+        for run in comparison(known.text).runs {
             let end = quorarium::session::runner::end_of_scenario(&run.text, known.name);
             let end = end.unwrap_or_else(|outcome| panic!("{}\n{}", outcome.complaint, run.text));
             assert_eq!(end.fingerprint(), run.session.fingerprint(), "{}", run.text);

@@ -1,7 +1,7 @@
 //! etcd as any cluster: what bad input gets, and that links, stills, comparisons and `--json` work on it.
 #![cfg(not(target_arch = "wasm32"))]
 
-use quorarium::compare::Experiment;
+use quorarium::compare::Comparison;
 use quorarium::render::{mermaid, still};
 use quorarium::session::runner::{end_of_scenario, run_scenario};
 
@@ -72,7 +72,7 @@ fn a_history_is_exported_drawn_and_listed() {
 #[test]
 fn a_write_costs_etcd_what_it_costs_the_map() {
     let text = "compare raft 3\ncompare raft 3 with machine=etcd\nwatch x=1\ntimeout A\nrun 20ms\nrequest x=1\nrun 10ms";
-    let runs = Experiment::open(text).expect("a comparison").runs;
+    let runs = Comparison::open(text).expect("a comparison").runs;
     assert_eq!(runs[1].session.protocol(), "etcd");
     for run in runs {
         let cost = &run.session.costs()[0];

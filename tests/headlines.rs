@@ -2,7 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 use quorarium::catalog;
-use quorarium::compare::{COMPARISONS, Experiment};
+use quorarium::compare::{COMPARISONS, Comparison};
 use quorarium::lesson::compile;
 use quorarium::lesson::player::{Pending, Player};
 use quorarium::presets::{PRESETS, named};
@@ -64,7 +64,7 @@ fn each_protocol_has_enough_and_a_built_in_scenario_reaches_each() {
     let mut reached = Reached::new();
     PRESETS.iter().for_each(|preset| read_lab(preset.text, &mut reached));
     for comparison in COMPARISONS {
-        let runs = Experiment::open(comparison.text).expect(comparison.name).runs;
+        let runs = Comparison::open(comparison.text).expect(comparison.name).runs;
         runs.into_iter().for_each(|mut run| read(&mut run.session, &mut reached));
     }
     for chapter in fs::read_dir("lessons").unwrap() {

@@ -1,7 +1,7 @@
 //! ZooKeeper as any cluster: what bad input gets, and that links, stills, comparisons and `--json` work on it.
 #![cfg(not(target_arch = "wasm32"))]
 
-use quorarium::compare::Experiment;
+use quorarium::compare::Comparison;
 use quorarium::render::{mermaid, still};
 use quorarium::session::runner::{end_of_scenario, run_scenario};
 
@@ -54,7 +54,7 @@ fn a_history_is_exported_drawn_and_listed() {
 #[test]
 fn one_script_takes_the_lock_on_both_services() {
     let text = "compare zab 3 with machine=zookeeper\ncompare raft 3 with machine=etcd\nrun 1s\nrecipe c1 lock /l\nrun 50ms\nrecipe c2 lock /l\nrecipe c1 release\nrun 50ms";
-    for run in Experiment::open(text).expect("a comparison").runs {
+    for run in Comparison::open(text).expect("a comparison").runs {
         assert_eq!(run.session.headline().1, "c2 holds the lock.");
     }
 }

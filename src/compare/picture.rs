@@ -2,7 +2,7 @@
 //! and the script on an axis of time.
 
 use super::report::milliseconds;
-use super::{Experiment, Move, Run};
+use super::{Comparison, Move, Run};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::time::Micros;
 use crate::render::stage::{self, Seen, StageParams};
@@ -122,16 +122,16 @@ pub fn leader_spans(run: &Run, end: Micros) -> Vec<LeaderSpan> {
 
 /// The leaders of a run on the common clock, the instant at which the watched command was committed, and the present.
 pub fn band(
-    experiment: &Experiment,
+    comparison: &Comparison,
     run: &Run,
     names: &[String],
     at: Micros,
     width: u32,
 ) -> Vec<Shape> {
-    let scale = Scale::new(12, pixels(width) - 12, experiment.end);
-    let mut shapes = leaders(scale, run, names, experiment.end, 60);
+    let scale = Scale::new(12, pixels(width) - 12, comparison.end);
+    let mut shapes = leaders(scale, run, names, comparison.end, 60);
     let safe = run.fate.as_ref().and_then(|fate| fate.committed.as_ref());
-    if let (Some(line), Some(command)) = (safe, experiment.question()) {
+    if let (Some(line), Some(command)) = (safe, comparison.question()) {
         shapes.push(safe_mark(scale, line.event.time, &command));
     }
     // It stands beside the band, so that it crosses no word.
@@ -246,9 +246,9 @@ pub(super) fn script_scale(end: Micros, width: u32) -> Scale {
 }
 
 /// The script on an axis of time: ticks, the moves, and the present.
-pub fn script(experiment: &Experiment, at: Micros, width: u32) -> Vec<Shape> {
+pub fn script(comparison: &Comparison, at: Micros, width: u32) -> Vec<Shape> {
     let is_narrow = is_narrow(width);
-    let scale = script_scale(experiment.end, width);
+    let scale = script_scale(comparison.end, width);
     let mut shapes = vec![Shape::new(
         "axis",
         "lanes",
@@ -261,7 +261,7 @@ pub fn script(experiment: &Experiment, at: Micros, width: u32) -> Vec<Shape> {
     }
     ticks(scale, scale.x(at), &mut shapes);
     let mut ends = [i32::MIN; 2];
-    for (place, group) in group_moves(&experiment.moves).into_iter().enumerate() {
+    for (place, group) in group_moves(&comparison.moves).into_iter().enumerate() {
         let x = scale.x(group.at);
         let mut parts = vec![
             Shape::new("back", "bg", Point::default(), Form::Circle { radius: px(10) }),
@@ -317,16 +317,16 @@ mod tests {
     use crate::render::layout::Beside;
     use crate::render::{Frame, svg};
 
-    fn experiment() -> Experiment {
+    fn comparison() -> Comparison {
         let named = presets::find_comparison("half-finished-write").expect("it is there");
-        Experiment::open(named.text).unwrap_or_else(|errors| panic!("{errors:?}"))
+        Comparison::open(named.text).unwrap_or_else(|errors| panic!("{errors:?}"))
     }
 
     #[test]
     fn the_watched_entry_is_marked_in_every_row_that_has_it() {
-        let mut experiment = experiment();
+        let mut comparison = comparison();
         for (at, rows) in [(100, [0; 3]), (265, [2; 3]), (660, [4; 3])] {
-            for (run, rows) in experiment.runs.iter_mut().zip(rows) {
+            for (run, rows) in comparison.runs.iter_mut().zip(rows) {
                 let step = run.step_at(Micros::from_millis(at));
                 run.session.seek(step);
                 let scene = run.session.scene();
@@ -341,11 +341,11 @@ mod tests {
 
     #[test]
     fn reigns_tile_the_whole_time() {
-        let experiment = experiment();
-        for run in &experiment.runs {
-            let spans = leader_spans(run, experiment.end);
+        let comparison = comparison();
+        for run in &comparison.runs {
+            let spans = leader_spans(run, comparison.end);
             assert_eq!(spans.first().map(|span| span.from), Some(Micros::ZERO));
-            assert_eq!(spans.last().map(|span| span.to), Some(experiment.end));
+            assert_eq!(spans.last().map(|span| span.to), Some(comparison.end));
             assert!(spans.windows(2).all(|pair| pair[0].to == pair[1].from));
             let leaders: Vec<Option<usize>> = spans.iter().map(|span| span.leader).collect();
             assert_eq!(leaders, [None, Some(0), None, Some(1)], "{}", run.title);
@@ -354,11 +354,11 @@ mod tests {
 
     #[test]
     fn what_is_written_in_the_pictures_stays_inside_of_them_and_apart() {
-        let experiment = experiment();
+        let comparison = comparison();
         for width in [340, 460, 720, 1440] {
             let right = pixels(width) * 10;
             let mut rows: Vec<(i32, i32, i32)> = Vec::new();
-            for shape in script(&experiment, Micros::ZERO, width) {
+            for shape in script(&comparison, Micros::ZERO, width) {
                 let Form::Group { parts } = &shape.form else { continue };
                 for part in parts {
                     let Form::Text { text, .. } = &part.form else { continue };
@@ -372,9 +372,9 @@ mod tests {
                     rows.push((part.at.y.0, from, to));
                 }
             }
-            for run in &experiment.runs {
+            for run in &comparison.runs {
                 let names = run.session.facts().names();
-                let band = band(&experiment, run, &names, Micros::ZERO, width);
+                let band = band(&comparison, run, &names, Micros::ZERO, width);
                 assert!(band.iter().any(|shape| shape.key == "safe"), "{width}");
                 assert!(band.iter().all(|shape| shape.at.x.0 <= right), "{width}");
             }
@@ -384,7 +384,7 @@ mod tests {
     #[test]
     fn moves_of_one_instant_stand_together() {
         let says: Vec<String> =
-            group_moves(&experiment().moves).into_iter().map(|group| group.says).collect();
+            group_moves(&comparison().moves).into_iter().map(|group| group.says).collect();
         assert_eq!(
             says,
             [

@@ -1,6 +1,6 @@
 //! A comparison as a table: for each command a row, for each column its cost there.
 
-use super::{Experiment, Run};
+use super::{Comparison, Run};
 use crate::protocol::time::Micros;
 use crate::session::cost::Cost;
 use std::fmt::Write;
@@ -61,17 +61,17 @@ fn answered(cost: &Cost, value: &str) -> String {
 }
 
 /// The whole comparison as text, as `quorarium compare` prints it.
-pub fn text(experiment: &Experiment) -> String {
-    let mut text = format!("{}\n", experiment.question);
-    if !experiment.about.is_empty() {
-        let _ = writeln!(text, "{}", experiment.about);
+pub fn text(comparison: &Comparison) -> String {
+    let mut text = format!("{}\n", comparison.question);
+    if !comparison.about.is_empty() {
+        let _ = writeln!(text, "{}", comparison.about);
     }
-    let _ = writeln!(text, "Seed {}, {} long.\n", experiment.seed, milliseconds(experiment.end));
-    for run in &experiment.runs {
-        answer(experiment, run, &mut text);
+    let _ = writeln!(text, "Seed {}, {} long.\n", comparison.seed, milliseconds(comparison.end));
+    for run in &comparison.runs {
+        answer(comparison, run, &mut text);
     }
-    let rows = rows(experiment);
-    let widths: Vec<usize> = (0..=experiment.runs.len())
+    let rows = rows(comparison);
+    let widths: Vec<usize> = (0..=comparison.runs.len())
         .map(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0))
         .collect();
     for row in rows {
@@ -82,8 +82,8 @@ pub fn text(experiment: &Experiment) -> String {
     text
 }
 
-fn answer(experiment: &Experiment, run: &Run, text: &mut String) {
-    let (Some(fate), Some(command)) = (&run.fate, experiment.question()) else { return };
+fn answer(comparison: &Comparison, run: &Run, text: &mut String) {
+    let (Some(fate), Some(command)) = (&run.fate, comparison.question()) else { return };
     let _ = writeln!(text, "{}: {command} is {}.", run.title, verdict(run).unwrap_or_default());
     let _ = writeln!(text, "  In a majority of logs: {}.", spread(run));
     if let Some(line) = fate.committed.as_ref().or(fate.last_change.as_ref()) {
@@ -91,8 +91,8 @@ fn answer(experiment: &Experiment, run: &Run, text: &mut String) {
     }
 }
 
-fn rows(experiment: &Experiment) -> Vec<Vec<String>> {
-    let runs = &experiment.runs;
+fn rows(comparison: &Comparison) -> Vec<Vec<String>> {
+    let runs = &comparison.runs;
     let row = |first: &str, cell: &dyn Fn(&Run) -> String| {
         std::iter::once(first.to_string()).chain(runs.iter().map(cell)).collect::<Vec<_>>()
     };

@@ -1,7 +1,7 @@
 //! A run on the common clock: who led, and how far the watched command had come.
 
 use super::picture::{Scale, leaders, letters, script_scale};
-use super::{Experiment, Run};
+use super::{Comparison, Run};
 use crate::protocol::headline::in_words;
 use crate::protocol::time::Micros;
 use crate::render::{Anchor, Form, Length, Point, Shape, hue, px};
@@ -19,26 +19,26 @@ const BAR_LETTER: i32 = 84;
 /// The leaders, the command below them, and a line through both for each move and for the present. The axis is that of
 /// the script below.
 pub fn timeline(
-    experiment: &Experiment,
+    comparison: &Comparison,
     run: &Run,
     names: &[String],
     at: Micros,
     width: u32,
 ) -> Vec<Shape> {
-    let scale = script_scale(experiment.end, width);
+    let scale = script_scale(comparison.end, width);
     let line = |key: String, class: &str, at: Micros| {
         let form = Form::Path { data: format!("M0 0V{HEIGHT}") };
         Shape::new(key, class, Point::new(scale.x(at), 0), form)
     };
-    let mut instants: Vec<Micros> = experiment.moves.iter().map(|step| step.at).collect();
+    let mut instants: Vec<Micros> = comparison.moves.iter().map(|step| step.at).collect();
     instants.dedup();
     let moves = instants.into_iter().enumerate();
     let mut shapes: Vec<Shape> =
         moves.map(|(place, at)| line(format!("move{place}"), "moment", at)).collect();
-    shapes.extend(leaders(scale, run, names, experiment.end, 0));
-    shapes.extend(command(experiment, run, names.len(), scale));
+    shapes.extend(leaders(scale, run, names, comparison.end, 0));
+    shapes.extend(command(comparison, run, names.len(), scale));
     // What is still to come is pale.
-    let (left, right) = (scale.x(at), scale.x(experiment.end));
+    let (left, right) = (scale.x(at), scale.x(comparison.end));
     let form =
         Form::Rect { width: Length(right - left), height: px(BAR.0 + BAR.1 + 1), corner: px(0) };
     shapes.push(Shape::new("later", "later", Point::new(left, 0), form));
@@ -47,12 +47,12 @@ pub fn timeline(
 }
 
 /// The copies of the command over time, until some node knows that it is safe.
-fn command(experiment: &Experiment, run: &Run, nodes: usize, scale: Scale) -> Vec<Shape> {
-    let (Some(fate), Some(command)) = (&run.fate, experiment.question()) else {
+fn command(comparison: &Comparison, run: &Run, nodes: usize, scale: Scale) -> Vec<Shape> {
+    let (Some(fate), Some(command)) = (&run.fate, comparison.question()) else {
         return Vec::new();
     };
     let safe = fate.committed.as_ref().map(|line| line.event.time);
-    let end = safe.unwrap_or(experiment.end);
+    let end = safe.unwrap_or(comparison.end);
     let open: Vec<&Copies> =
         fate.copies.iter().filter(|copies| copies.count > 0 && copies.from < end).collect();
     let mut shapes = Vec::new();
@@ -75,7 +75,7 @@ fn command(experiment: &Experiment, run: &Run, nodes: usize, scale: Scale) -> Ve
     let epoch = copies.map(|it| it.epoch).unwrap_or_default();
     let says = [format!("{command} is safe"), "safe".to_string()];
     let class = format!("value {}", hue(epoch));
-    shapes.extend(bar("safe".to_string(), class, scale, (safe, experiment.end), &says));
+    shapes.extend(bar("safe".to_string(), class, scale, (safe, comparison.end), &says));
     let middle = BAR.0 + BAR.1 / 2;
     let parts = vec![
         Shape::new("back", "bg", Point::default(), Form::Circle { radius: px(12) }),
@@ -115,8 +115,8 @@ fn bar(
 }
 
 /// The same in words.
-pub fn described(experiment: &Experiment, run: &Run, nodes: usize) -> String {
-    let (Some(fate), Some(command)) = (&run.fate, experiment.question()) else {
+pub fn described(comparison: &Comparison, run: &Run, nodes: usize) -> String {
+    let (Some(fate), Some(command)) = (&run.fate, comparison.question()) else {
         return String::new();
     };
     let on = |copies: &Copies| {
@@ -135,11 +135,11 @@ mod tests {
     #[test]
     fn what_is_written_stays_inside_its_bar_at_every_width() {
         for known in COMPARISONS {
-            let experiment = Experiment::open(known.text).expect("it holds");
-            for run in &experiment.runs {
+            let comparison = Comparison::open(known.text).expect("it holds");
+            for run in &comparison.runs {
                 let names = run.session.facts().names();
                 for width in [358, 720, 1_440, 1_920] {
-                    let drawn = timeline(&experiment, run, &names, experiment.end, width);
+                    let drawn = timeline(&comparison, run, &names, comparison.end, width);
                     let keys: Vec<&str> = drawn.iter().map(|shape| &*shape.key).collect();
                     let is_safe = run.fate.as_ref().is_some_and(|fate| fate.committed.is_some());
                     assert_eq!(keys.contains(&"tick"), is_safe, "{} {width}", known.name);
@@ -162,8 +162,8 @@ mod tests {
     #[test]
     fn a_write_that_only_one_live_node_has_is_still_on_two() {
         let known = crate::compare::find_comparison("half-finished-write").expect("it is there");
-        let experiment = Experiment::open(known.text).expect("it holds");
-        for run in &experiment.runs {
+        let comparison = Comparison::open(known.text).expect("it holds");
+        for run in &comparison.runs {
             let fate = run.fate.as_ref().expect("it is watched");
             let counts: Vec<usize> = fate.copies.iter().map(|copies| copies.count).collect();
             assert_eq!(counts[..2], [1, 2], "{}", run.title);

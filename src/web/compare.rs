@@ -19,7 +19,7 @@ use super::pace::{Pace, Tween};
 use super::page::Page;
 use super::tasks::REST_MS;
 use super::{dom_events, files, keys, location};
-use crate::compare::{Experiment, find_comparison, with_seed};
+use crate::compare::{Comparison, find_comparison, with_seed};
 use crate::protocol::time::Micros;
 use crate::render::Frame;
 use columns::{Column, Room};
@@ -79,7 +79,7 @@ pub struct Compare {
     link: Link,
     /// The text of the comparison that is shown, or is being opened.
     text: String,
-    experiment: Option<Experiment>,
+    comparison: Option<Comparison>,
     columns: Vec<Column>,
     packed: Packed,
     at: Micros,
@@ -116,7 +116,7 @@ impl Component for Compare {
         let mut compare = Compare {
             link: Link::default(),
             text: String::new(),
-            experiment: None,
+            comparison: None,
             columns: Vec::new(),
             packed: Packed::default(),
             at: Micros::ZERO,
@@ -190,29 +190,29 @@ impl Component for Compare {
             <main class="compare" onclick={press} oninput={change} aria-busy={self.is_waiting.to_string()}>
                 { self.top(ctx) }
                 { self.notices() }
-                if let Some(experiment) = &self.experiment {
+                if let Some(comparison) = &self.comparison {
                     <div class="question">
-                        <h1>{ &experiment.question }</h1>
-                        <p>{ &experiment.about }</p>
+                        <h1>{ &comparison.question }</h1>
+                        <p>{ &comparison.about }</p>
                     </div>
                     { match self.view {
-                        View::Tables => numbers::numbers(experiment),
+                        View::Tables => numbers::numbers(comparison),
                         View::Stage => html! {
                             <div class="cols">
                                 { for self.columns.iter().enumerate().map(|(place, column)| {
-                                    self.column(experiment, place, column)
+                                    self.column(comparison, place, column)
                                 }) }
                             </div>
                         },
                         View::SpaceTime => html! {
                             <div class="runs">
                                 { for self.columns.iter().enumerate().map(|(place, column)| {
-                                    self.row(experiment, place, column)
+                                    self.row(comparison, place, column)
                                 }) }
                             </div>
                         },
                     } }
-                    { self.dock(ctx, experiment) }
+                    { self.dock(ctx, comparison) }
                 } else if !self.is_waiting && self.draft.is_none() {
                     { list::list(&self.problem, ctx.link().callback(|_| Message::Again)) }
                 }
@@ -233,8 +233,8 @@ impl Component for Compare {
 impl Compare {
     /// Draws this instant.
     fn draw(&mut self) {
-        let Some(experiment) = &mut self.experiment else { return };
-        for run in &mut experiment.runs {
+        let Some(comparison) = &mut self.comparison else { return };
+        for run in &mut comparison.runs {
             let step = run.step_at(self.at);
             run.session.seek(step);
         }
@@ -243,8 +243,8 @@ impl Compare {
             View::SpaceTime => Room::Clock(self.room.1),
             _ => Room::Stages(self.room.0),
         };
-        let draw = |run| Column::new(experiment, run, now, room);
-        self.columns = experiment.runs.iter().map(draw).collect();
+        let draw = |run| Column::new(comparison, run, now, room);
+        self.columns = comparison.runs.iter().map(draw).collect();
     }
 
     fn apply(&mut self, ctx: &Context<Self>, action: UiAction) {

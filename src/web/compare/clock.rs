@@ -1,7 +1,7 @@
 //! The common clock: steps from event to event of any column, and playing.
 
 use super::{Compare, Message};
-use crate::compare::Experiment;
+use crate::compare::Comparison;
 use crate::protocol::time::Micros;
 use crate::web::action::UiAction;
 use crate::web::browser;
@@ -11,19 +11,19 @@ use yew::prelude::*;
 
 impl Compare {
     pub(super) fn move_by(&mut self, action: &UiAction) {
-        let Some(experiment) = &self.experiment else { return };
+        let Some(comparison) = &self.comparison else { return };
         // A step that is still crossing the stages arrives at once.
         let from = self.tween.take().map_or(self.at, |tween| tween.to);
         let mut to = from;
         match action {
             UiAction::StepBy(steps) => {
                 for _ in 0..steps.unsigned_abs() {
-                    let next = if *steps > 0 { Experiment::next } else { Experiment::previous };
-                    to = next(experiment, to).unwrap_or(to);
+                    let next = if *steps > 0 { Comparison::next } else { Comparison::previous };
+                    to = next(comparison, to).unwrap_or(to);
                 }
             }
-            UiAction::Seek(at) => to = Micros(*at).min(experiment.end),
-            UiAction::End => to = experiment.end,
+            UiAction::Seek(at) => to = Micros(*at).min(comparison.end),
+            UiAction::End => to = comparison.end,
             _ => return,
         }
         self.is_playing = false;
@@ -36,10 +36,10 @@ impl Compare {
     }
 
     pub(super) fn toggle_play(&mut self) {
-        let Some(experiment) = &self.experiment else { return };
+        let Some(comparison) = &self.comparison else { return };
         self.at = self.tween.take().map_or(self.at, |tween| tween.to);
         self.is_playing = !self.is_playing;
-        if self.is_playing && self.at == experiment.end {
+        if self.is_playing && self.at == comparison.end {
             self.at = Micros::ZERO;
         }
         self.pace.start();
@@ -48,18 +48,18 @@ impl Compare {
     /// A tick of a transition, or of playing. Where the reader wants less motion, playing goes by events.
     pub(super) fn frame(&mut self, ctx: &Context<Self>, at: f64) {
         self.next_frame = None;
-        let Some(experiment) = &self.experiment else { return };
+        let Some(comparison) = &self.comparison else { return };
         if let Some(tween) = &mut self.tween {
             let (now, has_arrived) = tween.tick(at);
             self.at = if has_arrived { tween.to } else { now };
             self.tween = self.tween.filter(|_| !has_arrived);
         } else if self.is_playing {
             self.at = match self.pace.tick(at, browser::prefers_reduced_motion()) {
-                Advance::Time(passed) => (self.at + self.pace.evenly(passed)).min(experiment.end),
-                Advance::Step => experiment.next(self.at).unwrap_or(experiment.end),
+                Advance::Time(passed) => (self.at + self.pace.evenly(passed)).min(comparison.end),
+                Advance::Step => comparison.next(self.at).unwrap_or(comparison.end),
                 Advance::Nothing => self.at,
             };
-            self.is_playing = self.at < experiment.end;
+            self.is_playing = self.at < comparison.end;
         }
         self.run_frames(ctx);
         if self.next_frame.is_none() {

@@ -3,7 +3,7 @@
 
 use super::Compare;
 use crate::compare::report::{listed, milliseconds};
-use crate::compare::{Experiment, Run, picture, timeline};
+use crate::compare::{Comparison, Run, picture, timeline};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::headline::capitalised;
 use crate::protocol::time::Micros;
@@ -55,29 +55,29 @@ impl Column {
 
     /// Draws a run, whose session stands at the instant.
     pub fn new(
-        experiment: &Experiment,
+        comparison: &Comparison,
         run: &Run,
         (at, is_running): (Micros, bool),
         room: Room,
     ) -> Column {
         let (session, scene) = (&run.session, run.session.scene());
-        let watched = experiment.watched.as_deref().unwrap_or_default();
+        let watched = comparison.watched.as_deref().unwrap_or_default();
         let names = scene.names();
-        let leaders = band_words(experiment, run, &names);
+        let leaders = band_words(comparison, run, &names);
         let (stage, band) = match room {
             Room::Stages(frame) => {
                 let clock = at.max(scene.now);
                 let look = StageParams { frame, clock, selected: None, beside: Beside::All };
                 let shapes = picture::watched(&scene, watched, look);
-                let band = picture::band(experiment, run, &names, at, frame.width);
+                let band = picture::band(comparison, run, &names, at, frame.width);
                 let below = Frame { width: frame.width, height: picture::BAND_HEIGHT };
                 let words = stage_words(&scene, session.protocol_title());
                 (still(shapes, frame, words), still(band, below, leaders))
             }
             Room::Clock(width) => {
-                let shapes = timeline::timeline(experiment, run, &names, at, width);
+                let shapes = timeline::timeline(comparison, run, &names, at, width);
                 let frame = Frame { width, height: timeline::HEIGHT };
-                let copies = timeline::described(experiment, run, names.len());
+                let copies = timeline::described(comparison, run, names.len());
                 (
                     still(Vec::new(), frame, String::new()),
                     still(shapes, frame, format!("{leaders}. {copies}")),
@@ -131,8 +131,8 @@ fn stage_words(scene: &Scene, protocol: &str) -> String {
     format!("{}: {}; {messages} in flight", stage::title(scene, protocol), roles.join(", "))
 }
 
-fn band_words(experiment: &Experiment, run: &Run, names: &[String]) -> String {
-    let reigns = picture::leader_spans(run, experiment.end).into_iter().map(|reign| {
+fn band_words(comparison: &Comparison, run: &Run, names: &[String]) -> String {
+    let reigns = picture::leader_spans(run, comparison.end).into_iter().map(|reign| {
         let who = reign.leader.and_then(|leader| names.get(leader));
         let who = who.map_or("nobody leads".to_string(), |name| format!("{name} leads"));
         format!("from {} {who}", milliseconds(reign.from))
@@ -142,8 +142,8 @@ fn band_words(experiment: &Experiment, run: &Run, names: &[String]) -> String {
 
 impl Compare {
     /// The column on the page.
-    pub(super) fn column(&self, experiment: &Experiment, place: usize, column: &Column) -> Html {
-        let Some(run) = experiment.runs.get(place) else { return Html::default() };
+    pub(super) fn column(&self, comparison: &Comparison, place: usize, column: &Column) -> Html {
+        let Some(run) = comparison.runs.get(place) else { return Html::default() };
         let first = if place == 0 { self.stage.clone() } else { NodeRef::default() };
         let number = format!("{} {}", capitalised(column.word), column.epoch);
         html! {
@@ -157,17 +157,17 @@ impl Compare {
                 </header>
                 <div class="small stage" ref={first}>{ memo(column.stage.clone()) }</div>
                 <div class="leaders">{ memo(column.band.clone()) }</div>
-                { answer(experiment, run, column) }
+                { answer(comparison, run, column) }
             </section>
         }
     }
 
     /// The row on the page.
-    pub(super) fn row(&self, experiment: &Experiment, place: usize, column: &Column) -> Html {
-        let Some(run) = experiment.runs.get(place) else { return Html::default() };
+    pub(super) fn row(&self, comparison: &Comparison, place: usize, column: &Column) -> Html {
+        let Some(run) = comparison.runs.get(place) else { return Html::default() };
         let safe = run.fate.as_ref().and_then(|fate| fate.committed.as_ref());
         let safe = safe.filter(|_| column.is_safe);
-        let command = experiment.question().unwrap_or_default();
+        let command = comparison.question().unwrap_or_default();
         html! {
             <section class="run" aria-label={run.title.clone()} key={place}>
                 <header>
@@ -204,8 +204,8 @@ impl Compare {
 }
 
 /// The outcome of the watched command by this instant.
-fn answer(experiment: &Experiment, run: &Run, column: &Column) -> Html {
-    let (Some(command), Some(fate)) = (experiment.question(), &run.fate) else {
+fn answer(comparison: &Comparison, run: &Run, column: &Column) -> Html {
+    let (Some(command), Some(fate)) = (comparison.question(), &run.fate) else {
         return Html::default();
     };
     let is_over = column.step == run.session.last_step();

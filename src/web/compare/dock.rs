@@ -2,7 +2,7 @@
 
 use super::{Compare, Message, script_editor, value_of};
 use crate::compare::report::milliseconds;
-use crate::compare::{Experiment, picture};
+use crate::compare::{Comparison, picture};
 use crate::render::Frame;
 use crate::web::lab::view_options::View;
 use crate::web::memo::memo;
@@ -22,7 +22,7 @@ impl Compare {
                     <a class="brand" href="#/" aria-label="Quorarium, home">{ brand() }<span>{ "Quorarium" }</span></a>
                     <nav class="crumb" aria-label="Places"><a href="#/compare">{ "Compare" }</a></nav>
                 </div>
-                if self.experiment.is_some() {
+                if self.comparison.is_some() {
                     <div class="seg" role="group" aria-label="View">
                         { self.tab(View::SpaceTime, icon::CLOCK, "One clock") }
                         { self.tab(View::Stage, icon::STAGE, "Stages") }
@@ -33,7 +33,7 @@ impl Compare {
                     <button type="button" class="btn icon quiet" aria-label="Light or dark" title="Light or dark" data-do="theme">
                         { icon(icon::THEME) }
                     </button>
-                    if self.experiment.is_some() {
+                    if self.comparison.is_some() {
                         <button type="button" class="btn pri" aria-label="Share" onclick={share}>
                             { icon(icon::SHARE) }<span>{ "Share" }</span>
                         </button>
@@ -54,7 +54,7 @@ impl Compare {
                 if self.is_waiting {
                     <p class="note" role="status">{ "Opening the comparison." }</p>
                 }
-                if self.experiment.is_some() && !self.problem.is_empty() {
+                if self.comparison.is_some() && !self.problem.is_empty() {
                     <p class="note wrong" role="alert">{ &self.problem }</p>
                 }
                 if !self.done.is_empty() {
@@ -64,7 +64,7 @@ impl Compare {
         }
     }
 
-    pub(super) fn dock(&self, ctx: &Context<Self>, experiment: &Experiment) -> Html {
+    pub(super) fn dock(&self, ctx: &Context<Self>, comparison: &Comparison) -> Html {
         let edit = ctx.link().callback(|_: MouseEvent| Message::Edit(script_editor::Edit::Open));
         html! {
             <div class="dock">
@@ -72,26 +72,26 @@ impl Compare {
                     { playback_buttons(self.is_playing) }
                     <p class="clock">
                         <b>{ milliseconds(self.at) }</b>
-                        <span class="mid">{ experiment.caption(self.at).unwrap_or_default().to_string() }</span>
+                        <span class="mid">{ comparison.caption(self.at).unwrap_or_default().to_string() }</span>
                     </p>
                     <div class="holds">
-                        { holds(experiment) }
-                        { seed(ctx, experiment) }
+                        { holds(comparison) }
+                        { seed(ctx, comparison) }
                         <button type="button" class="btn edits" onclick={edit}>{ icon(icon::PEN) }<span class="long">{ "Edit script" }</span></button>
                     </div>
                 </div>
-                { self.line(experiment) }
-                <p class="sr" role="status">{ self.spoken(experiment) }</p>
+                { self.line(comparison) }
+                <p class="sr" role="status">{ self.spoken(comparison) }</p>
             </div>
         }
     }
 
     /// The events at this instant, for screen readers; while it plays, nothing is read out.
-    fn spoken(&self, experiment: &Experiment) -> String {
+    fn spoken(&self, comparison: &Comparison) -> String {
         if self.next_frame.is_some() {
             return String::new();
         }
-        let columns = experiment.runs.iter().zip(&self.columns);
+        let columns = comparison.runs.iter().zip(&self.columns);
         let said = columns.filter_map(|(run, column)| {
             Some(format!("{}: {}", run.title, column.happens_at(self.at)?))
         });
@@ -99,9 +99,9 @@ impl Compare {
     }
 
     /// The script with its slider.
-    fn line(&self, experiment: &Experiment) -> Html {
+    fn line(&self, comparison: &Comparison) -> Html {
         let width = self.room.1;
-        let moves = picture::group_moves(&experiment.moves);
+        let moves = picture::group_moves(&comparison.moves);
         let last = moves.iter().rev().find(|group| group.at <= self.at);
         let last = last.map_or(String::new(), |group| format!(", after {}", group.says));
         let text =
@@ -109,7 +109,7 @@ impl Compare {
         html! {
             <div class="script" ref={self.script.clone()}>
                 { memo(Picture {
-                    shapes: Rc::new(picture::script(experiment, self.at, width)),
+                    shapes: Rc::new(picture::script(comparison, self.at, width)),
                     frame: Frame { width, height: picture::SCRIPT_HEIGHT },
                     label: format!("Script. {}", moves.iter().map(text).collect::<Vec<_>>().join("; ")),
                     role: "img",
@@ -118,7 +118,7 @@ impl Compare {
                     class="scrub"
                     type="range"
                     min="0"
-                    max={experiment.end.0.to_string()}
+                    max={comparison.end.0.to_string()}
                     step={STEP.to_string()}
                     value={self.at.0.to_string()}
                     aria-label="Clock"
@@ -134,8 +134,8 @@ impl Compare {
 const STEP: u64 = 500;
 
 /// The number of columns in which every invariant holds.
-fn holds(experiment: &Experiment) -> Html {
-    let runs = &experiment.runs;
+fn holds(comparison: &Comparison) -> Html {
+    let runs = &comparison.runs;
     let broken: Vec<&str> =
         runs.iter().filter(|run| !run.is_safe()).map(|run| &*run.title).collect();
     let (class, sign, says, of) = match broken.is_empty() {
@@ -145,7 +145,7 @@ fn holds(experiment: &Experiment) -> Html {
     html! { <p class="inv"><span {class}>{ icon(sign) }<span class="long">{ says }</span>{ of }</span></p> }
 }
 
-fn seed(ctx: &Context<Compare>, experiment: &Experiment) -> Html {
+fn seed(ctx: &Context<Compare>, comparison: &Comparison) -> Html {
     let change = ctx.link().callback(|event: Event| Message::Seed(value_of(&event)));
     html! {
         <label class="seed">
@@ -155,7 +155,7 @@ fn seed(ctx: &Context<Compare>, experiment: &Experiment) -> Html {
                 type="number"
                 min="0"
                 max={u32::MAX.to_string()}
-                value={experiment.seed.to_string()}
+                value={comparison.seed.to_string()}
                 onchange={change}
             />
         </label>

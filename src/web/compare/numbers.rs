@@ -1,14 +1,14 @@
 //! The numbers: the cost of each command in each column, as a table.
 
 use crate::compare::report::{MEASURES, spread, verdict};
-use crate::compare::{Experiment, Run};
+use crate::compare::{Comparison, Run};
 use crate::protocol::command::written;
 use crate::session::cost::Cost;
 use yew::prelude::*;
 
 /// The whole table, with a sentence about what is counted.
-pub fn numbers(experiment: &Experiment) -> Html {
-    let runs = &experiment.runs;
+pub fn numbers(comparison: &Comparison) -> Html {
+    let runs = &comparison.runs;
     let commands = runs.iter().map(|run| run.costs.len()).max().unwrap_or_default();
     html! {
         <div class="numbers" tabindex="0" role="region" aria-label="Numbers">
@@ -23,7 +23,7 @@ pub fn numbers(experiment: &Experiment) -> Html {
                 <tbody>
                     <tr class="head"><th scope="rowgroup" colspan={(runs.len() + 1).to_string()}>{ "The whole run" }</th></tr>
                     { row("messages between nodes", runs, |run| html! { { run.sent } }) }
-                    if let Some(watched) = experiment.question() {
+                    if let Some(watched) = comparison.question() {
                         { row(&format!("{watched} in a majority of logs"), runs, |run| html! { { spread(run) } }) }
                         { row(&watched, runs, |run| html! { { verdict(run).unwrap_or_default() } }) }
                     }

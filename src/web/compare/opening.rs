@@ -2,7 +2,7 @@
 
 use super::script_editor::Draft;
 use super::{Compare, Message};
-use crate::compare::{COMPARISONS, Experiment, find_comparison};
+use crate::compare::{COMPARISONS, Comparison, find_comparison};
 use crate::protocol::time::Micros;
 use crate::protocols::Missing;
 use crate::render::stage;
@@ -38,7 +38,7 @@ impl Compare {
         let (link, problems) = Link::of_comparison(&ctx.props().query);
         (self.problem, self.unread) = (String::new(), problems);
         self.view = link.view.unwrap_or(View::SpaceTime);
-        (self.experiment, self.draft, self.tween) = (None, None, None);
+        (self.comparison, self.draft, self.tween) = (None, None, None);
         (self.is_playing, self.next_frame) = (false, None);
         self.columns.clear();
         let source = link.source.clone();
@@ -96,26 +96,26 @@ impl Compare {
     }
 
     fn open(&mut self, ctx: &Context<Self>, text: String) {
-        match Experiment::open(&text) {
-            Ok(experiment) => {
+        match Comparison::open(&text) {
+            Ok(comparison) => {
                 // A comparison opens at its answer; a changed one stays at the same instant.
                 let asked = self.link.step.take().map(Micros);
-                let end = experiment.end;
+                let end = comparison.end;
                 if asked.is_some_and(|asked| asked > end) {
                     self.unread.push(format!("This comparison ends at {end}."));
                 }
-                let present = self.experiment.is_some().then_some(self.at);
-                self.at = asked.or(present).unwrap_or(experiment.end).min(experiment.end);
+                let present = self.comparison.is_some().then_some(self.at);
+                self.at = asked.or(present).unwrap_or(comparison.end).min(comparison.end);
                 let texts: Vec<String> =
-                    experiment.runs.iter().map(|run| run.text.clone()).collect();
+                    comparison.runs.iter().map(|run| run.text.clone()).collect();
                 self.pack(ctx, text.clone(), texts);
-                (self.text, self.experiment) = (text, Some(experiment));
+                (self.text, self.comparison) = (text, Some(comparison));
                 self.problem = std::mem::take(&mut self.unread).join(" ");
                 self.draft = None;
                 self.rest(ctx);
                 self.draw();
             }
-            Err(errors) if self.draft.is_none() && self.experiment.is_some() => {
+            Err(errors) if self.draft.is_none() && self.comparison.is_some() => {
                 let seed = sentences(&errors).join(" ");
                 self.problem = format!("The script cannot be carried out with this seed. {seed}");
             }
