@@ -56,13 +56,19 @@ async fn counted(page: &Page) -> WebDriverResult<BTreeMap<String, f64>> {
 /// Plays at sixteen times the speed, and prints what a frame cost.
 async fn frames(page: &Page, name: &str) -> WebDriverResult<()> {
     does(page, "speed 64").await?;
+    does(page, "play").await?;
+    watch_frames(page, name).await?;
+    does(page, "play").await
+}
+
+/// Prints what a frame costs from now on.
+async fn watch_frames(page: &Page, name: &str) -> WebDriverResult<()> {
     page.evaluate(
         "window.frames_at = [];
         const count = at => { frames_at.push(at); requestAnimationFrame(count) };
         requestAnimationFrame(count)",
     )
     .await?;
-    does(page, "play").await?;
     let before = counted(page).await?;
     let first: usize = page.evaluate("return frames_at.length").await?.convert()?;
     tokio::time::sleep(PLAYED).await;
@@ -70,7 +76,6 @@ async fn frames(page: &Page, name: &str) -> WebDriverResult<()> {
     let times: Vec<f64> = page.evaluate("return frames_at").await?.convert()?;
     let elements: u64 =
         page.evaluate("return document.querySelectorAll('svg *').length").await?.convert()?;
-    does(page, "play").await?;
     let played = &times[first..];
     let mut gaps: Vec<f64> = played.windows(2).map(|pair| pair[1] - pair[0]).collect();
     gaps.sort_by(f64::total_cmp);
@@ -91,12 +96,40 @@ async fn throttle(page: &Page, times: u32) -> WebDriverResult<()> {
     page.cdp().send_raw("Emulation.setCPUThrottlingRate", rate).await.map(drop)
 }
 
+/// The frames while an experiment runs, and the time from Stop to the end of the frame that says so.
+async fn experiment(page: &Page, name: &str, text: &str) -> WebDriverResult<()> {
+    page.open("#/speed/slow-follower").await?;
+    page.run_experiment(text).await?;
+    tokio::time::sleep(Duration::from_secs(2)).await;
+    if page.text(".status").await?.contains("take about") {
+        page.find(By::Css(".status .btn")).await?.click().await?;
+    }
+    watch_frames(page, name).await?;
+    let stop = "return new Promise(done => {
+        const start = performance.now(), status = document.querySelector('.status');
+        status.querySelector('.btn').click();
+        const look = () => requestAnimationFrame(() => setTimeout(() =>
+            status.textContent.includes('Stopped') ? done(performance.now() - start) : look()));
+        look() })";
+    println!(
+        "  Stop answers, ms                 {:.1}",
+        page.evaluate(stop).await?.convert::<f64>()?
+    );
+    Ok(())
+}
+
 #[test]
 fn figures() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.viewport(1440, 900).await?;
         page.cdp().send_raw("Performance.enable", json!({})).await?;
+        let batches = "cluster raft 5\nset clients 2000\nvary batch 1..900\nmeasure throughput";
+        experiment(page, "an experiment over 900 values", batches).await?;
+        let seeds =
+            "cluster raft 9\nvary loss 0% 20% 40%\nvary seed 1..333333\nmeasure time-to-leader";
+        experiment(page, "an experiment over a million runs", seeds).await?;
+
         page.open("#/lab/raft").await?;
         does(page, "do run until leader != none").await?;
         for value in 1..=9 {

@@ -2,6 +2,7 @@
 
 mod compare;
 mod lessons;
+mod measure;
 mod render;
 mod swarm;
 
@@ -36,6 +37,11 @@ enum Command {
         /// The comparison: a scenario with `compare` lines instead of a cluster.
         file: PathBuf,
     },
+    /// Runs an experiment and prints a line for each run. Exit code 0: measured; 1: some run gave nothing; 2: bad input.
+    Measure(measure::Arguments),
+    /// Writes the experiments of a folder as the list that the page fetches.
+    #[command(hide = true)]
+    ListExperiments { folder: PathBuf, out: PathBuf },
     /// Proves lessons by playing them. Exit code 0: all of it holds; 1: something does not; 2: a file cannot be read.
     Check(lessons::Check),
     /// Compiles lessons for the page, which opens them from the same host: `#/learn?file=<address>`.
@@ -56,6 +62,10 @@ pub fn main() -> ExitCode {
     let code = match Arguments::parse().command {
         Command::Run { files, json } => files.iter().map(|file| run(file, json)).max(),
         Command::Compare { file } => Some(compare::run(&file)),
+        Command::Measure(arguments) => Some(measure::run(&arguments).unwrap_or_else(bad_input)),
+        Command::ListExperiments { folder, out } => {
+            measure::list(&folder, &out).err().map(bad_input)
+        }
         Command::Check(arguments) => Some(lessons::run_check(&arguments)),
         Command::Compile(arguments) => Some(lessons::run_compile(&arguments)),
         Command::NewLesson(arguments) => Some(lessons::run_new(&arguments)),
@@ -72,11 +82,13 @@ fn first_picture() -> u8 {
             println!("{picture}");
             0
         }
-        Err(complaint) => {
-            eprintln!("{complaint}");
-            2
-        }
+        Err(complaint) => bad_input(complaint),
     }
+}
+
+fn bad_input(complaint: String) -> u8 {
+    eprintln!("{complaint}");
+    2
 }
 
 fn run(file: &PathBuf, json: bool) -> u8 {

@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 pub const FORMAT: u8 = 1;
 
 /// The version of the data that it becomes.
-const COMPILED: u8 = 2;
+const COMPILED: u8 = 3;
 
 /// The first bytes of compiled lessons; the version follows.
 const MARK: &[u8] = b"quorarium";
@@ -142,6 +142,8 @@ pub enum Block {
     Do(Do),
     /// One script run by several protocols, by its name.
     Compare(String),
+    /// The text of an experiment, whose plot stands in the prose.
+    Experiment(String),
     /// A note for whoever teaches.
     Note(Vec<Prose>),
     /// The lesson in three lines, at its end.
@@ -193,6 +195,10 @@ pub struct Do {
     pub focus: Vec<String>,
     /// One press on a message delivers it.
     pub delivers: bool,
+    /// Buttons, each with its words and its statements.
+    pub buttons: Vec<(String, String)>,
+    /// A line whose values follow the cluster; it may be empty.
+    pub reading: Text,
 }
 
 /// The errors of bytes that are no lesson.

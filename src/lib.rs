@@ -42,6 +42,7 @@
 //! | [`catalog`] | protocols and services by name |
 //! | [`session`] | statements carried out on a history; scenes, facts, JSON, whole stories |
 //! | [`compare`] | one script run by several protocols, on one clock |
+//! | [`experiment`] | one scenario run for many values and seeds: what is measured, the closed form, the plot |
 //! | [`lesson`] | guided lessons: the format, the player, and the proof that a lesson holds |
 //! | [`render`] | a scene as keyed shapes, shapes as SVG text, and a still of both with its words |
 //! | `web` | the page: what it decides, compiled natively too, and how it is drawn (Yew, wasm only) |
@@ -65,7 +66,7 @@
 //! `tests/tidy.rs` holds them.
 //!
 //! 1. Dependencies point one way: `protocol` ← `protocols/*`, `machine` ← `protocols.rs` ← `sim` ← `scenario` ←
-//!    `services` ← `catalog` ← `session` ← `render` ← `compare` ← `lesson` ← `web`, `cli`, `api`.
+//!    `services` ← `catalog` ← `session` ← `render` ← `compare`, `experiment` ← `lesson` ← `web`, `cli`, `api`.
 //! 2. Nothing below the page touches the browser, the wall clock, threads, hash-ordered maps or a global generator, and no
 //!    state holds a floating-point number: the same seed gives the same history on every machine.
 //! 3. The page holds sessions and scenes, never a protocol's types.
@@ -79,6 +80,7 @@
 pub mod api;
 pub mod catalog;
 pub mod compare;
+pub mod experiment;
 pub mod lesson;
 pub mod presets;
 pub mod render;

@@ -12,7 +12,7 @@ pub mod members;
 pub mod mermaid;
 pub mod message;
 pub mod node;
-mod pen;
+pub(crate) mod pen;
 pub mod quorum;
 pub mod recipes;
 pub mod ring;

@@ -45,6 +45,10 @@
 //! 120ms` lets clients retry by themselves; Raft's `set heartbeat-entries off` makes its heartbeats empty, as the paper
 //! has them, where the default fills them with what a follower misses.
 //!
+//! `set latency A-B 46ms`, `set disk B 5ms` and `set region B east-us` count before what is set for all. `vary`, `measure`,
+//! `curve` and `series` make a scenario an experiment. `docs/speed.md` has these, and the globals `answered`, `latency` and
+//! `throughput`.
+//!
 //! Over connections a message arrives once: `duplicate`, and `set duplicate` other than 0%, are errors there. A message
 //! on a broken connection whose link is whole is answered with a reset, and a node that closes a connection tells the
 //! other end: then both ends have noticed at once. Otherwise they notice by their timers.
@@ -61,11 +65,11 @@ pub mod command;
 pub mod condition;
 pub mod diagnostic;
 pub mod evaluate;
-mod grammar;
+pub(crate) mod grammar;
 pub mod number;
 pub mod parse;
 pub mod phrase;
 pub mod statement;
-mod token;
+pub(crate) mod token;
 mod values;
 pub mod word;

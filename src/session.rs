@@ -33,7 +33,7 @@ use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
-use crate::scenario::phrase::CheckVerb;
+use crate::scenario::phrase::{CheckVerb, LocalOption};
 use crate::scenario::statement::Statement;
 use crate::sim::action::Action;
 use crate::sim::event::Event;
@@ -174,6 +174,11 @@ impl Session {
     pub fn options(&self) -> Vec<(&'static OptionSpec, OptionValue)> {
         let settings = self.world().settings().iter();
         settings.map(|(option, value)| (option, value.clone())).collect()
+    }
+    /// What is set for single links and nodes, with the values.
+    pub fn local_options(&self) -> Vec<(LocalOption, String)> {
+        let world = self.world();
+        world.locals().iter().map(|local| export::local(world.cluster(), local)).collect()
     }
     /// The value with which an option begins.
     pub fn default_of(&self, option: &OptionSpec) -> &'static str {

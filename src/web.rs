@@ -53,6 +53,8 @@ mod rule_source;
 #[cfg(target_arch = "wasm32")]
 mod sheets;
 #[cfg(target_arch = "wasm32")]
+mod speed;
+#[cfg(target_arch = "wasm32")]
 mod svg;
 #[cfg(target_arch = "wasm32")]
 pub mod tasks;
@@ -64,6 +66,9 @@ mod widgets;
 /// Replaces the shell that index.html shows until the code of the page is here.
 #[cfg(target_arch = "wasm32")]
 pub fn start() {
+    if web_sys::window().is_none() {
+        return yew::platform::spawn_local(work());
+    }
     crash::banner::watch();
     browser::follow_theme();
     match browser::element("app") {
@@ -73,5 +78,14 @@ pub fn start() {
             yew::Renderer::<app::App>::with_root(host).render();
         }),
         None => web_sys::console::error_1(&"the page has no element #app to run in".into()),
+    }
+}
+
+/// In a worker the same program runs an experiment.
+#[cfg(target_arch = "wasm32")]
+async fn work() {
+    match chunks::Chunk::Speed.fetch().await.map(|came| came.brings) {
+        Ok(chunks::Brings::Speed(speed)) => (speed.work)(),
+        _ => wasm_bindgen::throw_str("the worker's code did not come"),
     }
 }

@@ -170,3 +170,26 @@ fn a_swarm_says_what_was_the_same_in_every_run_and_refuses_what_there_is_not() {
     assert_eq!(code, Some(2));
     assert!(complaint.contains("write an option and its value, such as loss=5%"), "{complaint}");
 }
+
+#[test]
+fn an_experiment_is_printed_as_csv_json_or_one_run() {
+    let text = "cluster raft 3\nset latency 0.5ms\nvary disk 0ms..1ms by 1ms\nmeasure latency\n";
+    let good = file("disk.scenario", &format!("{text}curve 2*disk + rtt"));
+    let csv = "series,disk (ms),seed,latency (ms),curve (ms)\n,0,,1,1\n,1,,3,3\n";
+    assert_eq!(quorarium("measure", &[&good]), (Some(0), csv.to_string(), String::new()));
+    assert!(
+        quorarium("measure", &[&good, "--json"])
+            .1
+            .contains(r#""value":"1ms","seed":null,"measured":3.0"#)
+    );
+    let second = quorarium("measure", &[&good, "--run", "2"]).1 + "expect latency = 3ms";
+    assert_eq!(run(&[&file("second.scenario", &second)]).0, Some(0));
+    assert!(run(&[&good]).2.contains("quorarium measure runs it"));
+    for (line, code, said) in
+        [("curve q", 2, ":5:7: unknown name"), ("series alone down=2", 1, "gave nothing")]
+    {
+        let (ended, _, complaint) =
+            quorarium("measure", &[&file("bad.scenario", &format!("{text}{line}"))]);
+        assert!(ended == Some(code) && complaint.contains(said), "{complaint}");
+    }
+}

@@ -770,6 +770,8 @@ fn settings() -> impl Strategy<Value = Statement> {
     prop_oneof![
         (plain(), value()).prop_map(|(option, value)| Statement::Set { option, value }),
         (name(), rate).prop_map(|(node, rate)| Statement::SetClock { node, rate }),
+        (name(), value())
+            .prop_map(|(node, value)| Statement::SetLocal(LocalOption::Disk(node), value)),
         select(Mode::ALL).prop_map(Statement::Timers),
         select(Mode::ALL).prop_map(Statement::Network),
         (select(Switch::ALL), plain()).prop_map(|(switch, rule)| Statement::Rule(switch, rule)),

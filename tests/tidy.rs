@@ -20,7 +20,7 @@ const FLOORS: &[&[&str]] = &[
     &["catalog.rs"],
     &["session"],
     &["render"],
-    &["compare"],
+    &["compare", "experiment"],
     &["lesson"],
     &["web", "cli", "api", "npm", "main.rs", "lib.rs"],
 ];
@@ -179,9 +179,11 @@ fn the_simulation_touches_nothing_that_differs_between_machines() {
     ];
     let top = FLOORS.len() - 1;
     let mut wrong = Vec::new();
-    // A picture is drawn in fractions of pixels; a state never holds one.
-    let may_float =
-        |source: &Source, word: &str| source.path.starts_with("render") && word.starts_with('f');
+    // A picture is drawn in fractions of pixels, and a mean is a fraction; a state never holds one.
+    let may_float = |source: &Source, word: &str| {
+        ["render", "experiment"].iter().any(|room| source.path.starts_with(room))
+            && word.starts_with('f')
+    };
     for source in sources().into_iter().filter(|source| source.floor() < top) {
         for line in source.code() {
             let words: BTreeSet<&str> =

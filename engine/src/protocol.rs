@@ -77,6 +77,10 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     fn on_timer(&mut self, timer: Self::Timer, out: &mut Outbox<Self>);
     /// A client's request arrives.
     fn on_request(&mut self, request: Request, out: &mut Outbox<Self>);
+    /// Requests arrive together. A protocol that makes no batches takes them one by one.
+    fn on_requests(&mut self, requests: Vec<Request>, out: &mut Outbox<Self>) {
+        requests.into_iter().for_each(|request| self.on_request(request, out));
+    }
     /// The node is told to propose a value; only where that is the [`Workload`](profile::Workload).
     fn on_propose(&mut self, _proposal: Proposal, _out: &mut Outbox<Self>) {}
     /// An oracle outside the nodes says who leads from now on; only where there is one.

@@ -6,6 +6,8 @@ pub mod disk;
 pub mod event;
 pub mod history;
 pub mod linearize;
+pub mod load;
+pub mod local;
 pub mod network;
 pub mod observer;
 pub mod random;

@@ -4,6 +4,8 @@ use super::Block;
 use super::compile::Source;
 use super::player::{Goal, Outcome, Pending, PlayError, Player, Question, ShownBlock};
 use super::prose::{LinkTarget, Text, plain, resolve_target, targets};
+use crate::experiment::Experiment;
+use crate::experiment::measurement::Measurement;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;
 use std::rc::Rc;
@@ -75,6 +77,13 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
     for (at, part) in lesson.parts.iter().enumerate().take(source.lines.len()) {
         proof.parts += 1;
         proof.goals += part.blocks.iter().filter(|it| matches!(it, Block::Do(_))).count();
+        for (block, it) in part.blocks.iter().enumerate() {
+            if let Block::Experiment(text) = it
+                && let Err(error) = measure(text)
+            {
+                wrong.push(PlayError { part: at, block: Some(block), error });
+            }
+        }
         match Player::enter(lesson.clone(), at) {
             // The error of a part that cannot be entered is listed with the part that causes it.
             Err(error) if error.part != at && !wrong.is_empty() => {}
@@ -94,6 +103,22 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
     complaints.sort();
     complaints.dedup();
     Err(complaints)
+}
+
+/// Checks that every run of an experiment gives something, and that each mean is within 2 % of its curve.
+fn measure(text: &str) -> Result<(), Diagnostic> {
+    let experiment = Experiment::open(text)?;
+    for (place, point) in Measurement::whole(&experiment)?.results().points.into_iter().enumerate()
+    {
+        let (name, mean) = (experiment.name_of(place * experiment.repeats()), point.mean);
+        if let Some((_, problem)) = point.problem {
+            return Err(Diagnostic::unmet(format!("{name} gives nothing: {problem}")));
+        }
+        if let Some(formula) = point.formula.filter(|it| (mean - it).abs() > it / 50.0) {
+            return Err(Diagnostic::unmet(format!("{name} gives {mean}, and the curve {formula}")));
+        }
+    }
+    Ok(())
 }
 
 fn answer(seen: &ShownBlock) -> Option<Answer> {

@@ -293,9 +293,11 @@ impl Player {
             Block::Note(notes) => ShownBlock::Plain(Block::Note(
                 notes.iter().map(|prose| prose.filled(facts, &mut wrong)).collect(),
             )),
-            Block::Compare(_) | Block::Remember(_) | Block::Shows(_) | Block::Quorums => {
-                ShownBlock::Plain(block)
-            }
+            Block::Compare(_)
+            | Block::Experiment(_)
+            | Block::Remember(_)
+            | Block::Shows(_)
+            | Block::Quorums => ShownBlock::Plain(block),
             Block::Scenario(_) => ShownBlock::Moves(false),
             Block::Predict(mut predict) => {
                 predict.ask = filled(&predict.ask, facts, &mut wrong);
@@ -306,6 +308,8 @@ impl Player {
             }
             Block::Do(mut task) => {
                 task.goal = filled(&task.goal, facts, &mut wrong);
+                // It is filled whenever it is drawn; here only to see that it can be.
+                filled(&task.reading, facts, &mut wrong);
                 for hint in &mut task.hints {
                     *hint = filled(hint, facts, &mut wrong);
                 }

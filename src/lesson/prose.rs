@@ -1,6 +1,6 @@
 //! Prose as data: paragraphs, the targets that their words point at, and the values that are filled in.
 
-use crate::protocol::value::Value;
+use crate::protocol::value::{Value, grouped};
 use crate::render::target::Target;
 use crate::scenario::condition::Expr;
 use crate::scenario::diagnostic::Diagnostic;
@@ -177,6 +177,7 @@ fn worded(value: &Value) -> String {
             let unit = text.find(char::is_alphabetic).unwrap_or(text.len());
             format!("{}\u{a0}{}", &text[..unit], &text[unit..])
         }
+        Value::Number(large @ 1_000..) => grouped(large.unsigned_abs()),
         Value::List(items) => {
             let items: Vec<String> = items.iter().map(worded).collect();
             format!("[{}]", items.join(" "))

@@ -227,6 +227,12 @@ pub fn caption(
     let role = role(node).to_ascii_lowercase();
     let waits = next_timer(node).filter(|_| node.synced && !scene.timers_manual);
     let more = match waits {
+        _ if node.synced
+            && !node.paused
+            && let Some(local) = &node.local =>
+        {
+            ("lab2", local.clone())
+        }
         Some(timer) => ("lab2 wait", waiting(timer, clock)),
         None => ("lab2", doing(node)),
     };

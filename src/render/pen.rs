@@ -1,4 +1,4 @@
-//! Draws what stands beside the nodes of a service, in whole pixels.
+//! Draws plots, and what stands beside the nodes of a service, in whole pixels.
 
 use super::target::Target;
 use super::{Anchor, Form, Point, Shape, node, px};
@@ -35,6 +35,14 @@ impl Pen {
 
     pub fn path(&mut self, class: &str, x: i32, y: i32, data: &str) {
         self.add(class, x, y, Form::Path { data: data.to_string() });
+    }
+
+    pub fn line(&mut self, class: &str, from: (i32, i32), to: (i32, i32)) {
+        self.add(class, from.0, from.1, Form::Line { to: at(to.0, to.1) });
+    }
+
+    pub fn circle(&mut self, class: &str, x: i32, y: i32, radius: i32) {
+        self.add(class, x, y, Form::Circle { radius: px(radius) });
     }
 
     pub fn rect(

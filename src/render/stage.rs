@@ -130,6 +130,22 @@ impl Stage {
         all.extend(nodes().filter_map(|(at, it)| node::timer_arc(at, it, &layout, look.clock)));
         let clients = scene.clients.iter().enumerate();
         all.extend(clients.map(|(at, it)| client(at, it, &layout)));
+        // It shares the last line with the clients.
+        let Frame { width, height } = look.frame;
+        let fits = |text: &&String| 180 * scene.clients.len() + 9 * text.len() < width as usize;
+        let class = if scene.speed.as_ref() == Some(&scene.headline) {
+            "lab1 meter again"
+        } else {
+            "lab1 meter"
+        };
+        let corner = super::pen::at(width as i32 - 16, height as i32 - 14);
+        all.extend(
+            scene
+                .speed
+                .iter()
+                .filter(fits)
+                .map(|it| Shape::text("meter", class, corner, Anchor::End, it)),
+        );
         all.extend(cut_marks(scene, &layout));
         all.extend(nodes().map(|(at, it)| {
             node::figure(at, it, &scene.vocabulary, &layout, attention(at, it, scene, look))

@@ -5,7 +5,10 @@ mod cluster;
 use super::command::{CommandText, texts};
 use super::condition::{Condition, end_of_condition};
 use super::number;
-use super::phrase::{CheckVerb, GivenValue, Joins, Link, LinkEnd, MessageVerb, NodeVerb, Selector};
+use super::phrase::{
+    CheckVerb, ExperimentVerb, GivenValue, Joins, Link, LinkEnd, LocalOption, MessageVerb,
+    NodeVerb, Selector,
+};
 use super::statement::{KUBECTL, RECIPE, Statement};
 use super::token::{Token, TokenKind, TokenReader};
 use super::word::{Mode, Switch, Word, check_name, did_you_mean};
@@ -99,6 +102,8 @@ pub(super) fn statement(tokens: &[Token]) -> Result<Statement, Diagnostic> {
         let condition = Condition::read(&mut words)?;
         end_of_condition(&words)?;
         (words, Statement::Check(verb, condition))
+    } else if let Some(verb) = ExperimentVerb::of(word) {
+        return Ok(Statement::Experiment(verb, begin(String::new()).rest()));
     } else if let (true, [_, protocol, inner @ ..]) = (IN.starts_with(&format!("{word} ")), tokens)
     {
         return within(&protocol.word, statement(inner)?);
@@ -131,6 +136,7 @@ fn first_words() -> impl Iterator<Item = &'static str> {
     let message_verbs = MessageVerb::ALL.iter().map(|verb| verb.word());
     let check_verbs = CheckVerb::ALL.iter().map(|verb| verb.word());
     let verbs = node_verbs.chain(message_verbs).chain(check_verbs);
+    let verbs = verbs.chain(ExperimentVerb::ALL.iter().map(|verb| verb.word()));
     FORMS.iter().map(Form::word).chain(verbs).chain(["title", "note"])
 }
 
@@ -152,7 +158,28 @@ fn set(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
         let rate = number::rate(&words.word("a speed")?)?;
         return Ok(Statement::SetClock { node, rate });
     }
-    Ok(Statement::Set { option, value: words.value("a value")? })
+    Ok(match local_option(&option, words)? {
+        Some(local) => Statement::SetLocal(local, words.value("a value")?),
+        None => Statement::Set { option, value: words.value("a value")? },
+    })
+}
+
+/// The option with the link or the node that follows it, if one does.
+pub(crate) fn local_option(
+    option: &Word,
+    words: &mut TokenReader,
+) -> Result<Option<LocalOption>, Diagnostic> {
+    // The last word is the value, and no duration or range is a name.
+    let is_name = |next: &Token| {
+        next.word.text.split(['-', '>', '*']).all(|it| it.is_empty() || check_name(it).is_ok())
+    };
+    let is_local = words.left() > 1 && words.peek().is_some_and(is_name);
+    Ok(Some(match option.text.as_str() {
+        "latency" if is_local => LocalOption::Latency(link(words)?),
+        "disk" if is_local => LocalOption::Disk(words.node()?),
+        "region" => LocalOption::Region(words.node()?),
+        _ => return Ok(None),
+    }))
 }
 
 fn mode(words: &mut TokenReader) -> Result<Mode, Diagnostic> {

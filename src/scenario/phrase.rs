@@ -65,6 +65,41 @@ worded! {
     }
 }
 
+worded! {
+    /// The verbs that make a scenario an experiment.
+    ExperimentVerb {
+        /// The parameter and its values.
+        Vary = "vary",
+        /// What each run gives.
+        Measure = "measure",
+        /// The closed form.
+        Curve = "curve",
+        /// The same runs with other parameters.
+        Series = "series",
+    }
+}
+
+/// What can be set for one link or one node.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LocalOption {
+    /// `latency A-B`
+    Latency(Link),
+    /// `disk B`
+    Disk(Word),
+    /// `region B`
+    Region(Word),
+}
+
+impl fmt::Display for LocalOption {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            LocalOption::Latency(link) => write!(f, "latency {link}"),
+            LocalOption::Disk(node) => write!(f, "disk {node}"),
+            LocalOption::Region(node) => write!(f, "region {node}"),
+        }
+    }
+}
+
 /// The protocol and its nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterSpec {

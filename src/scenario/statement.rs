@@ -4,8 +4,8 @@ use super::command::CommandText;
 use super::condition::Condition;
 use super::number::Rate;
 use super::phrase::{
-    CheckVerb, ClusterSpec, ColumnSpec, GivenValue, Joins, Link, MessageVerb, NodeVerb, Selector,
-    optional, spaced,
+    CheckVerb, ClusterSpec, ColumnSpec, ExperimentVerb, GivenValue, Joins, Link, LocalOption,
+    MessageVerb, NodeVerb, Selector, optional, spaced,
 };
 use super::token::in_quotes;
 use super::word::{Mode, Switch, Word};
@@ -125,6 +125,8 @@ pub enum Statement {
         /// The statement for it alone.
         statement: Box<Statement>,
     },
+    /// `vary disk 0ms..10ms by 1ms`: a verb, and the rest of its line, which [`crate::experiment`] reads.
+    Experiment(ExperimentVerb, Word),
     /// `kubernetes nodes=2`: its components, where not as many run as usual.
     Kubernetes(Vec<(Word, u8)>),
     /// `seed 7`
@@ -136,6 +138,8 @@ pub enum Statement {
         /// Its new value, as written.
         value: Word,
     },
+    /// `set disk B 5ms`: an option of one link or one node, and its value.
+    SetLocal(LocalOption, Word),
     /// `set clock A 1.5`: the speed of a node's timers.
     SetClock {
         /// The node.
@@ -287,6 +291,7 @@ impl Statement {
             Statement::Set { .. } | Statement::SetClock { .. } | Statement::Rule(..) => {
                 Place::Anywhere
             }
+            Statement::SetLocal(..) | Statement::Experiment(..) => Place::Anywhere,
             Statement::Timers(_) | Statement::Network(_) => Place::Anywhere,
             Statement::Title(_) | Statement::Note(_) => Place::Anywhere,
             Statement::Check(..) => Place::Check,
@@ -308,6 +313,8 @@ impl fmt::Display for Statement {
             }
             Statement::Seed(seed) => write!(f, "seed {seed}"),
             Statement::Set { option, value } => write!(f, "set {option} {}", value.shown()),
+            Statement::SetLocal(option, value) => write!(f, "set {option} {}", value.shown()),
+            Statement::Experiment(verb, rest) => write!(f, "{verb} {rest}"),
             Statement::SetClock { node, rate } => write!(f, "set clock {node} {rate}"),
             Statement::Timers(mode) => write!(f, "timers {mode}"),
             Statement::Network(mode) => write!(f, "network {mode}"),

@@ -8,7 +8,7 @@ use std::borrow::Cow;
 
 /// The kinds of tokens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum TokenKind {
+pub(crate) enum TokenKind {
     /// A word as it stands.
     Bare,
     /// A text that stood in quotation marks.
@@ -19,7 +19,7 @@ pub(super) enum TokenKind {
 
 /// A word, a text or a bracket.
 #[derive(Clone, Debug)]
-pub(super) struct Token {
+pub(crate) struct Token {
     pub word: Word,
     pub kind: TokenKind,
     /// True if it follows the token before it without a space.
@@ -34,7 +34,7 @@ impl Token {
 }
 
 /// Splits a line, and takes off the comment at its end (without its `#`).
-pub(super) fn split(line: &str) -> Result<(Vec<Token>, Option<String>), Diagnostic> {
+pub(crate) fn split(line: &str) -> Result<(Vec<Token>, Option<String>), Diagnostic> {
     let chars: Vec<char> = line.chars().collect();
     let mut tokens = Vec::new();
     let mut at = 0;
@@ -149,7 +149,7 @@ pub(super) fn in_quotes(text: &str) -> String {
 }
 
 /// The words of one statement, taken one after the other; every error shows the statement's form.
-pub(super) struct TokenReader<'a> {
+pub(crate) struct TokenReader<'a> {
     tokens: &'a [Token],
     at: usize,
     /// The column where something missing at the end is reported.
@@ -179,6 +179,23 @@ impl<'a> TokenReader<'a> {
 
     pub fn is_empty(&self) -> bool {
         self.peek().is_none()
+    }
+
+    /// The number of tokens that are not taken yet.
+    pub fn left(&self) -> usize {
+        self.tokens.len() - self.at
+    }
+
+    /// All of them as one text, in which each has its old column.
+    pub fn rest(&mut self) -> Word {
+        let column = self.peek().map_or(self.end, |first| first.word.column);
+        let mut rest = Word { text: String::new(), column };
+        while let Some(Token { word, kind, .. }) = self.next() {
+            rest.text.extend((rest.end()..word.column).map(|_| ' '));
+            rest.text +=
+                &if *kind == TokenKind::Quoted { in_quotes(&word.text) } else { word.text.clone() };
+        }
+        rest
     }
 
     /// Takes this word or bracket if it is the next.

@@ -33,8 +33,13 @@ impl Word {
 
     /// The parts before and after its first `=`, each with its own column.
     pub fn halves(&self) -> Option<(Word, Word)> {
-        let (name, value) = self.text.split_once('=')?;
-        let before = u32::try_from(name.chars().count()).unwrap_or(0).saturating_add(1);
+        self.split_once("=")
+    }
+
+    /// The same at any mark.
+    pub fn split_once(&self, mark: &str) -> Option<(Word, Word)> {
+        let (name, value) = self.text.split_once(mark)?;
+        let before = u32::try_from(name.chars().count() + mark.len()).unwrap_or(0);
         let value = Word { text: value.to_string(), column: self.column.saturating_add(before) };
         Some((Word { text: name.to_string(), column: self.column }, value))
     }
@@ -113,7 +118,7 @@ macro_rules! worded {
         }
     };
 }
-pub(super) use worded;
+pub(crate) use worded;
 
 worded! {
     /// Events that happen by themselves, or wait for a statement.

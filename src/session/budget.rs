@@ -10,6 +10,9 @@ pub const MOVE_MAX: u64 = 1_000_000;
 /// The number of messages in flight that make an event count for one more: the next event is looked for among them.
 const IN_FLIGHT: usize = 100;
 
+/// The size of a load that does the same: every checkpoint copies it.
+const LOAD: usize = 1_000;
+
 /// The steps that may still be carried out. An event counts for one, and each comparison checked after it for one more.
 pub struct Budget {
     /// None once something was refused because too little was left.
@@ -53,7 +56,7 @@ impl Session {
         let watched: u64 = self.watchers.iter().map(|(_, condition)| weight(condition)).sum();
         let goals = self.goals.iter().filter(|(_, held)| !held).count();
         let in_flight = self.world().in_flight().len() / IN_FLIGHT;
-        self.spend(1 + watched + (goals + in_flight) as u64)
+        self.spend(1 + watched + (goals + in_flight + self.world().load_size() / LOAD) as u64)
     }
 
     /// Takes a cost off what may still be carried out. If too little is left, the thing that costs it must not happen.

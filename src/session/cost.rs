@@ -154,13 +154,13 @@ impl Ledger {
 
     fn take_down_in_flight(&mut self, world: &World, left_in: u64) {
         let known = self.messages.last().map_or(0, |sent| sent.number);
-        for label in world.labels().filter(|label| label.number > known) {
+        for packet in world.in_flight().iter().filter(|packet| packet.number > known) {
             self.messages.push(Sent {
-                number: label.number,
-                kind: label.kind,
-                made_in: label.sent_in,
+                number: packet.number,
+                kind: packet.body.kind(),
+                made_in: packet.made_in,
                 left_in,
-                is_between_nodes: are_nodes(label.from, label.to),
+                is_between_nodes: are_nodes(packet.from, packet.to),
             });
         }
     }

@@ -3,16 +3,17 @@
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::membership::{AdminRequest, JoinAs};
-use crate::protocol::time::Micros;
+use crate::protocol::time::{Micros, display_range};
 use crate::scenario::command::CommandText;
 use crate::scenario::number::Rate;
 use crate::scenario::parse::parse_statement;
-use crate::scenario::phrase::{Joins, Link, LinkEnd, MessageVerb, NodeVerb, Selector};
+use crate::scenario::phrase::{Joins, Link, LinkEnd, LocalOption, MessageVerb, NodeVerb, Selector};
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::word::{Mode, Switch, Word};
 use crate::sim::action::{Action, oracle_recipients};
 use crate::sim::event::EventKind;
 use crate::sim::history::{Annotation, History, HistoryPoint};
+use crate::sim::local::Local;
 use std::fmt::Write;
 
 /// The history up to the present state, after these set-up lines, as a scenario that replays to the same fingerprint.
@@ -286,6 +287,10 @@ pub fn statement(
         Action::Set { option, value } => {
             Statement::Set { option: Word::new(option), value: Word::new(value) }
         }
+        Action::SetLocal(setting) => {
+            let (option, value) = local(cluster, setting);
+            Statement::SetLocal(option, Word::new(value))
+        }
         Action::Clock(node, rate) => {
             Statement::SetClock { node: name(node), rate: Rate::of(*rate)? }
         }
@@ -318,6 +323,18 @@ fn admin(cluster: &Cluster, request: &AdminRequest, started: &[String]) -> State
             Statement::Reconfigure(voters.iter().map(|node| name(&node)).collect())
         }
         AdminRequest::Transfer(server) => Statement::Transfer(name(server)),
+    }
+}
+
+/// The option and the value of a local setting.
+pub fn local(cluster: &Cluster, local: &Local) -> (LocalOption, String) {
+    let name = |node: &NodeId| Word::new(cluster.name(*node));
+    match local {
+        Local::Latency(from, to, delay) => {
+            (LocalOption::Latency(links(cluster, &[(*from, *to)]).remove(0)), display_range(delay))
+        }
+        Local::Disk(node, length) => (LocalOption::Disk(name(node)), length.to_string()),
+        Local::Region(node, region) => (LocalOption::Region(name(node)), region.name().to_string()),
     }
 }
 

@@ -2,12 +2,14 @@
 
 use super::InvariantStatus;
 use crate::protocol::cluster::NodeId;
+use crate::protocol::command::Operation;
 use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::word::unknown;
 use crate::sim::history::History;
 use crate::sim::linearize::{self, Verdict};
+use crate::sim::load;
 use crate::sim::observer::PROPERTIES;
 use crate::sim::world::World;
 use crate::sim::world::queries::GLOBALS;
@@ -54,7 +56,12 @@ impl Context {
 
     /// The verdict on whether the clients' record is linearizable, within so many configurations for each key.
     pub fn linearizable(&self, budget: u64) -> Verdict {
-        linearize::check(&self.world().clients().calls(), budget)
+        let mut calls = self.world().clients().calls();
+        // The writes of a load are not in the record, so nothing can be said of reads that see them.
+        let sees_load =
+            |read: &Operation| matches!(read, Operation::Get { key } if key == load::KEY);
+        calls.retain(|call| self.world().load().sent == 0 || !sees_load(&call.operation));
+        linearize::check(&calls, budget)
     }
 }
 

@@ -19,6 +19,9 @@ use crate::sim::event::Event;
 /// The cost of opening a branch or going to one, in steps: a world is copied, and steps are done once more.
 const MOVE_TO_A_LINE: u64 = 100;
 
+/// The cost of a command, in steps: every log keeps it.
+const COMMAND: u64 = 4;
+
 impl Session {
     /// Carries out one statement.
     pub(super) fn dispatch(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
@@ -67,6 +70,11 @@ impl Session {
                 world.check(&action).map_err(|message| value.error(message))?;
                 vec![action]
             }
+            Statement::SetLocal(option, value) => resolve::locals(world.cluster(), option, value)?
+                .into_iter()
+                .map(Action::SetLocal)
+                .collect(),
+            Statement::Experiment(..) => return Err(Diagnostic::invalid(setup::AN_EXPERIMENT)),
             Statement::SetClock { node: whose, rate } => {
                 vec![Action::Clock(node(world.cluster(), whose)?, rate.get())]
             }
@@ -234,10 +242,11 @@ impl Session {
     /// Carries out the next event, or the next recorded step.
     pub(super) fn advance(&mut self) -> Result<bool, Diagnostic> {
         self.spend_on_event()?;
-        match self.context.history.step() {
-            Some(event) => self.after_event(&event).map(|()| true),
-            None => Ok(false),
-        }
+        let sent = self.world().load().sent;
+        let Some(event) = self.context.history.step() else { return Ok(false) };
+        self.after_event(&event)?;
+        // One event of a load can bring thousands of commands.
+        self.spend((self.world().load().sent - sent) * COMMAND).map(|()| true)
     }
 
     /// Makes `cited` mean what this event cited, and checks the goals and the watchers.

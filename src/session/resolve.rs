@@ -4,12 +4,14 @@ use crate::catalog::SERVICES;
 use crate::protocol::cluster::{ClientId, Cluster, NodeId};
 use crate::protocol::command::Operation;
 use crate::protocol::profile::Workload;
+use crate::protocol::time::parse_range;
 use crate::scenario::command::{CommandText, texts};
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::phrase::{Link, LinkEnd, Selector};
+use crate::scenario::phrase::{Link, LinkEnd, LocalOption, Selector};
 use crate::scenario::statement::{KUBECTL, RECIPE, Statement};
 use crate::scenario::word::{Word, unknown};
 use crate::sim::event::MessageLabel;
+use crate::sim::local::{Local, Region};
 use crate::sim::network::{CLIENT_KINDS, CLIENT_NETWORK, Endpoint};
 use crate::sim::world::World;
 
@@ -152,6 +154,31 @@ pub fn of_link(cluster: &Cluster, link: &Link) -> Result<Vec<(NodeId, NodeId)>, 
         return Err(Diagnostic::impossible(format!("{link} joins no two nodes{which}")));
     }
     Ok(directions)
+}
+
+/// The settings that a line makes for one link or one node.
+pub fn locals(
+    cluster: &Cluster,
+    option: &LocalOption,
+    value: &Word,
+) -> Result<Vec<Local>, Diagnostic> {
+    let wrong = |message: String| value.error(message);
+    Ok(match option {
+        LocalOption::Latency(link) => {
+            let delay = parse_range(&value.text).map_err(wrong)?;
+            let directions = of_link(cluster, link)?;
+            directions.iter().map(|(from, to)| Local::Latency(*from, *to, delay.clone())).collect()
+        }
+        LocalOption::Disk(whose) => {
+            vec![Local::Disk(node(cluster, whose)?, value.text.parse().map_err(wrong)?)]
+        }
+        LocalOption::Region(whose) => {
+            let names: Vec<&str> = Region::all().map(Region::name).collect();
+            let region = Region::all().find(|it| it.name() == value.text);
+            let region = region.ok_or_else(|| wrong(unknown("region", &value.text, &names)))?;
+            vec![Local::Region(node(cluster, whose)?, region)]
+        }
+    })
 }
 
 /// The directions from and to a node. A member stays within reach of clients that have no network.

@@ -53,6 +53,8 @@ pub struct Scene {
     pub is_fenced: bool,
     /// What is true now, in at most eight words.
     pub headline: String,
+    /// How fast clients are answered, where there is a load or disks take time.
+    pub speed: Option<String>,
     /// What the headline counts.
     pub count: Option<Count>,
     /// The members and whom the leader counts, where members change; before there is a leader, whom a candidate does.
@@ -168,6 +170,8 @@ pub struct NodeScene {
     pub part: Option<&'static MemberRole>,
     /// The program that it runs, if it is no member.
     pub program: Option<&'static Program>,
+    /// Its region, or else the disk that is set for it alone.
+    pub local: Option<String>,
     /// True if it runs.
     pub up: bool,
     /// True if its process is paused.
@@ -352,11 +356,23 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
         is_fenced: world.cluster().has_programs()
             && world.settings().is_on(&recipe::resource::FENCING),
         headline: fill(says, &claim.facts),
+        speed: speed(world),
         count: claim.count,
         ballots,
         lower_ballots,
         broken: world.breaches().iter().map(|breach| breach.invariant).collect(),
     }
+}
+
+fn speed(world: &World) -> Option<String> {
+    if world.load().is_on() {
+        return world.speed_headline().map(|(says, claim)| fill(says, &claim.facts));
+    }
+    let is_timed = world.sync_time(world.leader()?) > Micros::ZERO
+        && !world.network_manual()
+        && !world.cluster().has_programs();
+    let latency = world.meter().latency().filter(|it| is_timed && *it > Micros::ZERO)?;
+    Some(format!("Last answer: {}", latency.in_millis()))
 }
 
 fn node_scene(world: &World, node: NodeId) -> NodeScene {
@@ -366,7 +382,10 @@ fn node_scene(world: &World, node: NodeId) -> NodeScene {
         let (name, is_extension) = (timer.name, timer.is_extension);
         Some(TimerScene { is_extension, name, due: pending.due, length: pending.length })
     });
+    let region = world.locals().region(node).map(|it| it.title().to_string());
+    let disk = world.locals().disk(node).map(|it| format!("disk: {}", it.in_millis()));
     NodeScene {
+        local: region.or(disk),
         name: world.cluster().name(node).to_string(),
         part: world.cluster().role(node),
         program: world.cluster().program(node),

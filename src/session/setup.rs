@@ -2,7 +2,7 @@
 
 use super::Session;
 use super::facts::unknown_among;
-use super::resolve::node;
+use super::resolve::{locals, node};
 use crate::catalog::{SERVICES, find_protocol};
 use crate::protocol::Given;
 use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
@@ -15,10 +15,15 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{self, GivenValue, Members};
 use crate::scenario::statement::{MACHINE, MAP, Place, Scenario, Statement};
 use crate::scenario::word::{Mode, Switch, Word, did_you_mean, unknown};
-use crate::sim::network;
+use crate::sim::local::Locals;
 use crate::sim::world::{Breach, Setup, World, check_setting};
+use crate::sim::{load, network};
 use litemap::LiteMap;
 use std::fmt::Write;
+
+/// The error of a line that asks for many runs.
+pub const AN_EXPERIMENT: &str =
+    "this is an experiment: quorarium measure runs it, and #/speed shows it";
 
 /// A variable of a disk and its value, as a line gives them.
 type Gift = (Word, GivenValue);
@@ -48,6 +53,7 @@ impl Session {
         let parsed = ParsedSetup::read(protocol, all, scenario)?;
         setup.seed = parsed.seed;
         setup.options = parsed.options;
+        setup.locals = parsed.locals;
         setup.rules_off = parsed.rules_off;
         setup.clocks = parsed.clocks;
         setup.timers_manual = parsed.timers_manual;
@@ -170,6 +176,7 @@ struct ParsedSetup<'s> {
     settings: Settings,
     /// Options in the order of their lines.
     options: Vec<(String, String)>,
+    locals: Locals,
     /// Rules that are off when the first move comes.
     rules_off: Vec<&'static Rule>,
     timers_manual: bool,
@@ -193,9 +200,8 @@ impl<'s> ParsedSetup<'s> {
             kind,
             cluster,
             seed: 1,
-            settings: Settings::new(
-                network::OPTIONS.iter().copied().chain(kind.profile().all_options()),
-            ),
+            settings: network::settings(kind.profile()),
+            locals: Locals::default(),
             options: Vec::new(),
             rules_off: Vec::new(),
             timers_manual: false,
@@ -222,6 +228,12 @@ impl<'s> ParsedSetup<'s> {
                     .map_err(|message| value.error(message))?;
                 self.options.push((option.text.clone(), value.text.clone()));
             }
+            Statement::SetLocal(option, value) => {
+                for local in locals(&self.cluster, option, value)? {
+                    self.locals.set(local);
+                }
+            }
+            Statement::Experiment(..) => return Err(Diagnostic::invalid(AN_EXPERIMENT)),
             Statement::SetClock { node: whose, rate } => {
                 self.clocks.insert(node(&self.cluster, whose)?, rate.get());
             }
@@ -315,6 +327,11 @@ pub fn check_option<'c>(
     let names: Vec<&str> = options.map(|spec| spec.name).collect();
     if names.contains(&option.text.as_str()) {
         return Ok(());
+    }
+    if load::OPTIONS.iter().any(|known| known.name == option.text) {
+        return Err(
+            option.error(format!("{option} is for raft, multi-paxos and zab, with the map"))
+        );
     }
     let meant = did_you_mean(&option.text, [&names[..], &[MACHINE]].concat());
     Err(option.error(format!("unknown option \"{option}\"{meant}")))

@@ -101,6 +101,7 @@ impl Component for App {
             Route::Embed { name, query } => embed::page(name, query),
             Route::Compare { script: name, query }
             | Route::Learn { lesson: name, query }
+            | Route::Speed { name, query }
             | Route::Studio { name, query } => self.fetched_place(name, query),
             Route::Notes => self.fetched_place("", ""),
             Route::Unknown(_) => Html::default(),
@@ -143,6 +144,7 @@ impl App {
     fn fetched_place(&self, name: &str, query: &str) -> Html {
         match self.chunk().map(|came| came.brings) {
             Some(Brings::Place(draw)) => draw(&self.page, name, query),
+            Some(Brings::Speed(speed)) => (speed.page)(name, query),
             Some(Brings::Present(presents)) => (presents.notes)(),
             _ => Html::default(),
         }
@@ -199,6 +201,7 @@ pub async fn fetch(route: &Route) -> Result<Option<(Chunk, Came)>, Missing> {
 fn chunk(route: &Route) -> Option<Chunk> {
     match route {
         Route::Compare { .. } => Some(Chunk::Compare),
+        Route::Speed { .. } => Some(Chunk::Speed),
         Route::Learn { .. } => Some(Chunk::Learn),
         Route::Embed { name, .. } if is_lesson(name) => Some(Chunk::Learn),
         Route::Studio { .. } => Some(Chunk::Studio),
@@ -227,6 +230,7 @@ fn title(route: &Route) -> &'static str {
     match route {
         Route::Home => "Quorarium",
         Route::Compare { .. } => "Compare",
+        Route::Speed { .. } => "Speed",
         Route::Learn { .. } => "Lessons",
         Route::Embed { .. } | Route::Studio { .. } | Route::Notes => "Quorarium",
         Route::Lab { .. } | Route::Unknown(_) => wanted(route).map_or("", |entry| entry.title),
@@ -241,6 +245,7 @@ fn wanted(route: &Route) -> Option<&'static ProtocolEntry> {
         Route::Embed { name, .. } => find_protocol(name.split('/').next().unwrap_or_default()),
         Route::Compare { .. }
         | Route::Learn { .. }
+        | Route::Speed { .. }
         | Route::Studio { .. }
         | Route::Notes
         | Route::Unknown(_) => None,

@@ -29,6 +29,8 @@ pub enum Brings {
     Place(fn(&Page, &str, &str) -> Html),
     /// The presenter.
     Present(Presents),
+    /// The experiments.
+    Speed(super::speed::Speed),
 }
 
 /// A chunk that has come.
@@ -85,6 +87,8 @@ chunks! {
     Present present = "", Brings::Present(super::present::PRESENTS);
     /// The comparisons.
     Compare compare = super::compare::STYLE, Brings::Place(super::compare::page);
+    /// The experiments.
+    Speed speed = super::speed::STYLE, Brings::Speed(super::speed::SPEED);
     /// The embed studio.
     Studio studio = super::studio::STYLE, Brings::Place(super::studio::page);
 }

@@ -11,6 +11,7 @@ use super::page::Page;
 use super::widgets::header::brand;
 use super::widgets::icon::{self, icon};
 use crate::catalog;
+use crate::lesson::course::lessons;
 use crate::presets;
 use crate::protocol::headline::capitalised;
 use crate::protocols::ProtocolEntry;
@@ -58,6 +59,7 @@ impl LabHost for Hero {
                         <a href="#/learn">{ "Lessons" }</a>
                         <a href="#/lab/raft">{ "Labs" }</a>
                         <a href="#/compare">{ "Compare" }</a>
+                        <a href="#/speed">{ "Speed" }</a>
                     </nav>
                     <span class="grow" />
                     <button type="button" class="btn ask" aria-label="What if the leader dies? Search (/)" data-do="sheet search">
@@ -142,6 +144,7 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
                 <ul class="cards">
                     { for catalog::entries().map(lab) }
                     { card("#/compare".to_string(), COLUMNS, "Compare", "One script and one seed, run by several protocols on one clock.") }
+                    { card("#/speed".to_string(), PLOT, "Speed", "Where 3 ms go: dots from real runs, beside the formula.") }
                 </ul>
             </section>
             <ul class="quarter" aria-label="Only here">
@@ -152,19 +155,22 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
             </ul>
             <ul class="quarter tools" aria-label="Tools">
                 { way("#/studio", "Put it into your docs", "A line of HTML") }
-                { way("#/learn", "Teach with it", "37 lessons, six hours; P presents any of them") }
+                { way("#/learn", "Teach with it", &format!("{} lessons; P presents any of them", lessons().count())) }
             </ul>
         </main>
     }
 }
 
 /// A question or a claim that leads to a place.
-fn way(address: &'static str, says: &'static str, place: &'static str) -> Html {
+fn way(address: &'static str, says: &'static str, place: &str) -> Html {
     html! { <li><a href={address}><b>{ says }</b><span>{ place }{ icon(icon::ONWARD) }</span></a></li> }
 }
 
 /// Two columns side by side.
 const COLUMNS: &str = "M9 11h15v32H9zM30 11h15v32H30zM9 19h15M30 27h15";
+
+/// Two axes and a line.
+const PLOT: &str = "M10 11v32h35M16 36l9-12h7l11-11";
 
 fn lab(entry: &ProtocolEntry) -> Html {
     let picture = match entry.leads {

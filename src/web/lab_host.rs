@@ -78,6 +78,8 @@ pub struct Lecture {
     pub questions: Vec<LectureQuestion>,
     /// The goals of the blocks that were reached.
     pub goals: Vec<String>,
+    /// Their buttons, each with its words and its action.
+    pub buttons: Vec<(String, String)>,
     /// The lecturer's notes.
     pub notes: Vec<String>,
     /// The next stop of the lesson.

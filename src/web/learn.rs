@@ -3,6 +3,7 @@
 
 mod article;
 mod course;
+mod experiment;
 mod lecture;
 mod lesson;
 mod storage;

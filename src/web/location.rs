@@ -21,12 +21,15 @@ pub fn is_embed() -> bool {
 
 /// Opens an address of the page, from its `#` on; from an embed one that leads out of it in a window of its own.
 pub fn visit(address: &str) {
-    let _ = match is_embed() && !address.starts_with("#/embed/") {
-        true => {
-            window().open_with_url_and_target_and_features(address, "_blank", "noopener").map(drop)
-        }
-        false => window().location().set_hash(address),
-    };
+    match is_embed() && !address.starts_with("#/embed/") {
+        true => open_beside(address),
+        false => drop(window().location().set_hash(address)),
+    }
+}
+
+/// Opens an address of the page in a window of its own.
+pub fn open_beside(address: &str) {
+    let _ = window().open_with_url_and_target_and_features(address, "_blank", "noopener");
 }
 
 /// Goes to an address without a trace in the browser's history.

@@ -22,6 +22,13 @@ pub enum Route {
         /// The part after the `?`.
         query: String,
     },
+    /// An experiment, or the page of all.
+    Speed {
+        /// Its name; empty for all.
+        name: String,
+        /// The part after the `?`.
+        query: String,
+    },
     /// A part of a lesson, or the list of lessons.
     Learn {
         /// The lesson's name, and after a `/` the number of the part; empty for the list.
@@ -70,6 +77,9 @@ impl Route {
             }
             ["embed", _, ..] => {
                 Route::Embed { name: parts[1..].join("/"), query: query.to_string() }
+            }
+            ["speed"] | ["speed", _] => {
+                Route::Speed { name: parts[1..].join("/"), query: query.to_string() }
             }
             ["studio", ..] => {
                 Route::Studio { name: parts[1..].join("/"), query: query.to_string() }

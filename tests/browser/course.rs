@@ -29,7 +29,10 @@ const STEPS_MAX: usize = 400;
 const OFFERED_MAX: usize = 10;
 
 /// The lessons in which "Show me" is never needed.
-const BY_HAND: [&str; 8] = [
+const BY_HAND: [&str; 11] = [
+    "where-3-ms-go",
+    "batch-and-pipeline",
+    "how-many-nodes",
     "mp-slots",
     "mp-gaps",
     "mp-two-leaders",
@@ -246,8 +249,10 @@ impl Learner {
             let open = player.goals().filter(|(_, goal)| !goal.is_reached);
             open.map(|(block, goal)| (block, goal.task.solution.clone())).collect()
         };
-        for (_, solution) in goals(player) {
-            for (_, line) in statements(&solution) {
+        for (block, solution) in goals(player) {
+            let lines = self.press_buttons(page, player, block, &solution, session).await?;
+            player.update_goals(session);
+            for line in lines {
                 let is_open = player.pending() == Pending::Goals;
                 let delivers = player.delivers();
                 if !is_open || !self.does(page, line, session, delivers).await? {
@@ -272,6 +277,39 @@ impl Learner {
         page.until("the goals", "!document.querySelector('.goals li:not(.done)')").await?;
         player.show_solution(*last, session).expect("a solution");
         Ok(())
+    }
+
+    /// Presses the buttons of a goal with whose statements its solution begins; the lines that are left.
+    async fn press_buttons<'a>(
+        self,
+        page: &Page,
+        player: &Player,
+        block: usize,
+        solution: &'a str,
+        session: &mut Session,
+    ) -> WebDriverResult<Vec<&'a str>> {
+        let ShownBlock::Goal(goal) = &player.seen()[block] else { unreachable!() };
+        let buttons: Vec<Vec<&str>> = goal
+            .task
+            .buttons
+            .iter()
+            .map(|(_, moves)| statements(moves).map(|it| it.1).collect())
+            .collect();
+        let mut lines: Vec<&str> = statements(solution).map(|it| it.1).collect();
+        while let Some(place) = buttons.iter().position(|moves| lines.starts_with(moves)) {
+            let button = format!("[data-do=\"guide press {block} {place}\"]");
+            match self {
+                Learner::Typing => {
+                    page.tab_to(&button).await?;
+                    page.keys(Key::Enter + "").await?;
+                }
+                Learner::Tapping => page.tap(&button, 1).await?,
+            }
+            for line in lines.drain(..buttons[place].len()) {
+                session.perform(&parse_statement(line).expect("a statement")).expect("a deed");
+            }
+        }
+        Ok(lines)
     }
 
     /// Does what a line of a solution says, on the page and to the session; false if that is not to be done by hand. Where

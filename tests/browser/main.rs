@@ -36,6 +36,7 @@ mod present;
 mod recall;
 mod sharing;
 mod single_file;
+mod speed;
 mod start_page;
 mod studio;
 mod style_leaks;

@@ -47,6 +47,9 @@ fn one_file_is_the_whole_page() {
         page.query(By::Css(".rule [data-do^=source]")).first().await?.click().await?;
         let source = "document.querySelector('pre.source')?.textContent.includes('fn ')";
         page.until("our source", source).await?;
+        page.open("#/speed").await?;
+        page.until("the runs", "document.body.textContent.includes('32,000')").await?;
+        page.is_on_its_own().await?;
         page.open("#/compare/one-command").await?;
         page.query(By::Css(".run")).first().await?;
         page.is_on_its_own().await

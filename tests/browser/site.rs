@@ -75,6 +75,25 @@ pub fn book() -> &'static str {
     })
 }
 
+/// The address of the page as it is built with one more file among the experiments.
+pub fn with_experiment(name: &str, text: &str) -> String {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("one-more");
+    let files = folder.join("experiments");
+    copy(&built_page(), &folder)
+        .and_then(|()| copy(&root().join("experiments"), &files))
+        .and_then(|()| fs::write(files.join(name), text))
+        .expect("a copy");
+    let mut list = Command::new(env!("CARGO_BIN_EXE_quorarium"));
+    assert!(
+        list.arg("list-experiments")
+            .arg(&files)
+            .arg(files.join("list.bin"))
+            .status()
+            .is_ok_and(|it| it.success())
+    );
+    served(folder, FOLDER)
+}
+
 fn copy(from: &Path, to: &Path) -> std::io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {

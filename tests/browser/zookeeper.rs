@@ -5,14 +5,6 @@ use thirtyfour::prelude::*;
 use crate::harness::Browser;
 use crate::page::Page;
 
-async fn sees(page: &Page, selector: &str, text: &str) -> WebDriverResult<()> {
-    page.until(
-        text,
-        &format!("document.querySelector('{selector}')?.textContent.includes('{text}')"),
-    )
-    .await
-}
-
 /// Presses c1, and a button in its panel.
 async fn tell_c1(page: &Page, statement: &str) -> WebDriverResult<()> {
     page.query(By::Css(".stage [data-key=node-3]")).first().await?.click().await?;
@@ -32,7 +24,7 @@ fn events_are_counted_with_and_without_the_herd() {
             .await?;
             tell_c1(page, "recipe c1 release").await?;
             page.change("do settle").await?;
-            sees(page, ".woken", events).await?;
+            page.sees(".woken", events).await?;
             println!("{scenario}: {events}");
         }
         page.assert_no_console_errors().await
@@ -45,12 +37,12 @@ fn a_paused_holder_is_yellow_on_both_services() {
     browser.run(async |page| {
         for lab in ["zookeeper?scenario=five-clients", "etcd?scenario=lock"] {
             page.open(&format!("#/lab/{lab}")).await?;
-            sees(page, ".lab", "c1 holds the lock.").await?;
+            page.sees(".lab", "c1 holds the lock.").await?;
             assert_eq!(page.count(".differs").await?, 0);
             tell_c1(page, "pause c1").await?;
             page.change("do run 1500ms").await?;
-            sees(page, ".lab", "Two believe they hold the lock.").await?;
-            sees(page, ".recipe [aria-current]", "I hold the lock.").await?;
+            page.sees(".lab", "Two believe they hold the lock.").await?;
+            page.sees(".recipe [aria-current]", "I hold the lock.").await?;
             assert_eq!(page.count(".differs").await?, 1);
             assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
         }

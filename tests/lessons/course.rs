@@ -44,6 +44,9 @@ const NEEDED: &[&str] = &[
     "zookeeper-recipes",
     "zookeeper-fencing",
     "three-answers",
+    "where-3-ms-go",
+    "batch-and-pipeline",
+    "how-many-nodes",
 ];
 
 #[test]

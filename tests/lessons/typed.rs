@@ -35,7 +35,9 @@ fn prose(block: &Block) -> Vec<&Text> {
         Block::Remember(lines) => lines.iter().collect(),
         Block::Do(task) => task.hints.iter().chain([&task.goal]).collect(),
         Block::Shows(shown) => shown.iter().map(|(_, says)| says).collect(),
-        Block::Scenario(_) | Block::Compare(_) | Block::Quorums => Vec::new(),
+        Block::Scenario(_) | Block::Compare(_) | Block::Experiment(_) | Block::Quorums => {
+            Vec::new()
+        }
     }
 }
 

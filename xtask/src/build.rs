@@ -162,6 +162,16 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
         .generate_output()
         .context("wasm-bindgen could not bind the program")?;
     let mut script = output.js().to_owned();
+    if profile == Profile::Release {
+        // The name of each import ends in a hash, which does not compress, and stands in both files. A number does as well.
+        for (number, import) in output.wasm_mut().imports.iter_mut().enumerate() {
+            let key = format!("{}: ", import.name);
+            if import.name.starts_with("__wbg_") && script.contains(&key) {
+                import.name = number.to_string();
+                script = script.replace(&key, &format!("{number}: "));
+            }
+        }
+    }
     let wasm = dist.write_hashed(bin, "wasm", &output.wasm_mut().emit_wasm())?;
     if !output.snippets().values().all(Vec::is_empty) {
         bail!("a script stands in the Rust sources: give it a file, as src/web/files.js is one");
@@ -181,14 +191,19 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
     let (js, later) = (format!("{bin}-{both:016x}.js"), format!("later-{both:016x}.js"));
     dist.write(&js, slim(&relinked(&script, LOADER, &later)).as_bytes())?;
     dist.write(&later, slim(&loader.replace("{{main}}", &format!("./{js}"))).as_bytes())?;
-    let boot = include_str!("boot.js").replace("{{js}}", &js).replace("{{wasm}}", &wasm);
-    let boot = dist.write_hashed("boot", "js", slim(&boot).as_bytes())?;
+    let mut starter = |name: &str, script: &str| {
+        let script = script.replace("{{js}}", &js).replace("{{wasm}}", &wasm);
+        dist.write_hashed(name, "js", slim(&script).as_bytes())
+    };
+    let boot = starter("boot", include_str!("boot.js"))?;
+    let worker = starter("worker", include_str!("worker.js"))?;
     preloads.extend([js, later]);
     let preload = |name: &String| format!("<link rel=\"modulepreload\" href=\"./{name}\">\n");
     // The preloads save a round trip each: the browser need not read the boot script to know of them. That script runs
     // when the styles before it are here, and before anything is seen.
     Ok(format!(
         "{}<link rel=\"preload\" href=\"./{wasm}\" as=\"fetch\" type=\"application/wasm\" crossorigin>\n\
+         <meta name=\"worker\" content=\"./{worker}\">\n\
          <script src=\"./{boot}\"></script>",
         preloads.iter().map(preload).collect::<String>()
     ))

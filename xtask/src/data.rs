@@ -1,4 +1,4 @@
-//! What the page fetches beside its program: the lessons, and what our source says of every rule.
+//! What the page fetches beside its program: the lessons, the experiments, and what our source says of every rule.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -14,6 +14,9 @@ use crate::rule_source;
 pub fn write(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     let mut written = write_sources(project, folder)?;
     written.extend(write_lessons(project, folder)?);
+    let experiments = write_into(folder, "experiments/list.bin", &[])?;
+    run(project.quorarium().args(["list-experiments", "experiments"]).arg(&experiments))?;
+    written.push(experiments);
     Ok(written)
 }
 

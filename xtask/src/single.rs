@@ -66,6 +66,8 @@ impl Inlined {
             // A file in the page needs no early fetch, and the policy is another one.
             ("link", Some("modulepreload" | "preload"), _) => {}
             ("meta", _, Some("Content-Security-Policy")) => {}
+            // A page from a disk may start no worker.
+            ("meta", ..) if tag.get("name") == Some("worker") => {}
             ("link", Some("stylesheet"), _) => self.style(dist, href)?,
             ("link", Some("icon"), _) => {
                 self.policy.push("img-src data:".to_owned());

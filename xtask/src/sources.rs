@@ -7,12 +7,13 @@ use std::path::Path;
 use std::time::SystemTime;
 
 /// Files and folders of the workspace that a change of the page can come from.
-const SOURCES: [&str; 9] = [
+const SOURCES: [&str; 10] = [
     "engine",
     "src",
     "static",
     "scenarios",
     "lessons",
+    "experiments",
     "xtask",
     "index.html",
     "Cargo.toml",

@@ -44,6 +44,10 @@ pub enum OptionKind {
         /// The shortest that may be drawn.
         least: Micros,
     },
+    /// A length of at most a second, to a nanosecond.
+    Nanos,
+    /// So many a second.
+    Rate,
     /// A share in percent, to a tenth.
     Share,
     /// One of these words.
@@ -68,6 +72,10 @@ pub enum OptionValue {
     Share(u16),
     /// A word, by its place among those allowed.
     Word(&'static str),
+    /// A length in nanoseconds.
+    Nanos(u64),
+    /// So many a second.
+    Rate(u64),
 }
 
 impl OptionSpec {
@@ -105,6 +113,13 @@ impl OptionSpec {
                 self.check_length(text, *range.start(), least)?;
                 Ok(OptionValue::Range(range))
             }
+            OptionKind::Nanos => parse_nanos(text).map(OptionValue::Nanos).ok_or_else(|| {
+                format!("\"{name}\" is a duration of at most 1s, such as 22.6us, not \"{text}\"")
+            }),
+            OptionKind::Rate => match text.strip_suffix("/s").map(str::parse) {
+                Some(Ok(rate @ ..=1_000_000)) => Ok(OptionValue::Rate(rate)),
+                _ => Err(format!("\"{name}\" is from 0/s to 1000000/s, not \"{text}\"")),
+            },
             OptionKind::Share => parse_share(text).map(OptionValue::Share).ok_or_else(|| {
                 format!("\"{name}\" is a share from 0% to 100%, such as 5% or 0.5%, not \"{text}\"")
             }),
@@ -131,6 +146,15 @@ impl OptionSpec {
     }
 }
 
+fn parse_nanos(text: &str) -> Option<u64> {
+    let nanos = match text.strip_suffix("us") {
+        // Nanoseconds are to microseconds what these are to milliseconds.
+        Some(number) => format!("{number}ms").parse::<Micros>().ok()?.0,
+        None => text.parse::<Micros>().ok()?.0 * 1_000,
+    };
+    (nanos <= 1_000_000_000).then_some(nanos)
+}
+
 fn parse_share(text: &str) -> Option<u16> {
     let number = text.strip_suffix('%')?;
     let (whole, tenth) = number.split_once('.').unwrap_or((number, "0"));
@@ -153,6 +177,13 @@ impl fmt::Display for OptionValue {
             OptionValue::Share(share) if share % 10 == 0 => write!(f, "{}%", share / 10),
             OptionValue::Share(share) => write!(f, "{}.{}%", share / 10, share % 10),
             OptionValue::Word(word) => f.write_str(word),
+            OptionValue::Nanos(nanos) => match (nanos / 1_000, nanos % 1_000) {
+                (micros, 0) => Micros(micros).fmt(f),
+                (micros, rest) => {
+                    write!(f, "{micros}.{}us", format!("{rest:03}").trim_end_matches('0'))
+                }
+            },
+            OptionValue::Rate(rate) => write!(f, "{rate}/s"),
         }
     }
 }
@@ -199,10 +230,12 @@ impl Settings {
         matches!(self.get(option), OptionValue::Switch(true))
     }
 
-    /// A whole number.
+    /// A whole number, also of nanoseconds or a second.
     pub fn count(&self, option: &'static OptionSpec) -> u64 {
         match self.get(option) {
-            OptionValue::Count(count) => *count,
+            OptionValue::Count(count) | OptionValue::Nanos(count) | OptionValue::Rate(count) => {
+                *count
+            }
             _ => unreachable!("{} is no count", option.name),
         }
     }

@@ -17,6 +17,12 @@ impl Micros {
         Micros(millis * 1_000)
     }
 
+    /// As prose has it, to a hundredth: "1.5 ms".
+    pub fn in_millis(self) -> String {
+        let number = format!("{}.{:02}", self.0 / 1_000, self.0 % 1_000 / 10);
+        format!("{} ms", number.trim_end_matches('0').trim_end_matches('.'))
+    }
+
     /// The later instant minus the earlier one, and zero if they are the other way round.
     pub fn saturating_sub(self, earlier: Micros) -> Micros {
         Micros(self.0.saturating_sub(earlier.0))

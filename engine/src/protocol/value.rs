@@ -15,6 +15,14 @@ pub fn parse_counter(text: &str, what: &str) -> Result<u64, String> {
     })
 }
 
+/// A number as prose has it: 85,333.
+pub fn grouped(number: u64) -> String {
+    match number {
+        ..1_000 => number.to_string(),
+        _ => format!("{},{:03}", grouped(number / 1_000), number % 1_000),
+    }
+}
+
 /// The value of a variable, free of any protocol's types.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Value {
@@ -50,6 +58,17 @@ impl Value {
                     _ => Value::Word(text.to_string()),
                 },
             },
+        }
+    }
+
+    /// As text, and of a long list only the end.
+    pub fn abridged(&self) -> String {
+        match self {
+            Value::List(items) if items.len() > 100 => {
+                let earlier = items.len() - 12;
+                format!("{earlier} earlier, then {}", Value::List(items[earlier..].to_vec()))
+            }
+            _ => self.to_string(),
         }
     }
 

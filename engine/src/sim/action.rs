@@ -1,5 +1,6 @@
 //! Actions: everything that can be done to a world, as values.
 
+use super::local::Local;
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::Operation;
 use crate::protocol::membership::AdminRequest;
@@ -85,6 +86,8 @@ pub enum Action {
         /// Its value, as text.
         value: String,
     },
+    /// Something is set for one link or one node. No event.
+    SetLocal(Local),
     /// A node's timers run at so many thousandths of the usual speed. No event.
     Clock(NodeId, u32),
     /// A rule is switched on or off. No event.
@@ -127,6 +130,7 @@ impl Action {
         !matches!(
             self,
             Action::Set { .. }
+                | Action::SetLocal(_)
                 | Action::Clock(..)
                 | Action::Rule(..)
                 | Action::TimersManual(_)

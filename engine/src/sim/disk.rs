@@ -23,6 +23,8 @@ pub struct Disk {
 pub struct PendingSync {
     /// The last write that it covers.
     pub write: WriteId,
+    /// The time at which it began.
+    pub began: Micros,
     /// The time at which it ends.
     pub due: Micros,
     /// Its place among all that is scheduled.
@@ -54,13 +56,22 @@ impl Disk {
         self.waiting = Some((write, saved, step));
     }
 
+    /// Lets the writes so far join a sync that began in this very instant: a server takes all that has arrived, and syncs once.
+    pub fn join(&mut self, now: Micros) {
+        if let Some(sync) = self.syncing.as_mut().filter(|sync| sync.began == now)
+            && let Some(last) = self.waiting.take()
+        {
+            (sync.write, sync.saved, sync.written_in) = last;
+        }
+    }
+
     /// Starts a sync of the writes so far, unless one is in progress; true if it starts.
-    pub fn begin(&mut self, due: Micros, order: u64) -> bool {
+    pub fn begin(&mut self, began: Micros, due: Micros, order: u64) -> bool {
         if self.syncing.is_some() {
             return false;
         }
         let Some((write, saved, written_in)) = self.waiting.take() else { return false };
-        self.syncing = Some(PendingSync { write, due, order, written_in, saved });
+        self.syncing = Some(PendingSync { write, began, due, order, written_in, saved });
         true
     }
 

@@ -1,10 +1,12 @@
 //! The network: the options for its faults, packets, cut links, and connections that break as a whole.
 
+use super::load;
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::{Operation, Reply};
 use crate::protocol::digest::Digest;
 use crate::protocol::erased::AnyMessage;
 use crate::protocol::options::{MIN_TIMER, OptionKind, OptionSpec, Settings};
+use crate::protocol::profile::Profile;
 use crate::protocol::time::Micros;
 use litemap::LiteMap;
 use std::hash::Hash;
@@ -63,6 +65,12 @@ pub static CLIENT_RETRY: OptionSpec = OptionSpec {
 /// The world's own options, in the order in which they are shown.
 pub static OPTIONS: &[&OptionSpec] =
     &[&LATENCY, &LOSS, &DUPLICATE, &ORDER, &DISK, &CLIENT_NETWORK, &CLIENT_RETRY];
+
+/// Every option of a cluster of this protocol, at its default.
+pub fn settings(profile: &'static Profile) -> Settings {
+    let of_load = if load::suits(profile) { load::OPTIONS } else { &[] };
+    Settings::new(OPTIONS.iter().chain(of_load).copied().chain(profile.all_options()))
+}
 
 /// The world's options, read once when one of them is set.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -200,7 +208,9 @@ pub struct Packet {
     pub due: Micros,
     /// Its place among all that is scheduled: ties in time go by this number.
     pub order: u64,
-    /// The step in which its sender made it; it left later if it had to wait for the disk.
+    /// The step in which its sender made it.
+    pub made_in: u64,
+    /// The step in which it left: a later one if it had to wait for the disk.
     pub sent_in: u64,
     /// The network will lose it on its way.
     pub doomed: bool,

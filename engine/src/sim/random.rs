@@ -20,6 +20,8 @@ pub enum Source {
     Duplicate(u16, u16),
     /// The lengths of a node's timers.
     Timer(u16),
+    /// The times between the writes of an open loop.
+    Load,
 }
 
 impl Source {
@@ -29,6 +31,7 @@ impl Source {
             Source::Loss(from, to) => (2, from, to),
             Source::Duplicate(from, to) => (3, from, to),
             Source::Timer(node) => (4, node, 0),
+            Source::Load => (5, 0, 0),
         };
         kind << 32 | u64::from(a) << 16 | u64::from(b)
     }
@@ -84,6 +87,27 @@ impl Streams {
                 let bound = u32::try_from(span / 1_000).unwrap_or(u32::MAX);
                 *range.start() + Micros(u64::from(self.below(source, bound)) * 1_000)
             }
+        }
+    }
+
+    /// A number from the exponential distribution with this mean, of at most 32 bits.
+    ///
+    /// A logarithm is not the same on all machines; von Neumann's method (1951) only compares. A falling run that begins
+    /// with x has an odd length with the chance e^-x, and each run of even length adds a whole mean.
+    pub fn exponential(&mut self, source: Source, mean: u64) -> u64 {
+        let mut whole = 0;
+        loop {
+            let first = self.word(source);
+            let (mut last, mut is_odd) = (first, true);
+            while let next = self.word(source)
+                && next < last
+            {
+                (last, is_odd) = (next, !is_odd);
+            }
+            if is_odd {
+                return whole + ((u64::from(first) * mean) >> 32);
+            }
+            whole += mean;
         }
     }
 

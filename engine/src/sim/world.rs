@@ -7,6 +7,7 @@ mod effects;
 mod node_view;
 mod preconditions;
 pub mod queries;
+mod requests;
 mod scheduler;
 
 pub use connections::check_setting;
@@ -15,6 +16,8 @@ use super::action::Action;
 use super::client::Clients;
 use super::disk::Disk;
 use super::event::{Cause, Event, EventKind, MessageLabel};
+use super::load::{self, Load, Meter, Ticket};
+use super::local::Locals;
 use super::network::{self, Body, CLIENT_KINDS, Endpoint, Links, NetworkOptions, Packet};
 use super::observer::Observer;
 use super::random::{Source, Streams};
@@ -50,6 +53,8 @@ pub struct Setup {
     pub seed: u32,
     /// Options that differ from their defaults, as written.
     pub options: Vec<(String, String)>,
+    /// Settings of single links and nodes.
+    pub locals: Locals,
     /// Rules that are off from the start.
     pub rules_off: Vec<&'static Rule>,
     /// The speeds of nodes' timers, in thousandths, where they are not 1000.
@@ -76,6 +81,7 @@ impl Setup {
             components: Vec::new(),
             seed: 1,
             options: Vec::new(),
+            locals: Locals::default(),
             rules_off: Vec::new(),
             clocks: LiteMap::new(),
             disks: LiteMap::new(),
@@ -122,6 +128,16 @@ struct UnsentMessage {
     made_in: u64,
 }
 
+/// A client's command that waits for the processor.
+#[derive(Clone, Debug)]
+struct QueuedRequest {
+    request: Request,
+    /// The time at which the work on it ends, in nanoseconds.
+    done: u64,
+    /// The step in which it arrived.
+    came_in: u64,
+}
+
 /// A node's computer: the process, and what surrounds it.
 #[derive(Clone, Debug)]
 pub struct Host {
@@ -142,6 +158,7 @@ pub struct Host {
     /// The instant at which its clock got that speed, and what it showed then.
     clock_set: (Micros, Micros),
     held: Vec<UnsentMessage>,
+    queue: VecDeque<QueuedRequest>,
     /// The status of its process after the last event; none while it is down.
     status: Option<NodeStatus>,
     /// For each variable, in the order of inspection: its digest, and the step that last wrote it.
@@ -162,6 +179,7 @@ pub struct World {
     protocol: &'static dyn AnyProtocol,
     environment: Rc<Environment>,
     options: NetworkOptions,
+    locals: Locals,
     timers_manual: bool,
     network_manual: bool,
     now: Micros,
@@ -176,6 +194,10 @@ pub struct World {
     in_flight: Vec<Packet>,
     links: Links,
     clients: Clients,
+    load: Load,
+    meter: Meter,
+    /// The last commands of the clients outside the load, until they are answered.
+    tickets: LiteMap<ClientId, Ticket>,
     streams: Streams,
     ghost: AnyGhost,
     observer: Observer,
@@ -196,6 +218,8 @@ struct Scratch {
     inputs: VecDeque<(NodeId, Input)>,
     changed: Vec<NodeId>,
     committed_before: usize,
+    /// The clients of the load that were answered.
+    answered: usize,
     /// What an operator asked for was refused.
     is_refused: bool,
     /// Messages lost while leaving; gathered only while somebody looks.
@@ -213,8 +237,7 @@ impl World {
     /// The state after set-up: every node has started from its disk.
     pub fn new(setup: &Setup) -> Result<Self, String> {
         let protocol = setup.protocol;
-        let mut settings =
-            Settings::new(network::OPTIONS.iter().copied().chain(protocol.profile().all_options()));
+        let mut settings = network::settings(protocol.profile());
         if protocol.profile().transport == Transport::Connection {
             settings.set(network::ORDER.name, "fifo")?;
         }
@@ -239,6 +262,7 @@ impl World {
                 rules_off: setup.rules_off.clone(),
             }),
             options,
+            locals: setup.locals.clone(),
             timers_manual: setup.timers_manual,
             network_manual: setup.network_manual,
             now: Micros::ZERO,
@@ -250,6 +274,9 @@ impl World {
             in_flight: Vec::new(),
             links: Links::default(),
             clients: Clients::default(),
+            load: Load::default(),
+            meter: Meter::default(),
+            tickets: LiteMap::new(),
             streams: Streams::new(setup.seed),
             ghost: protocol.empty_ghost(),
             observer: Observer::default(),
@@ -258,6 +285,7 @@ impl World {
             breaches: Vec::new(),
             scratch: Scratch::default(),
         };
+        world.configure_load();
         for (node, rate) in setup.clocks.iter() {
             world.hosts[node.index()].clock = *rate;
         }
@@ -294,9 +322,15 @@ impl Host {
             clock: 1000,
             clock_set: (Micros::ZERO, Micros::ZERO),
             held: Vec::new(),
+            queue: VecDeque::new(),
             status: None,
             variables: Vec::new(),
         }
+    }
+
+    /// The time at which the processor is through with the next command.
+    fn work_due(&self) -> Option<Micros> {
+        self.queue.front().map(|next| Micros(next.done.div_ceil(1_000)))
     }
 
     /// Sets or stops a timer.

@@ -7,6 +7,7 @@ use super::super::{Block, Choice, Detail, Do, Part, Predict, has_cluster};
 use super::{BlockLines, PartLines, from_toml, lines};
 use crate::catalog;
 use crate::compare::{COMPARISONS, find_comparison};
+use crate::experiment::Experiment;
 use crate::protocol::digest::Digest;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -45,6 +46,9 @@ struct DoText {
     focus: Vec<String>,
     #[serde(default)]
     delivers: bool,
+    #[serde(default)]
+    buttons: Vec<(String, Spanned<String>)>,
+    reading: Option<Spanned<String>>,
 }
 
 fn nothing() -> Spanned<String> {
@@ -122,8 +126,17 @@ impl Reader<'_> {
 
     /// A fenced block, and the line before its statements.
     fn fence(&mut self, word: &str, text: &str, line: u32, is_first: bool) -> Option<(Block, u32)> {
-        const WORDS: [&str; 9] = [
-            "scenario", "predict", "do", "compare", "note", "remember", "shows", "quorums", "text",
+        const WORDS: [&str; 10] = [
+            "scenario",
+            "predict",
+            "do",
+            "compare",
+            "experiment",
+            "note",
+            "remember",
+            "shows",
+            "quorums",
+            "text",
         ];
         match word {
             "scenario" => {
@@ -149,20 +162,7 @@ impl Reader<'_> {
                 notes.iter().for_each(|(line, prose)| self.proof_read(prose, *line));
                 Some((Block::Note(notes.into_iter().map(|(_, prose)| prose).collect()), line))
             }
-            "remember" => {
-                let said = (line + 1..).zip(text.lines()).filter(|(_, it)| !it.trim().is_empty());
-                let mut lines: Vec<Text> = Vec::new();
-                for (at, it) in said {
-                    if it.chars().count() > CARD {
-                        self.complain(at, format!("this is for a card: at most {CARD} characters"));
-                    }
-                    lines.push(self.text(it, at));
-                }
-                if lines.len() != 3 {
-                    self.complain(line, "what a lesson leaves behind is three lines");
-                }
-                Some((Block::Remember(lines), line))
-            }
+            "remember" => Some((self.remember(text, line), line)),
             "compare" => {
                 let name = text.trim();
                 if find_comparison(name).is_none() {
@@ -172,6 +172,12 @@ impl Reader<'_> {
                     self.complain(line + 1, message);
                 }
                 Some((Block::Compare(name.to_string()), line))
+            }
+            "experiment" => {
+                if let Err(error) = Experiment::open(text) {
+                    self.wrong.push(Diagnostic { line: line + error.line, ..error });
+                }
+                Some((Block::Experiment(text.to_string()), line))
             }
             "shows" => match from_toml::<BTreeMap<Spanned<Detail>, String>>(text, line + 1) {
                 Ok(read) => {
@@ -206,6 +212,21 @@ impl Reader<'_> {
                 None
             }
         }
+    }
+
+    fn remember(&mut self, text: &str, line: u32) -> Block {
+        let said = (line + 1..).zip(text.lines()).filter(|(_, it)| !it.trim().is_empty());
+        let mut lines: Vec<Text> = Vec::new();
+        for (at, it) in said {
+            if it.chars().count() > CARD {
+                self.complain(at, format!("this is for a card: at most {CARD} characters"));
+            }
+            lines.push(self.text(it, at));
+        }
+        if lines.len() != 3 {
+            self.complain(line, "what a lesson leaves behind is three lines");
+        }
+        Block::Remember(lines)
     }
 
     fn scenario(&mut self, text: &str, line: u32, is_first: bool) {
@@ -298,6 +319,13 @@ impl Reader<'_> {
             .iter()
             .map(|hint| self.text(hint.get_ref(), at(hint.span())))
             .collect();
+        for (_, moves) in &read.buttons {
+            self.moves(moves.get_ref(), before_statements(moves, text, line));
+        }
+        let buttons =
+            read.buttons.into_iter().map(|(says, moves)| (says, moves.into_inner())).collect();
+        let reading =
+            read.reading.map(|it| self.text(it.get_ref(), at(it.span()))).unwrap_or_default();
         let task = Do {
             goal,
             check: read.check.into_inner(),
@@ -306,6 +334,8 @@ impl Reader<'_> {
             solution: read.solution.into_inner(),
             focus: read.focus,
             delivers: read.delivers,
+            buttons,
+            reading,
         };
         (Block::Do(task), before)
     }

@@ -1,10 +1,11 @@
 //! The text of a lesson's part: its bar, its prose, questions and goals.
 
+use super::experiment::Experiment;
 use super::lesson::LessonPart;
 use crate::catalog::find_protocol;
 use crate::lesson::course::{lessons, place};
 use crate::lesson::player::{Goal, Outcome, Pending, Question, ShownBlock};
-use crate::lesson::prose::{Inline, LinkTarget, Prose, Text};
+use crate::lesson::prose::{Inline, LinkTarget, Prose, Text, filled};
 use crate::lesson::{Block, Detail, Part as Page};
 use crate::protocols::ProtocolEntry;
 use crate::web::action::UiAction;
@@ -89,6 +90,9 @@ impl LessonPart {
             let drawn = match seen {
                 ShownBlock::Plain(Block::Prose(prose)) => self.prose(at, prose, act),
                 ShownBlock::Plain(Block::Compare(name)) => compare(name),
+                ShownBlock::Plain(Block::Experiment(text)) => {
+                    html! { <Experiment text={text.clone()} /> }
+                }
                 ShownBlock::Plain(Block::Remember(lines)) => html! {
                     <section class="keep" aria-label="In three lines">
                         <h2>{ "In three lines" }</h2>
@@ -106,7 +110,7 @@ impl LessonPart {
                 ShownBlock::Question(question) => {
                     self.question(at, question, state.playback.is_replaying(), act)
                 }
-                ShownBlock::Goal(_) if Some(at) == first_goal => self.goals(&goals, act),
+                ShownBlock::Goal(_) if Some(at) == first_goal => self.goals(&goals, state, act),
                 ShownBlock::Goal(_) => return Html::default(),
             };
             html! { <>{ drawn }{ self.opened(at, &now.opened) }</> }
@@ -329,7 +333,7 @@ impl LessonPart {
         }
     }
 
-    fn goals(&self, goals: &[(usize, &Goal)], act: &Callback<UiAction>) -> Html {
+    fn goals(&self, goals: &[(usize, &Goal)], state: &LabState, act: &Callback<UiAction>) -> Html {
         let goal = |(at, goal): &(usize, &Goal)| {
             let at = *at;
             let class = if goal.is_reached { "done" } else { "" };
@@ -343,6 +347,16 @@ impl LessonPart {
                             <span class="sr">{ if goal.is_reached { " (reached)" } else { " (open)" } }</span>
                         </span>
                     </div>
+                    if !goal.task.buttons.is_empty() {
+                        <div class="tries">
+                            { for goal.task.buttons.iter().enumerate().map(|(place, (says, moves))| html! {
+                                <button type="button" class={classes!("btn", is_set(moves, state).then_some("on"))} data-do={format!("guide press {at} {place}")}>{ says }</button>
+                            }) }
+                        </div>
+                    }
+                    if !goal.task.reading.is_empty() {
+                        <p class="tried" role="status">{ self.text(at, &filled(&goal.task.reading, state.run.session().facts(), &mut Vec::new()), act) }</p>
+                    }
                     { for goal.task.hints.iter().take(if goal.is_reached { 0 } else { goal.hints }).enumerate().map(|(place, hint)| html! {
                         <div class="hint">
                             <b>{ icon(BULB) }{ format!("Hint {} of {}", place + 1, goal.task.hints.len()) }</b>
@@ -381,6 +395,19 @@ impl LessonPart {
             </section>
         }
     }
+}
+
+/// True if the option that these statements set last has that value now.
+fn is_set(moves: &str, state: &LabState) -> bool {
+    let last = moves.lines().rev().find_map(|line| line.strip_prefix("set ")?.split_once(' '));
+    last.is_some_and(|(name, text)| {
+        state
+            .run
+            .session()
+            .options()
+            .iter()
+            .any(|(option, value)| option.name == name && option.parse(text).as_ref() == Ok(value))
+    })
 }
 
 /// The button that goes on with the moves that wait.

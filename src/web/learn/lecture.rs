@@ -21,7 +21,13 @@ impl LessonPart {
             ShownBlock::Question(question) => Some(asked(block, question)),
             _ => None,
         });
+        let buttons = player.goals().flat_map(|(block, goal)| {
+            goal.task.buttons.iter().enumerate().map(move |(place, (says, _))| {
+                (says.clone(), format!("guide press {block} {place}"))
+            })
+        });
         Lecture {
+            buttons: buttons.collect(),
             title: page.map(|page| page.title.clone()).unwrap_or_default(),
             place: format!("{}, {}", self.lesson.title, self.place().to_ascii_lowercase()),
             questions: questions.collect(),

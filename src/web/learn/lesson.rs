@@ -2,6 +2,7 @@
 
 use super::{order, storage};
 use crate::lesson::course::{lessons, place};
+use crate::lesson::player::statements;
 use crate::lesson::player::{Pending, Player, ShownBlock};
 use crate::lesson::progress::Progress;
 use crate::lesson::prose::{LinkTarget, resolve_target};
@@ -205,6 +206,18 @@ impl LessonPart {
                 now.problem = shown.err().map(|wrong| wrong.error.message).unwrap_or_default();
                 let goals = now.player.goals_from().unwrap_or(from);
                 state.replay_from(goals);
+            }
+            "press" => {
+                let moves = rest.split_once(' ').and_then(|(block, button)| {
+                    let (_, goal) = now.player.goals().find(|(at, _)| block.parse() == Ok(*at))?;
+                    goal.task.buttons.get(button.parse::<usize>().ok()?)
+                });
+                for (_, line) in moves.iter().flat_map(|(_, moves)| statements(moves)) {
+                    state.apply(UiAction::Statement(line.to_string()));
+                    if !state.refusal.is_empty() {
+                        break;
+                    }
+                }
             }
             "look" => {
                 let found = resolve_target(rest, &state.run.session().scene());

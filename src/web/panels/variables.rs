@@ -58,7 +58,7 @@ impl Variables {
     /// A variable, which is explained when it is pressed; a value that the present step changed stands beside the old
     /// one.
     fn row(&self, variable: &NodeVariable, target: Target) -> Html {
-        let value = variable.value.to_string();
+        let value = variable.value.abridged();
         let mut before = self.before.iter().flat_map(|node| &node.variables);
         let was = before.find(|it| it.name == variable.name);
         // A crash and a restart write all variables, most of them as they were.
@@ -69,7 +69,7 @@ impl Variables {
                 <dt><button type="button" title="Why?">{ variable.name }</button></dt>
                 <dd>
                     if is_new {
-                        if let Some(was) = was { <s class="was">{ was.value.to_string() }</s>{ " " } }
+                        if let Some(was) = was { <s class="was">{ was.value.abridged() }</s>{ " " } }
                         <mark class="chg">{ value }</mark>
                     } else {
                         { value }

@@ -42,6 +42,11 @@ pub fn page(
                 { memo(Code { address: address() }) }
             </header>
             <section class="stagebox" aria-label="Stage">{ parts.picture() }</section>
+            if let Some(lecture) = lecture.filter(|it| !it.buttons.is_empty()) {
+                <p class="offers">
+                    { for lecture.buttons.iter().map(|(says, action)| html! { <button type="button" class="btn" data-do={action.clone()}>{ says }</button> }) }
+                </p>
+            }
             { band(state.run.step(), state.run.shown.last_step) }
             { parts.notices() }
             { parts.panel() }

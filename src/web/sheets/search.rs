@@ -72,7 +72,9 @@ fn found(state: &LabState) -> Html {
         let address = format!("#/lab/{}?scenario={}", preset.protocol, preset.name);
         way(address, &preset.title(), &preset.about())
     });
-    let places: Vec<Html> = labs.chain(presets).collect();
+    let speed = finds(&query, "speed performance latency throughput benchmark experiment regions");
+    let speed = speed.then(|| way("#/speed".to_string(), "Speed", "Experiments"));
+    let places: Vec<Html> = labs.chain(speed).chain(presets).collect();
     let terms: Vec<_> = TERMS.iter().filter(|(name, _)| finds(&query, name)).collect();
     let index = &state.sharing.search;
     let events: Vec<_> = index.lines.iter().filter(|(_, says)| has(says)).collect();

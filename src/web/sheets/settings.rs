@@ -25,6 +25,7 @@ pub fn settings(state: &LabState) -> Html {
             { manual("network", "Messages wait to be told", state.run.shown.scene.network_manual) }
             { manual("timers", "Timers wait to be told", state.run.shown.scene.timers_manual) }
             { for session.options().iter().map(|(choice, setting)| option(choice, setting, session.default_of(choice))) }
+            { locals(state) }
             <h3>{ "Rules" }</h3>
             <p class="dim">{ "A rule that is off is not followed by any node. What breaks then is named." }</p>
             { for session.rules().iter().filter(|(rule, _)| rule.can_be_off()).map(|(it, on)| rule(it, *on)) }
@@ -60,6 +61,25 @@ fn cluster(state: &LabState) -> Html {
                 }) }
             </label>
         </div>
+    }
+}
+
+/// What differs for one link or one node, and a field for more.
+fn locals(state: &LabState) -> Html {
+    let field = |label: String, action: String, value: String| {
+        let field = memo(Field { deed: Some(action), value, is_code: true, ..Field::default() });
+        html! { <label><span>{ label }</span>{ field }</label> }
+    };
+    let known = state.run.session().local_options().into_iter();
+    html! {
+        <>
+            <h3>{ "One link or one node" }</h3>
+            <p class="dim">{ "For example: latency A-B 46ms, disk B 5ms, or region B east-us." }</p>
+            <div class="locals">
+                { field("set".to_string(), "do set {}".to_string(), String::new()) }
+                { for known.map(|(option, value)| field(option.to_string(), format!("do set {option} {{}}"), value)) }
+            </div>
+        </>
     }
 }
 

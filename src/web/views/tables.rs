@@ -135,7 +135,7 @@ fn variables(scene: &Scene, before: Option<&Scene>) -> Table {
             let was = before.and_then(|before| of(before.nodes.get(place)?));
             let is_written = scene.step > 0 && found.written_in == scene.step;
             let is_new = is_written && was.is_none_or(|was| was.value != found.value);
-            Cell { is_new, ..plain(found.value.to_string()) }
+            Cell { is_new, ..plain(found.value.abridged()) }
         };
         let cells = scene
             .nodes

@@ -28,7 +28,7 @@ pub const EMBED_CAP: u64 = 3 * 1024;
 const EMBED: &str = "embed.js";
 
 /// The places in `dist/` of the files that the page fetches when they are first needed.
-pub const LATER: [&str; 3] = ["later/", SOURCES, "lessons/"];
+pub const LATER: [&str; 4] = ["later/", SOURCES, "lessons/", "experiments/"];
 
 /// The place of our source of each protocol's rules, a file for each.
 const SOURCES: &str = "sources/";

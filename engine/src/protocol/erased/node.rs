@@ -28,6 +28,8 @@ pub enum Input {
     Timer(usize),
     /// A client's request arrives.
     Request(Request),
+    /// Requests arrive together.
+    Requests(Vec<Request>),
     /// The node is told to propose a value.
     Propose(Proposal),
     /// The oracle says who leads.
@@ -120,6 +122,7 @@ pub(super) fn handle<P: Protocol>(node: &mut dyn AnyNode, input: Input, step: &m
         Input::Message { from, letter } => node.on_message(from, letter.open(), &mut out),
         Input::Timer(place) => node.on_timer(P::Timer::ALL[place], &mut out),
         Input::Request(request) => node.on_request(request, &mut out),
+        Input::Requests(requests) => node.on_requests(requests, &mut out),
         Input::Propose(proposal) => node.on_propose(proposal, &mut out),
         Input::Elect(leader) => node.on_elect(leader, &mut out),
         Input::Admin(request) => node.on_admin_request(&request, &mut out),

@@ -158,7 +158,7 @@ impl Raft {
         self.role = Role::Leader(Progress {
             next_index,
             match_index,
-            in_flight: vec![None; size],
+            in_flight: vec![Vec::new(); size],
             probing: NodeSet::EMPTY,
             maybe_wiped: NodeSet::EMPTY,
             sent_snapshot: vec![None; size],

@@ -122,13 +122,13 @@ impl Raft {
         let Role::Leader(progress) = &mut self.role else { return };
         progress.next_index.resize(size, next);
         progress.match_index.resize(size, 0);
-        progress.in_flight.resize(size, None);
+        progress.in_flight.resize(size, Vec::new());
         progress.sent_snapshot.resize(size, None);
         progress.reads.resize(size);
         for server in new.iter() {
             let place = server.index();
             (progress.next_index[place], progress.match_index[place]) = (next, 0);
-            (progress.in_flight[place], progress.sent_snapshot[place]) = (None, None);
+            (progress.in_flight[place], progress.sent_snapshot[place]) = (Vec::new(), None);
             progress.probing.remove(server);
         }
     }

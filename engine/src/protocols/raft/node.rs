@@ -104,11 +104,11 @@ impl Role {
 pub(super) struct Progress {
     pub next_index: Vec<u64>,
     pub match_index: Vec<u64>,
-    /// The end of the last AppendEntries that a follower has not answered. An answer to an older one leaves it as it
-    /// is, so that each answer brings at most one more message.
-    pub in_flight: Vec<Option<u64>>,
-    /// Followers that have refused, until what they lack fits into one message: they get one at a time, also with
-    /// pipelining. Otherwise each of many refusals would be answered by many messages.
+    /// The ends of the AppendEntries that a follower has not answered, in order: one, or with pipelining as many as the
+    /// window has room for. An answer to an older one leaves them as they are, so that it starts no second stream.
+    pub in_flight: Vec<Vec<u64>>,
+    /// Followers that have refused, until they take what they were sent next, or lack no more than one message: they get one
+    /// at a time, also with pipelining. Otherwise each of many refusals would be answered by many messages.
     pub probing: NodeSet,
     /// Followers that have refused entries which they had confirmed. If they refuse them again when asked again, they
     /// have lost them.
@@ -359,6 +359,14 @@ impl Protocol for Raft {
             return;
         }
         self.append_command(request.command(), out);
+    }
+
+    fn on_requests(&mut self, requests: Vec<Request>, out: &mut Outbox<Self>) {
+        let takes = matches!(&self.role, Role::Leader(progress) if progress.transfer.is_none());
+        if takes && requests.len() > 1 && !requests.iter().any(|it| it.operation.is_read()) {
+            return self.append_batch(&requests, out);
+        }
+        requests.into_iter().for_each(|request| self.on_request(request, out));
     }
 
     fn on_admin_request(&mut self, request: &AdminRequest, out: &mut Outbox<Self>) {

@@ -44,6 +44,13 @@ pub static PIPELINE: OptionSpec = OptionSpec {
     default: "off",
     description: "Whether the leader sends new entries before the last ones are answered.",
 };
+/// The depth of the pipeline; TiKV has 256, etcd 512, CockroachDB 128.
+pub static WINDOW: OptionSpec = OptionSpec {
+    name: "window",
+    kind: OptionKind::Count { least: 1, most: 10_000 },
+    default: "256",
+    description: "With pipelining, the most AppendEntries that a follower may owe an answer for.",
+};
 /// A leader's AppendEntries that do not wait for its own disk (dissertation, §10.2.1).
 pub static PARALLEL_DISK: OptionSpec = OptionSpec {
     name: "parallel-disk",
@@ -110,6 +117,7 @@ pub static SNAPSHOT_RECORDS: OptionSpec = OptionSpec {
 
 /// All options of the extensions.
 pub static EXTENSIONS: &[&OptionSpec] = &[
+    &WINDOW,
     &PRE_VOTE,
     &CHECK_QUORUM,
     &READS,

@@ -10,13 +10,20 @@ use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Origin};
 use crate::protocol::digest::Extension;
 use crate::protocol::fact::{Places, facts};
-use crate::protocol::outbox::{Effect, Outbox, When};
+use crate::protocol::outbox::{Effect, Outbox, Request, When};
 use crate::protocols::quorum::reached_by;
 
 impl Progress {
     /// True if a follower gets new entries before it has answered for the last ones.
     fn is_streaming(&self, follower: NodeId, out: &Outbox<Raft>) -> bool {
         out.is_on(&PIPELINE) && !self.probing.contains(follower)
+    }
+
+    /// True if a follower owes so few answers that it may be sent new entries.
+    fn has_room(&self, follower: NodeId, out: &Outbox<Raft>) -> bool {
+        let window =
+            if self.is_streaming(follower, out) { out.settings().count(&WINDOW) } else { 1 };
+        (self.in_flight[follower.index()].len() as u64) < window
     }
 }
 
@@ -27,6 +34,20 @@ impl Raft {
         let index = self.append(command, out);
         out.note_broadcast(Origin { epoch: term, counter: index });
         out.cite(&APPEND_COMMAND, facts![command = text, index, term]);
+        for peer in self.peers() {
+            self.send_missing(peer, out);
+        }
+    }
+
+    /// The same for commands that came together: none is sent before all are in the log.
+    pub(super) fn append_batch(&mut self, requests: &[Request], out: &mut Outbox<Self>) {
+        let first = self.stable.log.last_index() + 1;
+        for request in requests {
+            let index = self.append(request.command(), out);
+            out.note_broadcast(Origin { epoch: self.stable.current_term, counter: index });
+        }
+        let places = Places("index", first, self.stable.log.last_index());
+        out.cite(&APPEND_BATCH, facts![count = requests.len(), places]);
         for peer in self.peers() {
             self.send_missing(peer, out);
         }
@@ -72,42 +93,31 @@ impl Raft {
     /// Sends AppendEntries to everybody, even if the last one was not answered.
     pub(super) fn broadcast_append(&mut self, out: &mut Outbox<Self>) {
         for peer in self.peers() {
-            self.send_append(peer, out);
-            self.send_on_in_pipeline(peer, out);
+            let Role::Leader(progress) = &self.role else { return };
+            let (next, batch) = (progress.next_index[peer.index()], out.settings().count(&BATCH));
+            let most = match progress.in_flight[peer.index()].last() {
+                // The unanswered batch is repeated as it was, and a full pipeline gets no more.
+                Some(end) if *end >= next => batch.min(end + 1 - next),
+                _ if progress.is_streaming(peer, out) && !progress.has_room(peer, out) => 0,
+                _ => batch,
+            };
+            self.send_at_most(most, peer, out);
+            self.send_missing(peer, out);
         }
     }
 
-    /// Sends a follower the entries that it misses, unless it owes an answer. True if something was sent.
+    /// Sends a follower the entries that it misses, as far as its window has room. True if something was sent.
     pub(super) fn send_missing(&mut self, peer: NodeId, out: &mut Outbox<Self>) -> bool {
-        let last = self.stable.log.last_index();
-        let is_member = self.config().members().contains(peer);
-        let Role::Leader(progress) = &self.role else { return false };
-        if progress.next_index[peer.index()] > last || !is_member {
-            return false;
-        }
-        if progress.is_streaming(peer, out) {
-            self.send_on_in_pipeline(peer, out);
-        } else if progress.in_flight[peer.index()].is_some() {
-            return false;
-        } else {
-            self.send_append(peer, out);
-        }
-        true
-    }
-
-    /// With pipelining, sends all batches at once.
-    fn send_on_in_pipeline(&mut self, peer: NodeId, out: &mut Outbox<Self>) {
-        let last = self.stable.log.last_index();
+        let mut has_sent = false;
         while let Role::Leader(progress) = &self.role
-            && progress.is_streaming(peer, out)
-            && progress.next_index[peer.index()] <= last
+            && progress.next_index[peer.index()] <= self.stable.log.last_index()
+            && progress.has_room(peer, out)
+            && self.config().members().contains(peer)
         {
-            self.send_append(peer, out);
+            self.send_at_most(out.settings().count(&BATCH), peer, out);
+            has_sent = true;
         }
-    }
-
-    fn send_append(&mut self, peer: NodeId, out: &mut Outbox<Self>) {
-        self.send_at_most(out.settings().count(&BATCH), peer, out);
+        has_sent
     }
 
     fn send_at_most(&mut self, most: u64, peer: NodeId, out: &mut Outbox<Self>) {
@@ -118,14 +128,20 @@ impl Raft {
             return self.send_snapshot(peer, out);
         }
         let entries = log.from(next, most);
+        let end = next - 1 + entries.len() as u64;
         if progress.is_streaming(peer, out) {
             // Optimistic: a refusal resets it.
-            progress.next_index[peer.index()] += entries.len() as u64;
+            progress.next_index[peer.index()] = end + 1;
+            progress.in_flight[peer.index()].retain(|earlier| *earlier < end);
+        } else {
+            progress.in_flight[peer.index()].clear();
         }
-        progress.in_flight[peer.index()] = Some(next - 1 + entries.len() as u64);
+        progress.in_flight[peer.index()].push(end);
         let prev = Position { term: log.term(next - 1).unwrap_or(0), index: next - 1 };
         let term = self.stable.current_term;
-        let waits = !out.is_on(&PARALLEL_DISK) && out.enforces(&SYNC_BEFORE_REPLY);
+        // Entries that are on the disk do not wait for later ones.
+        let waits =
+            end > self.disk.index && !out.is_on(&PARALLEL_DISK) && out.enforces(&SYNC_BEFORE_REPLY);
         let when = if waits { When::AfterWrite } else { When::Now };
         let (leader_commit, round) = (self.commit_index, Extension(progress.reads.round));
         let message = RaftMessage::AppendEntries { term, prev, entries, leader_commit, round };
@@ -165,13 +181,15 @@ impl Raft {
         let last = self.stable.log.last_index();
         let Role::Leader(progress) = &mut self.role else { return };
         let place = follower.index();
-        progress.in_flight[place] = progress.in_flight[place].filter(|end| *end > vouched);
+        progress.in_flight[place].retain(|end| *end > vouched);
         let holds = if out.enforces(&MATCH_WHAT_WAS_SENT) { vouched } else { last };
         let matches = progress.match_index[place].max(holds);
         progress.match_index[place] = matches;
         progress.next_index[place] = progress.next_index[place].max(matches + 1);
         progress.maybe_wiped.remove(follower);
-        if last.saturating_sub(matches) <= out.settings().count(&BATCH) {
+        if progress.in_flight[place].is_empty()
+            || last.saturating_sub(matches) <= out.settings().count(&BATCH)
+        {
             progress.probing.remove(follower);
         }
         out.cite(&UPDATE_MATCH, facts![follower, matches, vouched, last]);
@@ -197,13 +215,13 @@ impl Raft {
         // A refusal of confirmed entries is older than their confirmation, unless the disk was wiped: then the next one
         // is the same.
         let is_asked_again =
-            progress.maybe_wiped.contains(follower) && progress.in_flight[place].is_some();
+            progress.maybe_wiped.contains(follower) && !progress.in_flight[place].is_empty();
         let is_doubtful = !is_old && hint.index < matches && !is_asked_again;
         if is_doubtful {
             progress.maybe_wiped.insert(follower);
         }
         if !is_old {
-            progress.in_flight[place] = None;
+            progress.in_flight[place].clear();
         }
         if out.enforces(&IGNORE_STALE_REFUSAL) && (is_old || is_doubtful) {
             let rule = if is_old { &IGNORE_STALE_REFUSAL } else { &DOUBT_REFUSAL };

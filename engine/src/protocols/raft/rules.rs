@@ -121,6 +121,11 @@ rules! {
         ["leader, on a command:", "  append it to log", "  send AppendEntries to the others"],
         what "{me} appends {command} at index {index}.",
         why "{me} leads term {term}.";
+    APPEND_BATCH = "append-batch", "Raft thesis §10.2.2", Switch::Fixed,
+        "Commands that arrive together go to the disk in one write, and to each follower in as few messages as hold them.",
+        ["leader, on several commands:", "  append all of them to log", "  send AppendEntries to the others"],
+        what "{me} appends {count} commands, at {places}.",
+        why "They came together, so one sync covers them all.";
     HEARTBEAT = "heartbeat", "Raft §5.2", Switch::Fixed,
         "A leader sends AppendEntries again and again, with what a follower misses or empty, so that no follower loses patience.",
         ["leader, on heartbeat timer:", "  send AppendEntries to all others"],

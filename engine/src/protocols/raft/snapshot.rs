@@ -95,7 +95,7 @@ impl Raft {
         let Role::Leader(progress) = &mut self.role else { return };
         let sent = progress.sent_snapshot[follower.index()].get_or_insert((latest, 0));
         let (snapshot, offset) = sent.clone();
-        progress.in_flight[follower.index()] = Some(snapshot.last.index);
+        progress.in_flight[follower.index()] = vec![snapshot.last.index];
         progress.probing.insert(follower);
         let records = &snapshot.state.records;
         let data: Vec<Record> = records.iter().skip(offset as usize).take(most).cloned().collect();

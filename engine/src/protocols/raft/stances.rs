@@ -26,7 +26,7 @@ pub const STANCES: &[Stance] = &[
     },
     Stance {
         asks: "What does a heartbeat carry?",
-        says: "What the follower misses. With heartbeat-entries off it is empty, as in the paper, and the answer to it brings the entries.",
+        says: "The batch that the follower has not answered, or else what it misses. With heartbeat-entries off it is empty, as in the paper, and the answer to it brings the entries.",
         section: "Raft §5.2",
     },
     Stance {

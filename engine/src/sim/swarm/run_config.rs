@@ -5,7 +5,7 @@
 
 use crate::protocol::cluster::{Cluster, MemberRole};
 use crate::protocol::erased;
-use crate::protocol::options::{OptionKind, OptionSpec, Settings};
+use crate::protocol::options::{OptionKind, OptionSpec};
 use crate::protocol::profile::{Profile, Transport};
 use crate::protocol::service::Program;
 use crate::protocol::time::{Micros, display_range};
@@ -192,8 +192,7 @@ fn cluster(protocol: &dyn erased::AnyProtocol, rng: &mut ChaCha8Rng) -> Cluster 
 }
 
 fn has_oracle(protocol: &dyn erased::AnyProtocol, options: &[(String, String)]) -> bool {
-    let mut settings =
-        Settings::new(network::OPTIONS.iter().copied().chain(protocol.profile().all_options()));
+    let mut settings = network::settings(protocol.profile());
     // An option that there is not is refused when the world begins.
     options.iter().for_each(|(name, value)| drop(settings.set(name, value)));
     protocol.has_oracle(&settings)

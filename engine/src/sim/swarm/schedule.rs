@@ -67,7 +67,7 @@ impl Names {
         let flight = world.in_flight();
         let new = flight.partition_point(|packet| packet.number <= known);
         for packet in &flight[new..] {
-            let made_in = match packet.sent_in {
+            let made_in = match packet.made_in {
                 0 => 0,
                 step => self.steps[step as usize - 1],
             };
@@ -155,7 +155,7 @@ impl Recorder {
         let content = |packet: &Packet| {
             let mut digest = Digest::new();
             packet.body.feed(&mut digest);
-            (packet.from, packet.to, packet.sent_in, digest.finish())
+            (packet.from, packet.to, packet.made_in, digest.finish())
         };
         for pair in flight.windows(2).filter(|pair| pair[0].number > after) {
             let are_equal =

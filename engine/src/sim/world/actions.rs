@@ -20,7 +20,9 @@ impl World {
                 check_setting(self.protocol, &self.environment.rules_off, option, value)?;
                 Rc::make_mut(&mut self.environment).settings.set(option, value)?;
                 self.options = NetworkOptions::new(&self.environment.settings);
+                self.configure_load();
             }
+            Action::SetLocal(local) => self.locals.set(local.clone()),
             Action::Clock(node, thousandths) => self.set_clock(*node, *thousandths),
             Action::Rule(rule, on) => {
                 let off = &mut Rc::make_mut(&mut self.environment).rules_off;
@@ -149,6 +151,7 @@ impl World {
         host.paused = false;
         host.disk.crash();
         host.held.clear();
+        host.queue.clear();
         host.timers.fill(None);
         host.next_timer = None;
         host.machine = KeyValue::default();
@@ -235,6 +238,7 @@ impl World {
             self.begin(EventKind::Request, Some(self.first_to_act(client, to)), Cause::You, true);
         let step = self.steps;
         let sequence = self.clients.ask(client, operation.clone(), to, step);
+        self.tickets.insert(client, self.meter.ask(self.now));
         let service = self.protocol.service();
         self.remark(|cluster| {
             service.and_then(|it| it.told(client, operation)).unwrap_or_else(|| {

@@ -50,7 +50,8 @@ impl World {
             return ("{invariant} is broken.", Claim { facts, count: None });
         }
         let cuts: Vec<(NodeId, NodeId)> = self.links.cuts().collect();
-        self.protocol.headline(&self.ghost, &self.witness(), &cuts)
+        self.speed_headline()
+            .unwrap_or_else(|| self.protocol.headline(&self.ghost, &self.witness(), &cuts))
     }
 
     /// The world as an observer sees it between two events.

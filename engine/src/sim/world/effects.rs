@@ -89,20 +89,22 @@ impl World {
                     }
                     let reply = self.hosts[node.index()].machine.apply(&command, sessions);
                     if let (true, Some(call), Some(reply)) = (answer, command.call(), reply) {
-                        self.reply(node, call.client, call.sequence, reply);
+                        // What is applied is on a majority's disks: its answer does not wait for later writes.
+                        self.reply(node, call.client, call.sequence, reply, When::Now);
                     }
                 }
                 Effect::Read { client, sequence, operation } => {
                     if let Some(reply) = self.hosts[node.index()].machine.read(&operation) {
-                        self.reply(node, client, sequence, reply);
+                        self.reply(node, client, sequence, reply, When::Now);
                     }
                 }
                 // The client is this node itself.
                 Effect::Reply { client, sequence, reply: reply @ Reply::Service(_) } => {
+                    self.meter_reply(client, sequence, &reply);
                     self.clients.hear(client, sequence, &reply, 0, self.steps);
                 }
                 Effect::Reply { client, sequence, reply } => {
-                    self.reply(node, client, sequence, reply)
+                    self.reply(node, client, sequence, reply, When::AfterWrite)
                 }
                 Effect::TakeSnapshot => self.save_state(node),
                 Effect::Restore(state) => {
@@ -129,10 +131,10 @@ impl World {
         self.scratch.inputs.push_front((node, Input::Snapshot(state)));
     }
 
-    fn reply(&mut self, node: NodeId, client: ClientId, sequence: u64, reply: Reply) {
+    fn reply(&mut self, node: NodeId, client: ClientId, sequence: u64, reply: Reply, when: When) {
         let seen = self.observer.position(node);
         let body = Body::Reply { sequence, reply, seen };
-        self.hold_or_send(node, Endpoint::Client(client), body, When::AfterWrite);
+        self.hold_or_send(node, Endpoint::Client(client), body, when);
     }
 
     fn hold_or_send(&mut self, node: NodeId, to: Endpoint, body: Body, when: When) {
@@ -149,10 +151,15 @@ impl World {
     /// Starts a sync of the writes so far, if none is in progress; one that takes no time is complete at once.
     pub(super) fn begin_sync(&mut self, node: NodeId) {
         let order = self.scheduled + 1;
-        let due = self.now + self.options.disk;
-        if self.hosts[node.index()].disk.begin(due, order) {
+        let length = self.sync_time(node);
+        let disk = &mut self.hosts[node.index()].disk;
+        // Where messages wait to be told the clock stands still, and does not say what came together.
+        if !self.network_manual {
+            disk.join(self.now);
+        }
+        if disk.begin(self.now, self.now + length, order) {
             self.scheduled = order;
-            if self.options.disk == Micros::ZERO {
+            if length == Micros::ZERO {
                 self.disk_completes(node);
             }
         }
@@ -216,15 +223,15 @@ impl World {
             self.remark(|cluster| format!("{} does not answer.", cluster.name(to)));
         } else {
             let request = Request { client, sequence, operation, seen };
-            self.scratch.inputs.push_back((to, Input::Request(request)));
+            self.receive(to, vec![request]);
             self.run_inputs();
         }
     }
 
     /// Sends a message: it gets its number, and is in flight or lost at a cut link or on a broken connection.
-    fn send_message(&mut self, from: Endpoint, to: Endpoint, body: Body, sent_in: u64) {
-        if let (Endpoint::Client(client), Body::Reply { sequence, reply, seen }, false) =
-            (to, &body, self.options.client_network)
+    fn send_message(&mut self, from: Endpoint, to: Endpoint, body: Body, made_in: u64) {
+        if let (Endpoint::Client(client), Body::Reply { sequence, reply, seen }) = (to, &body)
+            && (!self.options.client_network || self.load.has(client))
         {
             return self.hear(client, *sequence, reply, *seen);
         }
@@ -255,7 +262,7 @@ impl World {
             return;
         }
         let ends = (from.number(), to.number());
-        let latency = self.streams.length(Source::Latency(ends.0, ends.1), &self.options.latency);
+        let latency = self.streams.length(Source::Latency(ends.0, ends.1), &self.latency(from, to));
         let doomed = !self.network_manual
             && self.streams.happens(Source::Loss(ends.0, ends.1), self.options.loss);
         let packet = Packet {
@@ -266,7 +273,8 @@ impl World {
             sent: self.now,
             due: self.now + latency,
             order: 0,
-            sent_in,
+            made_in,
+            sent_in: self.steps,
             doomed,
         };
         let doubled = !self.network_manual
@@ -283,7 +291,9 @@ impl World {
     pub(super) fn duplicate(&mut self, packet: Packet) {
         self.messages += 1;
         let ends = (packet.from.number(), packet.to.number());
-        let latency = self.streams.length(Source::Duplicate(ends.0, ends.1), &self.options.latency);
+        let latency = self
+            .streams
+            .length(Source::Duplicate(ends.0, ends.1), &self.latency(packet.from, packet.to));
         let (number, sent, due) = (self.messages, self.now, self.now + latency);
         self.count(&packet.body, true);
         self.schedule(Packet { number, sent, due, doomed: false, ..packet });

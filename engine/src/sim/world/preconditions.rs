@@ -128,6 +128,9 @@ impl World {
             Action::Request { .. } if self.protocol.profile().workload != Workload::Requests => {
                 Err(format!("{} has no clients that send commands", self.protocol.profile().title))
             }
+            Action::Request { client, .. } if self.load.has(*client) => {
+                Err(format!("{client} is one of the clients that go on asking: take c1"))
+            }
             Action::Retry { client, .. } if self.clients.get(*client).is_none() => {
                 Err(format!("{client} has sent no command yet"))
             }

@@ -7,6 +7,7 @@ use crate::protocol::membership::Configuration;
 use crate::protocol::options::{OptionSpec, OptionValue};
 use crate::protocol::value::Value;
 use std::hash::{Hash, Hasher};
+use std::ops::RangeInclusive;
 
 /// A variable of a node, as the inspector shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,6 +42,22 @@ impl World {
     /// All options with their present values.
     pub fn settings(&self) -> &Settings {
         &self.environment.settings
+    }
+
+    /// The settings of single links and nodes.
+    pub fn locals(&self) -> &Locals {
+        &self.locals
+    }
+
+    /// The delays from which that of a message is drawn.
+    pub fn latency(&self, from: Endpoint, to: Endpoint) -> RangeInclusive<Micros> {
+        let local = from.node().zip(to.node()).and_then(|(from, to)| self.locals.latency(from, to));
+        local.unwrap_or_else(|| self.options.latency.clone())
+    }
+
+    /// The duration of a node's syncs.
+    pub fn sync_time(&self, node: NodeId) -> Micros {
+        self.locals.disk(node).unwrap_or(self.options.disk)
     }
 
     /// The rules that are off.
@@ -331,6 +348,11 @@ impl World {
                 let waits = self.clients.iter().filter(|(_, client)| client.heard.is_none());
                 Value::List(waits.map(|(client, _)| Value::Word(client.to_string())).collect())
             }
+            "answered" => Value::Number(self.meter.answered as i64),
+            "latency" => self.meter.latency().map_or(Value::None, Value::Duration),
+            "throughput" => {
+                self.meter.throughput().map_or(Value::None, |it| Value::Number(it as i64))
+            }
             "time" => Value::Duration(self.now),
             "inFlight" => number(self.in_flight.len()),
             "lost" => Value::Number(self.counts.lost as i64),
@@ -389,12 +411,14 @@ impl World {
             packet.body.feed(&mut digest);
         }
         self.links.hash(&mut digest);
+        self.locals.iter().for_each(|local| local.hash(&mut digest));
         for client in self.clients.iter() {
             client.hash(&mut digest);
         }
         let extensions = self.protocol.profile().extensions;
         let is_unused = |option: &'static OptionSpec, value: &OptionValue| {
-            extensions.contains(&option) && value.to_string() == option.default
+            (extensions.contains(&option) || load::OPTIONS.contains(&option))
+                && value.to_string() == option.default
         };
         for (option, value) in self.settings().iter() {
             if !is_unused(option, value) {
@@ -460,6 +484,9 @@ pub const GLOBALS: &[&str] = &[
     "violated",
     "broken",
     "waiting",
+    "answered",
+    "latency",
+    "throughput",
     "time",
     "inFlight",
     "lost",

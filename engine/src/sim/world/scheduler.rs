@@ -9,7 +9,12 @@ pub(super) enum Due {
     Timer(NodeId, usize),
     Sync(NodeId),
     Retry(ClientId),
+    Work(NodeId),
+    Load(NodeId),
 }
+
+/// Commands come after all else of their instant, so that clients which are answered in it ask together.
+const LAST: u64 = u64::MAX;
 
 /// The most events that are looked at ahead of time.
 const LOOK_AHEAD: usize = 64;
@@ -30,6 +35,8 @@ impl World {
             Due::Timer(node, timer) => self.fire(node, timer, false),
             Due::Sync(node) => self.complete_sync(node, false),
             Due::Retry(client) => self.retry(client, None),
+            Due::Work(node) => self.finish_work(node)?,
+            Due::Load(leader) => self.send_load(leader),
         })
     }
 
@@ -50,6 +57,12 @@ impl World {
                     .filter(|packet| !ahead.is_upkeep(packet))
                     .map(|packet| (packet.sent, packet.due)),
             );
+        }
+        // A sync that takes time is watched like a flight, except below a service.
+        let hosts =
+            self.hosts.iter().filter(|it| it.is_awake() && self.protocol.service().is_none());
+        for sync in hosts.filter_map(|it| it.disk.syncing.as_ref()) {
+            flights.push((sync.began, sync.due));
         }
         (flights, *self.options.latency.start())
     }
@@ -85,6 +98,9 @@ impl World {
             if let Some(sync) = &host.disk.syncing {
                 consider((sync.due, sync.order), Due::Sync(node));
             }
+            if let Some(due) = host.work_due() {
+                consider((due, LAST), Due::Work(node));
+            }
             if !self.timers_manual
                 && let Some((key, timer)) = host.next_timer
             {
@@ -100,6 +116,11 @@ impl World {
                 }
             }
         }
+        if let Some(due) = self.load.due()
+            && let Some(leader) = self.leader().filter(|it| self.host(*it).is_awake())
+        {
+            consider((due.max(self.now), LAST), Due::Load(leader));
+        }
         first
     }
 
@@ -114,7 +135,7 @@ impl World {
         let label = label(&packet);
         let receiver = packet.to.node();
         let down = receiver.is_some_and(|node| self.hosts[node.index()].process.is_none());
-        let cause = Cause::Step(packet.sent_in);
+        let cause = Cause::Step(packet.made_in);
         if down || (packet.doomed && !by_hand) {
             let mut event = self.begin(EventKind::Lose, receiver, cause, by_hand);
             self.counts.lost += 1;
@@ -150,7 +171,7 @@ impl World {
                 Body::Request { sequence, operation, seen },
             ) => {
                 let request = Request { client, sequence, operation, seen };
-                self.scratch.inputs.push_back((node, Input::Request(request)));
+                self.receive(node, vec![request]);
             }
             (Endpoint::Client(client), _, Body::Reply { sequence, reply, seen }) => {
                 self.hear(client, sequence, &reply, seen)
@@ -161,6 +182,10 @@ impl World {
 
     /// A client hears from a node that has applied so many commands.
     pub(super) fn hear(&mut self, client: ClientId, sequence: u64, reply: &Reply, applied: u64) {
+        self.meter_reply(client, sequence, reply);
+        if self.load.has(client) {
+            return;
+        }
         let step = self.steps;
         self.clients.hear(client, sequence, reply, applied, step);
         self.remark(|cluster| match reply {
@@ -280,6 +305,7 @@ impl World {
     /// Closes an event: checks the invariants, updates the ghosts, and puts the step's lists into it.
     pub(super) fn finish(&mut self, mut event: Event) -> Event {
         event.elected = self.settle_step();
+        self.inform_load(&event);
         event.changed = event.node.is_some_and(|node| {
             let variables = &self.hosts[node.index()].variables;
             variables.iter().any(|(_, written_in)| *written_in == event.step)

@@ -1,0 +1,234 @@
+//! The load: clients that go on asking, and the meter of how fast all clients are answered.
+//!
+//! These clients sit beside whoever leads, and write running numbers to the key `w`. They are counted and not
+//! recorded: no list of calls has them. Those that wait ask again when a leader is elected, or after a long silence.
+
+use super::random::{Source, Streams};
+use crate::protocol::cluster::ClientId;
+use crate::protocol::command::Operation;
+use crate::protocol::options::{OptionKind, OptionSpec, Settings};
+use crate::protocol::outbox::Request;
+use crate::protocol::profile::{Profile, Workload};
+use crate::protocol::time::Micros;
+
+/// A closed loop.
+pub static CLIENTS: OptionSpec = OptionSpec {
+    name: "clients",
+    kind: OptionKind::Count { least: 0, most: CLIENTS_MAX },
+    default: "0",
+    description: "How many clients write all the time, each as soon as its last write is answered: a closed loop.",
+};
+/// An open loop.
+pub static RATE: OptionSpec = OptionSpec {
+    name: "rate",
+    kind: OptionKind::Rate,
+    default: "0/s",
+    description: "How many writes come in a second, at random and whatever is answered: an open loop, which takes the place of the closed one.",
+};
+/// The processor's share of a write.
+pub static ENTRY_COST: OptionSpec = OptionSpec {
+    name: "entry-cost",
+    kind: OptionKind::Nanos,
+    default: "0ms",
+    description: "How long a server works on a client's command before it goes into the log; it works on one at a time.",
+};
+
+/// The options of the load.
+pub static OPTIONS: &[&OptionSpec] = &[&CLIENTS, &RATE, &ENTRY_COST];
+
+/// The most writes under way; further ones of an open loop wait until there is room.
+const CLIENTS_MAX: u64 = 10_000;
+
+/// The key that they write.
+pub const KEY: &str = "w";
+
+/// The number of the first of these clients.
+const FIRST: u16 = 10_001;
+
+/// The silence after which they ask again.
+const PATIENCE: Micros = Micros::from_millis(2_000);
+
+/// True if a protocol has a leader that takes commands of the map.
+pub fn suits(profile: &Profile) -> bool {
+    profile.workload == Workload::Requests && profile.roles.len() > 1 && profile.programs.is_empty()
+}
+
+/// The meter's reading when a client asked.
+#[derive(Clone, Copy, Debug)]
+pub struct Ticket {
+    asked_at: Micros,
+    answered: u64,
+}
+
+/// Counts commands and their first answers.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Meter {
+    /// The answers so far.
+    pub answered: u64,
+    /// The sum of the waits for them.
+    pub waited: Micros,
+    /// The command that was answered last, and when.
+    last: Option<(Ticket, Micros)>,
+    /// The answers before that instant, and those in it after which a client has asked again.
+    followed_up: u64,
+}
+
+impl Meter {
+    /// A client begins to wait. Clients that are answered together and ask again each count from their own answer.
+    pub fn ask(&mut self, asked_at: Micros) -> Ticket {
+        let follows_up = self.answered_at() == Some(asked_at) && self.followed_up < self.answered;
+        self.followed_up = if follows_up { self.followed_up + 1 } else { self.answered };
+        Ticket { asked_at, answered: self.followed_up }
+    }
+
+    /// It has its answer.
+    pub fn answer(&mut self, ticket: Ticket, now: Micros) {
+        if self.answered_at() != Some(now) {
+            self.followed_up = self.answered;
+        }
+        self.answered += 1;
+        self.waited += now - ticket.asked_at;
+        self.last = Some((ticket, now));
+    }
+
+    /// The time of the last answer.
+    pub fn answered_at(&self) -> Option<Micros> {
+        self.last.map(|(_, at)| at)
+    }
+
+    /// The wait for the last answer.
+    pub fn latency(&self) -> Option<Micros> {
+        self.last.map(|(ticket, at)| at - ticket.asked_at)
+    }
+
+    /// The answers a second during that wait.
+    pub fn throughput(&self) -> Option<u64> {
+        let (answers, Micros(wait)) = (self.answered - self.last?.0.answered, self.latency()?);
+        (answers * 1_000_000 + wait / 2).checked_div(wait)
+    }
+}
+
+/// The clients that go on asking.
+#[derive(Clone, Debug, Default)]
+pub struct Load {
+    /// The clients of a closed loop.
+    pub clients: u64,
+    /// The writes a second of an open loop.
+    pub rate: u64,
+    /// The work on a command, in nanoseconds.
+    pub entry_cost: u64,
+    /// The writes that were sent, also again; a new one has this as its number.
+    pub sent: u64,
+    /// The step of the last answer or election.
+    pub cause: u64,
+    /// For each client the number of its write, and its ticket; none once it is answered.
+    writes: Vec<Option<(u64, Ticket)>>,
+    /// The places of those that are answered.
+    idle: Vec<usize>,
+    /// The earliest time of the next write, in nanoseconds.
+    next: u64,
+    /// The time at which those that wait ask again.
+    retry_at: Micros,
+}
+
+impl Load {
+    /// Takes over the options as they are now.
+    pub fn configure(&mut self, settings: &Settings, now: Micros) {
+        let rate = settings.count(&RATE);
+        if rate != self.rate {
+            self.next = now.0 * 1_000;
+        }
+        (self.clients, self.rate) = (settings.count(&CLIENTS), rate);
+        self.entry_cost = settings.count(&ENTRY_COST);
+    }
+
+    /// True if clients go on asking.
+    pub fn is_on(&self) -> bool {
+        self.clients > 0 || self.rate > 0
+    }
+
+    /// True if a client is one of these.
+    pub fn has(&self, client: ClientId) -> bool {
+        client.0 >= FIRST && usize::from(client.0 - FIRST) < self.writes.len()
+    }
+
+    /// The number of clients that have ever asked.
+    pub fn size(&self) -> usize {
+        self.writes.len()
+    }
+
+    /// The number of writes without an answer.
+    pub fn under_way(&self) -> u64 {
+        (self.writes.len() - self.idle.len()) as u64
+    }
+
+    fn next_write(&self) -> Option<Micros> {
+        let most = if self.rate > 0 { CLIENTS_MAX } else { self.clients };
+        (self.under_way() < most).then(|| Micros(self.next.div_ceil(1_000)))
+    }
+
+    /// The time from which on some client has something to send.
+    pub fn due(&self) -> Option<Micros> {
+        self.next_write().into_iter().chain((self.under_way() > 0).then_some(self.retry_at)).min()
+    }
+
+    /// A leader is elected, which will not answer for the one before.
+    pub fn follow(&mut self, now: Micros, step: u64) {
+        (self.retry_at, self.cause) = (now, step);
+    }
+
+    /// The writes that are sent again now.
+    pub fn retries(&mut self, now: Micros) -> Vec<Request> {
+        if now < self.retry_at {
+            return Vec::new();
+        }
+        self.retry_at = now + PATIENCE;
+        self.sent += self.under_way();
+        let waiting = self.writes.iter().enumerate();
+        waiting.filter_map(|(place, write)| Some(request(place, (*write)?.0))).collect()
+    }
+
+    /// The writes that are new now.
+    pub fn ask(&mut self, now: Micros, meter: &mut Meter, streams: &mut Streams) -> Vec<Request> {
+        if self.writes.is_empty() {
+            self.next = now.0 * 1_000;
+        }
+        if self.under_way() == 0 {
+            self.retry_at = now + PATIENCE;
+        }
+        let mut requests = Vec::new();
+        while let Some(came) = self.next_write().filter(|came| *came <= now) {
+            // A write of an open loop has waited since it came, also while nobody led.
+            let ticket = meter.ask(if self.rate > 0 { came } else { now });
+            let place = self.idle.pop().unwrap_or(self.writes.len());
+            self.writes.resize(self.writes.len().max(place + 1), None);
+            self.sent += 1;
+            self.writes[place] = Some((self.sent, ticket));
+            requests.push(request(place, self.sent));
+            if let Some(mean) = 1_000_000_000_u64.checked_div(self.rate) {
+                self.next += streams.exponential(Source::Load, mean);
+            }
+        }
+        requests
+    }
+
+    /// One of these clients hears that a write is done; the ticket, unless it knew.
+    pub fn hear(&mut self, client: ClientId, sequence: u64, now: Micros) -> Option<Ticket> {
+        let place = usize::from(client.0 - FIRST);
+        let (_, ticket) = self.writes[place].take_if(|(number, _)| *number == sequence)?;
+        self.idle.push(place);
+        if self.retry_at > now {
+            self.retry_at = now + PATIENCE;
+        }
+        if self.rate == 0 {
+            // Time has to pass also where a write takes none.
+            self.next = now.0.max(ticket.asked_at.0 + 1) * 1_000;
+        }
+        Some(ticket)
+    }
+}
+
+fn request(place: usize, number: u64) -> Request {
+    let operation = Operation::Put { key: KEY.to_string(), value: number.to_string() };
+    Request { client: ClientId(FIRST + place as u16), sequence: number, operation, seen: 0 }
+}

@@ -1,0 +1,124 @@
+//! Commands between a client and the protocol: those of the load, a node's work on each, and the meter.
+
+use super::*;
+use crate::protocol::headline::Claim;
+use crate::protocol::value::{Value, grouped};
+
+/// The longest time for which an answer says how fast the cluster is.
+const FRESH: Micros = Micros::from_millis(300);
+
+impl World {
+    /// The clients that go on asking.
+    pub fn load(&self) -> &Load {
+        &self.load
+    }
+
+    /// The clients of the load and the commands that wait for a processor: each copy of the world has them all.
+    pub fn load_size(&self) -> usize {
+        self.load.size() + self.hosts.iter().map(|host| host.queue.len()).sum::<usize>()
+    }
+
+    /// The meter of all clients.
+    pub fn meter(&self) -> Meter {
+        self.meter
+    }
+
+    pub(super) fn configure_load(&mut self) {
+        if load::suits(self.protocol.profile()) {
+            self.load.configure(&self.environment.settings, self.now);
+        }
+    }
+
+    /// The clients of the load that have something to send do so, all in one event.
+    pub(super) fn send_load(&mut self, leader: NodeId) -> Event {
+        let mut requests = self.load.retries(self.now);
+        let (kind, again) = if requests.is_empty() {
+            requests = self.load.ask(self.now, &mut self.meter, &mut self.streams);
+            (EventKind::Request, "")
+        } else {
+            (EventKind::Retry, " again")
+        };
+        let is_unprompted = kind == EventKind::Request && self.load.rate > 0;
+        let cause = if is_unprompted { 0 } else { self.load.cause };
+        let event = self.begin(kind, Some(leader), Cause::Step(cause), false);
+        self.remark(|cluster| match (requests.len(), cluster.name(leader)) {
+            (1, leader) => format!("A client sends its write{again} to {leader}."),
+            (many, leader) => format!("{many} clients send their writes{again} to {leader}."),
+        });
+        self.receive(leader, requests);
+        self.run_inputs();
+        self.finish(event)
+    }
+
+    /// Commands reach a node. Its protocol gets them together, or each when the work on it is done.
+    pub(super) fn receive(&mut self, node: NodeId, requests: Vec<Request>) {
+        if self.load.entry_cost == 0 {
+            return self.scratch.inputs.push_back((node, Input::Requests(requests)));
+        }
+        let queue = &mut self.hosts[node.index()].queue;
+        let mut done = queue.back().map_or(self.now.0 * 1_000, |last| last.done);
+        for request in requests {
+            done += self.load.entry_cost;
+            queue.push_back(QueuedRequest { request, done, came_in: self.steps });
+        }
+    }
+
+    /// The work on a node's next command is done.
+    pub(super) fn finish_work(&mut self, node: NodeId) -> Option<Event> {
+        let QueuedRequest { request, came_in, .. } = self.hosts[node.index()].queue.pop_front()?;
+        let event = self.begin(EventKind::Request, Some(node), Cause::Step(came_in), false);
+        self.remark(|cluster| {
+            let command = written(&request.operation.to_string());
+            format!("{}'s processor is through with {command}.", cluster.name(node))
+        });
+        self.scratch.inputs.push_back((node, Input::Request(request)));
+        self.run_inputs();
+        Some(self.finish(event))
+    }
+
+    /// Counts a reply, if it is the first outcome of its client's last command.
+    pub(super) fn meter_reply(&mut self, client: ClientId, sequence: u64, reply: &Reply) {
+        let ticket = match self.clients.get(client) {
+            _ if matches!(reply, Reply::NotLeader(_)) => None,
+            _ if self.load.has(client) => self.load.hear(client, sequence, self.now),
+            known => known
+                .filter(|it| it.sequence == sequence)
+                .and_then(|_| self.tickets.remove(&client)),
+        };
+        if let Some(ticket) = ticket {
+            self.meter.answer(ticket, self.now);
+            self.scratch.answered += usize::from(self.load.has(client));
+        }
+    }
+
+    /// At the end of an event the load has heard of its answers, and of a new leader.
+    pub(super) fn inform_load(&mut self, event: &Event) {
+        if event.elected {
+            self.load.follow(self.now, event.step);
+        }
+        if let answered @ 1.. = std::mem::take(&mut self.scratch.answered) {
+            self.load.cause = event.step;
+            self.remark(|_| match answered {
+                1 => "A client hears that its write is done.".to_string(),
+                many => format!("{many} clients hear that their writes are done."),
+            });
+        }
+    }
+
+    /// The headline under a load, for as long as answers keep coming.
+    pub fn speed_headline(&self) -> Option<(&'static str, Claim)> {
+        self.leader().filter(|_| self.load.is_on())?;
+        let latency = self.meter.latency()?;
+        self.meter.answered_at().filter(|at| self.now <= *at + FRESH.min(latency + latency))?;
+        let (says, writes) = match self.load.rate {
+            0 => ("{writes} writes a second, {latency} each.", self.meter.throughput()?),
+            _ => ("{writes} waiting; the last took {latency}.", self.load.under_way()),
+        };
+
+        let facts = vec![
+            ("writes", Value::Word(grouped(writes))),
+            ("latency", Value::Word(latency.in_millis())),
+        ];
+        Some((says, Claim { facts, count: None }))
+    }
+}

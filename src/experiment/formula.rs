@@ -1,0 +1,238 @@
+//! Closed forms: arithmetic on the settings of a world, with units.
+
+use super::{Measure, millis, quantity, rounded};
+use crate::protocol::cluster::NodeId;
+use crate::protocol::options::OptionValue;
+use crate::protocol::time::Micros;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::word::{Word, unknown};
+use crate::sim::network::Endpoint;
+use crate::sim::world::World;
+use std::ops::RangeInclusive;
+
+/// The letters of the field, each with the name that it is short for and its meaning.
+pub const LETTERS: [(&str, &str, &str); 9] = [
+    ("d", "disk", "a sync"),
+    ("d0", "leader-disk", "the leader's sync"),
+    ("r", "rtt", "a round trip to the fastest majority"),
+    ("T", "write", "one write alone"),
+    ("N", "clients", "clients"),
+    ("B", "batch", "writes in a message"),
+    ("W", "window", "messages under way"),
+    ("e", "entry-cost", "the work on a write"),
+    ("n", "nodes", "nodes"),
+];
+
+/// The most characters of a formula, and so the deepest nesting.
+const LENGTH_MAX: usize = 200;
+
+/// A number of milliseconds to some power: 1 is a time, 0 a plain number, -1 a rate.
+type Quantity = (f64, i32);
+
+/// The value of a formula in the unit of what is measured; none where it divides by zero.
+pub fn value(formula: &Word, world: &World, measure: Measure) -> Result<Option<f64>, Diagnostic> {
+    if formula.text.len() > LENGTH_MAX {
+        return Err(formula.error(format!("a formula has at most {LENGTH_MAX} characters")));
+    }
+    let mut reader =
+        Reader { rest: &formula.text, end: formula.end(), variables: variables(world) };
+    let (number, power) = reader.sum()?;
+    if !reader.rest.is_empty() {
+        return Err(reader.wanted("+, -, * or /"));
+    }
+    let (scale, wanted) = if measure == Measure::Throughput { (1e3, -1) } else { (1.0, 1) };
+    if power != wanted {
+        return Err(formula.error(format!(
+            "this gives {}, and {measure} is {}",
+            kind(power),
+            kind(wanted)
+        )));
+    }
+    Ok(Some(rounded(number * scale)).filter(|it| it.is_finite()))
+}
+
+fn kind(power: i32) -> &'static str {
+    match power {
+        0 => "a plain number",
+        1 => "a time",
+        -1 => "a number divided by a time",
+        _ => "a power of a time",
+    }
+}
+
+fn mean(range: &RangeInclusive<Micros>) -> f64 {
+    millis(*range.start() + *range.end()) / 2.0
+}
+
+/// The running voters beside the leader, each with its mean round trip, the nearest first.
+pub fn followers(world: &World, leader: NodeId) -> Vec<(NodeId, f64)> {
+    let way = |from, to| mean(&world.latency(Endpoint::Node(from), Endpoint::Node(to)));
+    let running = world
+        .voters()
+        .iter()
+        .filter(|it| *it != leader && world.status(*it).is_some() && !world.host(*it).paused);
+    let mut all: Vec<_> = running.map(|it| (it, way(leader, it) + way(it, leader))).collect();
+    all.sort_by(|a, b| a.1.total_cmp(&b.1));
+    all
+}
+
+/// Every option that is a number, and what follows from them for the present leader.
+fn variables(world: &World) -> Vec<(&'static str, Quantity)> {
+    let (leader, nodes) = (world.leader().unwrap_or_default(), world.voters().len());
+    let (followers, disk) = (followers(world, leader), |node| millis(world.sync_time(node)));
+    // The slowest of the fastest majority.
+    let majority = |own: f64, time: &dyn Fn(&(NodeId, f64)) -> f64| {
+        let mut times: Vec<f64> = followers.iter().map(time).chain([own]).collect();
+        times.sort_by(f64::total_cmp);
+        times.get(nodes / 2).copied().unwrap_or(f64::INFINITY)
+    };
+    let is_parallel = world
+        .settings()
+        .iter()
+        .any(|(it, value)| it.name == "parallel-disk" && *value == OptionValue::Switch(true));
+    let leaves = if is_parallel { 0.0 } else { disk(leader) };
+    let commit = majority(disk(leader), &|(node, round_trip)| leaves + round_trip + disk(*node));
+    let mut all = vec![
+        ("rtt", (majority(0.0, &|(_, round_trip)| *round_trip), 1)),
+        ("leader-disk", (disk(leader), 1)),
+        ("write", (world.load().entry_cost as f64 / 1e6 + commit, 1)),
+        ("nodes", (nodes as f64, 0)),
+    ];
+    for (option, value) in world.settings().iter() {
+        let quantity = match value {
+            OptionValue::Range(range) => Some((mean(range), 1)),
+            other => literal(&other.to_string()),
+        };
+        all.extend(quantity.map(|it| (option.name, it)));
+    }
+    for (letter, name, _) in LETTERS {
+        let known = all.iter().find(|it| it.0 == name).map(|it| (letter, it.1));
+        all.extend(known);
+    }
+    all
+}
+
+fn literal(text: &str) -> Option<Quantity> {
+    Some(match quantity(text)? {
+        (number, "ms") => (number, 1),
+        (number, "/s") => (number / 1e3, -1),
+        (number, "%") => (number / 100.0, 0),
+        (number, _) => (number, 0),
+    })
+}
+
+/// Computes a formula while it reads it.
+struct Reader<'a> {
+    rest: &'a str,
+    /// The column behind the formula.
+    end: u32,
+    variables: Vec<(&'static str, Quantity)>,
+}
+
+impl Reader<'_> {
+    fn sum(&mut self) -> Result<Quantity, Diagnostic> {
+        let (mut sum, power) = self.product()?;
+        loop {
+            if self.take("+") {
+                sum += self.alike(power, Self::product)?;
+            } else if self.take("-") {
+                sum -= self.alike(power, Self::product)?;
+            } else {
+                return Ok((sum, power));
+            }
+        }
+    }
+
+    /// Factors that stand side by side are multiplied: `2d`, `1.5 (r + d)`.
+    fn product(&mut self) -> Result<Quantity, Diagnostic> {
+        let (mut product, mut power) = self.factor()?;
+        loop {
+            if self.take("/") {
+                let by = self.factor()?;
+                (product, power) = (product / by.0, power - by.1);
+            } else if self.take("*")
+                || self.rest.starts_with(|it: char| it.is_alphabetic() || it == '(')
+            {
+                let by = self.factor()?;
+                (product, power) = (product * by.0, power + by.1);
+            } else {
+                return Ok((product, power));
+            }
+        }
+    }
+
+    fn factor(&mut self) -> Result<Quantity, Diagnostic> {
+        if self.take("(") {
+            let inner = self.sum()?;
+            return self.close(inner);
+        }
+        for (name, pick) in [("min", f64::min as fn(f64, f64) -> f64), ("max", f64::max)] {
+            if self.take(name) {
+                if !self.take("(") {
+                    return Err(self.wanted("\"(\""));
+                }
+                let (mut best, power) = self.sum()?;
+                while self.take(",") {
+                    best = pick(best, self.alike(power, Self::sum)?);
+                }
+                return self.close((best, power));
+            }
+        }
+        // The longest beginning that means something: names have hyphens, and numbers units.
+        let rest = self.rest;
+        for length in (1..=rest.len()).rev() {
+            let Some((word, after)) = rest.split_at_checked(length) else { continue };
+            let is_whole = !after.starts_with(char::is_alphanumeric);
+            let is_factor = word.ends_with(|it: char| it.is_ascii_digit())
+                && after.starts_with(char::is_alphabetic);
+            let variable = self.variables.iter().find(|it| it.0 == word).map(|it| it.1);
+            if let Some(quantity) =
+                variable.or_else(|| literal(word)).filter(|_| is_whole || is_factor)
+            {
+                self.take(word);
+                return Ok(quantity);
+            }
+        }
+        let names: Vec<&str> = self.variables.iter().map(|it| it.0).collect();
+        Err(match rest.split(|it: char| !it.is_alphanumeric() && it != '-').next() {
+            Some(name) if name.starts_with(char::is_alphabetic) => {
+                Diagnostic::at(self.column(), unknown("name", name, &names))
+            }
+            _ => self.wanted("a number or a name"),
+        })
+    }
+
+    /// A further term, which has to be of the same kind as the first.
+    fn alike(
+        &mut self,
+        power: i32,
+        read: fn(&mut Self) -> Result<Quantity, Diagnostic>,
+    ) -> Result<f64, Diagnostic> {
+        let column = self.column();
+        let (number, own) = read(self)?;
+        let (is, other) = (kind(own), kind(power));
+        if own != power {
+            return Err(Diagnostic::at(
+                column,
+                format!("this is {is}, beside {other}: a time has a unit, as in 1ms"),
+            ));
+        }
+        Ok(number)
+    }
+
+    fn close(&mut self, inner: Quantity) -> Result<Quantity, Diagnostic> {
+        if self.take(")") { Ok(inner) } else { Err(self.wanted("\")\"")) }
+    }
+
+    fn take(&mut self, word: &str) -> bool {
+        self.rest.strip_prefix(word).map(|rest| self.rest = rest.trim_start()).is_some()
+    }
+
+    fn column(&self) -> u32 {
+        self.end - self.rest.chars().count() as u32
+    }
+
+    fn wanted(&self, what: &str) -> Diagnostic {
+        Diagnostic::at(self.column(), format!("{what} should stand here: curve 2*disk + rtt"))
+    }
+}

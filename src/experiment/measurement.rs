@@ -1,0 +1,176 @@
+//! All runs of an experiment, one by one, and their results: for a plot, and as CSV.
+
+use super::{Experiment, Parameter, rounded, strip};
+use crate::scenario::diagnostic::Diagnostic;
+use serde::{Deserialize, Serialize};
+use std::fmt::Write;
+
+/// About the most dots of a plot; of more runs, some are left out evenly.
+const DOTS_MAX: usize = 1_000;
+
+/// The runs of one value in one series.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Point {
+    /// Runs with what they gave, the least first. The least, the middle one and the greatest are always among them.
+    pub dots: Vec<(usize, f64)>,
+    /// The mean of all runs that gave something.
+    pub mean: f64,
+    /// What the closed form says.
+    pub formula: Option<f64>,
+    /// The number of runs that gave nothing.
+    pub failed: usize,
+    /// The first of them, and why.
+    pub problem: Option<(usize, String)>,
+    /// Where leaders are compared: the times at which this one heard of each disk that has its write.
+    pub answers: Vec<f64>,
+}
+
+impl Point {
+    /// The middle run.
+    pub fn median(&self) -> Option<(usize, f64)> {
+        self.dots.get(self.dots.len() / 2).copied()
+    }
+}
+
+/// What is known after some runs.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Results {
+    /// The number of runs so far.
+    pub done: usize,
+    /// In the order of the experiment's points.
+    pub points: Vec<Point>,
+}
+
+/// An experiment under way.
+pub struct Measurement<'a> {
+    experiment: &'a Experiment,
+    /// With all dots, in no order.
+    results: Results,
+}
+
+impl<'a> Measurement<'a> {
+    /// Before the first run.
+    pub fn new(experiment: &'a Experiment) -> Self {
+        let points = vec![Point::default(); experiment.points.len()];
+        Measurement { experiment, results: Results { done: 0, points } }
+    }
+
+    /// After the last one.
+    pub fn whole(experiment: &'a Experiment) -> Result<Self, Diagnostic> {
+        let mut measurement = Measurement::new(experiment);
+        while !measurement.is_done() {
+            measurement.step()?;
+        }
+        Ok(measurement)
+    }
+
+    /// True if no run is left.
+    pub fn is_done(&self) -> bool {
+        self.results.done == self.experiment.runs()
+    }
+
+    /// Carries out a further run. Points take turns, from both ends, so that the first runs tell how long all will take.
+    pub fn step(&mut self) -> Result<(), Diagnostic> {
+        let Results { done, points } = &mut self.results;
+        let (round, turn) = (*done / points.len(), *done % points.len());
+        let place = if turn % 2 == 0 { turn / 2 } else { points.len() - 1 - turn / 2 };
+        let number = place * self.experiment.repeats() + round;
+        let (run, point) = (self.experiment.run(number)?, &mut points[place]);
+        point.formula = run.formula;
+        if *self.experiment.parameter() == Parameter::Leader {
+            point.answers = strip::answers(&run);
+        }
+        match run.value {
+            Ok(value) => point.dots.push((number, value)),
+            Err(problem) => {
+                point.failed += 1;
+                point.problem.get_or_insert((number, problem));
+            }
+        }
+        *done += 1;
+        Ok(())
+    }
+
+    /// The warning, if the runs so far took so many milliseconds that all will take more than a minute.
+    pub fn warning(&self, elapsed: f64) -> Option<String> {
+        let runs = self.experiment.runs();
+        let seconds = elapsed / 1e3 * runs as f64 / self.results.done as f64;
+        let (count, unit) = match seconds {
+            ..120.0 => ((seconds / 10.0).round() * 10.0, "seconds"),
+            ..7_200.0 => (seconds / 60.0, "minutes"),
+            _ => (seconds / 3_600.0, "hours"),
+        };
+        // The very first runs are slower than the rest.
+        (elapsed >= 500.0 && seconds > 60.0).then(|| {
+            format!(
+                "These {} runs take about {} {unit} here.",
+                super::figure(runs as f64),
+                count.round()
+            )
+        })
+    }
+
+    /// The results so far.
+    pub fn results(&self) -> Results {
+        let mut results = self.results.clone();
+        // While runs come in, the plot is drawn again and again.
+        let most = if self.is_done() { DOTS_MAX } else { DOTS_MAX / 5 };
+        let gaps = most.div_ceil(results.points.len()).next_multiple_of(2);
+        for Point { dots, mean, .. } in &mut results.points {
+            *mean = rounded(dots.iter().map(|it| it.1).sum::<f64>() / dots.len().max(1) as f64);
+            dots.sort_by(|a, b| a.1.total_cmp(&b.1));
+            if dots.len() > gaps + 1 {
+                *dots = (0..=gaps)
+                    .map(|it| dots[(it * dots.len() / gaps).min(dots.len() - 1)])
+                    .collect();
+            }
+        }
+        results
+    }
+
+    /// Every run in order, with what it gave and what the formula says.
+    pub fn rows(&self) -> impl Iterator<Item = (usize, Option<f64>, Option<f64>)> {
+        (0..self.experiment.runs()).map(|run| {
+            let point = &self.results.points[run / self.experiment.repeats()];
+            let found = point.dots.binary_search_by_key(&run, |it| it.0).ok();
+            (run, found.map(|it| point.dots[it].1), point.formula)
+        })
+    }
+
+    /// The same as CSV. Numbers have their units in the first line.
+    pub fn csv(&self) -> String {
+        let Experiment { measure, series, values, .. } = self.experiment;
+        let quoted = |text: &str| {
+            if text.contains([',', '"']) {
+                format!("\"{}\"", text.replace('"', "\"\""))
+            } else {
+                text.to_string()
+            }
+        };
+        let cell = |number: Option<f64>| number.map(|it| it.to_string()).unwrap_or_default();
+        let (parameter, unit) = (self.experiment.parameter(), measure.unit());
+        let axis = self.experiment.axis_unit();
+        let of_values =
+            axis.filter(|it| !it.is_empty()).map(|it| format!(" ({it})")).unwrap_or_default();
+        let of_values = if *parameter == Parameter::Seed { " range" } else { &of_values };
+        let mut text =
+            format!("series,{parameter}{of_values},seed,{measure} ({unit}),curve ({unit})\n");
+        for (run, measured, formula) in self.rows() {
+            let (place, value) = self.experiment.point_of(run);
+            let value = if axis.is_some() {
+                cell(values[value].number())
+            } else {
+                quoted(&values[value].value.text)
+            };
+            let seed = cell(self.experiment.seed_of(run).map(f64::from));
+            let _ = writeln!(
+                text,
+                "{},{value},{seed},{},{}",
+                quoted(&series[place].name),
+                cell(measured),
+                cell(formula)
+            );
+        }
+        text
+    }
+}

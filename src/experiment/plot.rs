@@ -1,0 +1,483 @@
+//! The results of an experiment as a picture. Every dot is a run, and every line the formula.
+
+use super::formula::LETTERS;
+use super::measurement::{Point, Results};
+use super::{Experiment, Measure, Parameter, Setting, figure};
+use crate::render::pen::{Pen, fitted};
+use crate::render::{Form, Frame, Shape};
+use crate::scenario::statement::Statement;
+use std::fmt::Write;
+
+/// The most runs that are a circle each. More are the dots of one path, which is drawn within a frame.
+const CIRCLES_MAX: usize = 60;
+
+/// The row that no key leads to.
+const AGAIN: usize = usize::MAX;
+
+/// The place of a run in a plot.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Mark {
+    pub run: usize,
+    pub x: i32,
+    pub y: i32,
+    /// Its line or its row, for the keyboard; `AGAIN` for a further dot of a run.
+    pub row: usize,
+}
+
+/// A plot.
+pub struct Plot {
+    pub frame: Frame,
+    pub shapes: Vec<Shape>,
+    /// Row by row.
+    pub marks: Vec<Mark>,
+}
+
+/// An axis from 0 to the greatest number on it.
+struct Axis {
+    step: f64,
+    most: f64,
+    /// The pixels of both ends.
+    ends: (i32, i32),
+}
+
+impl Axis {
+    /// An axis that has room for these numbers, with ticks at least so many pixels apart.
+    fn over(numbers: impl Iterator<Item = f64>, ends: (i32, i32), apart: i32) -> Axis {
+        let most = numbers.fold(0.002, f64::max);
+        let least_step = most / f64::from(((ends.1 - ends.0).abs() / apart).clamp(2, 10));
+        let decades = std::iter::successors(Some(1.0), |it| Some(it * 10.0));
+        let mut round = decades.flat_map(|it: f64| [it, 2.0 * it, 5.0 * it]).map(|it| it / 1e3);
+        let step = round.find(|it| *it >= least_step).unwrap_or(most);
+        Axis { step, most, ends }
+    }
+
+    fn at(&self, number: f64) -> i32 {
+        let share = number.max(0.0) / self.most;
+        self.ends.0 + (f64::from(self.ends.1 - self.ends.0) * share).round() as i32
+    }
+
+    fn ticks(&self) -> impl Iterator<Item = (i32, String)> {
+        (0..=(self.most / self.step) as i32).map(|it| self.step * f64::from(it)).map(|it| {
+            let is_large = self.step >= 1e3 && it > 0.0;
+            (self.at(it), if is_large { format!("{}k", figure(it / 1e3)) } else { figure(it) })
+        })
+    }
+}
+
+/// The black grip that turns the parameter.
+pub(super) fn handle(pen: &mut Pen, (x, y): (i32, i32), (width, height): (i32, i32)) {
+    let mut parts = Pen::default();
+    parts.circle("reach", x, y + 8, 22);
+    parts.rect("grip", (x - width / 2, y - height / 2), (width, height), 10);
+    parts.path("arrows", x, y, "M-3-4l-4 4l4 4M3-4l4 4l-4 4");
+    // Its key stays, so that it stays under the finger while all else is drawn anew.
+    pen.0.push(Shape::new("handle", "handle", Default::default(), Form::Group { parts: parts.0 }));
+}
+
+/// A plot in the making.
+struct Drawing<'a> {
+    experiment: &'a Experiment,
+    points: &'a [Point],
+    chosen: Option<usize>,
+    width: i32,
+    height: i32,
+    pen: Pen,
+    cloud: String,
+    marks: Vec<Mark>,
+}
+
+impl Experiment {
+    /// True if its plot shows when the answers reach a leader.
+    pub fn compares_leaders(&self) -> bool {
+        *self.parameter() == Parameter::Leader
+            && self.measure == Measure::Latency
+            && self.seeds.is_none()
+            && self.load().is_none()
+    }
+
+    /// The load in words, which names the loop that runs.
+    fn load(&self) -> Option<String> {
+        let scenario = self.scenario_at(self.points[self.points.len() - 1], None)?;
+        let set = |name: &str| {
+            scenario
+                .statements()
+                .filter_map(|(_, it)| match it {
+                    Statement::Set { option, value } if option.text == name => Some(value),
+                    _ => None,
+                })
+                .last()
+        };
+        let settings = self.series.iter().flat_map(|it| &it.settings).chain(&self.values);
+        let is_turned = settings.map(|it| it.parameter.to_string()).any(|it| it == "clients");
+        match (set("rate").filter(|it| it.text != "0/s"), set("clients")) {
+            (Some(_), _) => Some("open loop".to_string()),
+            (_, Some(_)) if is_turned => Some("closed loop".to_string()),
+            (_, clients) => clients.map(|it| format!("closed loop of {it} clients")),
+        }
+    }
+
+    /// What is measured, as the title of an axis.
+    pub fn measured(&self) -> String {
+        match (self.measure, self.load()) {
+            (Measure::TimeToLeader, _) => "time to a leader, ms".to_string(),
+            (Measure::Latency, None) => "one write, ms".to_string(),
+            (Measure::Latency, Some(load)) => format!("mean wait, ms; {load}"),
+            (Measure::Throughput, load) => format!("writes a second; {}", load.unwrap_or_default()),
+        }
+    }
+
+    /// Draws the results so far, with one run chosen. A plot of rows is as high as it needs.
+    pub fn plot(
+        &self,
+        results: &Results,
+        frame: Frame,
+        chosen: Option<usize>,
+        has_handle: bool,
+    ) -> Plot {
+        let (width, height) = (frame.width as i32, frame.height as i32);
+        let mut it = Drawing {
+            experiment: self,
+            points: &results.points,
+            chosen,
+            width,
+            height,
+            pen: Pen::default(),
+            cloud: String::new(),
+            marks: Vec::new(),
+        };
+        match self.axis_unit() {
+            _ if self.compares_leaders() => it.leaders(),
+            Some(unit) if self.seeds.is_none() => it.lines(unit, has_handle),
+            _ => it.rows(),
+        }
+        it.pen.0.insert(
+            0,
+            Shape::new("cloud", "cloud", Default::default(), Form::Path { data: it.cloud }),
+        );
+        Plot {
+            frame: Frame { height: it.height as u32, ..frame },
+            shapes: it.pen.0,
+            marks: it.marks,
+        }
+    }
+}
+
+impl Plot {
+    /// The run whose mark is under a pointer.
+    pub fn run_near(&self, x: i32, y: i32) -> Option<usize> {
+        let distance = |it: &&Mark| (it.x - x).pow(2) + (it.y - y).pow(2);
+        self.marks.iter().min_by_key(distance).filter(|it| distance(it) <= 22 * 22).map(|it| it.run)
+    }
+
+    /// The run so many marks along its row, or the nearest one so many rows down.
+    pub fn run_beside(&self, run: Option<usize>, along: isize, down: isize) -> Option<usize> {
+        let Some(from) = self.marks.iter().find(|it| Some(it.run) == run) else {
+            return Some(self.marks.first()?.run);
+        };
+        let row: Vec<&Mark> =
+            self.marks.iter().filter(|it| it.row == from.row.saturating_add_signed(down)).collect();
+        let place =
+            (0..row.len()).min_by_key(|it| (row[*it] != from, (row[*it].x - from.x).abs()))?;
+        Some(row[place.saturating_add_signed(along).min(row.len() - 1)].run)
+    }
+}
+
+impl Drawing<'_> {
+    fn numbers(&self) -> impl Iterator<Item = f64> {
+        self.points.iter().flat_map(|it| it.dots.iter().map(|dot| dot.1).chain(it.formula))
+    }
+
+    fn dot(&mut self, mark: Mark, radius: i32) {
+        if self.chosen == Some(mark.run) {
+            self.pen.circle("chosen", mark.x, mark.y, 12);
+        }
+        if self.experiment.runs() <= CIRCLES_MAX || self.chosen == Some(mark.run) {
+            self.pen.circle("run", mark.x, mark.y, radius);
+        } else {
+            let _ = write!(self.cloud, "M{} {}h0", mark.x, mark.y);
+        }
+        self.marks.push(mark);
+    }
+
+    /// A run that gave nothing.
+    fn cross(&mut self, mark: Mark) {
+        if self.chosen == Some(mark.run) {
+            self.pen.circle("chosen", mark.x, mark.y, 12);
+        }
+        self.pen.path("formula", mark.x, mark.y, "M-4-4l8 8M4-4l-8 8");
+        self.marks.push(mark);
+    }
+
+    /// A number against a number, with a line for each series.
+    fn lines(&mut self, unit: &str, has_handle: bool) {
+        let Drawing { experiment, points, .. } = *self;
+        let (right, bottom) =
+            (self.width - (self.width * 3 / 10).clamp(110, 200), self.height - 52);
+        let across =
+            Axis::over(experiment.values.iter().filter_map(Setting::number), (42, right), 40);
+        let up = Axis::over(self.numbers(), (bottom, 50), 34);
+        self.pen.text("title", 0, 13, &experiment.measured());
+        let name = experiment.parameter().to_string();
+        // A count is called after what it counts.
+        let name =
+            LETTERS.iter().find(|it| unit.is_empty() && it.1 == name).map_or(&*name, |it| it.2);
+        let comma = if unit.is_empty() { "" } else { ", " };
+        self.pen.before("title", right, self.height - 4, &format!("{name}{comma}{unit}"));
+        for (y, number) in up.ticks().filter(|_| !points.is_empty()) {
+            self.pen.line(if y == bottom { "lane" } else { "rule" }, (42, y), (right, y));
+            self.pen.before("m", 32, y + 4, &number);
+        }
+        for (x, number) in across.ticks().filter(|it| !unit.is_empty() || !it.1.contains('.')) {
+            self.pen.centred("m", x, bottom + 27, &number);
+        }
+        let x = |value: usize| across.at(experiment.values[value].number().unwrap_or_default());
+        let mut names = Vec::new();
+        for (place, series) in experiment.series.iter().enumerate() {
+            let own = || experiment.points.iter().zip(points).filter(move |(it, _)| it.0 == place);
+            let mut words: Vec<_> =
+                wrapped(&series.name, self.width - right).map(|it| ("series", it)).collect();
+            for curve in &series.curves {
+                let covered = own().filter(|(it, _)| curve.covers(&experiment.values[it.1]));
+                let mut corners: Vec<_> = covered
+                    .filter_map(|(it, point)| Some((x(it.1), up.at(point.formula?))))
+                    .collect();
+                corners.sort_unstable();
+                let corners: Vec<String> =
+                    corners.iter().map(|(x, y)| format!("{x} {y}")).collect();
+                if !corners.is_empty() {
+                    self.pen.path(
+                        &format!("formula dash{}", place % 3),
+                        0,
+                        0,
+                        &format!("M{}", corners.join("L")),
+                    );
+                }
+                let range =
+                    match curve.holds_for.as_ref().map(|it| [*it.start(), *it.end()].map(figure)) {
+                        Some([first, last]) if first == last => format!("at {first}:"),
+                        Some([first, last]) => format!("{first} to {last}:"),
+                        None => String::new(),
+                    };
+                words.extend(wrapped(&range, self.width).map(|it| ("title", it)));
+                words.extend(
+                    wrapped(&curve.formula.text, self.width - right - 12).map(|it| ("m", it)),
+                );
+            }
+            names.extend(
+                own()
+                    .filter_map(|(_, it)| it.median())
+                    .next_back()
+                    .map(|(_, value)| (up.at(value), words)),
+            );
+        }
+        names.sort_by_key(|it| it.0);
+        let (mut free, mut below) =
+            (0, names.iter().map(|it| it.1.len() as i32 * 16 + 6).sum::<i32>());
+        for (y, words) in names {
+            free = free.max((y + 4).min(bottom + 30 - below));
+            below -= words.len() as i32 * 16 + 6;
+            for (class, text) in words {
+                self.pen.text(class, right + 16, free, &text);
+                free += 16;
+            }
+            free += 6;
+        }
+        for ((row, value), point) in experiment.points.iter().copied().zip(points) {
+            if let Some((run, number)) = point.median() {
+                self.dot(
+                    Mark { run, x: x(value), y: up.at(number), row },
+                    if row == 0 { 5 } else { 4 },
+                );
+            } else if let Some((run, _)) = point.problem {
+                self.cross(Mark { run, x: x(value), y: 28, row });
+            }
+        }
+        if let Some(chosen) = self.chosen {
+            self.read_out(chosen);
+            if has_handle {
+                handle(&mut self.pen, (x(experiment.point_of(chosen).1), bottom + 3), (30, 20));
+            }
+        }
+    }
+
+    /// The numbers of the chosen run, and of the others at its value where there is room.
+    fn read_out(&mut self, chosen: usize) {
+        let Some(own) = self.marks.iter().find(|it| it.run == chosen) else { return };
+        let mut taken: Vec<i32> = Vec::new();
+        let value = |run| self.experiment.point_of(run).1;
+        for mark in
+            [own].into_iter().chain(self.marks.iter().filter(|it| value(it.run) == value(chosen)))
+        {
+            if let Some((_, number)) = self.points[mark.run].median()
+                && taken.iter().all(|y| (y - mark.y).abs() > 34)
+            {
+                let unit = if self.experiment.measure == Measure::Throughput { "" } else { " ms" };
+                let text = format!("{}{unit}", figure(number));
+                // Curves rise, so there is room above on the left, and below on the right.
+                match mark.y > own.y && mark.x < self.width / 2 && mark.y < self.height - 76 {
+                    true => self.pen.text("reading", mark.x + 9, mark.y + 18, &text),
+                    false => self.pen.centred("reading", (mark.x - 8).max(64), mark.y - 18, &text),
+                }
+                taken.push(mark.y);
+            }
+        }
+    }
+
+    /// A row for each point, with the runs of all seeds in it.
+    fn rows(&mut self) {
+        let Drawing { experiment, points, .. } = *self;
+        let pitch = (self.height / experiment.points.len() as i32).clamp(76, 104);
+        let bottom = experiment.points.len() as i32 * pitch + 4;
+        self.height = bottom + 42;
+        let across = Axis::over(self.numbers(), (14, self.width - 30), 64);
+        self.pen.before("title", self.width, bottom + 38, &experiment.measured());
+        for (x, number) in across.ticks().filter(|_| !points.is_empty()) {
+            self.pen.line("rule", (x, 24), (x, bottom));
+            self.pen.centred("m", x, bottom + 17, &number);
+        }
+        for (row, point) in points.iter().enumerate() {
+            let (y, (series, value)) = (row as i32 * pitch + 50, experiment.points[row]);
+            let parameter = if self.width < 560 && experiment.axis_unit().is_none() {
+                String::new()
+            } else {
+                experiment.parameter().to_string()
+            };
+            self.pen.text(
+                "series",
+                0,
+                y - 32,
+                format!(
+                    "{} {parameter} {}",
+                    experiment.series[series].name,
+                    experiment.label(value)
+                )
+                .trim(),
+            );
+            for (run, number) in point.dots.iter().copied() {
+                // Runs are spread over the height of the row, which means nothing.
+                let aside =
+                    if experiment.seeds.is_some() { (run * 12 % 31) as i32 - 15 } else { 0 };
+                self.dot(Mark { run, x: across.at(number), y: y + aside, row }, 3);
+            }
+            if let Some((run, _)) = point.problem {
+                self.cross(Mark { run, x: self.width - 12, y, row });
+            }
+            if let Some(formula) = point.formula {
+                self.pen.path("formula dash1", across.at(formula), y, "M0-22v44");
+            }
+            if let (Some((_, median)), Some((_, most))) = (point.median(), point.dots.last()) {
+                let words = match experiment.seeds {
+                    Some(_) if point.failed > 0 => format!("{} gave nothing", point.failed),
+                    Some(_) => format!("median {}, highest {}", figure(median), figure(*most)),
+                    None => experiment.measure.worded(median),
+                };
+                self.pen.path("median", across.at(median), y, "M0-20v40");
+                self.pen.before("title", self.width, y - 32, &words);
+            }
+        }
+    }
+
+    /// For one leader, a row for each series: when the answers come, and which of them commits. A series with nodes down stands
+    /// in the row of the one before it. Without series, a row for each leader.
+    fn leaders(&mut self) {
+        let Drawing { experiment, points, .. } = *self;
+        let leader = self.chosen.map_or(0, |run| experiment.point_of(run).1);
+        let has_down = |series: &usize| {
+            *series > 0
+                && experiment
+                    .series
+                    .get(*series)
+                    .is_some_and(|it| it.settings.iter().any(|it| it.parameter == Parameter::Down))
+        };
+        let (whom, left, rows): (_, _, Vec<_>) = match experiment.series.len() {
+            1 => (
+                "the leader".to_string(),
+                112,
+                experiment.points.iter().map(|it| (experiment.label(it.1), *it)).collect(),
+            ),
+            all => (
+                experiment.label(leader),
+                84,
+                (0..all)
+                    .filter(|it| !has_down(it))
+                    .map(|it| (experiment.series[it].name.clone(), (it, leader)))
+                    .collect(),
+            ),
+        };
+        let pitch = ((self.height - 62) / rows.len() as i32).max(48);
+        let (right, bottom) = (self.width - 88, 26 + pitch * rows.len() as i32);
+        self.height = bottom + 36;
+        let point = |place| points.get(experiment.run_at(place)?);
+        let answers =
+            rows.iter().filter_map(|it| point(it.1)).flat_map(|it| it.answers.iter().copied());
+        let across = Axis::over(answers, (left, right - 22), 40);
+        let then = if has_down(&1) { " Then: with the nearest down." } else { "" };
+        self.pen.text("title", 0, self.height - 4, &format!("Solid: the majority.{then}"));
+        self.pen.text("title", 0, 13, &format!("answers reach {whom}, ms"));
+        self.pen.text("title", right, 13, "commit");
+        for (x, number) in across.ticks().filter(|_| !points.is_empty()) {
+            self.pen.centred("m", x, bottom + 10, &number);
+        }
+        for (row, (name, (series, leader))) in rows.into_iter().enumerate() {
+            let y = 22 + pitch * row as i32 + pitch / 2;
+            self.pen.text("series", 0, y + 5, &fitted(&name, left - 6));
+            if experiment.run_at((series, leader)).is_none() {
+                self.pen.text("title", left, y + 5, &format!("No server in {whom}."));
+            }
+            if let Some((run, _)) = point((series, leader)).and_then(|it| it.problem.as_ref()) {
+                self.cross(Mark { run: *run, x: right + 8, y, row });
+            }
+            let Some((point_here, (run, commit))) =
+                point((series, leader)).and_then(|it| Some((it, it.median()?)))
+            else {
+                continue;
+            };
+            self.pen.line("lane", (across.ends.0, y), (across.ends.1, y));
+            self.pen.path(
+                "median",
+                across.at(commit),
+                y,
+                &format!("M0-18v36M0 0H{}", across.ends.0 - across.at(commit)),
+            );
+            let then = Some(series + 1)
+                .filter(has_down)
+                .and_then(|it| point((it, leader)))
+                .and_then(Point::median);
+            for (run, time) in [(run, commit)].into_iter().chain(then) {
+                self.dot(Mark { run, x: across.at(time), y, row }, 5);
+            }
+            for time in &point_here.answers {
+                self.marks.push(Mark { run, x: across.at(*time), y, row: AGAIN });
+                self.pen.circle(
+                    if *time <= commit { "run counted" } else { "run" },
+                    across.at(*time),
+                    y,
+                    5,
+                );
+            }
+            self.pen.text("outcome", right, y + 2, &experiment.measure.worded(commit));
+            if let Some((_, time)) = then {
+                self.pen.text(
+                    "title",
+                    right,
+                    y + 21,
+                    &format!("then {}", experiment.measure.worded(time)),
+                );
+            }
+        }
+    }
+}
+
+/// A text in lines that fit a width.
+fn wrapped(text: &str, width: i32) -> impl Iterator<Item = String> + use<> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split_whitespace() {
+        match lines.last_mut() {
+            Some(line) if (line.len() + 1 + word.len()) as i32 * 72 <= width * 10 => {
+                *line = format!("{line} {word}")
+            }
+            _ => lines.push(word.to_string()),
+        }
+    }
+    lines.into_iter()
+}

@@ -1,0 +1,281 @@
+//! One run of an experiment: its scenario, and the moves by which it is measured.
+
+use super::{Experiment, Measure, Parameter, Setting, formula, millis, rounded};
+use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
+use crate::scenario::parse::parse_statement;
+use crate::scenario::phrase::{LinkEnd, LocalOption, Members};
+use crate::scenario::statement::{Line, Scenario, Statement};
+use crate::scenario::word::Word;
+use crate::session::{Session, setup::after_setup};
+use crate::sim::load;
+use crate::sim::world::World;
+
+/// The fewest writes of a load that are measured; half as many go before, until the queues have their length.
+const WRITES: u64 = 2_048;
+
+/// The most steps of a run, as a session counts them.
+const STEPS_MAX: u64 = 2_000_000;
+
+/// A run at its end.
+pub struct Run {
+    pub session: Session,
+    /// The step at which the measuring began.
+    pub from: u64,
+    /// What was measured, or why nothing was.
+    pub value: Result<f64, String>,
+    /// What the closed form says.
+    pub formula: Option<f64>,
+}
+
+impl Experiment {
+    /// Carries a run out. It fails only for a line that is wrong whatever happens.
+    pub fn run(&self, number: usize) -> Result<Run, Diagnostic> {
+        let point = self.point_of(number);
+        let scenario = self.scenario_at(point, self.seed_of(number)).unwrap_or_default();
+        let mut run =
+            Run { session: Session::open(&scenario)?, from: 0, value: Ok(0.0), formula: None };
+        run.session.perform(&Statement::Title(self.name_of(number)))?;
+        run.session.limit(Some(STEPS_MAX));
+        run.value = match self.carry_out(&mut run, point, &scenario) {
+            Ok(value) => Ok(rounded(value)),
+            Err(error) if error.kind == ErrorKind::Invalid => return Err(error),
+            Err(_) if run.session.is_spent() => {
+                Err("the run is too long: take fewer clients or less time".to_string())
+            }
+            Err(error) if error.line == 0 => Err(error.message),
+            Err(error) => Err(format!("line {}: {}", error.line, error.message)),
+        };
+        if let Some(curve) =
+            self.series[point.0].curves.iter().find(|it| it.covers(&self.values[point.1]))
+        {
+            run.formula = formula::value(&curve.formula, run.session.world(), self.measure)
+                .map_err(|error| error.on_line(curve.line))?;
+        }
+        Ok(run)
+    }
+
+    fn settings_at(&self, (series, value): (usize, usize)) -> impl Iterator<Item = &Setting> {
+        self.series[series].settings.iter().chain([&self.values[value]])
+    }
+
+    fn setting_at(&self, point: (usize, usize), parameter: Parameter) -> Option<&Setting> {
+        self.settings_at(point).filter(|it| it.parameter == parameter).last()
+    }
+
+    /// The scenario with the settings of a point; none if its leader is among the nodes that it leaves out.
+    pub(super) fn scenario_at(&self, point: (usize, usize), seed: Option<u32>) -> Option<Scenario> {
+        let mut scenario = self.scenario.clone();
+        let options = self.settings_at(point).filter_map(|it| Some((it.line, it.statement()?)));
+        for (line, statement) in options.chain(seed.map(|it| (1, Statement::Seed(it)))) {
+            put(&mut scenario, line, statement);
+        }
+        let size = self.setting_at(point, Parameter::Nodes).and_then(Setting::number);
+        let gone = size.map(|size| resize(&mut scenario, size as u8)).unwrap_or_default();
+        let leader = self.setting_at(point, Parameter::Leader);
+        leader.is_none_or(|it| !gone.contains(&it.value.text)).then_some(scenario)
+    }
+
+    fn carry_out(
+        &self,
+        run: &mut Run,
+        point: (usize, usize),
+        scenario: &Scenario,
+    ) -> Result<f64, Diagnostic> {
+        let leader = self.setting_at(point, Parameter::Leader);
+        let mut moves = after_setup(scenario).peekable();
+        if let Some(Setting { value, line, .. }) = leader {
+            // It takes the place of the node that the scenario itself lets stand first.
+            moves.next_if(|(_, it)| matches!(it, Statement::Timeout { .. }));
+            let timeout = Statement::Timeout { node: value.clone(), timer: None };
+            run.session.perform(&timeout).map_err(|error| error.on_line(*line))?;
+            run.perform("settle")?;
+        }
+        for (line, statement) in moves {
+            run.session.perform(statement).map_err(|error| error.on_line(line))?;
+        }
+        if let Some(Setting { value, .. }) = leader
+            && self.measure != Measure::TimeToLeader
+            && run.world().leader() != run.world().cluster().node(&value.text)
+        {
+            return Err(Diagnostic::impossible(format!(
+                "{value} does not lead, although its timer fired first"
+            )));
+        }
+        if let Some(down) = self.setting_at(point, Parameter::Down).and_then(Setting::number) {
+            run.crash_nearest(down as usize)?;
+        }
+        let value = match self.measure {
+            Measure::TimeToLeader => run.time_to_leader()?,
+            Measure::Latency if !run.world().load().is_on() => run.single_writes()?,
+            measure => run.under_load(measure)?,
+        };
+        if run.world().rules_off().is_empty() {
+            run.perform("expect violated = none")?;
+        }
+        Ok(value)
+    }
+}
+
+impl Measure {
+    /// Checks that a scenario has something of this kind to be measured.
+    pub(super) fn check(self, scenario: &Scenario, world: &World) -> Result<(), Diagnostic> {
+        let profile = world.protocol().profile();
+        let sets_load = |it: &Statement| match it {
+            Statement::Set { option, .. } => {
+                [load::CLIENTS.name, load::RATE.name].contains(&&*option.text)
+            }
+            _ => false,
+        };
+        if !load::suits(profile) && profile.programs.is_empty() {
+            return Err(Diagnostic::invalid(format!(
+                "{} has no leader to measure: take raft, multi-paxos or zab",
+                profile.title
+            )));
+        }
+        if self == Measure::Throughput && !scenario.statements().any(|(_, it)| sets_load(it)) {
+            return Err(Diagnostic::invalid(
+                "throughput needs a load: `set clients 64` or `set rate 4000/s`",
+            ));
+        }
+        Ok(())
+    }
+}
+
+impl Run {
+    pub(super) fn world(&self) -> &World {
+        self.session.world()
+    }
+
+    fn perform(&mut self, statement: &str) -> Result<(), Diagnostic> {
+        self.session.perform(&parse_statement(statement)?)
+    }
+
+    /// Waits for a condition, which means that this has come.
+    fn until(&mut self, condition: &str, what: &str) -> Result<(), Diagnostic> {
+        self.perform(&format!("run until {condition} within 60s")).map_err(|error| {
+            match error.kind {
+                ErrorKind::Impossible => Diagnostic::impossible(format!("no {what} came in 60 s")),
+                _ => error,
+            }
+        })
+    }
+
+    fn crash_nearest(&mut self, count: usize) -> Result<(), Diagnostic> {
+        self.until("leader != none", "leader")?;
+        let followers = formula::followers(self.world(), self.world().leader().unwrap_or_default());
+        followers.iter().take(count).try_for_each(|(node, _)| {
+            self.perform(&format!("crash {}", self.world().cluster().name(*node)))
+        })
+    }
+
+    fn time_to_leader(&mut self) -> Result<f64, Diagnostic> {
+        let began = self.session.now();
+        self.from = self.session.position();
+        // One that is cut off or paused still believes that it leads.
+        let old = self.world().leader().map_or("none", |it| self.world().cluster().name(it));
+        self.until(&format!("leader != none and leader != {old}"), "new leader")?;
+        Ok(millis(self.session.now() - began))
+    }
+
+    /// The mean wait of the scenario's requests; if it has none, that of one write to a cluster at rest.
+    fn single_writes(&mut self) -> Result<f64, Diagnostic> {
+        if self.session.calls().is_empty() {
+            self.until("leader != none", "leader")?;
+            self.perform("settle")?;
+            self.perform("request x=1")?;
+        }
+        self.from = self.session.calls()[0].invoked;
+        self.until("waiting = []", "answer")?;
+        let mut waits = Vec::new();
+        for call in self.session.calls() {
+            let Some((step, _)) = call.answered else { continue };
+            let Some((asked, heard)) =
+                self.session.record(call.invoked).zip(self.session.record(step))
+            else {
+                continue;
+            };
+            if heard.by_hand && step > call.invoked {
+                return Err(Diagnostic::impossible(
+                    "`settle` and `deliver` take no time: write `run until waiting = []` after a request",
+                ));
+            }
+            waits.push(millis(heard.time - asked.time));
+        }
+        Ok(waits.iter().sum::<f64>() / waits.len() as f64)
+    }
+
+    /// The mean wait or the answers a second, from one instant of answers to another.
+    fn under_load(&mut self, measure: Measure) -> Result<f64, Diagnostic> {
+        // Whole rounds of a closed loop.
+        let quarter = (WRITES / 4).next_multiple_of(self.world().load().clients.max(1));
+        self.await_answers(2 * quarter)?;
+        self.from = self.session.position();
+        let (before, began) = (self.world().meter(), self.session.now());
+        let under_way = self.world().load().under_way();
+        self.await_answers(4 * quarter)?;
+        let (after, ended) = (self.world().meter(), self.session.now());
+        let answers = (after.answered - before.answered) as f64;
+        match measure {
+            Measure::Throughput => Ok(answers * 1e3 / millis(ended - began)),
+            _ if self.world().load().under_way() > under_way + quarter / 2 => {
+                Err(Diagnostic::impossible(
+                    "writes come faster than they are answered, and the wait keeps growing",
+                ))
+            }
+            _ => Ok(millis(after.waited - before.waited) / answers),
+        }
+    }
+
+    /// Waits for so many more answers, and for the others of that instant, as long as any come.
+    fn await_answers(&mut self, count: u64) -> Result<(), Diagnostic> {
+        let enough = self.world().meter().answered + count;
+        while let answered = self.world().meter().answered
+            && answered < enough
+        {
+            self.until(&format!("answered >= {}", enough.min(answered + 32)), "answers")?;
+        }
+        self.perform("run 0ms")
+    }
+}
+
+/// Puts a setting in the place of the last line that sets the same thing, or else at the end of the set-up.
+fn put(scenario: &mut Scenario, number: u32, new: Statement) {
+    let sets_the_same = |line: &Line| match (&line.statement, &new) {
+        (Some(Statement::Set { option: a, .. }), Statement::Set { option: b, .. }) => a == b,
+        (Some(Statement::SetLocal(a, _)), Statement::SetLocal(b, _)) => a == b,
+        _ => false,
+    };
+    let old = scenario.lines.iter().rposition(sets_the_same);
+    let end_of_set_up = scenario.lines.len() - after_setup(scenario).count();
+    let line = Line { number, statement: Some(new), comment: None };
+    match old {
+        Some(place) => scenario.lines[place] = line,
+        None => scenario.lines.insert(end_of_set_up, line),
+    }
+}
+
+/// Gives the cluster another size. Returns the nodes that are gone, whose local settings go with them.
+fn resize(scenario: &mut Scenario, size: u8) -> Vec<String> {
+    let mut gone = Vec::new();
+    for line in &mut scenario.lines {
+        if let Some(Statement::Cluster(cluster)) = &mut line.statement {
+            gone.extend(cluster.members.names().into_iter().skip(size.into()));
+            match &mut cluster.members {
+                Members::Names(names) if names.len() >= size.into() => names.truncate(size.into()),
+                members => *members = Members::Size(size),
+            }
+        }
+    }
+    let stays = |node: &Word| !gone.contains(&node.text);
+    let is_there = |end: &LinkEnd| !matches!(end, LinkEnd::Node(node) if !stays(node));
+    scenario.lines.retain(|line| match &line.statement {
+        Some(Statement::SetLocal(LocalOption::Latency(link), _)) => {
+            is_there(&link.from) && is_there(&link.to)
+        }
+        Some(Statement::SetLocal(LocalOption::Disk(node) | LocalOption::Region(node), _)) => {
+            stays(node)
+        }
+        _ => true,
+    });
+    gone
+}

@@ -1,0 +1,41 @@
+//! The plot of an experiment among the prose. Its code is fetched when a lesson first shows one.
+
+use crate::protocols::Missing;
+use crate::web::chunks::{Brings, Came, Chunk, Chunks};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub text: AttrValue,
+}
+
+pub struct Experiment(Chunks);
+
+impl Component for Experiment {
+    type Message = Result<Came, Missing>;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let mut chunks = Chunks::default();
+        if let Some(fetch) = chunks.need(Chunk::Speed) {
+            ctx.link().send_future(fetch);
+        }
+        Experiment(chunks)
+    }
+
+    fn update(&mut self, _: &Context<Self>, came: Self::Message) -> bool {
+        self.0.came(Chunk::Speed, came);
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let inside = match self.0.get(Chunk::Speed) {
+            Some(Brings::Speed(speed)) => (speed.figure)(ctx.props().text.clone()),
+            _ if self.0.is_coming() => Html::default(),
+            _ => {
+                html! { <p class="astray">{ "This plot could not be fetched. Reload the page to try again." }</p> }
+            }
+        };
+        html! { <div class="experiment">{ inside }</div> }
+    }
+}

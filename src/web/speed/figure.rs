@@ -1,0 +1,509 @@
+//! One experiment in the page: its runs under way, its plot or its table, and the way from a dot to the lab.
+
+use super::address;
+use super::strip::Playing;
+use super::worker::{self, Job, Report, Running};
+use crate::experiment::measurement::{Point, Results};
+use crate::experiment::plot::Plot;
+use crate::experiment::strip::Strip;
+use crate::experiment::{Experiment, claim, figure};
+use crate::protocol::headline::capitalised;
+use crate::render::Frame;
+use crate::web::browser::{is_low, listen};
+use crate::web::memo::memo;
+use crate::web::svg::Picture;
+use crate::web::{dom_events, files, location};
+use gloo_events::EventListener;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Where a figure stands.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Room {
+    /// In a lesson, which stays as it is: what leads away opens beside it.
+    Prose,
+    /// Beside others.
+    Column,
+    /// The same, with the strip of its chosen run across the page.
+    BelowStrip,
+    /// Alone, beside its text.
+    Page,
+}
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub text: AttrValue,
+    pub room: Room,
+}
+
+#[derive(Default)]
+enum State {
+    #[default]
+    Opening,
+    Running {
+        _job: Running,
+        has_begun: bool,
+    },
+    /// The runs wait to be started, for this reason.
+    Halted(String),
+    /// All runs, as CSV.
+    Done(String),
+    Wrong(String),
+}
+
+/// A grip that is held.
+struct Drag {
+    /// Where it was taken, and at which value.
+    from: (i32, usize),
+    /// The pixels from one value to the next.
+    pitch: i32,
+    _listeners: [EventListener; 3],
+}
+
+#[derive(Default)]
+pub struct Figure {
+    experiment: Option<Rc<Experiment>>,
+    state: State,
+    results: Results,
+    may_take_long: bool,
+    /// The run that the grip and the keyboard are at.
+    pub(super) chosen: Option<usize>,
+    /// The run under the pointer.
+    pointed: Option<usize>,
+    shows_table: bool,
+    /// Why a run does not open.
+    refusal: String,
+    /// The address of the experiment beside its text.
+    address: Option<String>,
+    drag: Option<Drag>,
+    pub(super) strip: Option<Strip>,
+    pub(super) playing: Option<Playing>,
+    /// Those of the plot and of the strip.
+    pub(super) boxes: [NodeRef; 2],
+    pub(super) widths: [u32; 2],
+    _resizes: Option<EventListener>,
+}
+
+pub enum Message {
+    Opened(Result<Rc<Experiment>, String>, Option<String>),
+    Report(Report),
+    Start,
+    Stop,
+    Resized,
+    Choose(Option<usize>),
+    /// To this value, in the same series.
+    Turn(usize),
+    Point(Option<usize>),
+    Open(usize),
+    Refused(String),
+    Grab {
+        x: i32,
+        pitch: i32,
+    },
+    Drag(i32),
+    Release,
+    Table,
+    Save,
+    Play,
+    Frame(f64),
+}
+
+impl Component for Figure {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let text = ctx.props().text.clone();
+        ctx.link().send_future(async move {
+            Message::Opened(
+                worker::open(&text).await.map(Rc::new),
+                address("speed", &text, None).await,
+            )
+        });
+        Figure {
+            _resizes: Some(listen(ctx, "resize", |_| Some(Message::Resized))),
+            ..Figure::default()
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        match message {
+            Message::Opened(Ok(experiment), address) => {
+                let usual = experiment.usual_run().filter(|_| experiment.seeds.is_none());
+                let first = (experiment.compares_leaders() || ctx.props().room == Room::BelowStrip)
+                    .then_some(0);
+                (self.experiment, self.address) = (Some(experiment), address);
+                self.choose(ctx, usual.or(first));
+                self.start(ctx, true);
+            }
+            Message::Opened(Err(problem), _) => self.state = State::Wrong(problem),
+            Message::Report(report) => self.hear(ctx, report),
+            Message::Start => self.start(ctx, true),
+            Message::Stop => {
+                self.state = State::Halted(format!("Stopped after {}.", self.progress()))
+            }
+            Message::Resized => {
+                let widths = self
+                    .boxes
+                    .each_ref()
+                    .map(|it| it.cast::<Element>().map_or(0, |it| it.client_width() as u32));
+                return std::mem::replace(&mut self.widths, widths) != widths;
+            }
+            Message::Choose(run) => self.choose(ctx, run),
+            Message::Turn(value) => self.turn(ctx, value),
+            Message::Point(run) => {
+                return self.drag.is_none() && std::mem::replace(&mut self.pointed, run) != run;
+            }
+            Message::Open(run) => {
+                let experiment = self.experiment.clone();
+                let go = if ctx.props().room == Room::Prose {
+                    location::open_beside
+                } else {
+                    location::visit
+                };
+                ctx.link().send_future_batch(async move {
+                    lab_address(&*experiment?, run)
+                        .await
+                        .map(|it| go(&it))
+                        .err()
+                        .map(Message::Refused)
+                });
+            }
+            Message::Refused(why) => self.refusal = why,
+            Message::Grab { x, pitch } => {
+                let moved = listen(ctx, "pointermove", |it| {
+                    Some(Message::Drag(it.dyn_ref::<MouseEvent>()?.client_x()))
+                });
+                let [up, lost] = ["pointerup", "pointercancel"]
+                    .map(|kind| listen(ctx, kind, |_| Some(Message::Release)));
+                self.drag = self.point().map(|(_, value)| Drag {
+                    from: (x, value),
+                    pitch,
+                    _listeners: [moved, up, lost],
+                });
+            }
+            Message::Drag(x) => {
+                if let Some(Drag { from, pitch, .. }) = self.drag {
+                    self.turn(
+                        ctx,
+                        from.1.saturating_add_signed(
+                            (x - from.0 + pitch / 2).div_euclid(pitch) as isize
+                        ),
+                    );
+                }
+            }
+            Message::Release => self.drag = None,
+            Message::Table => self.shows_table = !self.shows_table,
+            Message::Save => {
+                if let State::Done(csv) = &self.state {
+                    files::save("experiment.csv", csv);
+                }
+            }
+            Message::Play => self.playing = self.playing.is_none().then(|| Playing::begin(ctx)),
+            Message::Frame(time) => {
+                self.playing =
+                    self.playing.take().and_then(|it| it.at(ctx, time, self.strip.as_ref()?))
+            }
+        }
+        true
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        ctx.link().send_message(Message::Resized);
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let Props { text, room } = ctx.props();
+        let (title, note) = claim(text);
+        let is_busy = matches!(self.state, State::Opening | State::Running { .. });
+        html! {
+            <>
+                if let (Room::BelowStrip, Some(experiment)) = (room, &self.experiment) {
+                    { self.strip_view(ctx, experiment) }
+                }
+                <figure class={classes!("figure", is_busy.then_some("running"))} aria-label={title.to_string()}>
+                    if *room != Room::Page {
+                        <h2>{ title }</h2>
+                    }
+                    { self.status(ctx) }
+                    <div class="result" ref={self.boxes[0].clone()}>
+                        { for self.experiment.iter().map(|it| if self.shows_table { self.table(ctx, it) } else { self.plot(ctx, it) }) }
+                    </div>
+                    { for self.experiment.iter().map(|it| self.foot(ctx, it)) }
+                    if *room != Room::Page && !note.is_empty() {
+                        <p class="mid">{ note }</p>
+                    }
+                </figure>
+            </>
+        }
+    }
+}
+
+impl Figure {
+    fn start(&mut self, ctx: &Context<Self>, tries_worker: bool) {
+        let job = Job { text: ctx.props().text.to_string(), may_take_long: self.may_take_long };
+        let hear = ctx.link().callback(Message::Report);
+        let worker = tries_worker.then(|| Running::in_worker(&job, hear.clone())).flatten();
+        self.results = Results::default();
+        self.state = State::Running {
+            has_begun: false,
+            _job: worker.unwrap_or_else(|| Running::in_page(job, hear)),
+        };
+    }
+
+    fn hear(&mut self, ctx: &Context<Self>, report: Report) {
+        match report {
+            Report::Progress(results) => {
+                if let State::Running { has_begun, .. } = &mut self.state {
+                    (self.results, *has_begun) = (results, true);
+                }
+            }
+            Report::Done(results, csv) => (self.results, self.state) = (results, State::Done(csv)),
+            Report::TakesLong(warning) => {
+                (self.state, self.may_take_long) = (State::Halted(warning), true)
+            }
+            Report::Failed(problem) => self.state = State::Wrong(problem),
+            // What broke a worker down is not tried in the page.
+            Report::Lost if matches!(self.state, State::Running { has_begun: false, .. }) => {
+                self.start(ctx, false)
+            }
+            Report::Lost => {
+                self.state = State::Halted(format!("It broke down after {}.", self.progress()))
+            }
+        }
+    }
+
+    fn progress(&self) -> String {
+        let runs = self.experiment.as_ref().map_or(0, |it| it.runs());
+        format!("{} of {} runs", figure(self.results.done as f64), figure(runs as f64))
+    }
+
+    /// The series and the value of the chosen run.
+    fn point(&self) -> Option<(usize, usize)> {
+        Some(self.experiment.as_ref()?.point_of(self.chosen?))
+    }
+
+    fn choose(&mut self, ctx: &Context<Self>, run: Option<usize>) {
+        let (Some(experiment), Some(run)) = (&self.experiment, run.filter(|_| run != self.chosen))
+        else {
+            return;
+        };
+        (self.chosen, self.pointed, self.playing) = (Some(run), None, None);
+        self.refusal.clear();
+        if ctx.props().room == Room::BelowStrip {
+            self.strip = experiment.run(run).ok().and_then(|run| Strip::of(&run));
+        }
+    }
+
+    fn turn(&mut self, ctx: &Context<Self>, value: usize) {
+        let (Some(experiment), Some((own, _))) = (&self.experiment, self.point()) else { return };
+        let value = value.min(experiment.values.len() - 1);
+        let run = [own]
+            .into_iter()
+            .chain(0..experiment.series.len())
+            .find_map(|series| experiment.run_at((series, value)));
+        self.choose(ctx, run);
+    }
+
+    /// Takes hold of the grip, if a pointer comes down on it. The click that ends the drag goes to the grip as well.
+    pub(super) fn grab(ctx: &Context<Self>, pitch: i32) -> Callback<PointerEvent> {
+        ctx.link().batch_callback(move |event: PointerEvent| {
+            let _ = grip(&event)?.set_pointer_capture(event.pointer_id());
+            Some(Message::Grab { x: event.client_x(), pitch })
+        })
+    }
+
+    /// How far the runs are, or why they are not running.
+    fn status(&self, ctx: &Context<Self>) -> Html {
+        let (says, button, message): (_, _, fn(MouseEvent) -> Message) = match &self.state {
+            State::Opening | State::Done(_) => return Html::default(),
+            State::Wrong(problem) => return html! { <p class="wrong" role="alert">{ problem }</p> },
+            State::Running { .. } => ("", "Stop", |_| Message::Stop),
+            State::Halted(why) => (&**why, "Run all", |_| Message::Start),
+        };
+        let runs = self.experiment.as_ref().map_or(0, |it| it.runs());
+        html! {
+            <p class="status">
+                <span role="status">{ says }</span>
+                if says.is_empty() {
+                    <progress aria-label="Runs" max={runs.to_string()} value={self.results.done.to_string()} />
+                    <span>{ self.progress() }</span>
+                }
+                <button type="button" class="btn" onclick={ctx.link().callback(message)}>{ button }</button>
+            </p>
+        }
+    }
+
+    fn plot(&self, ctx: &Context<Self>, experiment: &Experiment) -> Html {
+        let (link, room, width @ 1.., chosen) =
+            (ctx.link(), ctx.props().room, self.widths[0], self.chosen)
+        else {
+            return Html::default();
+        };
+        let frame = Frame {
+            width,
+            height: if room == Room::Page && width > 600 && !is_low() { 420 } else { 284 },
+        };
+        // The grip stays with the strip, whatever is pointed at.
+        let lit = self.pointed.filter(|_| self.strip.is_none()).or(chosen);
+        let mut plot = experiment.plot(&self.results, frame, lit, self.strip.is_some());
+        let shapes = Rc::new(std::mem::take(&mut plot.shapes));
+        let picture =
+            Picture { shapes, frame: plot.frame, label: experiment.measured(), role: "img" };
+        let pitch = plot.marks.get(..2).map_or(1, |pair| (pair[1].x - pair[0].x).max(1));
+        let plot = Rc::new(plot);
+        let pointer = |message: fn(Option<usize>) -> Option<Message>| {
+            let (plot, place) = (plot.clone(), self.boxes[0].clone());
+            link.batch_callback(move |event: MouseEvent| message(run_under(&event, &plot, &place)))
+        };
+        let (onmousemove, onclick) =
+            (pointer(|run| Some(Message::Point(run))), pointer(|run| run.map(Message::Open)));
+        let onkeydown = link.batch_callback(move |event: KeyboardEvent| {
+            let go = |along, down| Message::Choose(plot.run_beside(chosen, along, down));
+            let message = match &*event.key() {
+                _ if event.alt_key() || event.meta_key() => return None,
+                "ArrowLeft" => go(-1, 0),
+                "ArrowRight" => go(1, 0),
+                "ArrowUp" => go(0, -1),
+                "ArrowDown" => go(0, 1),
+                "Home" => go(isize::MIN, 0),
+                "End" => go(isize::MAX, 0),
+                "Enter" => Message::Open(chosen?),
+                _ => return None,
+            };
+            event.prevent_default();
+            Some(message)
+        });
+        html! {
+            <div class={classes!("plot", self.pointed.map(|_| "pointed"))} tabindex="0" role="application"
+                aria-label="Plot. The arrow keys go from run to run, and Enter opens one in the lab."
+                {onkeydown} {onclick} {onmousemove} onmouseleave={link.callback(|_| Message::Point(None))} onpointerdown={Figure::grab(ctx, pitch)}>
+                { memo(picture) }
+            </div>
+        }
+    }
+
+    /// A row for each point; each number opens its run.
+    fn table(&self, ctx: &Context<Self>, experiment: &Experiment) -> Html {
+        let opens = |run: usize, says: String| {
+            html! { <button type="button" title="Open this run in the lab" onclick={ctx.link().callback(move |_| Message::Open(run))}>{ says }</button> }
+        };
+        let cell = |dot: Option<(usize, f64)>| html! { <td>{ for dot.map(|(run, it)| opens(run, figure(it))) }</td> };
+        let has_seeds = experiment.seeds.is_some();
+        let has_formula = self.results.points.iter().any(|it| it.formula.is_some());
+        let row = |((series, value), point): (&(usize, usize), &Point)| {
+            html! {
+                <tr>
+                    <th scope="row">
+                        { experiment.label(*value) }{ " " }<span class="dim">{ &experiment.series[*series].name }</span>
+                        { for point.problem.iter().map(|(run, _)| opens(*run, format!("{} without a result", point.failed))) }
+                    </th>
+                    { cell(point.median()) }
+                    if has_seeds {
+                        <td>{ for point.median().map(|_| figure(point.mean)) }</td>
+                        { cell(point.dots.first().copied()) }
+                        { cell(point.dots.last().copied()) }
+                    }
+                    if has_formula {
+                        <td>{ for point.formula.map(figure) }</td>
+                    }
+                </tr>
+            }
+        };
+        let heads: &[&str] =
+            if has_seeds { &["median", "mean", "least", "most"] } else { &["the run"] };
+        let heads = heads.iter().copied().chain(has_formula.then_some("the formula"));
+        html! {
+            <table>
+                <caption>{ experiment.measured() }</caption>
+                <thead><tr><th scope="col">{ experiment.parameter().to_string() }</th>{ for heads.map(|it| html! { <th scope="col">{ it }</th> }) }</tr></thead>
+                <tbody>{ for experiment.points.iter().zip(&self.results.points).map(row) }</tbody>
+            </table>
+        }
+    }
+
+    /// The run that is pointed at or chosen, in words.
+    fn reading(&self, experiment: &Experiment) -> Option<String> {
+        let run = self.pointed.or(self.chosen)?;
+        let (name, point) = (
+            capitalised(&experiment.name_of(run)),
+            self.results.points.get(run / experiment.repeats())?,
+        );
+        let worded = |number| experiment.measure.worded(number);
+        let formula =
+            point.formula.map(|it| format!("; the formula: {}", worded(it))).unwrap_or_default();
+        Some(match point.dots.iter().find(|it| it.0 == run) {
+            Some((_, number)) => format!("{name}: {}{formula}.", worded(*number)),
+            None => format!(
+                "{name} gave nothing: {}.",
+                point.problem.as_ref().filter(|it| it.0 == run)?.1
+            ),
+        })
+    }
+
+    /// The key, the buttons, and the reading.
+    fn foot(&self, ctx: &Context<Self>, experiment: &Experiment) -> Html {
+        let link = ctx.link();
+        let turn = link.batch_callback(|event: Event| {
+            dom_events::value(&dom_events::element(event.target())?).parse().ok().map(Message::Turn)
+        });
+        let leader = |value: usize| {
+            let selected = self.point().is_some_and(|it| it.1 == value);
+            html! { <option value={value.to_string()} {selected}>{ experiment.label(value) }</option> }
+        };
+        let letters = experiment.letters().into_iter().filter(|_| !experiment.compares_leaders());
+        html! {
+            <>
+                <div class="foot">
+                    if experiment.compares_leaders() && experiment.series.len() > 1 {
+                        <label>{ "Leader " }<select class="field" onchange={turn}>{ for (0..experiment.values.len()).map(leader) }</select></label>
+                    } else if !experiment.compares_leaders() {
+                        <span class="key-run">{ "a run" }</span>
+                        if experiment.seeds.is_none() && self.results.points.iter().any(|it| it.formula.is_some()) {
+                            <span class="key-formula">{ "the formula" }</span>
+                        }
+                    }
+                    <span class="grow" />
+                    <button type="button" class="btn" onclick={link.callback(|_| Message::Table)}>{ if self.shows_table { "Plot" } else { "Table" } }</button>
+                    if ctx.props().room == Room::Page {
+                        <button type="button" class="btn" disabled={!matches!(self.state, State::Done(_))} onclick={link.callback(|_| Message::Save)}>{ "CSV" }</button>
+                    } else if let Some(address) = &self.address {
+                        <a class="btn" href={address.clone()} target={(ctx.props().room == Room::Prose).then_some("_blank")}>{ "Change" }</a>
+                    }
+                </div>
+                <p class="read"><span role="status">{ for self.reading(experiment) }</span>{ " A dot opens its run in the lab." }</p>
+                if let Some((run, why)) = self.results.points.iter().find_map(|it| it.problem.as_ref()) {
+                    <p class="wrong">{ format!("A cross marks runs that gave nothing. With {}, {why}.", experiment.name_of(*run)) }</p>
+                }
+                if !self.refusal.is_empty() {
+                    <p class="wrong" role="alert">{ &self.refusal }</p>
+                }
+                <p class="letters">{ for letters.map(|(letter, means)| html! { <span><b class="mono">{ letter }</b>{ " " }{ means }</span> }) }</p>
+            </>
+        }
+    }
+}
+
+/// The grip that an event happened to.
+fn grip(event: &Event) -> Option<Element> {
+    dom_events::element(event.target())?.closest(".handle").ok()?
+}
+
+fn run_under(event: &MouseEvent, plot: &Plot, place: &NodeRef) -> Option<usize> {
+    let corner =
+        place.cast::<Element>().filter(|_| grip(event).is_none())?.get_bounding_client_rect();
+    plot.run_near(event.client_x() - corner.left() as i32, event.client_y() - corner.top() as i32)
+}
+
+/// Carries a run out once more, for the address of its history at the step where the measuring began.
+async fn lab_address(experiment: &Experiment, number: usize) -> Result<String, String> {
+    let run = experiment.run(number).map_err(|error| error.sentence())?;
+    let (lab, text) = (format!("lab/{}", run.session.protocol()), run.session.to_scenario());
+    let too_long = format!(
+        "This run does not fit into a link. `quorarium measure FILE --run {}` prints it.",
+        number + 1
+    );
+    address(&lab, &text, Some(run.from)).await.ok_or(too_long)
+}

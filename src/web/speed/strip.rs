@@ -1,0 +1,103 @@
+//! The strip above the plots: the chosen run of the first one, and its write played slowly.
+
+use super::figure::{Figure, Message};
+use crate::experiment::strip::Strip;
+use crate::experiment::{Experiment, figure};
+use crate::render::Frame;
+use crate::web::browser;
+use crate::web::memo::memo;
+use crate::web::svg::Picture;
+use crate::web::widgets::icon::{self, icon};
+use gloo_render::AnimationFrame;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// How many times slower than in the run a write is played.
+const SLOWER: f64 = 1_000.0;
+
+/// The pixels of a drag from one value to the next. The strip keeps its width, so the grip cannot follow the pointer.
+const PITCH: i32 = 24;
+
+/// A write that is being played.
+pub struct Playing {
+    /// The time of its first frame.
+    began: Option<f64>,
+    /// The milliseconds of the run since then.
+    now: f64,
+    _frame: AnimationFrame,
+}
+
+impl Playing {
+    pub fn begin(ctx: &Context<Figure>) -> Playing {
+        Playing { began: None, now: 0.0, _frame: browser::next_frame(ctx, Message::Frame) }
+    }
+
+    /// The same at the time of a frame; none once it is over.
+    pub fn at(self, ctx: &Context<Figure>, time: f64, strip: &Strip) -> Option<Playing> {
+        let began = self.began.unwrap_or(time);
+        let now = (time - began) / SLOWER;
+        (now < strip.total()).then(|| Playing { began: Some(began), now, ..Playing::begin(ctx) })
+    }
+}
+
+impl Figure {
+    pub(super) fn strip_view(&self, ctx: &Context<Self>, experiment: &Experiment) -> Html {
+        let (Some(strip), Some(chosen)) = (&self.strip, self.chosen) else {
+            return html! { <h1 class="sr">{ "Speed" }</h1> };
+        };
+        let (link, (series, value)) = (ctx.link(), experiment.point_of(chosen));
+        let width = self.widths[1];
+        let frame = Frame {
+            width,
+            height: match width {
+                ..900 => 228,
+                _ if browser::is_low() => 244,
+                _ => 280,
+            },
+        };
+        let shapes = Rc::new(strip.draw(frame, self.playing.as_ref().map(|it| it.now)));
+        let choice = |place: usize| {
+            let (run, is_on) = (experiment.run_at((place, value)), place == series);
+            html! {
+                <button type="button" class={is_on.then_some("on")} aria-pressed={is_on.to_string()} onclick={link.callback(move |_| Message::Choose(run))}>
+                    { &experiment.series[place].name }
+                </button>
+            }
+        };
+        let keys = link.batch_callback(move |event: KeyboardEvent| {
+            let by = match &*event.key() {
+                "ArrowLeft" | "ArrowDown" => -1,
+                "ArrowRight" | "ArrowUp" => 1,
+                _ => return None,
+            };
+            event.prevent_default();
+            Some(Message::Turn(value.saturating_add_signed(by)))
+        });
+        let (sign, plays) = if self.playing.is_some() {
+            (icon::CROSS, "Stop playing")
+        } else {
+            (icon::PLAY, "Play it slowly")
+        };
+        let (parameter, label) = (experiment.parameter().to_string(), experiment.label(value));
+        let go = if strip.total() == 1.0 { "goes" } else { "go" };
+        html! {
+            <section class="write">
+                <div class="head">
+                    <h1>{ format!("Where {} ms {go}", figure(strip.total())) }</h1>
+                    if experiment.series.len() > 1 {
+                        <div class="seg" role="group" aria-label="Series">{ for (0..experiment.series.len()).map(choice) }</div>
+                    }
+                    <button type="button" class="btn lg" onclick={link.callback(|_| Message::Play)}>{ icon(sign) }{ plays }</button>
+                </div>
+                <div class="plot t1" ref={self.boxes[1].clone()} tabindex="0" role="slider" aria-label={parameter.clone()}
+                    aria-valuemin="0" aria-valuemax={(experiment.values.len() - 1).to_string()} aria-valuenow={value.to_string()}
+                    aria-valuetext={format!("{label}: {}", strip.words())} onkeydown={keys} onpointerdown={Figure::grab(ctx, PITCH)}>
+                    if width > 0 {
+                        { memo(Picture { shapes, frame, label: strip.words(), role: "img" }) }
+                    }
+                </div>
+                <p class="about">{ format!("Drag the grip: {parameter} = ") }<b>{ label }</b></p>
+            </section>
+        }
+    }
+}
