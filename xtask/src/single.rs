@@ -192,6 +192,7 @@ mod tests {
             ("later/l.bin", "later"),
             ("sources/s.json", "{}"),
             ("lessons/l.lesson", "lesson"),
+            ("experiments/list.bin", ""),
         ] {
             let path = dist.join(name);
             fs::create_dir_all(path.parent().unwrap()).unwrap();
