@@ -89,13 +89,12 @@ impl World {
                     }
                     let reply = self.hosts[node.index()].machine.apply(&command, sessions);
                     if let (true, Some(call), Some(reply)) = (answer, command.call(), reply) {
-                        // What is applied is on a majority's disks: its answer does not wait for later writes.
-                        self.reply(node, call.client, call.sequence, reply, When::Now);
+                        self.reply(node, call.client, call.sequence, reply, self.when_applied());
                     }
                 }
                 Effect::Read { client, sequence, operation } => {
                     if let Some(reply) = self.hosts[node.index()].machine.read(&operation) {
-                        self.reply(node, client, sequence, reply, When::Now);
+                        self.reply(node, client, sequence, reply, self.when_applied());
                     }
                 }
                 // The client is this node itself.
@@ -129,6 +128,12 @@ impl World {
         let records = self.hosts[node.index()].machine.save();
         let state = SavedState { records, applied: self.observer.position(node) };
         self.scratch.inputs.push_front((node, Input::Snapshot(state)));
+    }
+
+    /// When an answer from the machine leaves. What a leader has committed is on a majority's disks, and does not wait for
+    /// later writes; where nobody leads, a node applies first and syncs afterwards.
+    fn when_applied(&self) -> When {
+        if self.protocol.profile().roles.len() > 1 { When::Now } else { When::AfterWrite }
     }
 
     fn reply(&mut self, node: NodeId, client: ClientId, sequence: u64, reply: Reply, when: When) {
