@@ -64,8 +64,8 @@ async fn frames(page: &Page, name: &str) -> WebDriverResult<()> {
 /// Prints what a frame costs from now on.
 async fn watch_frames(page: &Page, name: &str) -> WebDriverResult<()> {
     page.evaluate(
-        "window.frames_at = [];
-        const count = at => { frames_at.push(at); requestAnimationFrame(count) };
+        "const seen = window.frames_at = [];
+        const count = at => { seen.push(at); requestAnimationFrame(count) };
         requestAnimationFrame(count)",
     )
     .await?;
@@ -101,6 +101,7 @@ async fn experiment(page: &Page, name: &str, text: &str) -> WebDriverResult<()> 
     page.open("#/speed/slow-follower").await?;
     page.run_experiment(text).await?;
     tokio::time::sleep(Duration::from_secs(2)).await;
+    page.until("runs, or an estimate", "document.querySelector('progress')?.value > 0 || document.body.textContent.includes('take about')").await?;
     if page.text(".status").await?.contains("take about") {
         page.find(By::Css(".status .btn")).await?.click().await?;
     }
@@ -118,9 +119,57 @@ async fn experiment(page: &Page, name: &str, text: &str) -> WebDriverResult<()> 
     Ok(())
 }
 
+/// Notes when the squares of a fleet appear, and finds the memory of the program.
+const WATCH_FLEET: &str = "new MutationObserver((_, me) => {
+        if (document.querySelector('canvas')) { window.leads_at = performance.now(); me.disconnect() }
+    }).observe(document, { childList: true, subtree: true });
+    for (const name of ['instantiate', 'instantiateStreaming']) {
+        const real = WebAssembly[name];
+        WebAssembly[name] = async (...given) => {
+            const made = await real(...given);
+            window.memory ??= (made.instance ?? made).exports.memory;
+            return made;
+        };
+    }";
+
+/// Ten thousand ranges: asleep, when a store dies and returns, and kept alive in the other ways.
+async fn fleet(page: &Page) -> WebDriverResult<()> {
+    let number =
+        async |script: &str| page.evaluate(&format!("return {script}")).await?.convert::<f64>();
+    page.viewport(1440, 900).await?;
+    page.cdp().send_raw("Performance.enable", json!({})).await?;
+    page.cdp()
+        .send_raw("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH_FLEET }))
+        .await?;
+    page.open("#/multi-raft?scenario=hot-range").await?;
+    let without = number("memory.buffer.byteLength").await?;
+    page.open("#/multi-raft?scenario=ten-thousand").await?;
+    println!("from navigation until 10,000 ranges lead, ms  {:.0}", number("leads_at").await?);
+    for (name, deeds) in [
+        ("asleep", &["do run until asleep = ranges"][..]),
+        ("electing after a store died", &["do crash s4", "do run 4s"]),
+        ("after it returned", &["do run 10s", "do restart s4"]),
+        ("packed heartbeats", &["do set keepalive packed", "do run 2s"]),
+        ("a heartbeat each", &["do set keepalive range"]),
+        ("a heartbeat each, every 50 ms", &["do set heartbeat 50ms"]),
+    ] {
+        for deed in deeds {
+            page.act(deed).await?;
+        }
+        watch_frames(page, &format!("10,000 ranges, {name}")).await?;
+        println!(
+            "  most memory so far, MB           {:.1}",
+            (number("memory.buffer.byteLength").await? - without) / 1e6
+        );
+        println!("  {} {}", page.text(".counted").await?, page.text(".behind").await?);
+    }
+    Ok(())
+}
+
 #[test]
 fn figures() {
     let Some(browser) = Browser::open() else { return };
+    browser.run(fleet);
     browser.run(async |page| {
         page.viewport(1440, 900).await?;
         page.cdp().send_raw("Performance.enable", json!({})).await?;

@@ -1,6 +1,7 @@
 //! The native command line.
 
 mod compare;
+mod fleet;
 mod lessons;
 mod measure;
 mod render;
@@ -37,6 +38,13 @@ enum Command {
         /// The comparison: a scenario with `compare` lines instead of a cluster.
         file: PathBuf,
     },
+    /// Runs a fleet, and prints one of its ranges as the scenario of a Raft lab.
+    Range {
+        /// A scenario with `cluster multi-raft`.
+        file: PathBuf,
+        /// The range, such as r7.
+        range: String,
+    },
     /// Runs an experiment and prints a line for each run. Exit code 0: measured; 1: some run gave nothing; 2: bad input.
     Measure(measure::Arguments),
     /// Writes the experiments of a folder as the list that the page fetches.
@@ -66,6 +74,7 @@ pub fn main() -> ExitCode {
         Command::ListExperiments { folder, out } => {
             measure::list(&folder, &out).err().map(bad_input)
         }
+        Command::Range { file, range } => Some(print(fleet::range(&file, &range))),
         Command::Check(arguments) => Some(lessons::run_check(&arguments)),
         Command::Compile(arguments) => Some(lessons::run_compile(&arguments)),
         Command::NewLesson(arguments) => Some(lessons::run_new(&arguments)),
@@ -86,6 +95,21 @@ fn first_picture() -> u8 {
     }
 }
 
+/// Prints what was made, or the complaint; returns the exit code.
+fn print(made: Result<String, (u8, String)>) -> u8 {
+    match made {
+        Ok(text) => {
+            // A reader that has seen enough closes the pipe: that is no failure.
+            let _ = io::stdout().write_all(text.as_bytes());
+            0
+        }
+        Err((code, complaint)) => {
+            eprintln!("{complaint}");
+            code
+        }
+    }
+}
+
 fn bad_input(complaint: String) -> u8 {
     eprintln!("{complaint}");
     2
@@ -100,6 +124,9 @@ fn run(file: &PathBuf, json: bool) -> u8 {
             return 2;
         }
     };
+    if fleet::is_fleet(&text) {
+        return print(fleet::run(&text, &name, json));
+    }
     let outcome = run_scenario(&text, &name, json);
     // A reader that has seen enough, such as `head`, closes the pipe: that is no failure of the run.
     let _ = io::stdout().write_all(outcome.json().as_bytes());

@@ -21,6 +21,7 @@ pub mod player;
 pub mod progress;
 pub mod prose;
 
+use crate::scenario::parse::parse;
 use prose::{Prose, Text};
 use serde::{Deserialize, Serialize};
 
@@ -267,6 +268,12 @@ impl Lesson {
     /// The earlier lesson that a part asks about; none for its own parts.
     pub fn recalled_in(&self, part: usize) -> Option<&str> {
         self.recalls.get(part.checked_sub(self.own_parts())?).map(String::as_str)
+    }
+
+    /// True if a part is played on a fleet.
+    pub fn has_fleet(&self, part: usize) -> bool {
+        let set_up = self.set_up_of(part).and_then(|at| self.parts[at].blocks.first());
+        matches!(set_up, Some(Block::Scenario(text)) if parse(text).is_ok_and(|it| it.is_fleet()))
     }
 
     /// The part whose `cluster` line set up the cluster of a part.

@@ -36,6 +36,7 @@
 //! | [`protocols`] | one folder each, and the one file that names them all |
 //! | [`machine`] | what the log drives: a key-value map with client sessions |
 //! | [`sim`] | world, network, disk, clients, history, trace, linearizability |
+//! | [`fleet`] | Multi-Raft: stores, ranges, the placer; `session`, `render` and `web` each have a part of this name for it |
 //! | [`scenario`] | the language: statements, conditions, parser, printer |
 //! | [`presets`] | the named scenarios of `scenarios/`, compiled in |
 //! | [`services`] | what runs on a protocol in the place of the map: the contract, etcd, Kubernetes, ZooKeeper, recipes |
@@ -65,7 +66,7 @@
 //!
 //! `tests/tidy.rs` holds them.
 //!
-//! 1. Dependencies point one way: `protocol` ← `protocols/*`, `machine` ← `protocols.rs` ← `sim` ← `scenario` ←
+//! 1. Dependencies point one way: `protocol` ← `protocols/*`, `machine` ← `protocols.rs` ← `sim` ← `fleet` ← `scenario` ←
 //!    `services` ← `catalog` ← `session` ← `render` ← `compare`, `experiment` ← `lesson` ← `web`, `cli`, `api`.
 //! 2. Nothing below the page touches the browser, the wall clock, threads, hash-ordered maps or a global generator, and no
 //!    state holds a floating-point number: the same seed gives the same history on every machine.
@@ -90,4 +91,4 @@ pub mod services;
 pub mod session;
 pub mod web;
 
-pub use quorarium_engine::{machine, protocol, protocols, sim};
+pub use quorarium_engine::{fleet, machine, protocol, protocols, sim};

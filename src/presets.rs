@@ -1,4 +1,7 @@
 //! The named scenarios, compiled in: accidents shown step by step, each proved by its own expectations.
+//!
+//! What a lab starts with knows only their [`names`], and fetches the [`file()`] of the one that it opens: the texts of all would
+//! be a twenty-fifth of its download.
 
 use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::Statement;
@@ -20,10 +23,12 @@ macro_rules! presets {
         pub static PRESETS: &[Preset] = &[$($(Preset {
             protocol: $protocol,
             name: $name,
-            text: include_str!(concat!("../scenarios/", $protocol, "/", $name, ".scenario")),
+            text: include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/", $protocol, "/", $name, ".scenario")),
         },)*)*];
     };
 }
+
+pub(crate) use presets;
 
 presets! {
     "raft": "half-done-write" "split-vote" "isolated-leader" "figure-7" "figure-8" "slow-disk" "pause" "one-way-cut"
@@ -36,6 +41,26 @@ presets! {
     "etcd": "kubectl-apply" "control-plane-lost" "silent-node" "two-controllers" "keys-and-leases" "lock";
     "zookeeper": "five-clients" "herd" "paused-holder" "readers" "kafka-controller" "service-discovery" "configuration"
         "quorum-lost";
+}
+
+/// The protocol and the name of each, without its text.
+static NAMES: [(&str, &str); PRESETS.len()] = {
+    let (mut names, mut place) = ([("", ""); PRESETS.len()], 0);
+    while place < names.len() {
+        names[place] = (PRESETS[place].protocol, PRESETS[place].name);
+        place += 1;
+    }
+    names
+};
+
+/// The names of a protocol's scenarios.
+pub fn names(protocol: &str) -> impl Iterator<Item = &'static str> {
+    NAMES.iter().filter(move |it| it.0 == protocol).map(|it| it.1)
+}
+
+/// The place of a scenario beside the page.
+pub fn file(protocol: &str, name: &str) -> String {
+    format!("scenarios/{protocol}.{name}.scenario")
 }
 
 /// The scenario of this protocol with this name.

@@ -7,6 +7,7 @@
 pub mod ballots;
 pub mod count;
 pub mod etcd;
+pub mod fleet;
 pub mod layout;
 pub mod members;
 pub mod mermaid;

@@ -49,6 +49,9 @@
 //! `curve` and `series` make a scenario an experiment. `docs/speed.md` has these, and the globals `answered`, `latency` and
 //! `throughput`.
 //!
+//! `cluster multi-raft` is a fleet, with `split`, `merge`, `move`, `transfer r7 to s3`, `placer` and `in r7`: see
+//! `docs/multi-raft.md`. For its ranges, Raft's `given` also takes the `state` of a snapshot.
+//!
 //! Over connections a message arrives once: `duplicate`, and `set duplicate` other than 0%, are errors there. A message
 //! on a broken connection whose link is whole is answered with a reset, and a node that closes a connection tells the
 //! other end: then both ends have noticed at once. Otherwise they notice by their timers.

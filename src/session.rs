@@ -9,6 +9,7 @@ pub mod command_outcome;
 pub mod cost;
 mod export;
 pub mod facts;
+pub mod fleet;
 pub mod json;
 pub mod open;
 mod perform;

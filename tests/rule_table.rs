@@ -12,19 +12,22 @@ fn table() -> String {
         "# Rules\n\nEvery step on the page cites a rule. `rule off ID` switches one off, where that is possible; the name of a \
          mutant, after the protocol's name, means the same.\n\nThis file is written by `UPDATE_GOLDEN=1 cargo test --test rule_table`.\n",
     );
-    for entry in catalog::entries() {
-        let kind = entry.protocol().unwrap();
+    let protocols = catalog::loaded().map(|it| {
+        (it.profile().name, it.profile().title, catalog::own_rules(it), it.profile().stances)
+    });
+    let fleet = ("fleet", "Multi-Raft", quorarium::fleet::rules::RULES.to_vec(), &[][..]);
+    for (name, title, rules, stances) in protocols.chain([fleet]) {
         write!(
             text,
             "\n## {}\n\n| id | source | what it says | switched off |\n|---|---|---|---|\n",
-            entry.title
+            title
         )
         .unwrap();
-        for rule in catalog::own_rules(kind) {
+        for rule in rules {
             let flags = rule
                 .flags()
                 .iter()
-                .map(|flag| format!("`{}.{flag}`", entry.name))
+                .map(|flag| format!("`{name}.{flag}`"))
                 .collect::<Vec<_>>()
                 .join(", ");
             let off = match rule.switch {
@@ -32,6 +35,7 @@ fn table() -> String {
                 Switch::Efficiency { costs } => format!("stays safe; {costs}"),
                 Switch::Safety { breaks, flags: [] } => format!("breaks {breaks}"),
                 Switch::Safety { breaks, .. } => format!("breaks {breaks} ({flags})"),
+                Switch::Liveness { flags: [] } => "stays safe and may make no progress".to_string(),
                 Switch::Liveness { .. } => format!("stays safe and may decide nothing ({flags})"),
             };
             writeln!(
@@ -43,8 +47,10 @@ fn table() -> String {
             )
             .unwrap();
         }
-        text.push_str("\nWhere sources differ or are silent:\n\n");
-        for stance in kind.profile().stances {
+        if !stances.is_empty() {
+            text.push_str("\nWhere sources differ or are silent:\n\n");
+        }
+        for stance in stances {
             writeln!(text, "- {} {} ({})", stance.asks, stance.says, stance.section).unwrap();
         }
     }

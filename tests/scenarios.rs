@@ -60,7 +60,8 @@ fn every_preset_runs_and_proves_what_it_tells() {
 fn every_file_under_scenarios_has_a_name() {
     let mut files = Vec::new();
     scenarios_under(Path::new("scenarios"), &mut files);
-    let named = PRESETS.iter().map(|preset| preset.text);
+    let named =
+        PRESETS.iter().chain(quorarium::session::fleet::presets::PRESETS).map(|preset| preset.text);
     let named: Vec<&str> = named.chain(COMPARISONS.iter().map(|named| named.text)).collect();
     for file in &files {
         let text = fs::read_to_string(file).unwrap();

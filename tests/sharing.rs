@@ -32,7 +32,7 @@ fn names(lab: &LabState) -> Vec<String> {
 }
 
 fn preset(name: &str) -> ScenarioText {
-    ScenarioText::Preset(presets::named("raft", name).unwrap())
+    ScenarioText::Preset(name.into(), presets::named("raft", name).unwrap().text.into())
 }
 
 /// A link of every preset at every tenth step leads another lab to the same state, and so does one of what was added.
@@ -87,11 +87,7 @@ fn what_is_no_scenario_changes_nothing() {
     open(&mut lab, &ScenarioText::File("big.txt".into(), "#".repeat(1_000_001)));
     assert!(lab.sharing.notice.starts_with("\"big.txt\" is longer than 1000000 bytes"));
     assert_eq!((lab.run.step(), lab.run.shown.scene.nodes.len()), (2, 5));
-    let missing = LabState::named(
-        "raft",
-        &Link { source: Some(Source::Named("x".into())), ..Link::default() },
-        SET_UP,
-    );
+    let missing = LabState::preset_file("raft", "x");
     assert!(
         missing
             .unwrap_err()

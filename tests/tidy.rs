@@ -15,6 +15,7 @@ const FLOORS: &[&[&str]] = &[
     &["machine", "protocols/"],
     &["protocols.rs"],
     &["sim"],
+    &["fleet"],
     &["scenario", "presets.rs"],
     &["services"],
     &["catalog.rs"],
@@ -211,7 +212,8 @@ fn a_protocol_is_named_by_its_folder_and_one_line() {
             let module = entry.profile().name.replace('-', "_");
             let own = source.path == format!("protocols/{module}.rs")
                 || source.path.starts_with(&format!("protocols/{module}/"));
-            if own || source.path == "protocols.rs" {
+            let is_made_of_it = module == "raft" && source.path.starts_with("fleet");
+            if own || is_made_of_it || source.path == "protocols.rs" {
                 continue;
             }
             let names_it = |line: &&str| {

@@ -1,11 +1,14 @@
 //! `quorarium render`: the still twin of a scenario, for print and for text.
 
+use super::fleet::{end_of, is_fleet};
 use clap::ValueEnum;
+use quorarium::render::fleet::{self, Moment};
 use quorarium::render::stylesheet::{Theme, stylesheet};
 use quorarium::render::{mermaid, still};
+use quorarium::session::fleet::FleetSession;
 use quorarium::session::runner;
 use std::fs;
-use std::io::{self, Write};
+
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
@@ -57,22 +60,15 @@ impl From<Colours> for Theme {
 /// Prints the still. A scenario that fails gets no picture, and the exit code that `run` gives it.
 pub fn run(arguments: &Arguments) -> u8 {
     let name = arguments.file.display().to_string();
-    match still(arguments, &name) {
-        Ok(still) => {
-            // A reader that has seen enough closes the pipe: that is no failure.
-            let _ = io::stdout().write_all(still.as_bytes());
-            0
-        }
-        Err((code, complaint)) => {
-            eprintln!("{complaint}");
-            code
-        }
-    }
+    super::print(still(arguments, &name))
 }
 
 fn still(arguments: &Arguments, name: &str) -> Result<String, (u8, String)> {
     let text =
         fs::read_to_string(&arguments.file).map_err(|error| (2, format!("{name}: {error}")))?;
+    if is_fleet(&text) {
+        return of_fleet(arguments, &end_of(&text, name, None)?);
+    }
     let mut session = runner::end_of_scenario(&text, name)
         .map_err(|outcome| (outcome.code, outcome.complaint))?;
     if let Some(step) = arguments.at {
@@ -98,4 +94,18 @@ fn still(arguments: &Arguments, name: &str) -> Result<String, (u8, String)> {
         Format::Mermaid => mermaid::sequence(&session, from),
         Format::Text => still::text(&session),
     })
+}
+
+fn of_fleet(arguments: &Arguments, session: &FleetSession) -> Result<String, (u8, String)> {
+    let moment = Moment::new(session, session.fleet().now());
+    match (arguments.format, arguments.at.or(arguments.from)) {
+        (Format::Svg, None) => {
+            Ok(fleet::still::picture(&moment, arguments.width, &stylesheet(arguments.theme.into())))
+        }
+        (Format::Text, None) => Ok(fleet::still::text(&moment)),
+        _ => {
+            let hint = "for steps and diagrams, render what `quorarium range FILE r1` prints";
+            Err((2, format!("a fleet is drawn at its end, as svg or text: {hint}")))
+        }
+    }
 }

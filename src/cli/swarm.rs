@@ -4,7 +4,9 @@ use quorarium::catalog::{entries, find_protocol};
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::rule::Rule;
 use quorarium::protocols::ProtocolEntry;
+use quorarium::scenario::phrase::MULTI_RAFT;
 use quorarium::scenario::statement::MACHINE;
+use quorarium::session::fleet::swarm::Run;
 use quorarium::session::setup::with_machine;
 use quorarium::session::swarm_export;
 use quorarium::sim::swarm::{self, Failure, Report, SwarmOptions, shrink};
@@ -20,7 +22,7 @@ use std::time::Instant;
 /// The arguments of `swarm`.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The protocol or the service, such as raft, multi-paxos or etcd.
+    /// The protocol or the service, such as raft, multi-paxos or etcd; or multi-raft.
     protocol: String,
     /// The number of seeds to try.
     #[arg(long, default_value_t = 2000)]
@@ -67,12 +69,15 @@ struct Tally {
 struct Hit {
     seed: u32,
     what: String,
-    /// The failure; none if the simulation panicked.
+    /// The failure to be shrunk; none in a fleet, and if the simulation panicked.
     failure: Option<Failure>,
 }
 
 /// Searches. Exit code 0: nothing was found; 1: something was; 2: the command line names something that does not exist.
 pub fn run(arguments: &Arguments) -> u8 {
+    if arguments.protocol == MULTI_RAFT {
+        return run_fleets(arguments);
+    }
     let (protocol, rule_off) = match names(arguments) {
         Ok(found) => found,
         Err(error) => {
@@ -81,13 +86,41 @@ pub fn run(arguments: &Arguments) -> u8 {
         }
     };
     let options = SwarmOptions { events: arguments.events, rule_off, set: arguments.options() };
-    #[expect(clippy::disallowed_types)]
-    let start = Instant::now();
-    let tally = search(arguments, |seed| swarm::run(protocol, seed, &options));
-    print(arguments, &tally, start.elapsed().as_secs_f64());
+    let tally = search(arguments, |seed| Tally::of(seed, swarm::run(protocol, seed, &options)));
     if let Some(hit) = &tally.first {
         tell(protocol, hit, &options);
     }
+    u8::from(tally.first.is_some())
+}
+
+/// The same for fleets. A statement and what follows from it count as ten events.
+fn run_fleets(arguments: &Arguments) -> u8 {
+    let set = arguments.set.iter().map(|(option, value)| format!("set {option} {value}\n"));
+    let lines: String =
+        set.chain(arguments.rule_off.iter().map(|rule| format!("rule off {rule}\n"))).collect();
+    if let Err(error) = Run::new(arguments.from, None, &lines) {
+        return super::bad_input(error.message);
+    }
+    let tally = search(arguments, |seed| {
+        let mut run = Run::new(seed, None, &lines).unwrap_or_else(|error| panic!("{error}"));
+        let outcome = run.disturb(arguments.events / 10).and_then(|()| run.recover());
+        let fleet = run.session.fleet();
+        let first = outcome.err().map(|(line, why)| {
+            let scenario = run.session.to_scenario(fleet.now()) + &line + "\n";
+            Hit {
+                seed,
+                what: format!("{why}\n{}", save(MULTI_RAFT, seed, &scenario)),
+                failure: None,
+            }
+        });
+        Tally {
+            seeds: 1,
+            events: fleet.counts().events,
+            committed: fleet.counts().answered,
+            undecided: 0,
+            first,
+        }
+    });
     u8::from(tally.first.is_some())
 }
 
@@ -122,8 +155,10 @@ fn rule_off(protocol: &dyn AnyProtocol, name: &str) -> Result<&'static Rule, Str
     })
 }
 
-/// Tries the seeds in order on all cores, up to the first that finds something.
-fn search(arguments: &Arguments, swarm: impl Fn(u32) -> Report + Sync) -> Tally {
+/// Tries the seeds in order on all cores, up to the first that finds something, and prints the totals.
+fn search(arguments: &Arguments, swarm: impl Fn(u32) -> Tally + Sync) -> Tally {
+    #[expect(clippy::disallowed_types)]
+    let start = Instant::now();
     let tally = Mutex::new(Tally::default());
     let next = AtomicU64::new(arguments.from.into());
     let end = AtomicU64::new(u64::from(arguments.from) + u64::from(arguments.seeds));
@@ -150,23 +185,34 @@ fn search(arguments: &Arguments, swarm: impl Fn(u32) -> Report + Sync) -> Tally 
             scope.spawn(work);
         }
     });
-    tally.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner())
+    let tally = tally.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
+    print(arguments, &tally, start.elapsed().as_secs_f64());
+    tally
 }
 
 impl Tally {
     /// Adds a seed. Without a report it has panicked, and the panic's own words are on stderr.
-    fn add(&mut self, seed: u32, report: Option<Report>) -> Option<Hit> {
+    fn add(&mut self, seed: u32, report: Option<Tally>) -> Option<Hit> {
         self.seeds += 1;
         let Some(report) = report else {
             return Some(Hit { seed, what: "the simulation panicked".to_string(), failure: None });
         };
         self.events += report.events;
         self.committed += report.committed;
-        self.undecided += u64::from(report.undecided);
-        let found = report.found?;
-        let (failure, mix) = (found.failure, found.config);
-        let what = format!("{failure}: step {}. {}\n  {mix}", found.step, found.because);
-        Some(Hit { seed, what, failure: Some(failure) })
+        self.undecided += report.undecided;
+        report.first
+    }
+
+    /// The totals of one seed.
+    fn of(seed: u32, Report { events, committed, undecided, found, .. }: Report) -> Tally {
+        let first = found.map(|found| {
+            let what = format!(
+                "{}: step {}. {}\n  {}",
+                found.failure, found.step, found.because, found.config
+            );
+            Hit { seed, what, failure: Some(found.failure) }
+        });
+        Tally { seeds: 1, events, committed, undecided: undecided.into(), first }
     }
 }
 
@@ -205,10 +251,15 @@ fn tell(protocol: &'static dyn AnyProtocol, hit: &Hit, options: &SwarmOptions) {
     };
     let scenario = swarm_export::scenario(&short, failure);
     println!("\n{scenario}");
-    let name = format!("{}-{}.scenario", protocol.profile().name, hit.seed);
-    let file = std::env::temp_dir().join(name);
-    if std::fs::write(&file, &scenario).is_ok() {
-        println!("replay it: quorarium run {}", file.display());
+    println!("{}", save(protocol.profile().name, hit.seed, &scenario));
+}
+
+/// Writes a scenario to a file, and says how to replay it.
+fn save(name: &str, seed: u32, scenario: &str) -> String {
+    let file = std::env::temp_dir().join(format!("{name}-{seed}.scenario"));
+    match std::fs::write(&file, scenario) {
+        Ok(()) => format!("replay it: quorarium run {}", file.display()),
+        Err(error) => format!("{}: {error}", file.display()),
     }
 }
 
@@ -236,7 +287,7 @@ mod tests {
             rule_off: None,
             set: Vec::new(),
         };
-        search(&arguments, swarm)
+        search(&arguments, |seed| Tally::of(seed, swarm(seed)))
     }
 
     #[test]

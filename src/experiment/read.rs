@@ -8,7 +8,7 @@ use crate::scenario::number::count;
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::{ExperimentVerb, NODES_MAX};
 use crate::scenario::statement::Statement;
-use crate::scenario::token::{TokenReader, split};
+use crate::scenario::token::{TokenReader, split_again};
 use crate::scenario::word::{Word, unknown};
 use crate::session::Session;
 use std::ops::RangeInclusive;
@@ -119,8 +119,7 @@ impl Experiment {
 
 impl Reader {
     fn read(&mut self, verb: ExperimentVerb, rest: &Word) -> Result<(), Diagnostic> {
-        // The verb stands in front again, and everything in its old column.
-        let (tokens, _) = split(&format!("{:1$}{rest}", verb.word(), rest.column as usize - 1))?;
+        let tokens = split_again(verb.word(), rest)?;
         let usage = match verb {
             ExperimentVerb::Vary => "vary disk 0ms..10ms by 1ms, or vary batch 1 8 64",
             ExperimentVerb::Measure => "measure latency",

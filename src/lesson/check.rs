@@ -2,12 +2,12 @@
 
 use super::Block;
 use super::compile::Source;
-use super::player::{Goal, Outcome, Pending, PlayError, Player, Question, ShownBlock};
+use super::player::{Goal, Outcome, Pending, PlayError, Player, Question, ShownBlock, Simulation};
 use super::prose::{LinkTarget, Text, plain, resolve_target, targets};
 use crate::experiment::Experiment;
 use crate::experiment::measurement::Measurement;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::session::Session;
+
 use std::rc::Rc;
 
 /// The contents of a lesson, once it was proved.
@@ -84,12 +84,12 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
                 wrong.push(PlayError { part: at, block: Some(block), error });
             }
         }
-        match Player::enter(lesson.clone(), at) {
+        match Player::enter_any(lesson.clone(), at) {
             // The error of a part that cannot be entered is listed with the part that causes it.
             Err(error) if error.part != at && !wrong.is_empty() => {}
             Err(error) => wrong.push(error),
             Ok((mut player, mut session)) => {
-                let error = play(&mut player, &mut session, &mut wrong);
+                let error = play(&mut player, &mut *session, &mut wrong);
                 proof.answers.extend(player.seen().iter().filter_map(answer));
                 wrong.extend(player.wrong().iter().cloned());
                 wrong.extend(error);
@@ -136,7 +136,7 @@ fn answer(seen: &ShownBlock) -> Option<Answer> {
 /// Plays a part to its end, and notes targets that are not there; returns the error that stopped it, if one did.
 fn play(
     player: &mut Player,
-    session: &mut Session,
+    session: &mut dyn Simulation,
     wrong: &mut Vec<PlayError>,
 ) -> Option<PlayError> {
     let mut looked = 0;
@@ -154,10 +154,10 @@ fn play(
 }
 
 /// Checks that every target of a reader's attention is there when the words are shown.
-fn look(player: &Player, session: &Session, looked: &mut usize, wrong: &mut Vec<PlayError>) {
+fn look(player: &Player, session: &dyn Simulation, looked: &mut usize, wrong: &mut Vec<PlayError>) {
     let scene = session.scene();
     let mut need = |block: usize, target: &str| {
-        if resolve_target(target, &scene).is_none() {
+        if scene.as_ref().and_then(|scene| resolve_target(target, scene)).is_none() {
             wrong.push(PlayError {
                 part: player.part(),
                 block: Some(block),

@@ -5,9 +5,11 @@
 //! true. Inside a part the reader may do anything; goals are the last thing in it, and nothing builds on them.
 
 mod script;
+mod simulation;
 mod view;
 
-pub use script::statements;
+pub use script::{perform, statements};
+pub use simulation::Simulation;
 pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, resolve_target};
@@ -19,7 +21,8 @@ use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::bookmark::{Bookmark, BranchPoint};
-use script::{holds, perform, said, set_up};
+use crate::session::fleet::FleetSession;
+use script::{holds, said, set_up};
 use std::rc::Rc;
 
 /// A part of a lesson, as far as its reader has come.
@@ -35,12 +38,36 @@ pub struct Player {
 impl Player {
     /// Enters a part: a session that stands where the part begins, and the player of it.
     pub fn enter(lesson: Rc<Lesson>, part: usize) -> Result<(Player, Session), PlayError> {
+        Player::enter_on(lesson, part)
+    }
+
+    /// The same for any part, whether it has one cluster or a fleet.
+    pub fn enter_any(
+        lesson: Rc<Lesson>,
+        part: usize,
+    ) -> Result<(Player, Box<dyn Simulation>), PlayError> {
+        fn boxed<S: Simulation + 'static>(
+            (player, on): (Player, S),
+        ) -> (Player, Box<dyn Simulation>) {
+            (player, Box::new(on))
+        }
+        match lesson.has_fleet(part) {
+            true => Player::enter_on::<FleetSession>(lesson, part).map(boxed),
+            false => Player::enter(lesson, part).map(boxed),
+        }
+    }
+
+    /// The same on a simulation of this kind.
+    pub fn enter_on<S: Simulation>(
+        lesson: Rc<Lesson>,
+        part: usize,
+    ) -> Result<(Player, S), PlayError> {
         let from = lesson.set_up_of(part).ok_or_else(|| PlayError {
             part,
             block: None,
             error: Diagnostic::at(0, "no part up to this one has a scenario with a cluster"),
         })?;
-        let mut session = set_up(&lesson, from)?;
+        let mut session: S = set_up(&lesson, from)?;
         for before in from..part {
             let mut player = Player::begin(lesson.clone(), before, &mut session)?;
             player.follow(&mut session)?;
@@ -49,11 +76,15 @@ impl Player {
         Ok((player, session))
     }
 
-    fn begin(lesson: Rc<Lesson>, part: usize, session: &mut Session) -> Result<Player, PlayError> {
+    fn begin(
+        lesson: Rc<Lesson>,
+        part: usize,
+        session: &mut dyn Simulation,
+    ) -> Result<Player, PlayError> {
         let mut player =
             Player { lesson, part, seen: Vec::new(), goals_from: None, wrong: Vec::new() };
         // The goals of the part before do not belong to this one.
-        session.set_goals([]);
+        session.set_goals(Vec::new());
         // Moves right below the heading lead to the beginning of the part.
         if let Some(Block::Scenario(text)) = player.blocks().first() {
             let (text, lesson) = (text.clone(), player.lesson.clone());
@@ -71,7 +102,7 @@ impl Player {
     }
 
     /// Carries out the author's script to the end of the part.
-    fn follow(&mut self, session: &mut Session) -> Result<(), PlayError> {
+    fn follow(&mut self, session: &mut dyn Simulation) -> Result<(), PlayError> {
         loop {
             match self.pending() {
                 Pending::Moves(_) | Pending::Question(_) => self.go_on(session)?,
@@ -178,7 +209,7 @@ impl Player {
     }
 
     /// Makes the waiting moves, or takes the step that answers the waiting question; then shows what follows.
-    pub fn go_on(&mut self, session: &mut Session) -> Result<(), PlayError> {
+    pub fn go_on(&mut self, session: &mut dyn Simulation) -> Result<(), PlayError> {
         let (Pending::Moves(block) | Pending::Question(block)) = self.pending() else {
             return Ok(());
         };
@@ -205,7 +236,7 @@ impl Player {
     }
 
     /// Finds the right choice from the state.
-    fn answer(&mut self, block: usize, predict: &Predict, session: &Session) {
+    fn answer(&mut self, block: usize, predict: &Predict, session: &dyn Simulation) {
         let mut right = Vec::new();
         let mut wrong = Vec::new();
         for (place, choice) in predict.choices.iter().enumerate() {
@@ -250,7 +281,7 @@ impl Player {
     }
 
     /// Shows the blocks that no longer wait for anything.
-    fn show_more(&mut self, session: &mut Session) {
+    fn show_more(&mut self, session: &mut dyn Simulation) {
         while let Some(block) = self.blocks().get(self.seen.len()).cloned() {
             // The prose that closes a part is shown when its goals are reached; goals are all shown at once.
             let waits = match self.pending() {
@@ -265,7 +296,7 @@ impl Player {
             self.seen.push(seen);
         }
         if self.goals().next().is_some() && self.goals_from.is_none() {
-            self.goals_from = Some(BranchPoint::of(session));
+            self.goals_from = Some(session.point());
             self.set_goals(session);
             let goals: Vec<usize> = self.goals().map(|(block, _)| block).collect();
             for (block, _) in
@@ -285,7 +316,7 @@ impl Player {
         }
     }
 
-    fn shown(&mut self, block: Block, session: &Session) -> ShownBlock {
+    fn shown(&mut self, block: Block, session: &dyn Simulation) -> ShownBlock {
         let mut wrong = Vec::new();
         let facts = session.facts();
         let seen = match block {
@@ -329,16 +360,16 @@ impl Player {
     }
 
     /// Makes the session check the goals after every event.
-    fn set_goals(&self, session: &mut Session) {
+    fn set_goals(&self, session: &mut dyn Simulation) {
         if session.goals_reached().len() != self.goals().count() {
             // A text that is no condition is never reached.
             let check = |goal: &Goal| goal.task.check.parse().unwrap_or(Condition::Or(Vec::new()));
-            session.set_goals(self.goals().map(|(_, goal)| check(goal)));
+            session.set_goals(self.goals().map(|(_, goal)| check(goal)).collect());
         }
     }
 
     /// Records the goals that were reached, after anything was done to the session.
-    pub fn update_goals(&mut self, session: &mut Session) {
+    pub fn update_goals(&mut self, session: &mut dyn Simulation) {
         // Another session may have replaced the one that had the goals.
         self.set_goals(session);
         let reached = session.goals_reached();
@@ -353,7 +384,8 @@ impl Player {
             let is_bounded = !goal.task.lost.is_empty() && !goal.is_reached;
             goal.is_lost = is_bounded && holds(&goal.task.lost, session) == Ok(true);
             if is_bounded && !goal.is_lost {
-                goal.in_reach = Some(Bookmark::of(session));
+                let BranchPoint { branch, at } = session.point();
+                goal.in_reach = Some(Bookmark { branch, step: at.step });
             }
         }
         if is_new {
@@ -370,11 +402,16 @@ impl Player {
 
     /// Plays the author's solution of a goal, from where the goals were set: on a branch of its own, so that nothing is
     /// lost.
-    pub fn show_solution(&mut self, block: usize, session: &mut Session) -> Result<(), PlayError> {
-        if let Some(from) = self.goals_from.as_ref().filter(|it| **it != BranchPoint::of(session)) {
-            let opened = session.branch_from(from, "solution");
+    pub fn show_solution(
+        &mut self,
+        block: usize,
+        session: &mut dyn Simulation,
+    ) -> Result<(), PlayError> {
+        if let Some(from) = self.goals_from.as_ref().filter(|it| **it != session.point()) {
+            let opened = session.return_to(from);
             opened.map_err(|error| self.wrong_in(block, &error.message))?;
         }
+        self.set_goals(session);
         for at in 0..=block {
             self.play_solution(at, session)?;
         }
@@ -385,7 +422,7 @@ impl Player {
     }
 
     /// Plays the author's solution of the first open goal, from where the session stands.
-    pub(super) fn solve(&mut self, session: &mut Session) -> Result<(), PlayError> {
+    pub(super) fn solve(&mut self, session: &mut dyn Simulation) -> Result<(), PlayError> {
         let Some(block) = self.goals().find(|(_, it)| !it.is_reached).map(|(block, _)| block)
         else {
             return Ok(());
@@ -409,7 +446,11 @@ impl Player {
         }
     }
 
-    fn play_solution(&mut self, block: usize, session: &mut Session) -> Result<(), PlayError> {
+    fn play_solution(
+        &mut self,
+        block: usize,
+        session: &mut dyn Simulation,
+    ) -> Result<(), PlayError> {
         let Some(ShownBlock::Goal(goal)) = self.seen.get(block) else { return Ok(()) };
         let solution = goal.task.solution.clone();
         let done = perform(session, &solution);

@@ -28,7 +28,7 @@ const COLUMNS: usize = 100;
 const NOTHING_YET: &str = "Nothing has happened yet.";
 
 /// The styles of a still beyond those of the page.
-const STYLE: &str = ".paper{fill:var(--stage)}\
+pub(super) const STYLE: &str = ".paper{fill:var(--stage)}\
 .headline{font:650 28px/1 var(--font-display);letter-spacing:-.02em}\
 .says{font-size:15px}.why{font-size:15px;fill:var(--ink-2)!important}";
 

@@ -25,6 +25,10 @@ pub trait Facts {
     /// A value that belongs to no node, except `leader`. `sent` and `delivered` are tables of every kind of message,
     /// zeros included.
     fn global(&self, name: &str) -> Option<Value>;
+    /// A value of something that is no node, such as `r7.leader`; none if nothing has the first name.
+    fn field(&self, _owner: &str, _name: &str) -> Option<Result<Value, String>> {
+        None
+    }
     /// Every global, for messages about unknown ones.
     fn global_names(&self) -> Vec<String>;
     /// True if this property of the history has held so far; an error if there is no such property.
@@ -203,6 +207,10 @@ impl Evaluator<'_> {
         {
             if let Some(quantifier) = Quantifier::of(head) {
                 return self.several(quantifier, variable, rest);
+            }
+            if let Some(value) = self.facts.field(head, &variable.name) {
+                return values::part_of(path, value?, 1, variable.index.as_deref(), rest)
+                    .map(ExprValue::One);
             }
             if head == "leader" {
                 return match self.facts.leader() {

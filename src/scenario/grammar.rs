@@ -6,8 +6,8 @@ use super::command::{CommandText, texts};
 use super::condition::{Condition, end_of_condition};
 use super::number;
 use super::phrase::{
-    CheckVerb, ExperimentVerb, GivenValue, Joins, Link, LinkEnd, LocalOption, MessageVerb,
-    NodeVerb, Selector,
+    CheckVerb, ExperimentVerb, FleetVerb, GivenValue, Joins, Link, LinkEnd, LocalOption,
+    MessageVerb, NodeVerb, Selector,
 };
 use super::statement::{KUBECTL, RECIPE, Statement};
 use super::token::{Token, TokenKind, TokenReader};
@@ -104,6 +104,11 @@ pub(super) fn statement(tokens: &[Token]) -> Result<Statement, Diagnostic> {
         (words, Statement::Check(verb, condition))
     } else if let Some(verb) = ExperimentVerb::of(word) {
         return Ok(Statement::Experiment(verb, begin(String::new()).rest()));
+    } else if let Some(verb) = FleetVerb::of(word)
+// `transfer to A` is for one group.
+&& (verb != FleetVerb::Transfer || tokens.get(2).is_some_and(|third| third.is("to")))
+    {
+        return Ok(Statement::Fleet(verb, begin(String::new()).rest()));
     } else if let (true, [_, protocol, inner @ ..]) = (IN.starts_with(&format!("{word} ")), tokens)
     {
         return within(&protocol.word, statement(inner)?);
@@ -137,6 +142,7 @@ fn first_words() -> impl Iterator<Item = &'static str> {
     let check_verbs = CheckVerb::ALL.iter().map(|verb| verb.word());
     let verbs = node_verbs.chain(message_verbs).chain(check_verbs);
     let verbs = verbs.chain(ExperimentVerb::ALL.iter().map(|verb| verb.word()));
+    let verbs = verbs.chain(FleetVerb::ALL.iter().map(|verb| verb.word()));
     FORMS.iter().map(Form::word).chain(verbs).chain(["title", "note"])
 }
 
@@ -291,7 +297,7 @@ fn selector(words: &mut TokenReader) -> Result<Selector, Diagnostic> {
     Ok(Selector::Link { link, kind, all: words.take("all") })
 }
 
-fn link(words: &mut TokenReader) -> Result<Link, Diagnostic> {
+pub(crate) fn link(words: &mut TokenReader) -> Result<Link, Diagnostic> {
     let word = words.word("a link, such as A->B,")?;
     let (from, arrow, to) = match (word.text.split_once("->"), word.text.split_once('-')) {
         (Some((from, to)), _) => (from, "->", to),

@@ -1,6 +1,7 @@
 //! Parses a scenario line by line, and reports every bad line with its place.
 
 use super::grammar;
+use super::phrase::MULTI_RAFT;
 use super::statement::{Line, Place, Scenario, Statement};
 use super::token;
 use crate::scenario::diagnostic::Diagnostic;
@@ -73,6 +74,7 @@ fn free_words(text: &str) -> Result<Option<Statement>, Diagnostic> {
 #[derive(Default)]
 struct Order {
     cluster: Option<u32>,
+    is_fleet: bool,
     comparison: Option<u32>,
     watch: Option<u32>,
     first_move: Option<u32>,
@@ -112,7 +114,10 @@ impl Order {
             known.get_or_insert(line);
             earlier
         };
+        self.is_fleet |=
+            matches!(statement, Statement::Cluster(it) if it.protocol.text == MULTI_RAFT);
         match (statement, self.cluster, self.comparison) {
+            (Statement::In { .. }, ..) if self.is_fleet => None,
             (Statement::Cluster(_), _, Some(earlier)) => Some(format!(
                 "line {earlier} begins a comparison: each of its clusters has a compare line"
             )),

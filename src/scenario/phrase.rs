@@ -79,6 +79,25 @@ worded! {
     }
 }
 
+worded! {
+    /// The verbs that only a fleet has.
+    FleetVerb {
+        /// A range becomes two.
+        Split = "split",
+        /// A range takes its right neighbour in.
+        Merge = "merge",
+        /// Another replica of a range leads.
+        Transfer = "transfer",
+        /// A replica goes to another store.
+        Move = "move",
+        /// The placer looks for work, or not.
+        Placer = "placer",
+    }
+}
+
+/// What a `cluster` line calls a fleet.
+pub const MULTI_RAFT: &str = "multi-raft";
+
 /// What can be set for one link or one node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LocalOption {
@@ -114,6 +133,7 @@ impl fmt::Display for ClusterSpec {
         let members = match &self.members {
             Members::Size(size) => size.to_string(),
             Members::Names(names) => spaced(names),
+            Members::Fleet(rest) => rest.text.clone(),
             Members::Roles(roles) => roles
                 .iter()
                 .map(|(role, size)| format!("{role}={size}"))
@@ -154,6 +174,8 @@ pub enum Members {
     Names(Vec<Word>),
     /// So many of each role, as Basic Paxos has them; the protocol knows which roles there are.
     Roles(Vec<(Word, u8)>),
+    /// The stores and ranges of a fleet, which [`crate::session::fleet`] reads.
+    Fleet(Word),
 }
 
 impl Members {
@@ -165,7 +187,7 @@ impl Members {
                 .map(|letter| char::from(letter).to_string())
                 .collect(),
             Members::Names(names) => names.iter().map(|name| name.text.clone()).collect(),
-            Members::Roles(_) => Vec::new(),
+            Members::Roles(_) | Members::Fleet(_) => Vec::new(),
         }
     }
 }

@@ -284,3 +284,9 @@ impl<'a> TokenReader<'a> {
         word.text.parse().map_err(|message: String| word.error(message))
     }
 }
+
+/// The words of a line that was kept as a verb and its rest, each in its old column.
+pub(crate) fn split_again(verb: &str, rest: &Word) -> Result<Vec<Token>, Diagnostic> {
+    let width = (rest.column as usize).saturating_sub(1);
+    split(&format!("{verb:width$}{rest}")).map(|(tokens, _)| tokens)
+}

@@ -61,6 +61,15 @@ impl Context {
         let sees_load =
             |read: &Operation| matches!(read, Operation::Get { key } if key == load::KEY);
         calls.retain(|call| self.world().load().sent == 0 || !sees_load(&call.operation));
+        // Nor are the keys that a snapshot was given, and those that come and go with splits and merges.
+        let first = self.history.branches()[0].first_world();
+        let is_given = |key: &String| {
+            first.cluster().nodes().any(|node| first.host(node).machine.map().contains_key(key))
+        };
+        let has_moved = calls.iter().any(|call| matches!(call.operation, Operation::Range(_)));
+        calls.retain(
+            |call| !matches!(&call.operation, Operation::Get { key } if has_moved || is_given(key)),
+        );
         linearize::check(&calls, budget)
     }
 }
@@ -124,13 +133,7 @@ impl Facts for Context {
         // The record has no commands of a service: it has an invariant of this name.
         let is_map = self.world().protocol().service().is_none();
         if property == "Linearizability" && is_map {
-            return match self.linearizable(LINEARIZE_BUDGET) {
-                Verdict::Linearizable => Ok(true),
-                Verdict::Broken { .. } => Ok(false),
-                Verdict::Undecided { key } => Err(format!(
-                    "whether the calls on {key} are linearizable was not decided within {LINEARIZE_BUDGET} configurations"
-                )),
-            };
+            return is_linearizable(self.linearizable(LINEARIZE_BUDGET));
         }
         let observed = self.world().observer();
         let of_clients = || {
@@ -173,4 +176,15 @@ pub fn unknown_rule(world: &World, name: &str) -> String {
 pub fn unknown_among(rules: &[&'static Rule], name: &str) -> String {
     let ids: Vec<&str> = rules.iter().map(|rule| rule.id).collect();
     unknown("rule", name, &ids)
+}
+
+/// A verdict as a condition takes it: one that is undecided is an error.
+pub fn is_linearizable(verdict: Verdict) -> Result<bool, String> {
+    match verdict {
+        Verdict::Linearizable => Ok(true),
+        Verdict::Broken { .. } => Ok(false),
+        Verdict::Undecided { key } => Err(format!(
+            "whether the calls on {key} are linearizable was not decided within {LINEARIZE_BUDGET} configurations"
+        )),
+    }
 }

@@ -266,7 +266,7 @@ fn in_flight(scene: &Scene, message: &MessageScene) -> Message {
 }
 
 /// A value as conditions know it; lengths of time and words are texts.
-fn value(value: &Value) -> Json {
+pub fn value(value: &Value) -> Json {
     match value {
         Value::None => Json::Null,
         Value::Bool(truth) => Json::Bool(*truth),

@@ -172,6 +172,7 @@ impl Session {
                 let action = self.admin(AdminRequest::Transfer(target), Vec::new())?;
                 self.act(action)
             }
+            Statement::Fleet(..) | Statement::In { .. } => Err(Diagnostic::invalid(setup::A_FLEET)),
             other => unreachable!("{other} is no move"),
         }
     }

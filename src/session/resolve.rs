@@ -225,7 +225,7 @@ pub fn client(cluster: &Cluster, word: &Word) -> Result<ClientId, Diagnostic> {
     })
 }
 
-fn client_of(text: &str) -> Option<ClientId> {
+pub fn client_of(text: &str) -> Option<ClientId> {
     let number: u16 = text.strip_prefix('c')?.parse().ok()?;
     (number > 0 && format!("c{number}") == text).then_some(ClientId(number))
 }

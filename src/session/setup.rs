@@ -25,6 +25,10 @@ use std::fmt::Write;
 pub const AN_EXPERIMENT: &str =
     "this is an experiment: quorarium measure runs it, and #/speed shows it";
 
+/// The error of a line that needs many groups.
+pub const A_FLEET: &str =
+    "this is for a fleet, `cluster multi-raft`: #/multi-raft shows one, and opens its files";
+
 /// A variable of a disk and its value, as a line gives them.
 type Gift = (Word, GivenValue);
 
@@ -110,6 +114,9 @@ fn protocol(
     line: u32,
     name: &Word,
 ) -> Result<&'static dyn AnyProtocol, Diagnostic> {
+    if scenario.is_fleet() {
+        return Err(name.error(A_FLEET).on_line(line));
+    }
     let Some(named) = find_protocol(&name.text) else {
         let names: Vec<&str> = PROTOCOLS.iter().map(|entry| entry.name).collect();
         return Err(name.error(unknown("protocol", &name.text, &names)).on_line(line));
@@ -266,7 +273,7 @@ impl<'s> ParsedSetup<'s> {
 }
 
 /// The statements before the first move.
-fn set_up(scenario: &Scenario) -> impl Iterator<Item = (u32, &Statement)> {
+pub(super) fn set_up(scenario: &Scenario) -> impl Iterator<Item = (u32, &Statement)> {
     scenario
         .statements()
         .take_while(|(_, statement)| matches!(statement.place(), Place::SetUp | Place::Anywhere))
@@ -289,6 +296,7 @@ fn nodes(protocol: &dyn AnyProtocol, cluster: &phrase::ClusterSpec) -> Result<Cl
             )))
         }
         (Members::Roles(roles), parts) => of_parts(parts, roles),
+        (Members::Fleet(rest), _) => Err(rest.error(A_FLEET)),
         (Members::Size(size), _) => Ok(protocol.cluster(*size)),
         (Members::Names(names), []) => Ok(Cluster::new(names.iter().map(|name| &name.text))),
         (Members::Names(names), _) => {

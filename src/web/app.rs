@@ -103,6 +103,7 @@ impl Component for App {
             | Route::Learn { lesson: name, query }
             | Route::Speed { name, query }
             | Route::Studio { name, query } => self.fetched_place(name, query),
+            Route::Fleet { query } => self.fetched_place("", query),
             Route::Notes => self.fetched_place("", ""),
             Route::Unknown(_) => Html::default(),
         }
@@ -145,6 +146,7 @@ impl App {
         match self.chunk().map(|came| came.brings) {
             Some(Brings::Place(draw)) => draw(&self.page, name, query),
             Some(Brings::Speed(speed)) => (speed.page)(name, query),
+            Some(Brings::Fleet(pages)) => (pages.alone)(&self.page, query),
             Some(Brings::Present(presents)) => (presents.notes)(),
             _ => Html::default(),
         }
@@ -202,6 +204,7 @@ fn chunk(route: &Route) -> Option<Chunk> {
     match route {
         Route::Compare { .. } => Some(Chunk::Compare),
         Route::Speed { .. } => Some(Chunk::Speed),
+        Route::Fleet { .. } => Some(Chunk::Fleet),
         Route::Learn { .. } => Some(Chunk::Learn),
         Route::Embed { name, .. } if is_lesson(name) => Some(Chunk::Learn),
         Route::Studio { .. } => Some(Chunk::Studio),
@@ -231,6 +234,7 @@ fn title(route: &Route) -> &'static str {
         Route::Home => "Quorarium",
         Route::Compare { .. } => "Compare",
         Route::Speed { .. } => "Speed",
+        Route::Fleet { .. } => "Multi-Raft",
         Route::Learn { .. } => "Lessons",
         Route::Embed { .. } | Route::Studio { .. } | Route::Notes => "Quorarium",
         Route::Lab { .. } | Route::Unknown(_) => wanted(route).map_or("", |entry| entry.title),
@@ -241,6 +245,7 @@ fn title(route: &Route) -> &'static str {
 fn wanted(route: &Route) -> Option<&'static ProtocolEntry> {
     match route {
         Route::Home => find_protocol(HERO),
+        Route::Fleet { .. } => find_protocol("raft"),
         Route::Lab { protocol, .. } => find_protocol(protocol),
         Route::Embed { name, .. } => find_protocol(name.split('/').next().unwrap_or_default()),
         Route::Compare { .. }

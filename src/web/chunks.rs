@@ -31,6 +31,8 @@ pub enum Brings {
     Present(Presents),
     /// The experiments.
     Speed(super::speed::Speed),
+    /// The fleet.
+    Fleet(super::fleet::Pages),
 }
 
 /// A chunk that has come.
@@ -89,6 +91,8 @@ chunks! {
     Compare compare = super::compare::STYLE, Brings::Place(super::compare::page);
     /// The experiments.
     Speed speed = super::speed::STYLE, Brings::Speed(super::speed::SPEED);
+    /// The fleet.
+    Fleet fleet = super::fleet::STYLE, Brings::Fleet(super::fleet::PAGES);
     /// The embed studio.
     Studio studio = super::studio::STYLE, Brings::Place(super::studio::page);
 }

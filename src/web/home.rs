@@ -143,6 +143,7 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
                 <p class="mid">{ "Real nodes, a simulated network. Step back at any time, and try it another way." }</p>
                 <ul class="cards">
                     { for catalog::entries().map(lab) }
+                    { card("#/multi-raft".to_string(), SQUARES, "Multi-Raft", "Thousands of real Raft groups, as in CockroachDB and TiKV.") }
                     { card("#/compare".to_string(), COLUMNS, "Compare", "One script and one seed, run by several protocols on one clock.") }
                     { card("#/speed".to_string(), PLOT, "Speed", "Where 3 ms go: dots from real runs, beside the formula.") }
                 </ul>
@@ -169,6 +170,9 @@ fn way(address: &'static str, says: &'static str, place: &str) -> Html {
 /// Two columns side by side.
 const COLUMNS: &str = "M9 11h15v32H9zM30 11h15v32H30zM9 19h15M30 27h15";
 
+/// Squares in rows.
+const SQUARES: &str = "M11 11h33v33H11zM22 11v33M33 11v33M11 22h33M11 33h33";
+
 /// Two axes and a line.
 const PLOT: &str = "M10 11v32h35M16 36l9-12h7l11-11";
 
@@ -178,8 +182,8 @@ fn lab(entry: &ProtocolEntry) -> Html {
         true => "M27 12 11 24M27 12l16 12M16 40l11-28 11 28M11 24l5 16M43 24l-5 16",
     };
     // A service has nothing to show before its clients have come.
-    let preset = entry.on.and_then(|_| presets::of(entry.name).next());
-    let query = preset.map_or_else(String::new, |it| format!("?scenario={}", it.name));
+    let preset = entry.on.and_then(|_| presets::names(entry.name).next());
+    let query = preset.map_or_else(String::new, |name| format!("?scenario={name}"));
     card(format!("#/lab/{}{query}", entry.name), picture, entry.title, entry.description)
 }
 

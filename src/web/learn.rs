@@ -4,12 +4,14 @@
 mod article;
 mod course;
 mod experiment;
+pub mod fleet;
 mod lecture;
 mod lesson;
 mod storage;
 
 pub use course::{continue_link, course_overview};
 
+use super::chunks::{Brings, Came, Chunk, Chunks};
 use super::embed::parent::{Event, post};
 use super::files;
 use super::lab::Lab;
@@ -25,7 +27,7 @@ use crate::render::stage;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use course::List;
-use lesson::LessonPart;
+use lesson::LabLesson;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -57,6 +59,8 @@ pub enum Message {
     Came(LessonSource, Result<Rc<Lesson>, String>),
     /// The code of a protocol came, or why it did not.
     Code(Result<(), String>),
+    /// The code of the fleet came.
+    Fleet(Came),
     /// The reader tries again to fetch what did not come.
     Again,
 }
@@ -64,15 +68,10 @@ pub enum Message {
 /// The component.
 pub struct Learn {
     lesson: Option<(LessonSource, Rc<Lesson>)>,
-    part: Option<OpenPart>,
+    /// The part that is shown.
+    part: Option<Html>,
+    chunks: Chunks,
     problem: String,
-}
-
-/// The part that is shown.
-struct OpenPart {
-    address: String,
-    protocol: &'static str,
-    host: HostProp,
 }
 
 impl Component for Learn {
@@ -80,7 +79,8 @@ impl Component for Learn {
     type Properties = LearnProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut learn = Learn { lesson: None, part: None, problem: String::new() };
+        let mut learn =
+            Learn { lesson: None, part: None, chunks: Chunks::default(), problem: String::new() };
         learn.arrive(ctx);
         learn
     }
@@ -94,6 +94,10 @@ impl Component for Learn {
         match message {
             Message::Came(source, Ok(lesson)) => {
                 self.lesson = Some((source, lesson));
+                self.arrive(ctx);
+            }
+            Message::Fleet(came) => {
+                self.chunks.came(Chunk::Fleet, Ok(came));
                 self.arrive(ctx);
             }
             Message::Code(Ok(())) => self.arrive(ctx),
@@ -119,10 +123,7 @@ impl Component for Learn {
             };
         }
         if let Some(part) = &self.part {
-            let page = ctx.props().page.clone();
-            return html! {
-                <Lab key={part.address.clone()} protocol={part.protocol} {page} host={part.host.clone()} />
-            };
+            return part.clone();
         }
         if ctx.props().name.is_empty() && ctx.props().query.is_empty() {
             return html! { <List /> };
@@ -178,12 +179,29 @@ impl Learn {
             ));
         }
         match protocol(&lesson, part) {
+            Ok(entry) if entry.protocol().is_some() && lesson.has_fleet(part) => {
+                match self.chunks.get(Chunk::Fleet) {
+                    Some(Brings::Fleet(pages)) => {
+                        self.part = Some((pages.in_lesson)(page, (lesson, source, part)))
+                    }
+                    _ => ctx.link().send_future(async {
+                        let missing = |_| {
+                            Message::Code(Err(
+                                "The code of Multi-Raft could not be fetched.".to_string()
+                            ))
+                        };
+                        Chunk::Fleet.fetch().await.map_or_else(missing, Message::Fleet)
+                    }),
+                }
+            }
             Ok(entry) if entry.protocol().is_some() => {
-                match LessonPart::enter(page, lesson, source, part, entry) {
-                    Ok(part) => {
-                        let (address, protocol) = (part.address(), part.protocol());
-                        let host = page.wrap(HostProp(Rc::new(part)));
-                        self.part = Some(OpenPart { address, protocol, host });
+                match LabLesson::enter(page, lesson, source, part, entry) {
+                    Ok(lesson) => {
+                        let (key, host) =
+                            (lesson.part.address(), page.wrap(HostProp(Rc::new(lesson))));
+                        self.part = Some(
+                            html! { <Lab {key} protocol={entry.name} page={page.clone()} {host} /> },
+                        );
                     }
                     Err(problem) => self.fail(problem),
                 }
@@ -213,6 +231,7 @@ fn protocol(lesson: &Lesson, part: usize) -> Result<&'static ProtocolEntry, Stri
     };
     let scenario = parse(text)
         .map_err(|errors| errors.iter().map(Diagnostic::sentence).collect::<String>())?;
-    let name = scenario.protocols().pop().unwrap_or_default();
+    let name =
+        if scenario.is_fleet() { "raft" } else { scenario.protocols().pop().unwrap_or_default() };
     find_protocol(name).ok_or_else(|| no_protocol(name).unwrap_or_default())
 }

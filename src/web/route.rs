@@ -29,6 +29,11 @@ pub enum Route {
         /// The part after the `?`.
         query: String,
     },
+    /// A fleet.
+    Fleet {
+        /// The part after the `?`.
+        query: String,
+    },
     /// A part of a lesson, or the list of lessons.
     Learn {
         /// The lesson's name, and after a `/` the number of the part; empty for the list.
@@ -64,6 +69,7 @@ impl Route {
         let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty()).collect();
         match parts[..] {
             [] if query.is_empty() => Route::Home,
+            ["multi-raft"] | ["lab", "multi-raft"] => Route::Fleet { query: query.to_string() },
             ["lab", protocol] => {
                 Route::Lab { protocol: protocol.to_string(), query: query.to_string() }
             }

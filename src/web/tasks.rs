@@ -34,7 +34,7 @@ pub enum Task {
     /// A link was packed for the change with this number, or cannot be.
     Packed(u64, Result<Link, &'static str>),
     /// The text of a link has come.
-    Unpacked(Link, Vec<String>, Result<String, &'static str>),
+    Came(Link, Vec<String>, Result<ScenarioText, String>),
     /// A file has come, or cannot be read: its name and its text.
     Read(String, Result<String, Unreadable>),
     /// The time in which a deletion can be undone by its button is over.
@@ -88,15 +88,16 @@ pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
             }
             None
         }
-        Task::Unpacked(link, problems, text) => {
-            if let Some(entry) = text.as_deref().ok().and_then(lacking) {
-                return fetched(entry, Task::Unpacked(link, problems, text));
+        Task::Came(link, ..) if state.sharing.followed.as_ref() != Some(&link) => None,
+        Task::Came(link, problems, text) => {
+            if let Ok(ScenarioText::Packed(packed)) = &text
+                && let Some(entry) = lacking(packed)
+            {
+                return fetched(entry, Task::Came(link, problems, text));
             }
             match text {
-                Ok(text) => state.open_text(&ScenarioText::Packed(text), &link, problems),
-                Err(problem) => {
-                    state.not_opened(format!("{problem} The lab opens from its start."))
-                }
+                Ok(text) => state.open_text(&text, &link, problems),
+                Err(problem) => state.not_opened(problem),
             }
             None
         }
@@ -191,30 +192,44 @@ fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
         set_theme(link.is_dark);
     }
     state.sharing.address.revision += 1;
+    state.sharing.followed = Some(link.clone());
     // The address may have followed the step before in the meantime.
     if !state.sharing.is_embedded {
         location::set_address(fragment, false);
     }
-    if let Some(Source::Packed(bytes)) = link.source.clone() {
+    if let Some(source) = link.source.clone() {
         state.sharing.is_opening = true;
-        return then(async move {
-            let text = files::unpack(&bytes, TEXT_MAX).await.map_err(|wrong| match wrong {
-                Unreadable::Damaged => "This link is damaged or incomplete.",
-                Unreadable::TooLong => "The scenario of this link is too long to be opened.",
-            });
-            Task::Unpacked(link, problems, text)
-        });
+        return then(async move { Task::Came(link, problems, text_of(&protocol, source).await) });
     }
-    let is_lost = link.source.is_none() && !problems.is_empty();
+    let is_lost = !problems.is_empty();
     let link = if is_lost { Link { view: link.view, ..Link::default() } } else { link };
     if is_lost {
         problems.push("The lab opens from its start.".to_string());
     }
-    match LabState::named(&protocol, &link, set_up) {
-        Ok(text) => state.open_text(&text, &link, problems),
-        Err(problem) => state.not_opened(problem),
-    }
+    let steps =
+        link.step.filter(|step| *step > 0).map(|step| format!("step {step}\n")).unwrap_or_default();
+    state.open_text(&ScenarioText::SetUp(format!("{set_up}{steps}")), &link, problems);
     None
+}
+
+/// Unpacks the text of a link, or fetches the preset that it names.
+async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, String> {
+    let text = match source {
+        Source::Packed(bytes) => files::unpack(&bytes, TEXT_MAX)
+            .await
+            .map(ScenarioText::Packed)
+            .map_err(|wrong| match wrong {
+                Unreadable::Damaged => "This link is damaged or incomplete.",
+                Unreadable::TooLong => "The scenario of this link is too long to be opened.",
+            }),
+        Source::Named(name) => {
+            let bytes = files::fetch(&LabState::preset_file(protocol, &name)?).await.ok();
+            let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
+            text.map(|text| ScenarioText::Preset(name, text))
+                .ok_or("This scenario could not be fetched: reload the page to try again.")
+        }
+    };
+    text.map_err(|problem| format!("{problem} The lab opens from its start."))
 }
 
 fn read(file: File) -> Option<Next> {

@@ -4,16 +4,20 @@
 //! the picture are pressed. Where a solution changes a setting, heals all links at once, or sends a request to whoever leads or
 //! as a second client, the learner presses "Show me" instead.
 
+use std::any::Any;
 use std::fs::{self, DirEntry};
 use std::path::Path;
 use std::rc::Rc;
 
 use quorarium::lesson::Lesson;
 use quorarium::lesson::collection::{File, assemble};
-use quorarium::lesson::player::{Outcome, Pending, Player, ShownBlock, statements};
+use quorarium::lesson::player::{
+    Outcome, Pending, Player, ShownBlock, Simulation, perform, statements,
+};
 use quorarium::scenario::parse::parse_statement;
 use quorarium::scenario::statement::Statement;
 use quorarium::session::Session;
+use quorarium::session::fleet::FleetSession;
 use quorarium::session::scene::Scene;
 use serde_json::json;
 use thirtyfour::prelude::*;
@@ -29,7 +33,9 @@ const STEPS_MAX: usize = 400;
 const OFFERED_MAX: usize = 10;
 
 /// The lessons in which "Show me" is never needed.
-const BY_HAND: [&str; 11] = [
+const BY_HAND: [&str; 13] = [
+    "multi-raft-cockroach",
+    "multi-raft-tikv",
     "where-3-ms-go",
     "batch-and-pipeline",
     "how-many-nodes",
@@ -149,7 +155,20 @@ pub enum Learner {
 impl Learner {
     /// Plays a part beside a player that does the same natively: the answers are those that the player computes.
     pub async fn play(self, page: &Page, lesson: &Rc<Lesson>, part: usize) -> WebDriverResult<()> {
-        let (mut player, mut session) = Player::enter(lesson.clone(), part).expect("a part");
+        match lesson.has_fleet(part) {
+            true => self.play_on::<FleetSession>(page, lesson, part).await,
+            false => self.play_on::<Session>(page, lesson, part).await,
+        }
+    }
+
+    async fn play_on<S: Simulation + Any>(
+        self,
+        page: &Page,
+        lesson: &Rc<Lesson>,
+        part: usize,
+    ) -> WebDriverResult<()> {
+        let (mut player, mut session) =
+            Player::enter_on::<S>(lesson.clone(), part).expect("a part");
         let title = match lesson.recalled_in(part) {
             Some(_) => json!("Do you remember?"),
             None => json!(lesson.parts[part].title),
@@ -243,7 +262,7 @@ impl Learner {
         page: &Page,
         lesson: &str,
         player: &mut Player,
-        session: &mut Session,
+        session: &mut (impl Simulation + Any),
     ) -> WebDriverResult<()> {
         let goals = |player: &Player| -> Vec<(usize, String)> {
             let open = player.goals().filter(|(_, goal)| !goal.is_reached);
@@ -253,6 +272,10 @@ impl Learner {
             let lines = self.press_buttons(page, player, block, &solution, session).await?;
             player.update_goals(session);
             for line in lines {
+                // The goals of a fleet are reached by their buttons alone.
+                let Some(session) = (session as &mut dyn Any).downcast_mut::<Session>() else {
+                    break;
+                };
                 let is_open = player.pending() == Pending::Goals;
                 let delivers = player.delivers();
                 if !is_open || !self.does(page, line, session, delivers).await? {
@@ -286,7 +309,7 @@ impl Learner {
         player: &Player,
         block: usize,
         solution: &'a str,
-        session: &mut Session,
+        session: &mut dyn Simulation,
     ) -> WebDriverResult<Vec<&'a str>> {
         let ShownBlock::Goal(goal) = &player.seen()[block] else { unreachable!() };
         let buttons: Vec<Vec<&str>> = goal
@@ -306,7 +329,7 @@ impl Learner {
                 Learner::Tapping => page.tap(&button, 1).await?,
             }
             for line in lines.drain(..buttons[place].len()) {
-                session.perform(&parse_statement(line).expect("a statement")).expect("a deed");
+                perform(session, line).expect("a deed");
             }
         }
         Ok(lines)

@@ -36,6 +36,8 @@ fn created_is_never_on_the_screen_before_its_entry_is_committed() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.viewport(1440, 900).await?;
+        // A step that is still crossing the stage shows the one before.
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/lab/etcd?scenario=kubectl-apply").await?;
         page.until("the terminal", "document.querySelector('.terminal')").await?;
         let seen: Vec<(bool, bool)> =

@@ -186,7 +186,7 @@ fn every_part_of_every_lesson_opens() {
                 )
                 .await?;
                 page.settle().await?;
-                let (_, session) = Player::enter(lesson.clone(), at).expect("a part");
+                let (_, session) = Player::enter_any(lesson.clone(), at).expect("a part");
                 assert_eq!(
                     page.fingerprint().await?,
                     format!("{:016x}", session.fingerprint()),

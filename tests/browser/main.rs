@@ -23,6 +23,7 @@ mod embed;
 mod etcd;
 mod fault_table;
 mod faults;
+mod fleet;
 mod gestures;
 mod hostile;
 mod hosting;

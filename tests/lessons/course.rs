@@ -47,6 +47,8 @@ const NEEDED: &[&str] = &[
     "where-3-ms-go",
     "batch-and-pipeline",
     "how-many-nodes",
+    "multi-raft-cockroach",
+    "multi-raft-tikv",
 ];
 
 #[test]

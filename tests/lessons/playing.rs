@@ -171,16 +171,23 @@ fn the_solution_reaches_each_goal_of_the_course_after_whatever_the_reader_did() 
     for (path, source) in &COURSE.lessons {
         let lesson = Rc::new(source.lesson.clone());
         for part in 0..lesson.parts.len() {
-            let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
+            let (mut player, mut session) = Player::enter_any(lesson.clone(), part).unwrap();
+            let session = &mut *session;
             while !matches!(player.pending(), Pending::Goals | Pending::Nothing) {
-                player.go_on(&mut session).unwrap();
+                player.go_on(session).unwrap();
             }
             let Some(last) = player.goals().map(|(block, _)| block).last() else { continue };
-            session.step();
-            for node in session.scene().nodes.iter().filter(|node| node.up) {
-                act(&mut player, &mut session, &format!("crash {}", node.name));
+            // Nothing may be left to happen.
+            let _ = session.perform_all(&[(1, parse_statement("step").unwrap())]);
+            for (node, name) in session.facts().names().iter().enumerate() {
+                if session.facts().is_up(node) {
+                    session
+                        .perform_all(&[(1, parse_statement(&format!("crash {name}")).unwrap())])
+                        .unwrap();
+                    player.update_goals(session);
+                }
             }
-            let shown = player.show_solution(last, &mut session);
+            let shown = player.show_solution(last, session);
             assert!(shown.is_ok(), "{path}, part {}: {shown:?}", part + 1);
             let open = reached(&player).contains(&false);
             assert!(!open, "{path}, part {}: a goal is open", part + 1);

@@ -20,8 +20,8 @@ fn constants(text: &str) -> Vec<String> {
 fn names(lesson: &Lesson) -> BTreeSet<String> {
     let lesson = Rc::new(lesson.clone());
     let own = (0..lesson.parts.len()).filter(|part| lesson.set_up_of(*part) == Some(*part));
-    let sessions = own.filter_map(|part| Player::enter(lesson.clone(), part).ok());
-    sessions.flat_map(|(_, session)| session.scene().nodes).map(|node| node.name).collect()
+    let sessions = own.filter_map(|part| Player::enter_any(lesson.clone(), part).ok());
+    sessions.flat_map(|(_, session)| session.facts().names()).collect()
 }
 
 fn prose(block: &Block) -> Vec<&Text> {

@@ -1,4 +1,4 @@
-//! What the page fetches beside its program: the lessons, the experiments, and what our source says of every rule.
+//! What the page fetches beside its program: the lessons, the scenarios, the experiments, and what our source says of every rule.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -14,6 +14,7 @@ use crate::rule_source;
 pub fn write(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     let mut written = write_sources(project, folder)?;
     written.extend(write_lessons(project, folder)?);
+    written.extend(write_scenarios(project, folder)?);
     let experiments = write_into(folder, "experiments/list.bin", &[])?;
     run(project.quorarium().args(["list-experiments", "experiments"]).arg(&experiments))?;
     written.push(experiments);
@@ -32,6 +33,25 @@ fn write_sources(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
         let json = Value::Object(rules.collect::<Map<String, Value>>()).to_string();
         let name = format!("sources/{}.json", module.replace('_', "-"));
         written.push(write_into(folder, &name, json.as_bytes())?);
+    }
+    Ok(written)
+}
+
+/// The named scenarios of every lab, as they are.
+fn write_scenarios(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
+    let mut written = Vec::new();
+    for module in rule_source::protocols(&project.root).context("could not list the protocols")? {
+        let inside = format!("scenarios/{}", module.replace('_', "-"));
+        for entry in fs::read_dir(project.root.join(&inside))
+            .with_context(|| format!("could not list {inside}"))?
+        {
+            let entry = entry?;
+            written.push(write_into(
+                folder,
+                &format!("{inside}.{}", entry.file_name().display()),
+                &fs::read(entry.path())?,
+            )?);
+        }
     }
     Ok(written)
 }

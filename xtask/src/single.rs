@@ -193,6 +193,7 @@ mod tests {
             ("sources/s.json", "{}"),
             ("lessons/l.lesson", "lesson"),
             ("experiments/list.bin", ""),
+            ("scenarios/p.s.scenario", ""),
         ] {
             let path = dist.join(name);
             fs::create_dir_all(path.parent().unwrap()).unwrap();

@@ -15,9 +15,7 @@ pub fn written_key(operation: &Operation) -> Option<&str> {
     match operation {
         Operation::Put { key, .. } => Some(key),
         Operation::Word(_) => Some(WORD_KEY),
-        Operation::Get { .. } | Operation::Noop | Operation::Config(_) | Operation::Service(_) => {
-            None
-        }
+        _ => None,
     }
 }
 
@@ -105,6 +103,18 @@ impl KeyValue {
             }
             Operation::Word(word) => {
                 self.map.insert(WORD_KEY.to_string(), word.clone());
+                Some(Reply::Done)
+            }
+            Operation::Range(words) => {
+                match &words.split(':').collect::<Vec<_>>()[..] {
+                    ["split", at] => self.map.retain(|key, _| key.as_str() < *at),
+                    ["merge", _range, _version, _end, pairs @ ..] => {
+                        for [key, value] in pairs.as_chunks().0 {
+                            self.map.insert(key.to_string(), value.to_string());
+                        }
+                    }
+                    _ => {}
+                }
                 Some(Reply::Done)
             }
             _ => self.read(operation),

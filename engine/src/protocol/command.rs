@@ -32,6 +32,9 @@ pub enum Operation {
     Config(Configuration),
     /// A command of a service, for its own machine.
     Service(Payload),
+    /// `range:split:m`: a change to the span of keys that the map holds, where it is one range of a fleet. Its words have
+    /// colons between them.
+    Range(String),
 }
 
 impl Operation {
@@ -39,6 +42,7 @@ impl Operation {
     pub fn brief(&self) -> String {
         match self {
             Operation::Service(command) => command.brief().to_string(),
+            Operation::Range(words) => words.split(':').take(2).collect::<Vec<_>>().join(" "),
             _ => self.to_string(),
         }
     }
@@ -58,6 +62,7 @@ impl fmt::Display for Operation {
             Operation::Noop => f.write_str("noop"),
             Operation::Config(config) => write!(f, "config({config})"),
             Operation::Service(command) => command.fmt(f),
+            Operation::Range(words) => write!(f, "range:{words}"),
         }
     }
 }
@@ -76,7 +81,10 @@ impl FromStr for Operation {
                 Operation::Put { key: key.to_string(), value: value.to_string() }
             }
             (None, None) if text == "noop" => Operation::Noop,
-            (None, None) if is_word(text) && text != "get" => Operation::Word(text.to_string()),
+            (None, None) if is_word(text) && text != "get" => match text.strip_prefix("range:") {
+                Some(words) => Operation::Range(words.to_string()),
+                None => Operation::Word(text.to_string()),
+            },
             _ => {
                 return Err(format!(
                     "\"{text}\" is no command: write key=value, get key, noop or one word"

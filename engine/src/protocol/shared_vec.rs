@@ -9,6 +9,9 @@ use std::rc::Rc;
 /// The places in a chunk.
 const PLACES: usize = 32;
 
+/// The places with which the first chunks begin: the logs of a fleet are many, and most have an entry or two.
+const FIRST_PLACES: usize = 2;
+
 /// A vector in shared chunks.
 ///
 /// A history holds many worlds, and their logs differ in the last few entries: copies share all chunks, and go on
@@ -37,21 +40,24 @@ struct Item<T> {
 /// An array that is filled from the left. A free place can be filled although copies share it: each knows its own
 /// length.
 #[derive(Clone)]
-struct Chunk<T>(Rc<[OnceCell<T>; PLACES]>);
+struct Chunk<T>(Rc<[OnceCell<T>]>);
 
 impl<T: Clone> Chunk<T> {
-    fn new() -> Self {
-        Chunk(Rc::new([const { OnceCell::new() }; PLACES]))
+    fn new(places: usize) -> Self {
+        Chunk((0..places).map(|_| OnceCell::new()).collect())
     }
 
     fn get(&self, place: usize) -> Option<&T> {
         self.0.get(place)?.get()
     }
 
-    /// Fills a place. If another copy has filled it, returns a new chunk with the places before it copied.
+    /// Fills a place. If another copy has filled it, or it lacks the place, returns a new chunk with the places before it copied.
     fn put(&self, place: usize, value: T) -> Option<Self> {
-        let value = self.0[place].set(value).err()?;
-        let copy = Chunk::new();
+        let (value, places) = match self.0.get(place) {
+            Some(cell) => (cell.set(value).err()?, self.0.len()),
+            None => (value, PLACES.min(4 * place)),
+        };
+        let copy = Chunk::new(places);
         for (at, item) in self.0[..place].iter().enumerate() {
             if let Some(item) = item.get() {
                 copy.put(at, item.clone());
@@ -97,17 +103,18 @@ impl<T: Clone + Hash> SharedVec<T> {
     pub fn push(&mut self, value: T) {
         let prefix = Digest::of(&(self.prefix_digest(self.len), &value));
         let (rack, shelf, place) = address(self.len);
+        let places = if self.len == 0 { FIRST_PLACES } else { PLACES };
         self.len += 1;
-        let racks = self.racks.get_or_insert_default();
+        let racks = self.racks.get_or_insert_with(|| Rc::new(Vec::with_capacity(1)));
         if rack == racks.len() {
-            Rc::make_mut(racks).push(Chunk::new());
+            Rc::make_mut(racks).push(Chunk::new(places));
         }
         let changed = match racks[rack].get(shelf) {
             // A copy of this sequence has grown by the same item.
             Some(known) if known.get(place).is_some_and(|item| item.prefix == prefix) => None,
             Some(known) => known.put(place, Item { value, prefix }),
             None => {
-                let new = Chunk::new();
+                let new = Chunk::new(places);
                 new.put(place, Item { value, prefix });
                 Some(new)
             }

@@ -22,6 +22,8 @@ pub enum Source {
     Timer(u16),
     /// The times between the writes of an open loop.
     Load,
+    /// A choice among things: the stores of a range, the key of a write.
+    Choice,
 }
 
 impl Source {
@@ -32,6 +34,7 @@ impl Source {
             Source::Duplicate(from, to) => (3, from, to),
             Source::Timer(node) => (4, node, 0),
             Source::Load => (5, 0, 0),
+            Source::Choice => (6, 0, 0),
         };
         kind << 32 | u64::from(a) << 16 | u64::from(b)
     }
@@ -114,6 +117,11 @@ impl Streams {
     /// True in `share` tenths of a percent of all cases. Nothing is drawn where it is never true.
     pub fn happens(&mut self, source: Source, share: u16) -> bool {
         share > 0 && self.below(source, 1000) < u32::from(share)
+    }
+
+    /// Frees the words that were computed ahead; they are computed again when they are needed.
+    pub fn shrink(&mut self) {
+        self.streams.iter_mut().for_each(|(_, stream)| stream.block = None);
     }
 
     /// A digest of the numbers drawn from each stream so far.

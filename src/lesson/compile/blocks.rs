@@ -11,10 +11,12 @@ use crate::experiment::Experiment;
 use crate::protocol::digest::Digest;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::evaluate::Facts;
 use crate::scenario::parse::{parse, parse_statement};
 use crate::scenario::statement::Place;
 use crate::scenario::word::did_you_mean;
 use crate::session::Session;
+use crate::session::fleet::FleetSession;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -237,6 +239,10 @@ impl Reader<'_> {
             self.complain(line, "a cluster is set up at the beginning of a part: begin a new part, or take the cluster line out");
         }
         match parse(text) {
+            Ok(scenario) if scenario.is_fleet() => match FleetSession::open(&scenario, None) {
+                Ok(session) => self.names = session.fleet().names(),
+                Err(error) => self.complain(line + error.line, error.message),
+            },
             Ok(scenario) => match Session::open(&scenario) {
                 Ok(session) => self.names = session.scene().names(),
                 Err(error) => self.complain(line + error.line, error.message),
@@ -362,6 +368,7 @@ impl Reader<'_> {
     pub(super) fn rule(&mut self, id: &str, line: u32) {
         let rules: Vec<&str> = catalog::loaded()
             .flat_map(|protocol| protocol.profile().rules)
+            .chain(crate::fleet::rules::RULES)
             .map(|rule| rule.id)
             .collect();
         if !rules.contains(&id) {

@@ -2,13 +2,16 @@
 
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::number;
-use crate::scenario::phrase::{ClusterSpec, ColumnSpec, Members, NODES_MAX};
+use crate::scenario::phrase::{ClusterSpec, ColumnSpec, MULTI_RAFT, Members, NODES_MAX};
 use crate::scenario::token::TokenReader;
 use crate::scenario::word::Word;
 
 /// A protocol and its nodes.
 pub(super) fn cluster(words: &mut TokenReader) -> Result<ClusterSpec, Diagnostic> {
     let protocol = words.word("a protocol")?;
+    if protocol.text == MULTI_RAFT {
+        return Ok(ClusterSpec { protocol, members: Members::Fleet(words.rest()) });
+    }
     let first = words.peek().ok_or_else(|| words.wanted("the number of nodes, or their names,"))?;
     let members = if first.word.text.contains('=') {
         Members::Roles(roles(words)?)

@@ -9,7 +9,8 @@ pub mod search;
 
 use super::state::LabState;
 use crate::lesson::player::Player;
-use crate::presets::Preset;
+use crate::web::link::Link;
+
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use address::Address;
@@ -24,10 +25,12 @@ pub struct Sharing {
     pub is_embedded: bool,
     /// The lesson that the history comes from, if it was handed over by one.
     pub from_lesson: Option<FromLesson>,
-    /// The preset that the history began as.
-    preset: Option<&'static Preset>,
+    /// The name and the text of the preset that the history began as.
+    preset: Option<(String, String)>,
     /// A scenario is being opened: the page is quiet until it is here.
     pub is_opening: bool,
+    /// The link that was followed last: the text of an earlier one comes too late.
+    pub followed: Option<Link>,
     /// The notice about what was opened.
     pub notice: String,
     /// The whole history as text, when the reader asked for it.
@@ -134,7 +137,7 @@ impl LabState {
 
     fn file_name(&self) -> String {
         let protocol = self.run.session().protocol();
-        let name = self.sharing.preset.map_or(protocol, |preset| preset.name);
+        let name = self.sharing.preset.as_ref().map_or(protocol, |(name, _)| name);
         format!("{name}.scenario")
     }
 }

@@ -7,11 +7,11 @@ use crate::lesson::course::{lessons, place};
 use crate::lesson::player::{Goal, Outcome, Pending, Question, ShownBlock};
 use crate::lesson::prose::{Inline, LinkTarget, Prose, Text, filled};
 use crate::lesson::{Block, Detail, Part as Page};
+use crate::protocol::options::{OptionSpec, OptionValue};
 use crate::protocols::ProtocolEntry;
+use crate::scenario::evaluate::Facts;
 use crate::web::action::UiAction;
-use crate::web::lab::state::LabState;
-use crate::web::lab::view_options::View;
-use crate::web::widgets::header::{brand, tab};
+use crate::web::widgets::header::brand;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
@@ -21,9 +21,19 @@ const EYE: &str = "M3 12s3.500-6 9-6 9 6 9 6-3.500 6-9 6-9-6-9-6zM12 9.500a2.500
 const BULB: &str =
     "M9.500 17.500c0-2-3-3.500-3-7.300a5.500 5.500 0 1 1 11 0c0 3.800-3 5.300-3 7.300zM10 20.500h4";
 
+/// What the text has to know of the run beside it.
+pub struct RunState<'a> {
+    pub facts: &'a dyn Facts,
+    pub options: Vec<(&'static OptionSpec, OptionValue)>,
+    /// The picture shows a moment before the last.
+    pub is_past: bool,
+    /// It is on its way to the last.
+    pub is_replaying: bool,
+}
+
 impl LessonPart {
     /// The bar: the lesson, the progress in it, and the ways out.
-    pub(super) fn bar(&self, state: &LabState) -> Html {
+    pub(super) fn bar(&self, tabs: Html, has_lab: bool) -> Html {
         let place = place(&self.lesson.id);
         let all = lessons().count();
         let now = self.now.borrow();
@@ -60,7 +70,7 @@ impl LessonPart {
                 <div class="ends">
                     if !self.hides(Detail::Views) {
                         <div class="seg views" role="group" aria-label="View">
-                            { for View::ALL.iter().map(|view| tab(*view, state.view_options.view)) }
+                            { tabs }
                         </div>
                     }
                     <span class="mid count">{ self.place() }</span>
@@ -70,7 +80,7 @@ impl LessonPart {
                     if let Some(address) = self.address_outside() {
                         <a class="btn" href={address}>{ "Open" }</a>
                     } else {
-                        <button type="button" class="btn" data-do="guide lab">{ "Open in lab" }</button>
+                        <button type="button" class="btn" data-do="guide lab">{ if has_lab { "Open in lab" } else { "Open alone" } }</button>
                     }
                 </div>
             </header>
@@ -78,7 +88,7 @@ impl LessonPart {
     }
 
     /// The prose so far.
-    pub(super) fn story(&self, state: &LabState, act: &Callback<UiAction>) -> Html {
+    pub(super) fn story(&self, state: &RunState, act: &Callback<UiAction>) -> Html {
         let now = self.now.borrow();
         let page = self.lesson.parts.get(self.at).map_or("", |page| &page.title);
         let (next, title) = self.next();
@@ -108,14 +118,14 @@ impl LessonPart {
                 ShownBlock::Plain(_) | ShownBlock::Moves(true) => return Html::default(),
                 ShownBlock::Moves(false) => go_on("Go on"),
                 ShownBlock::Question(question) => {
-                    self.question(at, question, state.playback.is_replaying(), act)
+                    self.question(at, question, state.is_replaying, act)
                 }
                 ShownBlock::Goal(_) if Some(at) == first_goal => self.goals(&goals, state, act),
                 ShownBlock::Goal(_) => return Html::default(),
             };
             html! { <>{ drawn }{ self.opened(at, &now.opened) }</> }
         };
-        let is_past = state.run.session().position() < state.run.session().last_step();
+
         html! {
             <article class="story" aria-labelledby="part" tabindex="-1">
                 <div class="words">
@@ -129,7 +139,7 @@ impl LessonPart {
                         { format!("{} Restart the part to play it as it was written.", sentence(&now.problem)) }
                     </p>
                 }
-                if is_past && matches!(waits, Pending::Moves(_) | Pending::Question(_)) && !state.playback.is_replaying() {
+                if state.is_past && matches!(waits, Pending::Moves(_) | Pending::Question(_)) && !state.is_replaying {
                     <p class="dim">{ "You are in the past of this run. Its end is where the story goes on." }</p>
                 }
                 <span class="end" />
@@ -333,7 +343,7 @@ impl LessonPart {
         }
     }
 
-    fn goals(&self, goals: &[(usize, &Goal)], state: &LabState, act: &Callback<UiAction>) -> Html {
+    fn goals(&self, goals: &[(usize, &Goal)], state: &RunState, act: &Callback<UiAction>) -> Html {
         let goal = |(at, goal): &(usize, &Goal)| {
             let at = *at;
             let class = if goal.is_reached { "done" } else { "" };
@@ -355,7 +365,7 @@ impl LessonPart {
                         </div>
                     }
                     if !goal.task.reading.is_empty() {
-                        <p class="tried" role="status">{ self.text(at, &filled(&goal.task.reading, state.run.session().facts(), &mut Vec::new()), act) }</p>
+                        <p class="tried" role="status">{ self.text(at, &filled(&goal.task.reading, state.facts, &mut Vec::new()), act) }</p>
                     }
                     { for goal.task.hints.iter().take(if goal.is_reached { 0 } else { goal.hints }).enumerate().map(|(place, hint)| html! {
                         <div class="hint">
@@ -398,13 +408,11 @@ impl LessonPart {
 }
 
 /// True if the option that these statements set last has that value now.
-fn is_set(moves: &str, state: &LabState) -> bool {
+fn is_set(moves: &str, state: &RunState) -> bool {
     let last = moves.lines().rev().find_map(|line| line.strip_prefix("set ")?.split_once(' '));
     last.is_some_and(|(name, text)| {
         state
-            .run
-            .session()
-            .options()
+            .options
             .iter()
             .any(|(option, value)| option.name == name && option.parse(text).as_ref() == Ok(value))
     })

@@ -1,5 +1,6 @@
-//! A part of a lesson as the host of a lab: it plays the part over the lab's session.
+//! A part of a lesson as far as its reader has come, and as the host of a lab, over whose session it is played.
 
+use super::article::RunState;
 use super::{order, storage};
 use crate::lesson::course::{lessons, place};
 use crate::lesson::player::statements;
@@ -17,9 +18,11 @@ use crate::web::keys::Key;
 use crate::web::lab::LabParts;
 use crate::web::lab::sharing::FromLesson;
 use crate::web::lab::state::LabState;
+use crate::web::lab::view_options::View;
 use crate::web::lab_host::{Handled, LabHost, Lecture};
 use crate::web::lesson_source::LessonSource;
 use crate::web::page::{Destination, Page};
+use crate::web::widgets::header::tab;
 use crate::web::{browser, location};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -33,16 +36,13 @@ pub struct LessonPart {
     pub(super) at: usize,
     /// All parts, in the order in which this reader meets them.
     order: Vec<usize>,
-    entry: &'static ProtocolEntry,
-    /// The history that waits to be opened.
-    fresh: RefCell<Option<LabState>>,
     pub(super) now: RefCell<ReaderState>,
 }
 
 /// The reader's position in it.
 pub(super) struct ReaderState {
     /// The player, which may be ahead of [`ReaderState::drawn`].
-    player: Player,
+    pub player: Player,
     /// The player as far as it is shown.
     pub drawn: Player,
     /// The targets that are lit.
@@ -62,30 +62,8 @@ pub(super) struct ReaderState {
 }
 
 impl LessonPart {
-    /// Enters a part, or goes on with it if the reader comes back from a lab.
-    pub fn enter(
-        page: &Page,
-        lesson: Rc<Lesson>,
-        source: LessonSource,
-        at: usize,
-        entry: &'static ProtocolEntry,
-    ) -> Result<LessonPart, String> {
-        let here = Destination::Lesson(page.lesson_address(&source, at));
-        let back = page.take_over(&here, entry.name).and_then(|mut state| {
-            let from_lesson = state.sharing.from_lesson.take()?;
-            Some((from_lesson.player, state))
-        });
-        let (player, state) = match back {
-            Some(back) => back,
-            None => {
-                let (player, session) = Player::enter(lesson.clone(), at).map_err(|wrong| {
-                    format!("This part cannot be opened: {}.", wrong.error.message)
-                })?;
-                let mut state = LabState::new(session);
-                state.view_options.shows_quorums = outlines_quorums(&player);
-                (player, state)
-            }
-        };
+    pub(super) fn new(page: &Page, source: LessonSource, player: Player) -> LessonPart {
+        let (lesson, at) = (player.lesson().clone(), player.part());
         let now = ReaderState {
             drawn: player.clone(),
             player,
@@ -97,14 +75,9 @@ impl LessonPart {
             new: &[],
             progress: storage::load_progress(),
         };
-        let (fresh, now) = (RefCell::new(Some(state)), RefCell::new(now));
-        let order = order(&lesson);
-        Ok(LessonPart { page: page.clone(), lesson, source, at, order, entry, fresh, now })
-    }
 
-    /// The protocol's name in scenarios.
-    pub fn protocol(&self) -> &'static str {
-        self.entry.name
+        let order = order(&lesson);
+        LessonPart { page: page.clone(), lesson, source, at, order, now: RefCell::new(now) }
     }
 
     /// Its address.
@@ -168,6 +141,123 @@ impl LessonPart {
         self.lesson.parts.get(self.at).is_some_and(|part| part.hides.contains(&detail))
     }
 
+    /// Does what changes only the text.
+    pub(super) fn command(&self, now: &mut ReaderState, words: &str) {
+        let (word, rest) = words.split_once(' ').unwrap_or((words, ""));
+        let number = rest.parse::<usize>().unwrap_or_default();
+        match word {
+            "choose" => now.player.choose(number),
+            "hint" => {
+                now.player.hint(number);
+                now.new = &[".goals li:not(.done) .hint:last-of-type"];
+            }
+            "open" => {
+                let (block, target) = rest.split_once(' ').unwrap_or((rest, ""));
+                let target = LinkTarget::parse(target);
+                let wanted = block.parse().ok().zip(target);
+                now.opened = if now.opened == wanted { None } else { wanted };
+                now.new = &[".story .opened"];
+            }
+            "next" => location::visit(&self.next().0),
+            _ => {}
+        }
+    }
+
+    pub fn key_action(&self, key: &Key) -> Option<UiAction> {
+        let now = self.now.borrow();
+        let guide = |words: String| Some(UiAction::HostCommand(words));
+        let goal = now.player.goals().find(|(_, goal)| !goal.is_reached).map(|(block, _)| block);
+        match key.name {
+            "1" | "2" | "3" | "4" => match now.player.seen().last() {
+                Some(ShownBlock::Question(question)) if question.outcome.is_none() => {
+                    guide(format!("choose {}", key.name.parse::<usize>().ok()? - 1))
+                }
+                _ => None,
+            },
+            "n" | "N" => guide("next".to_string()),
+            "h" | "H" => goal.and_then(|block| guide(format!("hint {block}"))),
+            "r" | "R" => guide("restart".to_string()),
+            "PageDown" => match now.player.pending() {
+                Pending::Moves(_) | Pending::Question(_) => guide("on".to_string()),
+                Pending::Goals | Pending::Nothing => guide("next".to_string()),
+            },
+            "PageUp" => guide("back".to_string()),
+            _ => None,
+        }
+    }
+
+    /// Shows the text as far as the player has come, and records a part that is done.
+    pub(super) fn catch_up(&self, now: &mut ReaderState) {
+        if now.drawn.seen() != now.player.seen() {
+            if now.drawn.pending() != now.player.pending() {
+                // All of it if there is room, and if not, the beginning.
+                now.new = &[".story .end", ".story section:last-of-type"];
+            }
+
+            now.drawn = now.player.clone();
+        }
+        let is_own = self.lesson.recalled_in(self.at).is_none();
+        if is_own && now.drawn.is_done() && now.progress.add(&self.lesson.id, self.at) {
+            storage::save_progress(&now.progress);
+            post(&Event::Checkpoint { lesson: &self.lesson.id, part: self.at + 1 });
+        }
+    }
+
+    pub fn after_render(&self) {
+        let new = std::mem::take(&mut self.now.borrow_mut().new);
+        new.iter().for_each(|selector| browser::scroll_to(selector));
+    }
+}
+
+/// The statements of a goal's button, which is named by its block and its place.
+pub(super) fn button<'p>(player: &'p Player, name: &str) -> &'p str {
+    let found = name.split_once(' ').and_then(|(block, button)| {
+        let (_, goal) = player.goals().find(|(at, _)| block.parse() == Ok(*at))?;
+        goal.task.buttons.get(button.parse::<usize>().ok()?)
+    });
+    found.map_or("", |(_, moves)| moves)
+}
+
+/// A part that is played in a lab.
+pub struct LabLesson {
+    pub part: LessonPart,
+    entry: &'static ProtocolEntry,
+    /// The history that waits to be opened.
+    fresh: RefCell<Option<LabState>>,
+}
+
+impl LabLesson {
+    /// Enters a part, or goes on with it if the reader comes back from a lab.
+    pub fn enter(
+        page: &Page,
+        lesson: Rc<Lesson>,
+        source: LessonSource,
+        at: usize,
+        entry: &'static ProtocolEntry,
+    ) -> Result<LabLesson, String> {
+        let here = Destination::Lesson(page.lesson_address(&source, at));
+        let back = page.take_over(&here, entry.name).and_then(|mut state| {
+            let from_lesson = state.sharing.from_lesson.take()?;
+            Some((from_lesson.player, state))
+        });
+        let (player, state) = match back {
+            Some(back) => back,
+            None => {
+                let (player, session) = Player::enter(lesson.clone(), at).map_err(|wrong| {
+                    format!("This part cannot be opened: {}.", wrong.error.message)
+                })?;
+                let mut state = LabState::new(session);
+                state.view_options.shows_quorums = outlines_quorums(&player);
+                (player, state)
+            }
+        };
+        Ok(LabLesson {
+            part: LessonPart::new(page, source, player),
+            entry,
+            fresh: RefCell::new(Some(state)),
+        })
+    }
+
     /// Makes the moves that wait, or takes the step that answers a question.
     fn go_on(&self, state: &mut LabState, now: &mut ReaderState) {
         let from = state.run.session().position();
@@ -191,15 +281,10 @@ impl LessonPart {
     fn run_command(&self, state: &mut LabState, words: &str) -> Handled {
         let (word, rest) = words.split_once(' ').unwrap_or((words, ""));
         let number = rest.parse::<usize>().unwrap_or_default();
-        let mut now = self.now.borrow_mut();
+        let mut now = self.part.now.borrow_mut();
         let now = &mut *now;
         match word {
-            "choose" => now.player.choose(number),
             "on" => self.go_on(state, now),
-            "hint" => {
-                now.player.hint(number);
-                now.new = &[".goals li:not(.done) .hint:last-of-type"];
-            }
             "show" => {
                 let from = state.run.session().position();
                 let shown = now.player.show_solution(number, state.run.session_mut());
@@ -208,11 +293,7 @@ impl LessonPart {
                 state.replay_from(goals);
             }
             "press" => {
-                let moves = rest.split_once(' ').and_then(|(block, button)| {
-                    let (_, goal) = now.player.goals().find(|(at, _)| block.parse() == Ok(*at))?;
-                    goal.task.buttons.get(button.parse::<usize>().ok()?)
-                });
-                for (_, line) in moves.iter().flat_map(|(_, moves)| statements(moves)) {
+                for (_, line) in statements(button(&now.player, rest)) {
                     state.apply(UiAction::Statement(line.to_string()));
                     if !state.refusal.is_empty() {
                         break;
@@ -226,32 +307,24 @@ impl LessonPart {
                 // Log entries are marked as selected.
                 state.view_options.selected = found.filter(|it| matches!(it, Target::Cell(..)));
             }
-            "open" => {
-                let (block, target) = rest.split_once(' ').unwrap_or((rest, ""));
-                let target = LinkTarget::parse(target);
-                let wanted = block.parse().ok().zip(target);
-                now.opened = if now.opened == wanted { None } else { wanted };
-                now.new = &[".story .opened"];
-            }
             "lab" => {
                 state.sharing.from_lesson = Some(FromLesson {
-                    address: self.address(),
-                    title: self.lesson.title.clone(),
+                    address: self.part.address(),
+                    title: self.part.lesson.title.clone(),
                     player: now.player.clone(),
                 });
                 location::visit(&format!("#/lab/{}", self.entry.name));
                 return Handled::Leave(Destination::Lab);
             }
-            "next" => location::visit(&self.next().0),
             "back" => match now.stops.pop() {
                 Some(step) => state.apply(UiAction::Seek(step)),
                 None => {
-                    if let Some(part) = self.before() {
-                        location::visit(&self.address_of(part));
+                    if let Some(part) = self.part.before() {
+                        location::visit(&self.part.address_of(part));
                     }
                 }
             },
-            "restart" => match Player::enter(self.lesson.clone(), self.at) {
+            "restart" => match Player::enter(self.part.lesson.clone(), self.part.at) {
                 Ok((player, session)) => {
                     state.replace(session);
                     now.player = player;
@@ -261,87 +334,78 @@ impl LessonPart {
                 }
                 Err(wrong) => now.problem = wrong.error.message,
             },
-            _ => {}
+            _ => self.part.command(now, words),
         }
         Handled::Done
     }
 }
 
-impl LabHost for LessonPart {
+impl LabHost for LabLesson {
     fn open(&self) -> Result<LabState, String> {
         self.fresh.take().ok_or_else(|| "This part was opened already. Open it again.".to_string())
     }
 
     fn class(&self) -> String {
-        let hidden = Detail::ALL.into_iter().filter(|detail| self.hides(*detail));
+        let hidden = Detail::ALL.into_iter().filter(|detail| self.part.hides(*detail));
         let hidden: String = hidden.map(|detail| format!(" no-{}", detail.name())).collect();
         // What the picture says of a number would answer a question about it.
-        let is_asking = matches!(self.now.borrow().drawn.pending(), Pending::Question(_));
+        let is_asking = matches!(self.part.now.borrow().drawn.pending(), Pending::Question(_));
         let asking = if is_asking { " asking" } else { "" };
         format!("app lab led {}{hidden}{asking}", self.entry.name)
     }
 
     /// The prose beside the stage, and a smaller dock.
     fn view(&self, state: &LabState, parts: &LabParts) -> Html {
-        let has_goals = self.now.borrow().drawn.pending() == Pending::Goals;
+        let (session, is_replaying) = (state.run.session(), state.playback.is_replaying());
+        let run = RunState {
+            facts: session.facts(),
+            options: session.options(),
+            is_past: session.position() < session.last_step(),
+            is_replaying,
+        };
+        let tabs = View::ALL.iter().map(|view| tab(*view, state.view_options.view)).collect();
+        let has_goals = self.part.now.borrow().drawn.pending() == Pending::Goals;
         html! {
             <>
-                { self.bar(state) }
+                { self.part.bar(tabs, true) }
                 { parts.notices() }
-                { self.story(state, &parts.dispatch()) }
+                { self.part.story(&run, &parts.dispatch()) }
                 { parts.view() }
-                if !self.hides(Detail::Clock) {
+                if !self.part.hides(Detail::Clock) {
                     // There is something to be done, so the acts are at hand.
-                    { parts.dock(has_goals, !self.hides(Detail::Timeline)) }
+                    { parts.dock(has_goals, !self.part.hides(Detail::Timeline)) }
                 }
             </>
         }
     }
 
     fn beside(&self) -> Beside {
-        if self.hides(Detail::Count) { Beside::Logs } else { Beside::All }
+        if self.part.hides(Detail::Count) { Beside::Logs } else { Beside::All }
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
-        let now = self.now.borrow();
-        let guide = |words: String| Some(UiAction::HostCommand(words));
-        let goal = now.player.goals().find(|(_, goal)| !goal.is_reached).map(|(block, _)| block);
-        match key.name {
-            "1" | "2" | "3" | "4" => match now.player.seen().last() {
-                Some(ShownBlock::Question(question)) if question.outcome.is_none() => {
-                    guide(format!("choose {}", key.name.parse::<usize>().ok()? - 1))
-                }
-                _ => None,
-            },
-            "n" | "N" => guide("next".to_string()),
-            "h" | "H" => goal.and_then(|block| guide(format!("hint {block}"))),
-            "r" | "R" => guide("restart".to_string()),
-            "PageDown" => match now.player.pending() {
-                Pending::Moves(_) | Pending::Question(_) => guide("on".to_string()),
-                Pending::Goals | Pending::Nothing => guide("next".to_string()),
-            },
-            "PageUp" => guide("back".to_string()),
-            _ => None,
-        }
+        self.part.key_action(key)
     }
 
     fn apply(&self, state: &mut LabState, action: UiAction) -> Handled {
         match action {
             UiAction::HostCommand(words) => self.run_command(state, &words),
-            UiAction::StepBy(1) | UiAction::TogglePlay if self.waits(state, &self.now.borrow()) => {
+            UiAction::StepBy(1) | UiAction::TogglePlay
+                if self.waits(state, &self.part.now.borrow()) =>
+            {
                 self.run_command(state, "on")
             }
             // From the start of the part, not of the cluster.
             UiAction::Reset => self.run_command(state, "restart"),
             // Nothing is left to be seen here.
             UiAction::StepBy(1)
-                if self.now.borrow().player.pending() == Pending::Nothing
+                if self.part.now.borrow().player.pending() == Pending::Nothing
                     && state.run.session().next_due().is_none() =>
             {
                 self.run_command(state, "next")
             }
             UiAction::Press(Target::Message(number)) | UiAction::Open(Target::Message(number))
-                if self.now.borrow().player.delivers() =>
+                if self.part.now.borrow().player.delivers() =>
             {
                 Handled::Pass(UiAction::Statement(format!("deliver #{number}")))
             }
@@ -350,7 +414,7 @@ impl LabHost for LessonPart {
     }
 
     fn after_update(&self, state: &mut LabState) {
-        let mut now = self.now.borrow_mut();
+        let mut now = self.part.now.borrow_mut();
         let now = &mut *now;
         if state.playback.is_replaying() {
             return;
@@ -359,23 +423,13 @@ impl LabHost for LessonPart {
         now.focus = now.player.focus(state.run.session());
         state.asked_for = now.player.asked_for();
         if now.drawn.seen() != now.player.seen() {
-            if now.drawn.pending() != now.player.pending() {
-                // All of it if there is room, and if not, the beginning.
-                now.new = &[".story .end", ".story section:last-of-type"];
-            }
             state.view_options.shows_quorums = outlines_quorums(&now.player);
-            now.drawn = now.player.clone();
         }
-        let is_own = self.lesson.recalled_in(self.at).is_none();
-        if is_own && now.drawn.is_done() && now.progress.add(&self.lesson.id, self.at) {
-            storage::save_progress(&now.progress);
-            post(&Event::Checkpoint { lesson: &self.lesson.id, part: self.at + 1 });
-        }
+        self.part.catch_up(now);
     }
 
     fn after_render(&self) {
-        let new = std::mem::take(&mut self.now.borrow_mut().new);
-        new.iter().for_each(|selector| browser::scroll_to(selector));
+        self.part.after_render();
     }
 
     fn is_presentable(&self) -> bool {
@@ -383,11 +437,11 @@ impl LabHost for LessonPart {
     }
 
     fn lecture(&self) -> Option<Lecture> {
-        Some(self.lectured(&self.now.borrow().player))
+        Some(self.part.lectured(&self.part.now.borrow().player))
     }
 
     fn highlight(&self, _: &LabState, shapes: &mut [Shape]) {
-        let now = self.now.borrow();
+        let now = self.part.now.borrow();
         if now.lit.is_empty() && now.focus.is_empty() {
             return;
         }

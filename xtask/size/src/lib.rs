@@ -28,7 +28,7 @@ pub const EMBED_CAP: u64 = 3 * 1024;
 const EMBED: &str = "embed.js";
 
 /// The places in `dist/` of the files that the page fetches when they are first needed.
-pub const LATER: [&str; 4] = ["later/", SOURCES, "lessons/", "experiments/"];
+pub const LATER: [&str; 5] = ["later/", SOURCES, "scenarios/", "lessons/", "experiments/"];
 
 /// The place of our source of each protocol's rules, a file for each.
 const SOURCES: &str = "sources/";
@@ -91,8 +91,8 @@ fn cap(lab: &str) -> u64 {
     CAP + protocol_below(lab).map_or(0, |_| SERVICE_CAP)
 }
 
-/// For every protocol the bytes that are fetched until its lab can be acted in: the program and the protocol's own
-/// file.
+/// For every protocol the bytes that are fetched until its lab can be acted in: the program, the protocol's own
+/// file, and the longest of its scenarios.
 pub fn labs(weights: &[Weight]) -> Vec<(&str, u64)> {
     let first = totals(weights).first;
     let own = |name: &str| {
@@ -100,7 +100,12 @@ pub fn labs(weights: &[Weight]) -> Vec<(&str, u64)> {
         let own = weights.iter().filter(|weight| weight.path.starts_with(&file));
         own.map(|weight| weight.brotli).sum::<u64>()
     };
-    let lab = |name: &str| first + own(name) + protocol_below(name).map_or(0, own);
+    let scenario = |name: &str| {
+        let all =
+            weights.iter().filter(|weight| weight.path.starts_with(&format!("scenarios/{name}.")));
+        all.map(|weight| weight.brotli).max().unwrap_or_default()
+    };
+    let lab = |name: &str| first + own(name) + scenario(name) + protocol_below(name).map_or(0, own);
     let sources = weights.iter().filter_map(|weight| weight.path.strip_prefix(SOURCES));
     sources.filter_map(|file| file.strip_suffix(".json")).map(|name| (name, lab(name))).collect()
 }

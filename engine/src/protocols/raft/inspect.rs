@@ -10,6 +10,7 @@ use crate::protocol::inspect::{
     ByPeer, DisplayList, Glyph, Inspect, LogCell, MemberGroup, MembersView, NodeView, Variable,
 };
 use crate::protocol::membership::Configuration;
+use crate::protocol::snapshot::{Record, SavedState};
 use crate::protocol::value::{Value, parse_counter};
 use crate::protocol::{Given, Protocol, Stable};
 use crate::protocols::quorum::majority;
@@ -63,6 +64,7 @@ impl Stable for Persistent {
                 let config = self.snapshot_config(cluster);
                 self.give_snapshot(Position { term, ..self.log.start() }, config);
             }
+            ("state", Given::List(pairs)) => self.give_state(pairs)?,
             ("log", Given::Word(word)) => {
                 return Err(format!(
                     "a log is written in brackets, such as [1:x=1 2:noop], not \"{word}\""
@@ -102,16 +104,38 @@ impl Persistent {
         };
     }
 
-    /// A disk that begins with a snapshot of an empty machine. The entries after it stay.
+    /// Adds keys and their values to its snapshot.
+    fn give_state(&mut self, pairs: &[&str]) -> Result<(), String> {
+        let snapshot = self.snapshot.as_ref().filter(|it| it.last.index > 0);
+        let mut snapshot = Snapshot::clone(
+            snapshot.ok_or("only a snapshot holds a state: give snapshotIndex first")?,
+        );
+        let mut state = SavedState::clone(&snapshot.state);
+        for pair in pairs {
+            let Ok(Operation::Put { key, value }) = pair.parse() else {
+                return Err(format!("\"{pair}\" should be key=value"));
+            };
+            state.records.push(Record::Pair(key, value));
+        }
+        snapshot.state = Rc::new(state);
+        let (last, config) = (snapshot.last, snapshot.config.clone());
+        self.snapshot = Some(Rc::new(snapshot));
+        self.give_snapshot(last, config);
+        Ok(())
+    }
+
+    /// A disk that begins with a snapshot. The entries after it stay, and so does a state that was given.
     fn give_snapshot(&mut self, last: Position, config: Configuration) {
         let first = self.log.start().index + 1;
         let entries = (first..=self.log.last_index()).filter_map(|at| self.log.get(at).cloned());
         let entries: Vec<Entry> = entries.collect();
         // A log that has not begun has no digest; nobody knows that of entries that were never given.
-        let digest = if last.index == 0 { 0 } else { Digest::of(&last) };
+        let state = self.snapshot.as_ref().map(|it| Rc::clone(&it.state)).unwrap_or_default();
+        let records = if state.records.is_empty() { 0 } else { Digest::of(&state) };
+        let digest = if last.index == 0 { 0 } else { Digest::of(&last) ^ records };
         self.log = Log::after(last, digest);
         self.log.extend(entries);
-        let state = Rc::default();
+
         self.snapshot = Some(Rc::new(Snapshot { last, digest, config, config_index: 0, state }));
         self.count_members();
     }

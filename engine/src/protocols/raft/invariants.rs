@@ -310,7 +310,7 @@ fn match_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
             && ghost.digest(disk, index) == ghost.digest(&server.stable.log, index);
         let has_moved_on =
             peer != node && witness.disk(peer).current_term > server.stable.current_term;
-        if !durable && !has_moved_on {
+        if index > 0 && !durable && !has_moved_on {
             let peer = witness.cluster().name(peer);
             return Err(format!(
                 "{name} counts {peer} up to index {index}, which is not on {peer}'s disk."
@@ -386,6 +386,11 @@ pub fn forget(ghost: &mut Ghost, node: NodeId) {
 /// Records the state of the server that changed, after the checks.
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
     let node = witness.changed();
+    if ghost.servers.is_empty() && ghost.leaders.is_empty() {
+        // A fleet has thousands of ghosts, and most of them see one election.
+        ghost.servers = LiteMap::with_capacity(witness.cluster().size());
+        ghost.leaders = LiteMap::with_capacity(1);
+    }
     let remembered = ghost.servers.entry(node).or_default();
     let Some(server) = witness.node(node) else {
         // The state on its disk still binds it; a term or vote that the crash took was never sent to anybody.

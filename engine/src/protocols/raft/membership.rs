@@ -57,7 +57,7 @@ impl Raft {
     }
 
     /// The configuration in force.
-    pub(super) fn config(&self) -> &Configuration {
+    pub fn config(&self) -> &Configuration {
         match &self.stable.config {
             Some(config) => config,
             None => unreachable!("a server knows its members from its start"),

@@ -440,6 +440,22 @@ impl Protocol for Raft {
 }
 
 impl Raft {
+    /// commitIndex. All entries up to it are applied.
+    pub fn commit_index(&self) -> u64 {
+        self.commit_index
+    }
+
+    /// A leader's matchIndex of a member.
+    pub fn match_index(&self, member: NodeId) -> Option<u64> {
+        let Role::Leader(progress) = &self.role else { return None };
+        progress.match_index.get(member.index()).copied()
+    }
+
+    /// True while it asks for votes, or whether it would get them.
+    pub fn campaigns(&self) -> bool {
+        matches!(self.role, Role::Candidate { .. } | Role::PreCandidate { .. })
+    }
+
     /// All servers: a larger term is adopted, and the server becomes a follower, whatever it was.
     fn adopt_later_term(&mut self, from: NodeId, message: &RaftMessage, out: &mut Outbox<Self>) {
         let (term, had) = (message.term(), self.stable.current_term);
@@ -499,7 +515,7 @@ impl Raft {
     }
 
     /// True if it is the leader of its term.
-    pub(super) fn leads(&self) -> bool {
+    pub fn leads(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
 

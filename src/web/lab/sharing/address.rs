@@ -1,6 +1,5 @@
 //! The address of the present moment: a link that leads another reader to the same state.
 
-use crate::presets::Preset;
 use crate::web::lab::state::LabState;
 use crate::web::lab::view_options::{Sheet, View};
 use crate::web::link::{LINK_MAX, Link, Source};
@@ -82,9 +81,9 @@ impl LabState {
             ..Link::default()
         };
         let text = self.run.session().to_whole_scenario();
-        match self.sharing.preset.filter(|preset| self.is_unchanged(preset, &text)) {
-            Some(preset) => {
-                let source = Some(Source::Named(preset.name.to_string()));
+        match self.sharing.preset.as_ref().filter(|(_, preset)| self.is_unchanged(preset, &text)) {
+            Some((name, _)) => {
+                let source = Some(Source::Named(name.clone()));
                 (Link { source, ..link }, None)
             }
             None => (link, Some(text)),
@@ -92,8 +91,8 @@ impl LabState {
     }
 
     /// True if nothing was added to a preset: opened anew, and gone to the same step, it exports the same text.
-    fn is_unchanged(&self, preset: &Preset, text: &str) -> bool {
-        let Ok(mut fresh) = crate::session::open::open_scenario(preset.text) else { return false };
+    fn is_unchanged(&self, preset: &str, text: &str) -> bool {
+        let Ok(mut fresh) = crate::session::open::open_scenario(preset) else { return false };
         let branches = fresh.session.branches();
         let present = self.run.shown.branches.iter().position(|branch| branch.is_current);
         let branch = present.and_then(|place| branches.get(place));

@@ -2,17 +2,17 @@
 
 use super::LabState;
 use crate::catalog::find_protocol;
-use crate::presets::{self, Preset};
+use crate::presets;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::{Session, open};
 use crate::web::crash::{self, Notes};
-use crate::web::link::{Link, Source, TEXT_MAX, quotable};
+use crate::web::link::{Link, TEXT_MAX, quotable};
 
 /// A text to open, by its origin, which decides the step that it opens at.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ScenarioText {
-    /// A preset: it opens at its first note.
-    Preset(&'static Preset),
+    /// A preset, with its name: it opens at its first note.
+    Preset(String, String),
     /// The text of a link: it opens where the address says, otherwise where the text does.
     Packed(String),
     /// A lab without a history: its set-up.
@@ -24,8 +24,8 @@ pub enum ScenarioText {
 impl ScenarioText {
     fn words(&self) -> &str {
         match self {
-            ScenarioText::Preset(preset) => preset.text,
-            ScenarioText::Packed(text)
+            ScenarioText::Preset(_, text)
+            | ScenarioText::Packed(text)
             | ScenarioText::SetUp(text)
             | ScenarioText::File(_, text) => text,
         }
@@ -36,26 +36,18 @@ impl ScenarioText {
 const FROM_THE_START: &str = "The scenario opens from its start.";
 
 impl LabState {
-    /// The preset or the set-up that a link without a packed text names; an error if there is no such preset.
-    pub fn named(protocol: &str, link: &Link, set_up: &str) -> Result<ScenarioText, String> {
-        match &link.source {
-            Some(Source::Named(name)) => {
-                presets::named(protocol, name).map(ScenarioText::Preset).ok_or_else(|| {
-                    let title = find_protocol(protocol).map_or(protocol, |entry| entry.title);
-                    let all: Vec<_> = presets::of(protocol).map(|preset| preset.name).collect();
-                    let there = match all.is_empty() {
-                        true => "It has none.".to_string(),
-                        false => format!("There are: {}.", all.join(", ")),
-                    };
-                    format!("{title} has no scenario \"{}\". {there}", quotable(name))
-                })
-            }
-            _ => {
-                let steps = link.step.filter(|step| *step > 0 && link.source.is_none());
-                let steps = steps.map(|step| format!("step {step}\n")).unwrap_or_default();
-                Ok(ScenarioText::SetUp(format!("{set_up}{steps}")))
-            }
+    /// The file of a preset; an error if there is no such preset.
+    pub fn preset_file(protocol: &str, name: &str) -> Result<String, String> {
+        let all: Vec<_> = presets::names(protocol).collect();
+        if all.contains(&name) {
+            return Ok(presets::file(protocol, name));
         }
+        let title = find_protocol(protocol).map_or(protocol, |entry| entry.title);
+        Err(format!(
+            "{title} has no scenario \"{}\". There are: {}.",
+            quotable(name),
+            all.join(", ")
+        ))
     }
 
     /// Opens a text at the moment of a link. Problems go into the notice; a text that cannot be opened changes nothing.
@@ -88,8 +80,8 @@ impl LabState {
         self.view_options.sheet = None;
         self.view_options.view = link.view.unwrap_or(self.view_options.view);
         self.view_options.is_presenting |= link.is_presented;
-        if let ScenarioText::Preset(preset) = text {
-            self.sharing.preset = Some(preset);
+        if let ScenarioText::Preset(name, text) = text {
+            self.sharing.preset = Some((name.clone(), text.clone()));
         }
         let found = &opened.problems;
         let shown = if opened.is_truncated { found.last() } else { found.first() };
@@ -126,7 +118,7 @@ fn go_to(session: &mut Session, text: &ScenarioText, link: &Link) -> Result<(), 
         None => branches.iter().find(|branch| branch.is_current),
     };
     let wanted = match (link.step, text) {
-        (None, ScenarioText::Preset(_)) => (0..=session.last_step()).find(|step| {
+        (None, ScenarioText::Preset(..)) => (0..=session.last_step()).find(|step| {
             session.seek(*step);
             session.caption().is_some()
         }),

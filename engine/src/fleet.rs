@@ -1,0 +1,370 @@
+//! Multi-Raft: thousands of Raft groups on a few stores, as CockroachDB and TiKV run them.
+//!
+//! The keys are cut into **ranges**. Each range is a Raft group, and each of its **replicas** is the same
+//! [`Raft`] server that the lab runs, checked by the same invariants. Replicas meet in their **stores**, which crash and are
+//! cut off as a whole, and in the **placer**, which says where they should be. A range records its inputs, so that a lab can
+//! run it again alone. A quiet range sleeps, and has no events.
+//!
+//! | file | what is in it |
+//! |---|---|
+//! | `range`, `step`, `network` | replicas, the steps of their servers, and messages between them |
+//! | `store` | faults, and the disk that all replicas of a store share |
+//! | `keepalive` | falling asleep, waking, and stores that watch each other |
+//! | [`descriptor`], `apply` | spans and epochs, and what splits and merges do to them |
+//! | `placer`, [`operator`] | what should change, and the orders that bring it about |
+//! | `client` | requests by key, with caches that may be old |
+//! | [`history`], [`record`] | what is kept to go back in time, and to open a range |
+//!
+//! `docs/multi-raft.md` has the sources, and what is simplified.
+
+mod apply;
+mod client;
+pub mod descriptor;
+pub mod history;
+pub mod invariants;
+mod keepalive;
+mod network;
+pub mod operator;
+pub mod options;
+mod placer;
+mod range;
+pub mod record;
+pub mod rules;
+mod step;
+mod store;
+pub mod variables;
+
+pub use network::{Fate, Label};
+
+use crate::protocol::Protocol;
+use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
+use crate::protocol::erased::{AnyProtocol, AnyStable, Input};
+use crate::protocol::outbox::Environment;
+use crate::protocol::rule::Rule;
+use crate::protocol::time::Micros;
+use crate::protocols::raft::Raft;
+use crate::protocols::raft::node::RaftTimer;
+use crate::sim::random::{Source, Streams};
+use crate::sim::world::Breach;
+use descriptor::{Descriptor, Key, RangeId};
+use history::History;
+use options::{Keepalive, Options};
+use range::{Range, Replica, ReplicaId};
+use record::Recorded;
+use rules::*;
+use std::collections::BTreeSet;
+use std::rc::Rc;
+use store::Store;
+
+/// A store, by its place among all: `s1` is the first.
+pub type StoreId = NodeId;
+/// Some stores.
+pub type StoreSet = NodeSet;
+
+/// The most stores.
+pub const STORES_MAX: usize = 9;
+/// The most replicas of all ranges together: they take about 120 MB in the page.
+pub const REPLICAS_MAX: u32 = 60_000;
+/// One second.
+pub const SECOND: Micros = Micros::from_millis(1_000);
+
+/// The time of what is not going to happen.
+const NEVER: Micros = Micros(u64::MAX);
+
+/// The name of a store.
+pub fn store_name(store: StoreId) -> String {
+    format!("s{}", store.0 + 1)
+}
+
+/// The beginning of a fleet.
+#[derive(Clone, Copy, Debug)]
+pub struct Setup {
+    /// The number of stores.
+    pub stores: u32,
+    /// The number of ranges.
+    pub ranges: u32,
+    /// The replicas of each.
+    pub replicas: u32,
+    /// The number of zones, to which the stores belong in turn.
+    pub zones: u32,
+    /// The seed of all randomness.
+    pub seed: u32,
+    /// A range that keeps its inputs for as long as a lab can hold them, where others have only their share of the room.
+    pub watched: Option<RangeId>,
+}
+
+impl Setup {
+    /// The zone of a store, from 0.
+    pub fn zone(&self, store: StoreId) -> u32 {
+        u32::from(store.0) % self.zones
+    }
+
+    /// The number of zones that some stores are in.
+    fn diversity(&self, stores: StoreSet) -> u32 {
+        stores.iter().fold(0_u32, |zones, store| zones | 1 << self.zone(store)).count_ones()
+    }
+}
+
+/// Something that is due.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Event {
+    /// A whole second.
+    Tick,
+    /// The next message or timer of a range.
+    Range(RangeId),
+    /// One store asks another whether it is there, in a message that left at this time.
+    Ping(StoreId, StoreId, Micros),
+    /// The answer is back.
+    Pong(StoreId, StoreId, Micros),
+    /// The sync of a store ends.
+    Sync(StoreId),
+    /// The placer looks for work.
+    Round,
+    /// The placer looks how far its work on a range has come.
+    Operator(RangeId),
+    /// The next write of an open loop.
+    Load,
+    /// A client tries again, or gives up.
+    Call(u64),
+}
+
+/// What has happened, in numbers.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Counts {
+    /// Events of all kinds.
+    pub events: u64,
+    /// Inputs that a server handled, or a store.
+    pub steps: u64,
+    /// Packets between stores.
+    pub packets: u64,
+    /// Requests that were answered.
+    pub answered: u64,
+    /// Elections that were won.
+    pub elections: u64,
+    /// Syncs that took time.
+    pub syncs: u64,
+}
+
+/// A fleet at one instant.
+pub struct Fleet {
+    raft: &'static dyn AnyProtocol,
+    setup: Setup,
+    options: Options,
+    /// What ranges on the same stores share: all that their servers know before they start, and an empty disk.
+    placements: Vec<(Environment, AnyStable)>,
+    now: Micros,
+    queue: BTreeSet<(Micros, Event)>,
+    /// All that there ever were, in the order of their numbers.
+    ranges: Vec<Range>,
+    /// Those that the present event may have changed.
+    touched: Vec<RangeId>,
+    stores: Vec<Store>,
+    placer: placer::Placer,
+    clients: client::Clients,
+    streams: Streams,
+    history: History,
+    counts: Counts,
+    /// The counts at the last two whole seconds.
+    seconds: [Counts; 2],
+    breaches: Vec<Breach>,
+    cited: Vec<&'static Rule>,
+    scratch: step::Scratch,
+}
+
+impl Fleet {
+    /// Ranges of equal spans, each on stores that are drawn from as many zones as possible. Nobody leads yet.
+    pub fn new(setup: Setup, options: Options) -> Fleet {
+        let mut fleet = Fleet {
+            raft: options.raft,
+            setup,
+            options,
+            placements: Vec::new(),
+            now: Micros::ZERO,
+            queue: BTreeSet::new(),
+            ranges: Vec::with_capacity(setup.ranges as usize),
+            touched: Vec::new(),
+            stores: (0..setup.stores).map(|_| Store::default()).collect(),
+            placer: placer::Placer::default(),
+            clients: client::Clients::default(),
+            streams: Streams::new(setup.seed),
+            history: History::default(),
+            counts: Counts::default(),
+            seconds: Default::default(),
+            breaches: Vec::new(),
+            cited: Vec::new(),
+            scratch: step::Scratch::default(),
+        };
+        fleet.survey();
+        for place in 0..setup.ranges {
+            let stores = fleet.draw_stores();
+            let descriptor = Rc::new(Descriptor::first(place, setup.ranges, stores));
+            fleet.create_range(Rc::clone(&descriptor), None);
+            fleet
+                .replicas_of(descriptor.range)
+                .for_each(|id| fleet.hold(id, Rc::clone(&descriptor)));
+            fleet.finish();
+        }
+        fleet.renew_support();
+        fleet.start_load();
+        fleet.finish();
+        fleet
+    }
+
+    fn draw_stores(&mut self) -> StoreSet {
+        let mut drawn = StoreSet::EMPTY;
+        for count in 1..=self.setup.replicas {
+            let spreads = |it: &StoreId| {
+                self.setup.diversity(drawn | (*it).into()) == count.min(self.setup.zones)
+            };
+            let fit: Vec<StoreId> = (self.all_stores() - drawn).iter().filter(spreads).collect();
+            drawn.insert(fit[self.streams.below(Source::Choice, fit.len() as u32) as usize]);
+        }
+        drawn
+    }
+
+    /// The time of the next event.
+    pub fn next_due(&self) -> Option<Micros> {
+        self.queue.first().map(|(due, _)| self.now.max(*due))
+    }
+
+    /// Runs the next event; false if there is none.
+    pub fn advance(&mut self) -> bool {
+        let Some((due, event)) = self.queue.pop_first() else { return false };
+        self.wait_until(due);
+        self.counts.events += 1;
+        match event {
+            Event::Tick => {
+                self.watch_stores();
+                self.report_traffic();
+            }
+            Event::Range(range) => self.run_range(range),
+            Event::Ping(from, to, sent) => self.on_ping(from, to, sent),
+            Event::Pong(from, to, sent) => self.on_pong(from, to, sent),
+            Event::Sync(store) => self.end_sync(store),
+            Event::Round => self.look_for_work(),
+            Event::Operator(range) => self.operate(range),
+            Event::Load => self.send_load(),
+            Event::Call(number) => self.attempt(number),
+        }
+        self.finish();
+        true
+    }
+
+    /// True if it keeps so many messages, writes, keys and terms that a page may run out of memory. To count them takes a pass
+    /// over all ranges, so it looks only now and then.
+    pub fn is_full(&self) -> bool {
+        let of_replica = |it: &Replica| it.unsent.len() + it.map.map().len();
+        let of_range = |it: &Range| {
+            it.in_flight.len()
+                + it.born_with.as_ref().map_or(0, Vec::len)
+                + it.replicas.iter().map(of_replica).sum::<usize>()
+        };
+        let others = || {
+            self.counts.elections as usize
+                + self.stores.iter().map(|it| it.unsynced.len()).sum::<usize>()
+        };
+        self.counts.events.is_multiple_of(16_384)
+            && self.ranges.iter().map(of_range).sum::<usize>() + others() > 1_500_000
+    }
+
+    /// Moves the clock on, to an instant before which nothing is due.
+    pub fn wait_until(&mut self, instant: Micros) {
+        let passed = (instant.0 / SECOND.0).saturating_sub(self.now.0 / SECOND.0);
+        for _ in 0..passed.min(2) {
+            self.seconds = [self.seconds[1], self.counts];
+        }
+        self.now = self.now.max(instant);
+    }
+
+    /// Closes an event or an action: each range that it touched is checked, recorded and queued anew.
+    fn finish(&mut self) {
+        while let Some(id) = self.touched.pop() {
+            self.check_quiet(id);
+            self.note_standing(id);
+            let range = &mut self.ranges[id.index()];
+            let due = range.next(&self.stores).map_or(NEVER, |(due, _)| due);
+            if range.in_flight.is_empty() {
+                range.in_flight.shrink_to_fit();
+            }
+            let before = std::mem::replace(&mut range.due, due);
+            self.reschedule(Event::Range(id), before, due);
+        }
+    }
+
+    fn reschedule(&mut self, event: Event, from: Micros, to: Micros) {
+        if from != NEVER {
+            self.queue.remove(&(from, event));
+        }
+        if to != NEVER {
+            self.queue.insert((to, event));
+        }
+    }
+
+    fn await_tick(&mut self) {
+        self.queue.insert((Micros((self.now.0 + 1).next_multiple_of(SECOND.0)), Event::Tick));
+    }
+
+    fn enforces(&self, rule: &'static Rule) -> bool {
+        !self.options.rules_off.contains(&rule)
+    }
+
+    fn cite(&mut self, rule: &'static Rule) {
+        if !self.cited.contains(&rule) {
+            self.cited.push(rule);
+        }
+    }
+
+    /// Cites a rule if it is on, and says whether it is.
+    fn follows(&mut self, rule: &'static Rule) -> bool {
+        let is_on = self.enforces(rule);
+        if is_on {
+            self.cite(rule);
+        }
+        is_on
+    }
+
+    /// The rules that were cited since they were last forgotten.
+    pub fn cited(&self) -> &[&'static Rule] {
+        &self.cited
+    }
+
+    /// Forgets them.
+    pub fn forget_cited(&mut self) {
+        self.cited.clear();
+    }
+
+    /// The present instant.
+    pub fn now(&self) -> Micros {
+        self.now
+    }
+
+    /// How it began.
+    pub fn setup(&self) -> &Setup {
+        &self.setup
+    }
+
+    /// The options and the rules that are off.
+    pub fn options(&self) -> &Options {
+        &self.options
+    }
+
+    /// What has happened so far.
+    pub fn counts(&self) -> Counts {
+        self.counts
+    }
+
+    /// By how much a count grew in the last whole second.
+    pub fn last_second(&self, count: fn(&Counts) -> u64) -> u64 {
+        count(&self.seconds[1]) - count(&self.seconds[0])
+    }
+
+    /// The invariants that broke, in order.
+    pub fn breaches(&self) -> &[Breach] {
+        &self.breaches
+    }
+
+    /// The standing of all ranges and stores, now and before.
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+}

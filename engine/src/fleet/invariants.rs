@@ -1,0 +1,270 @@
+//! What must hold in a fleet: all of Raft's invariants in every range, those between ranges, and what a calm fleet comes to.
+
+use super::descriptor::END;
+use super::*;
+use crate::protocol::command::{Command, Operation, Origin};
+use crate::protocol::erased::{AnyNode, Witness};
+use crate::protocol::invariant::Invariant;
+
+const fn invariant(name: &'static str, description: &'static str) -> Invariant {
+    Invariant { name, section: "Multi-Raft", description }
+}
+
+const TILE: Invariant =
+    invariant("Ranges Tile the Keys", "The newest descriptors cover every key exactly once.");
+const NO_OVERLAP: Invariant =
+    invariant("No Overlap on a Store", "No two replicas on one store hold the same key.");
+const EPOCHS_GROW: Invariant =
+    invariant("Epochs Grow", "Of two descriptors that overlap, the newer has the larger epoch.");
+const BOUNDS: Invariant =
+    invariant("Keys Within Bounds", "No replica applies a command for a key outside its span.");
+const SAME_BIRTH: Invariant =
+    invariant("Same Birth", "All replicas of a new range begin with the same keys and values.");
+const QUIET: Invariant = invariant(
+    "Quiet Means Equal",
+    "The followers of a sleeping leader have its log, and those that sleep its commitIndex, unless it remembers that they lag.",
+);
+const ENOUGH: Invariant =
+    invariant("Enough Replicas", "A move never leaves fewer full voters than there were.");
+
+/// What becomes true once faults and requests have ended, by name.
+pub type Outcome = (&'static str, fn(&Fleet) -> bool);
+
+/// All of these.
+pub static OUTCOMES: [Outcome; 3] = [
+    ("A Leader for Every Range", |fleet| fleet.history.present.tally.leaderless == 0),
+    ("Everyone Catches Up", |fleet| fleet.ranges.iter().all(has_caught_up)),
+    ("Balance Rests", |fleet| {
+        fleet.placer.operators.is_empty()
+            && fleet.placer.last_order + Micros(60 * SECOND.0) <= fleet.now
+    }),
+];
+
+/// True if all members have applied the same whole log, and nobody else holds keys of the range.
+fn has_caught_up(range: &Range) -> bool {
+    let leader = range.leader.map(|(node, _)| &range.replicas[node.index()]);
+    let last = leader.and_then(Replica::raft).map(|it| it.stable().log.last_index());
+    range.iter().all(|(node, it)| {
+        match range.merged_in.is_none() && range.descriptor.members.contains(node) {
+            true => {
+                it.descriptor.as_ref() == Some(&range.descriptor)
+                    && it.raft().is_some_and(|raft| Some(raft.commit_index()) == last)
+                    && leader.is_some_and(|leader| leader.map.map() == it.map.map())
+            }
+            false => it.descriptor.is_none(),
+        }
+    })
+}
+
+impl Fleet {
+    /// All invariants, Raft's first.
+    pub fn invariants(&self) -> Vec<Invariant> {
+        let mut all = self.raft.invariants();
+        all.extend(&[TILE, NO_OVERLAP, EPOCHS_GROW, BOUNDS, SAME_BIRTH, QUIET, ENOUGH]);
+        all
+    }
+
+    fn breach(&mut self, invariant: &'static str, range: RangeId, seen: &str) {
+        if self.breaches.iter().all(|it| it.invariant != invariant) {
+            let because = format!("In {range}: {seen}");
+            self.history.tell(self.now, None, because.clone());
+            self.history.broken_at.get_or_insert(self.now);
+            self.breaches.push(Breach { invariant, step: self.counts.events, because });
+        }
+    }
+
+    pub(super) fn check_raft(&mut self, id: ReplicaId) {
+        let Range { ghost, replicas, placement, .. } = &mut self.ranges[id.range.index()];
+        let group = Group {
+            cluster: &self.placements[*placement].0.cluster,
+            replicas,
+            changed: id.node,
+            now: (self.counts.events, self.now),
+        };
+        let mut broken = Vec::new();
+        self.raft.observe(ghost, &group, &mut |invariant, seen| broken.push((invariant, seen)));
+        broken.into_iter().for_each(|(invariant, seen)| self.breach(invariant, id.range, &seen));
+    }
+
+    pub(super) fn check_bounds(&mut self, id: ReplicaId, span: &Descriptor, operation: &Operation) {
+        if let Operation::Put { key, .. } | Operation::Get { key } = operation
+            && !span.contains(key)
+        {
+            self.breach(
+                BOUNDS.name,
+                id.range,
+                &format!(
+                    "{} applies {operation}, and has the keys {}.",
+                    self.name(id),
+                    span.span()
+                ),
+            );
+        }
+    }
+
+    pub(super) fn check_birth(
+        &mut self,
+        id: ReplicaId,
+        child: RangeId,
+        pairs: &[(String, String)],
+    ) {
+        if self.range(child).born_with.as_deref() != Some(pairs) {
+            self.breach(
+                SAME_BIRTH.name,
+                child,
+                &format!(
+                    "{} begins with other values than the store that split first.",
+                    self.name(id)
+                ),
+            );
+        }
+    }
+
+    pub(super) fn check_overlap(&mut self, id: ReplicaId, span: &Descriptor) {
+        if let Some((_, other)) = self.in_the_way(id, span).first() {
+            self.breach(
+                NO_OVERLAP.name,
+                id.range,
+                &format!(
+                    "{} holds the keys {}, and for {} those {}.",
+                    self.name(id),
+                    span.span(),
+                    other.range,
+                    other.span()
+                ),
+            );
+        }
+    }
+
+    pub(super) fn check_epochs(&mut self, old: &Descriptor, new: &Descriptor) {
+        let is_same_span = (&old.start, &old.end) == (&new.start, &new.end);
+        if new.epoch <= old.epoch || !is_same_span && new.epoch.version == old.epoch.version {
+            self.breach(
+                EPOCHS_GROW.name,
+                new.range,
+                &format!("the epoch {} follows {} of {}.", new.epoch, old.epoch, old.range),
+            );
+        }
+    }
+
+    /// Checks a descriptor that has just become the newest of its range.
+    pub(super) fn check_change(&mut self, old: &Descriptor, new: &Descriptor) {
+        self.check_epochs(old, new);
+        // The range itself, and the one that a split has made.
+        let mut border = Rc::clone(&new.start);
+        let mut ranges = self
+            .placer
+            .directory
+            .range(Rc::clone(&border)..)
+            .map(|(_, id)| &self.range(*id).descriptor);
+        let is_tiled = (0..3).all(|_| match ranges.next() {
+            Some(next) => std::mem::replace(&mut border, Rc::clone(&next.end)) == next.start,
+            None => &*border == END,
+        });
+        if !is_tiled {
+            self.breach(
+                TILE.name,
+                new.range,
+                &format!("the keys {} do not meet those of the next range.", new.span()),
+            );
+        }
+
+        // A first replica that still waits for its split only lags; one that came by a move counts once it holds the keys.
+        let (founders, wanted) = (self.cluster(new.range).founders(), self.setup.replicas as usize);
+        let voters = self
+            .range(new.range)
+            .iter()
+            .filter(|(node, it)| new.members.contains(*node) && new.voters.contains(it.store));
+        let full =
+            voters.filter(|(node, it)| it.descriptor.is_some() || founders.contains(*node)).count();
+        if full < wanted {
+            self.breach(
+                ENOUGH.name,
+                new.range,
+                &format!("{full} full voters are left of {wanted}."),
+            );
+        }
+    }
+
+    pub(super) fn check_quiet(&mut self, id: RangeId) {
+        let range = self.range(id);
+        let sleepers = range.replicas.iter().filter(|it| it.is_asleep);
+        let unequal = sleepers
+            .filter_map(|it| Some((it.raft().filter(|raft| raft.leads())?, it.lagging)))
+            .find_map(|(leader, lagging)| {
+                (leader.config().members() - lagging).iter().find(|node| {
+                    let replica = &range.replicas[node.index()];
+                    let Some(follower) = replica
+                        .raft()
+                        .filter(|it| it.stable().current_term <= leader.stable().current_term)
+                    else {
+                        return false;
+                    };
+                    // One that has restarted knows no leader, and has lost its commitIndex.
+                    let has_agreed = replica.is_asleep && Protocol::leader(follower).is_some();
+                    follower.stable().log.end() != leader.stable().log.end()
+                        || has_agreed && follower.commit_index() != leader.commit_index()
+                })
+            });
+        if let Some(node) = unequal {
+            self.breach(
+                QUIET.name,
+                id,
+                &format!("the leader sleeps, and {} is behind it.", self.cluster(id).name(node)),
+            );
+        }
+    }
+}
+
+/// A range as Raft's invariants see it.
+struct Group<'a> {
+    cluster: &'a Cluster,
+    replicas: &'a [Replica],
+    changed: NodeId,
+    now: (u64, Micros),
+}
+
+impl Witness for Group<'_> {
+    fn cluster(&self) -> &Cluster {
+        self.cluster
+    }
+    fn changed(&self) -> NodeId {
+        self.changed
+    }
+    fn node(&self, node: NodeId) -> Option<&dyn AnyNode> {
+        self.replicas[node.index()].server.as_deref()
+    }
+    fn disk(&self, node: NodeId) -> &AnyStable {
+        &self.replicas[node.index()].disk.durable
+    }
+    fn now(&self) -> (u64, Micros) {
+        self.now
+    }
+    fn time_at(&self, _: NodeId) -> Micros {
+        self.now.1
+    }
+    fn is_late(&self, node: NodeId) -> bool {
+        self.replicas[node.index()].is_asleep
+    }
+    fn committed(&self, _: usize) -> Option<&(Origin, Command)> {
+        None
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocol::erased::Erased;
+
+    /// No rule that can be switched off leads straight to these two.
+    #[test]
+    fn a_range_that_shrinks_without_a_split_breaks_tiling_and_epochs() {
+        let setup = Setup { stores: 3, ranges: 2, replicas: 3, zones: 1, seed: 1, watched: None };
+        let mut fleet = Fleet::new(setup, Options::new(Erased::<Raft>::PROTOCOL));
+        let shrunk =
+            Descriptor { end: "c".into(), ..Descriptor::clone(&fleet.ranges[0].descriptor) };
+        fleet.report(Rc::new(shrunk));
+        let broken: Vec<&str> = fleet.breaches.iter().map(|it| it.invariant).collect();
+        assert_eq!(broken, [EPOCHS_GROW.name, TILE.name]);
+    }
+}

@@ -1,0 +1,183 @@
+//! Ranges that sleep, and stores that watch each other in their place.
+//!
+//! Sleeping means that timers stand still. Raft's safety depends on no timer, so it can cost progress and nothing else.
+
+use super::network::{Body, Letter};
+use super::*;
+use crate::protocol::value::grouped;
+use crate::protocols::raft::message::RaftMessage;
+
+/// The time without a write after which a leader may sleep.
+const QUIET: Micros = Micros::from_millis(3_000);
+
+/// The time for which one store's answer to another counts.
+pub const SUPPORT: Micros = Micros::from_millis(3_000);
+
+impl Fleet {
+    /// Before a heartbeat: if nothing is left to do, it is the last.
+    pub(super) fn sleep_if_quiet(&mut self, id: ReplicaId) {
+        let replica = self.replica(id);
+        let (Some(raft), Some(descriptor)) = (replica.raft(), replica.ready()) else { return };
+        let last = raft.stable().log.last_index();
+        let is_quiet = replica.active_at + QUIET <= self.now
+            && raft.commit_index() == last
+            && descriptor.is_settled();
+        if !is_quiet || !self.options.keepalive().sleeps() {
+            return;
+        }
+        let behind: NodeSet =
+            descriptor.members.iter().filter(|it| raft.match_index(*it) != Some(last)).collect();
+        let lagging = behind
+            .iter()
+            .filter(|it| !self.live_stores().contains(self.range(id.range).store_of(*it)))
+            .collect();
+        if behind == lagging || !self.enforces(&SLEEP_ONLY_WHEN_EQUAL) {
+            self.cite(&SLEEP_ONLY_WHEN_EQUAL);
+            let replica = self.replica_mut(id);
+            (replica.is_asleep, replica.lagging) = (true, lagging);
+        }
+    }
+
+    /// Every message wakes its receiver, but for a last heartbeat that fits, and the answer to one.
+    pub(super) fn sleep_or_wake(&mut self, id: ReplicaId, letter: &Letter) {
+        let replica = self.replica(id);
+        let Some(raft) = replica.raft() else { return };
+        let message: &RaftMessage = letter.message.read();
+        let is_last = letter.is_last
+            && message.term() == raft.stable().current_term
+            && self.options.keepalive().sleeps();
+        let is_from_leader = raft.leader() == Some(letter.from);
+        match message {
+            RaftMessage::AppendEntriesReply { .. } if is_last => {}
+            RaftMessage::AppendEntries { prev, leader_commit, .. } if is_last && is_from_leader => {
+                let fits = raft.stable().log.end() == *prev && prev.index == *leader_commit;
+                // Nobody would wake it for a store that is given up already.
+                let is_watched = !self
+                    .store(replica.store)
+                    .lost
+                    .contains(self.range(id.range).store_of(letter.from));
+                self.wake(id);
+                self.replica_mut(id).is_asleep =
+                    (!self.follows(&CHECK_LAST_HEARTBEAT) || fits) && is_watched;
+            }
+            _ if is_from_leader => self.wake(id),
+            _ => self.wake_with_leader(id),
+        }
+    }
+
+    /// True if a follower would still hold to its leader, had its server's clock stood still while it slept.
+    pub(super) fn has_slept_on_leader(&self, replica: &Replica) -> bool {
+        let follows = !replica.leads() && replica.raft().and_then(Raft::leader).is_some();
+        let has_just_woken =
+            self.now < replica.active_at + *self.options.election_timeout().start();
+        follows && (replica.is_asleep || has_just_woken && !replica.is_set(RaftTimer::CheckQuorum))
+    }
+
+    /// The timers of a sleeper run again: the election timer from its beginning, the heartbeat in its old rhythm.
+    pub(super) fn wake(&mut self, id: ReplicaId) {
+        if !self.replica(id).is_asleep {
+            return;
+        }
+        let (now, interval) = (self.now, self.options.heartbeat());
+        let replica = self.replica_mut(id);
+        (replica.is_asleep, replica.active_at, replica.lagging) = (false, now, NodeSet::EMPTY);
+        replica.move_timer(RaftTimer::Election, now + replica.election_timeout);
+        let missed = replica.timers[RaftTimer::Heartbeat as usize];
+        replica.move_timer(
+            RaftTimer::Heartbeat,
+            missed + Micros(now.saturating_sub(missed).0.next_multiple_of(interval.0)),
+        );
+    }
+
+    /// A follower that somebody else wakes tells its leader, or it would depose one that only sleeps.
+    pub(super) fn wake_with_leader(&mut self, id: ReplicaId) {
+        let replica = self.replica(id);
+        if replica.is_asleep
+            && let Some(leader) = replica.raft().and_then(Raft::leader).filter(|it| *it != id.node)
+        {
+            self.post(id, leader, Body::Wake(id.node));
+        }
+        self.wake(id);
+    }
+
+    pub(super) fn wake_range(&mut self, range: RangeId) {
+        self.replicas_of(range).for_each(|id| self.wake(id));
+    }
+
+    /// The store may lag, and after a restart it knows of nothing committed until it hears its leader.
+    pub(super) fn wake_on_return(&mut self, range: RangeId) {
+        if self.follows(&WAKE_ON_RETURN) {
+            self.wake_range(range);
+        }
+        // A replica in which no timer runs has no other occasion to ask whether it is still wanted.
+        for id in self.replicas_of(range) {
+            let replica = self.replica(id);
+            if replica.descriptor.is_none() || !replica.is_set(RaftTimer::Election) {
+                self.remove_if_stale(id);
+            }
+        }
+    }
+
+    /// The stores begin to watch each other anew.
+    pub(super) fn renew_support(&mut self) {
+        for store in &mut self.stores {
+            (store.support, store.lost) = ([self.now + SUPPORT; STORES_MAX], StoreSet::EMPTY);
+        }
+        self.await_tick();
+    }
+
+    /// Once a second each store asks every other, and gives up those whose last answer has run out.
+    pub(super) fn watch_stores(&mut self) {
+        if self.options.keepalive() != Keepalive::Store {
+            return;
+        }
+        for to in self.all_stores().iter() {
+            let mut woken = 0;
+            for from in (self.stores_where(Store::is_running) - to.into()).iter() {
+                let due = self.packet(from, to).unwrap_or(NEVER);
+                self.reschedule(Event::Ping(from, to, self.now), NEVER, due);
+                let store = &mut self.stores[from.index()];
+                if store.support[to.index()] <= self.now
+                    && store.lost.insert(to)
+                    && self.follows(&WAKE_ON_LOSS)
+                {
+                    woken += self.wake_followers(from, to);
+                }
+            }
+            if woken > 0 && !self.reaches_placer(to) {
+                self.history.notice(self.now, to);
+                self.tell(&WAKE_ON_LOSS, format!("The last answer of {} is 3 s old. The other stores wake the ranges that it led: {} election timers start.", store_name(to), grouped(woken)));
+            }
+        }
+        self.await_tick();
+    }
+
+    /// Wakes the sleepers on one store whose leader is on another, and returns their number.
+    fn wake_followers(&mut self, store: StoreId, lost: StoreId) -> u64 {
+        let mut followers = self.store(store).holders();
+        followers.retain(|id| {
+            let leader = self.replica(*id).raft().and_then(Raft::leader);
+            self.replica(*id).is_asleep
+                && leader.is_some_and(|it| self.range(id.range).store_of(it) == lost)
+        });
+        followers.iter().for_each(|id| self.wake_with_leader(*id));
+        followers.len() as u64
+    }
+
+    pub(super) fn on_ping(&mut self, from: StoreId, to: StoreId, sent: Micros) {
+        if self.store(to).is_running() && !self.is_cut(from, to) {
+            self.counts.steps += 1;
+            let due = self.packet(to, from).unwrap_or(NEVER);
+            self.reschedule(Event::Pong(to, from, sent), NEVER, due);
+        }
+    }
+
+    pub(super) fn on_pong(&mut self, from: StoreId, to: StoreId, sent: Micros) {
+        if self.store(to).is_running() && !self.is_cut(from, to) {
+            self.counts.steps += 1;
+            let store = &mut self.stores[to.index()];
+            store.support[from.index()] = store.support[from.index()].max(sent + SUPPORT);
+            store.lost.remove(from);
+        }
+    }
+}

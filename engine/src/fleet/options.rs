@@ -1,0 +1,226 @@
+//! The options of a fleet, with the sources of their defaults.
+
+use super::*;
+use crate::protocol::options::{OptionKind, OptionSpec, Settings};
+use crate::protocols::raft::options::{
+    BATCH, ELECTION_TIMEOUT, HEARTBEAT_INTERVAL, PARALLEL_DISK, PIPELINE, PRE_VOTE,
+};
+use crate::sim::load::{CLIENTS, ENTRY_COST, RATE};
+use crate::sim::network::{DISK, LATENCY, LOSS};
+use std::ops::RangeInclusive;
+
+/// See [`Keepalive`].
+pub static KEEPALIVE: OptionSpec = OptionSpec {
+    name: "keepalive",
+    kind: OptionKind::Word(&["range", "packed", "sleep", "store"]),
+    default: "store",
+    description: "How followers learn that their leader is still there.",
+};
+/// CockroachDB goes by the key, TiKV by the epoch.
+pub static STALE_ROUTE: OptionSpec = OptionSpec {
+    name: "stale-route",
+    kind: OptionKind::Word(&["key", "epoch"]),
+    default: "key",
+    description: "Whether a request with an old descriptor is served as long as the range has its key, or refused.",
+};
+/// The keys of the load.
+pub static KEYS: OptionSpec = OptionSpec {
+    name: "keys",
+    kind: OptionKind::Word(&["even", "hot", "ascending"]),
+    default: "even",
+    description: "Whether the load writes to all keys alike, four times in five to those that begin with p, or to ever larger ones.",
+};
+/// PD waits 30 minutes, CockroachDB 5.
+pub static DEAD_AFTER: OptionSpec = OptionSpec {
+    name: "dead-after",
+    kind: OptionKind::Length { least: SECOND },
+    default: "1800s",
+    description: "How long a store is silent before the placer replaces its replicas.",
+};
+/// TiKV's limit; CockroachDB's is 2,500.
+pub static SPLIT_RATE: OptionSpec = OptionSpec {
+    name: "split-rate",
+    kind: OptionKind::Rate,
+    default: "3000/s",
+    description: "A range with more requests than these for 10 s is split; 0/s is never.",
+};
+/// In KB; TiKV's until version 8.3.
+pub static SPLIT_SIZE: OptionSpec = OptionSpec {
+    name: "split-size",
+    kind: OptionKind::Count { least: 1, most: 1_000_000 },
+    default: "96000",
+    description: "A range of one and a half times this size is split, and its left part has this size.",
+};
+/// In KB.
+pub static VALUE_SIZE: OptionSpec = OptionSpec {
+    name: "value-size",
+    kind: OptionKind::Count { least: 1, most: 1_000_000 },
+    default: "1",
+    description: "What each key adds to the size of its range.",
+};
+/// PD's hour.
+pub static MERGE_AFTER: OptionSpec = OptionSpec {
+    name: "merge-after",
+    kind: OptionKind::LengthOrOff { least: SECOND },
+    default: "3600s",
+    description: "How long after their last split small neighbours are merged.",
+};
+
+/// The options that only a fleet has.
+static OWN: [&OptionSpec; 8] = [
+    &KEEPALIVE,
+    &STALE_ROUTE,
+    &KEYS,
+    &DEAD_AFTER,
+    &SPLIT_RATE,
+    &SPLIT_SIZE,
+    &VALUE_SIZE,
+    &MERGE_AFTER,
+];
+/// Those of networks, disks and loads.
+static OF_WORLD: [&OptionSpec; 6] = [&LATENCY, &LOSS, &DISK, &CLIENTS, &RATE, &ENTRY_COST];
+/// Those of Raft that can be set.
+static OF_RAFT: [&OptionSpec; 6] =
+    [&ELECTION_TIMEOUT, &HEARTBEAT_INTERVAL, &PRE_VOTE, &BATCH, &PIPELINE, &PARALLEL_DISK];
+
+/// CockroachDB's times, and logs that stay short.
+const RUNS_WITH: [(&str, &str); 4] = [
+    ("election-timeout", "2s..4s"),
+    ("heartbeat", "1s"),
+    ("snapshot-after", "500"),
+    ("snapshot-records", "10000"),
+];
+
+/// The ways in which followers learn that their leader is there.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Keepalive {
+    /// Every leader sends its own heartbeats, as in the paper.
+    Range,
+    /// All heartbeats of a store leave together, in one packet for each other store.
+    Packed,
+    /// A quiet range stops its timers.
+    Sleep,
+    /// The same, and stores watch each other.
+    Store,
+}
+
+impl Keepalive {
+    /// True if quiet ranges sleep.
+    pub fn sleeps(self) -> bool {
+        matches!(self, Keepalive::Sleep | Keepalive::Store)
+    }
+}
+
+/// The present options, and the rules that are off.
+#[derive(Clone)]
+pub struct Options {
+    pub(super) raft: &'static dyn AnyProtocol,
+    /// All values.
+    pub settings: Settings,
+    /// The rules that are off, the fleet's and Raft's.
+    pub rules_off: Vec<&'static Rule>,
+    /// The lines that give the servers of a lab the same.
+    pub(super) lines: Rc<String>,
+}
+
+impl Options {
+    /// The defaults.
+    pub fn new(raft: &'static dyn AnyProtocol) -> Options {
+        let settings = Settings::new(raft.profile().all_options().chain(OF_WORLD).chain(OWN));
+        let mut options = Options { raft, settings, rules_off: Vec::new(), lines: Rc::default() };
+        for (name, value) in RUNS_WITH {
+            if let Err(error) = options.set(name, value) {
+                unreachable!("{error}")
+            }
+        }
+        options
+    }
+
+    /// All that can be set.
+    pub fn all() -> impl Iterator<Item = &'static OptionSpec> {
+        OWN.into_iter().chain(OF_WORLD).chain(OF_RAFT)
+    }
+
+    /// All rules, the fleet's first.
+    pub fn rules(&self) -> Vec<&'static Rule> {
+        [RULES, self.raft.profile().rules].concat()
+    }
+
+    /// Changes an option.
+    pub fn set(&mut self, name: &str, text: &str) -> Result<(), String> {
+        if [SPLIT_SIZE.name, VALUE_SIZE.name].contains(&name) {
+            let size = text.replace("MB", "000KB");
+            let set =
+                size.strip_suffix("KB").and_then(|number| self.settings.set(name, number).ok());
+            return set.ok_or_else(|| format!("\"{name}\" is from 1KB to 1000MB, not \"{text}\""));
+        }
+        self.settings.set(name, text)?;
+        if name == LATENCY.name || self.raft.profile().all_options().any(|it| it.name == name) {
+            *Rc::make_mut(&mut self.lines) += &format!("set {name} {text}\n");
+        }
+        Ok(())
+    }
+
+    /// Switches a rule on or off.
+    pub fn switch(&mut self, rule: &'static Rule, is_on: bool) {
+        self.rules_off.retain(|known| *known != rule);
+        self.rules_off.extend((!is_on).then_some(rule));
+        if !RULES.contains(&rule) {
+            *Rc::make_mut(&mut self.lines) +=
+                &format!("rule {} {}\n", if is_on { "on" } else { "off" }, rule.id);
+        }
+    }
+
+    /// The way in which ranges keep alive.
+    pub fn keepalive(&self) -> Keepalive {
+        match self.settings.word(&KEEPALIVE) {
+            "range" => Keepalive::Range,
+            "packed" => Keepalive::Packed,
+            "sleep" => Keepalive::Sleep,
+            _ => Keepalive::Store,
+        }
+    }
+
+    /// The time between two heartbeats.
+    pub fn heartbeat(&self) -> Micros {
+        self.settings.length(&HEARTBEAT_INTERVAL).unwrap_or(SECOND)
+    }
+
+    /// The lengths of election timeouts.
+    pub fn election_timeout(&self) -> RangeInclusive<Micros> {
+        self.settings.range(&ELECTION_TIMEOUT)
+    }
+
+    /// The length of a sync.
+    pub fn disk(&self) -> Micros {
+        self.settings.length(&DISK).unwrap_or_default()
+    }
+}
+
+impl Fleet {
+    /// Goes on with a changed copy of its options.
+    pub fn configure(&mut self, options: Options) -> Result<(), String> {
+        if options.disk() != self.options.disk() {
+            return Err("the disks of a fleet are set-up: set disk belongs before the first move"
+                .to_string());
+        }
+        let before = std::mem::replace(&mut self.options, options);
+        for (environment, _) in &mut self.placements {
+            environment.settings = self.options.settings.clone();
+            environment.rules_off = self.options.rules_off.clone();
+        }
+        let news = Rc::new(self.options.lines[before.lines.len()..].trim_end().to_string());
+        for range in self.all_ranges().filter(|_| !news.is_empty()) {
+            self.record(range, Recorded::Line(Rc::clone(&news)));
+        }
+        if self.options.keepalive() != before.keepalive() {
+            self.renew_support();
+            if !self.options.keepalive().sleeps() {
+                self.all_ranges().for_each(|range| self.wake_range(range));
+            }
+        }
+        self.start_load();
+        self.finish();
+        Ok(())
+    }
+}

@@ -1,0 +1,477 @@
+//! The placer: what leaders report to it, and the rules by which it finds work, which are PD's. It never touches data.
+
+use super::operator::{Goal, LIVES_MAX, Operator};
+use super::options::{DEAD_AFTER, MERGE_AFTER, SPLIT_RATE, SPLIT_SIZE, VALUE_SIZE};
+use super::*;
+use crate::protocol::value::grouped;
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+/// The time between two rounds while they find work, and the longest while they do not.
+const SHORTEST_REST: Micros = Micros::from_millis(10);
+const LONGEST_REST: Micros = Micros::from_millis(5_000);
+/// The most operators of one kind at a time.
+const AT_ONCE: usize = 4;
+/// The seconds for which a range has too many requests before it is split.
+const HOT_FOR: u32 = 10;
+
+#[derive(Default)]
+pub struct Placer {
+    /// The time of its next round and the rest before that; none while it is off.
+    round: Option<(Micros, Micros)>,
+    /// The ranges by their first keys.
+    pub directory: BTreeMap<Key, RangeId>,
+    pub(super) operators: BTreeMap<RangeId, Operator>,
+    /// Of the ranges that have had requests lately.
+    pub traffic: BTreeMap<RangeId, Traffic>,
+    pub orders: u64,
+    pub last_order: Micros,
+    /// The goals that were reached.
+    pub transfers: u64,
+    pub moves: u64,
+}
+
+/// The requests to a range.
+#[derive(Default)]
+pub struct Traffic {
+    /// Their keys in this second.
+    pub keys: Vec<Key>,
+    /// Those of the last one, in order.
+    last: Vec<Key>,
+    /// The seconds in a row in which they were too many.
+    hot_for: u32,
+}
+
+impl Traffic {
+    fn rate(&self) -> u32 {
+        self.last.len() as u32
+    }
+
+    /// Takes out the requests from a key on. Neither part has been hot yet.
+    pub fn split_off(&mut self, start: &Key) -> Traffic {
+        self.hot_for = 0;
+        let [keys, last] = [&mut self.keys, &mut self.last]
+            .map(|all| all.extract_if(.., |key| *key >= *start).collect());
+        Traffic { keys, last, hot_for: 0 }
+    }
+}
+
+/// The stores as they will be when all operators are done.
+#[derive(Default)]
+struct Census {
+    live: StoreSet,
+    leaders: [i64; STORES_MAX],
+    replicas: [i64; STORES_MAX],
+    requests: [i64; STORES_MAX],
+    transfers: usize,
+    moves: usize,
+    others: usize,
+}
+
+impl Census {
+    /// All pairs of live stores of which the first has more than the second by more than a gap, the widest first.
+    fn slopes(&self, counts: &[i64], gap: i64) -> Vec<(StoreId, StoreId)> {
+        let slope = |(from, to): &(StoreId, StoreId)| counts[from.index()] - counts[to.index()];
+        let mut pairs: Vec<_> = self
+            .live
+            .iter()
+            .flat_map(|from| self.live.iter().map(move |to| (from, to)))
+            .filter(|it| slope(it) > gap)
+            .collect();
+        pairs.sort_by_key(|it| Reverse(slope(it)));
+        pairs
+    }
+}
+
+/// A goal for a range, and the reason in words.
+type Work = Option<(RangeId, Goal, String)>;
+type Search = fn(&Fleet, &Census) -> Work;
+
+/// The rules, the most urgent first.
+static SEARCHES: [(&Rule, Search); 8] = [
+    (&REPAIR, Fleet::repair),
+    (&DIVERSITY, Fleet::diversify),
+    (&BALANCE_LEADERS, Fleet::balance_leaders),
+    (&BALANCE_REPLICAS, Fleet::balance_replicas),
+    (&SPLIT_HOT, Fleet::split_hot),
+    (&SPREAD_HOT, Fleet::spread_hot),
+    (&SPLIT_LARGE, Fleet::split_large),
+    (&MERGE_SMALL, Fleet::merge_small),
+];
+
+impl Fleet {
+    /// The range that has a key.
+    pub fn locate(&self, key: &str) -> RangeId {
+        self.placer
+            .directory
+            .range(..=Key::from(key))
+            .next_back()
+            .map_or(RangeId(1), |(_, range)| *range)
+    }
+
+    /// The placer hears of a new descriptor, and tells the replicas that it leaves out.
+    pub(super) fn report(&mut self, new: Rc<Descriptor>) {
+        let old = std::mem::replace(&mut self.range_mut(new.range).descriptor, Rc::clone(&new));
+        self.check_change(&old, &new);
+        for id in self.replicas_of(new.range) {
+            self.remove_if_stale(id);
+        }
+        self.attend(new.range);
+    }
+
+    pub(super) fn report_leader(&mut self, id: ReplicaId) {
+        let Some(term) =
+            self.replica(id).raft().filter(|it| it.leads()).map(|it| it.stable().current_term)
+        else {
+            return;
+        };
+        if self.range(id.range).leader.is_none_or(|(_, known)| known < term) {
+            self.range_mut(id.range).leader = Some((id.node, term));
+            self.counts.elections += 1;
+            self.attend(id.range);
+        }
+    }
+
+    /// Once a second, leaders report their requests.
+    pub(super) fn report_traffic(&mut self) {
+        let limit = self.options.settings.count(&SPLIT_RATE);
+        self.placer.traffic.retain(|range, traffic| {
+            self.touched.push(*range);
+            traffic.last = std::mem::take(&mut traffic.keys);
+            traffic.last.sort();
+            traffic.hot_for =
+                if (1..traffic.rate().into()).contains(&limit) { traffic.hot_for + 1 } else { 0 };
+            traffic.rate() > 0
+        });
+        if !self.placer.traffic.is_empty() {
+            self.await_tick();
+            self.hurry_placer();
+        }
+    }
+
+    /// True if the placer looks for work by itself.
+    pub fn is_placer_on(&self) -> bool {
+        self.placer.round.is_some()
+    }
+
+    /// Lets it do so, or not. What it has begun goes on.
+    pub fn switch_placer(&mut self, is_on: bool) {
+        self.rest(is_on.then_some(SHORTEST_REST));
+    }
+
+    pub(super) fn hurry_placer(&mut self) {
+        if self.placer.round.is_some_and(|(due, _)| due > self.now + SHORTEST_REST) {
+            self.rest(Some(SHORTEST_REST));
+        }
+    }
+
+    fn rest(&mut self, length: Option<Micros>) {
+        let next = length.map(|length| (self.now + length, length));
+        let [from, to] = [self.placer.round, next].map(|round| round.map_or(NEVER, |(due, _)| due));
+        self.placer.round = next;
+        self.reschedule(Event::Round, from, to);
+    }
+
+    pub(super) fn look_for_work(&mut self) {
+        let mut rest = self.placer.round.map(|(_, rest)| LONGEST_REST.min(rest + rest));
+        let mut census = self.census();
+        self.follows(&BALANCE_TOLERANCE);
+        for (rule, search) in SEARCHES {
+            while let Some((range, goal, why)) = search(self, &census) {
+                let what = match &goal {
+                    Goal::Transfer(to) => {
+                        format!("gives the lead of {range} to {}", store_name(*to))
+                    }
+                    Goal::Move(from, to) => {
+                        format!("moves {range} from {} to {}", store_name(*from), store_name(*to))
+                    }
+                    Goal::Split(key) => format!("splits {range} at {key}"),
+                    Goal::Merge(_) | Goal::RollBack => format!("merges {range} with its neighbour"),
+                };
+                self.tell(rule, format!("The placer {what}: {why}."));
+                self.expect(&mut census, range, &goal);
+                self.begin(range, goal, false);
+                rest = Some(SHORTEST_REST);
+            }
+        }
+        self.rest(rest);
+    }
+
+    fn census(&self) -> Census {
+        let mut census = Census { live: self.live_stores(), ..Census::default() };
+        for standing in &self.history.present.ranges {
+            let Some(descriptor) = &standing.descriptor else { continue };
+            descriptor.voters.iter().for_each(|store| census.replicas[store.index()] += 1);
+            if let Some(store) = standing.elected {
+                census.leaders[store.index()] += 1;
+                census.requests[store.index()] += i64::from(standing.requests);
+            }
+        }
+        self.placer
+            .operators
+            .iter()
+            .for_each(|(range, it)| self.expect(&mut census, *range, &it.goal));
+        census
+    }
+
+    /// Counts a goal as if it were reached.
+    fn expect(&self, census: &mut Census, range: RangeId, goal: &Goal) {
+        let range = self.range(range);
+        match (goal, range.led_by()) {
+            (Goal::Transfer(to), Some(from)) => {
+                census.transfers += 1;
+                census.leaders[from.index()] -= 1;
+                census.leaders[to.index()] += 1;
+            }
+            (Goal::Move(from, to), _) => {
+                census.moves += 1;
+                census.replicas[from.index()] -= i64::from(range.descriptor.voters.contains(*from));
+                census.replicas[to.index()] += i64::from(!range.descriptor.voters.contains(*to));
+            }
+            (Goal::RollBack, _) => {}
+            _ => census.others += 1,
+        }
+    }
+
+    /// True if a range can be given a goal: it has had a leader, has a live majority, and has no other goal.
+    fn is_free(&self, range: &Range, census: &Census) -> bool {
+        let Descriptor { range: id, voters, .. } = *range.descriptor;
+        let has_majority = 2 * (voters & census.live).len() > voters.len();
+        range.merged_in.is_none()
+            && range.leader.is_some()
+            && has_majority
+            && range.descriptor.is_settled()
+            && self.operator_of(id).is_none()
+    }
+
+    fn can_move(&self, range: &Range, census: &Census) -> bool {
+        range.replicas.len() < LIVES_MAX && self.is_free(range, census)
+    }
+
+    pub(super) fn requests(&self, range: RangeId) -> u32 {
+        self.placer.traffic.get(&range).map_or(0, |it| it.rate())
+    }
+
+    /// True from a tenth of the requests at which it would be split.
+    fn is_hot(&self, range: &Range) -> bool {
+        10 * u64::from(self.requests(range.descriptor.range))
+            > self.options.settings.count(&SPLIT_RATE)
+    }
+
+    /// The size of a range in KB, as its leader has it.
+    pub(super) fn size(&self, range: &Range) -> u64 {
+        let keys = range.leader.map_or(0, |(node, _)| range.replicas[node.index()].map.map().len());
+        keys as u64 * self.options.settings.count(&VALUE_SIZE)
+    }
+
+    /// The zones that a move adds to a range, or takes from it.
+    fn zones_gained(&self, range: &Range, from: StoreId, to: StoreId) -> i64 {
+        let voters = range.descriptor.voters;
+        i64::from(self.setup.diversity((voters - from.into()) | to.into()))
+            - i64::from(self.setup.diversity(voters))
+    }
+
+    /// The best place for a replica that leaves a store: zones count first.
+    fn best_store(&self, range: &Range, from: StoreId, census: &Census) -> Option<StoreId> {
+        (census.live - range.descriptor.voters)
+            .iter()
+            .min_by_key(|to| (-self.zones_gained(range, from, *to), census.replicas[to.index()]))
+    }
+
+    fn tolerance(&self, usual: i64) -> i64 {
+        if self.enforces(&BALANCE_TOLERANCE) { usual } else { 0 }
+    }
+
+    fn repair(&self, census: &Census) -> Work {
+        let limit = self.options.settings.length(&DEAD_AFTER)?;
+        let dead = self.silent_for(limit) - census.live;
+        if dead.is_empty() || census.moves >= AT_ONCE {
+            return None;
+        }
+        self.ranges.iter().find_map(|it| {
+            let from = (it.descriptor.voters & dead)
+                .iter()
+                .next()
+                .filter(|_| self.can_move(it, census))?;
+            let goal = Goal::Move(from, self.best_store(it, from, census)?);
+            Some((
+                it.descriptor.range,
+                goal,
+                format!("{} has been silent for {} s", store_name(from), limit.0 / SECOND.0),
+            ))
+        })
+    }
+
+    fn diversify(&self, census: &Census) -> Work {
+        let possible = self.setup.diversity(census.live).min(self.setup.replicas);
+        if possible < 2 || census.moves > 0 {
+            return None;
+        }
+        let mut narrow = self.ranges.iter().filter(|it| {
+            self.setup.diversity(it.descriptor.voters) < possible && self.can_move(it, census)
+        });
+        narrow.find_map(|it| {
+            it.descriptor.voters.iter().find_map(|from| {
+                let to = self
+                    .best_store(it, from, census)
+                    .filter(|to| self.zones_gained(it, from, *to) > 0)?;
+                Some((
+                    it.descriptor.range,
+                    Goal::Move(from, to),
+                    "two of its replicas share a zone".to_string(),
+                ))
+            })
+        })
+    }
+
+    fn balance_leaders(&self, census: &Census) -> Work {
+        if census.transfers >= AT_ONCE {
+            return None;
+        }
+        census.slopes(&census.leaders, 2 * self.tolerance(5)).into_iter().find_map(|(from, to)| {
+            let fits = |it: &&Range| {
+                it.descriptor.voters.contains(to)
+                    && it.led_by() == Some(from)
+                    && !self.is_hot(it)
+                    && self.is_free(it, census)
+            };
+            Some((
+                self.ranges.iter().find(fits)?.descriptor.range,
+                Goal::Transfer(to),
+                compared("leaders", &census.leaders, from, to),
+            ))
+        })
+    }
+
+    fn balance_replicas(&self, census: &Census) -> Work {
+        if census.moves > 0 {
+            return None;
+        }
+        let tolerance = self.tolerance((census.replicas.iter().max()? / 200).max(1));
+        census.slopes(&census.replicas, 2 * tolerance).into_iter().find_map(|(from, to)| {
+            let fits = |it: &&Range| {
+                let voters = it.descriptor.voters;
+                voters.contains(from)
+                    && !voters.contains(to)
+                    && (voters - census.live).is_empty()
+                    && self.zones_gained(it, from, to) >= 0
+                    && !self.is_hot(it)
+                    && self.can_move(it, census)
+            };
+            // One that has seldom moved, and whose leader can stay.
+            let range = self
+                .ranges
+                .iter()
+                .filter(fits)
+                .min_by_key(|it| (it.replicas.len(), it.led_by() == Some(from)))?;
+            Some((
+                range.descriptor.range,
+                Goal::Move(from, to),
+                compared("replicas", &census.replicas, from, to),
+            ))
+        })
+    }
+
+    /// The split of a range at a key that was written, if it can be made.
+    fn split_near(&self, range: &Range, key: &str, census: &Census, why: String) -> Work {
+        let (id, goal) =
+            (range.descriptor.range, Goal::Split(key.trim_end_matches(client::LOAD_MARK).into()));
+        (census.others < AT_ONCE
+            && self.is_free(range, census)
+            && self.check_goal(id, &goal).is_ok())
+        .then_some((id, goal, why))
+    }
+
+    fn split_hot(&self, census: &Census) -> Work {
+        self.placer.traffic.iter().filter(|(_, it)| it.hot_for >= HOT_FOR).find_map(
+            |(range, it)| {
+                self.split_near(
+                    self.range(*range),
+                    &it.last[it.last.len() / 2],
+                    census,
+                    format!(
+                        "half of its {} requests a second go to either side",
+                        grouped(it.rate().into())
+                    ),
+                )
+            },
+        )
+    }
+
+    fn spread_hot(&self, census: &Census) -> Work {
+        if census.transfers > 0 {
+            return None;
+        }
+        let mean = census.requests.iter().sum::<i64>() / census.live.len().max(1) as i64;
+        census.slopes(&census.requests, 0).into_iter().find_map(|(from, to)| {
+            let (high, low) = (census.requests[from.index()], census.requests[to.index()]);
+            if 100 * high <= 105 * mean || 100 * low >= 95 * mean {
+                return None;
+            }
+            // A range that is all of its store's load would only make another store the busiest.
+            let mut helpful = self
+                .placer
+                .traffic
+                .iter()
+                .filter(|(_, it)| 100 * (low + i64::from(it.rate())) < 80 * high)
+                .map(|(id, _)| self.range(*id));
+            let range = helpful.find(|it| {
+                // The parts of a range that has just split have yet to report.
+                it.split_at.0 / SECOND.0 < self.now.0 / SECOND.0
+                    && it.led_by() == Some(from)
+                    && it.descriptor.voters.contains(to)
+                    && self.is_hot(it)
+                    && self.is_free(it, census)
+            })?;
+            Some((
+                range.descriptor.range,
+                Goal::Transfer(to),
+                compared("requests a second", &census.requests, from, to),
+            ))
+        })
+    }
+
+    fn split_large(&self, census: &Census) -> Work {
+        let [limit, value] = [&SPLIT_SIZE, &VALUE_SIZE].map(|it| self.options.settings.count(it));
+        self.ranges.iter().find_map(|it| {
+            let map = it.replicas[it.leader?.0.index()].map.map();
+            let (key, _) = map
+                .get_indexed(((limit / value) as usize).max(map.len() / 2).max(1))
+                .filter(|_| 2 * self.size(it) >= 3 * limit)?;
+            self.split_near(
+                it,
+                key,
+                census,
+                format!("it has grown to {} MB", self.size(it) / 1_000),
+            )
+        })
+    }
+
+    fn merge_small(&self, census: &Census) -> Work {
+        let wait = self
+            .options
+            .settings
+            .length(&MERGE_AFTER)
+            .filter(|it| *it <= self.now && census.others == 0)?;
+        let limit = self.options.settings.count(&SPLIT_SIZE) * 9 / 16;
+        let is_small = |it: &Range| {
+            let is_whole = (it.descriptor.voters - census.live).is_empty();
+            it.split_at + wait <= self.now
+                && is_whole
+                && self.size(it) < limit
+                && !self.is_hot(it)
+                && self.can_move(it, census)
+        };
+        self.ranges.iter().filter(|it| is_small(it)).find_map(|left| {
+            let right =
+                self.neighbour(left.descriptor.range).filter(|it| is_small(self.range(*it)))?;
+            Some((left.descriptor.range, Goal::Merge(right), "both are small".to_string()))
+        })
+    }
+}
+
+/// "s1 has 30 leaders, and s2 has 0".
+fn compared(what: &str, counts: &[i64], from: StoreId, to: StoreId) -> String {
+    let [high, low] = [from, to].map(|it| grouped(counts[it.index()].unsigned_abs()));
+    format!("{} has {high} {what}, and {} has {low}", store_name(from), store_name(to))
+}

@@ -1,0 +1,112 @@
+//! What a lesson is played on: one cluster, or a fleet.
+
+use crate::protocol::time::Micros;
+use crate::scenario::condition::Condition;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::evaluate::Facts;
+use crate::scenario::statement::{Scenario, Statement};
+use crate::session::Session;
+use crate::session::bookmark::BranchPoint;
+use crate::session::fleet::FleetSession;
+use crate::session::open::STEPS_MAX;
+use crate::session::scene::Scene;
+use crate::sim::history::HistoryPoint;
+
+/// All that a player needs of it.
+pub trait Simulation {
+    /// Opens it from the set-up lines of a scenario.
+    fn open(scenario: &Scenario) -> Result<Self, Diagnostic>
+    where
+        Self: Sized;
+    /// Carries out the lines of a block, which may come from anybody: together they have a limit.
+    fn perform_all(&mut self, lines: &[(u32, Statement)]) -> Result<(), Diagnostic>;
+    /// The facts that conditions ask.
+    fn facts(&self) -> &dyn Facts;
+    /// What prose can point at; a fleet has nothing of the kind.
+    fn scene(&self) -> Option<Scene> {
+        None
+    }
+    /// Watches these goals from now on.
+    fn set_goals(&mut self, goals: Vec<Condition>);
+    /// For each of them, true if it has held.
+    fn goals_reached(&self) -> Vec<bool>;
+    /// The present place in its history.
+    fn point(&self) -> BranchPoint;
+    /// Goes on anew from an earlier place, to show a solution.
+    fn return_to(&mut self, point: &BranchPoint) -> Result<(), Diagnostic>;
+    /// A number that says what state it is in.
+    fn fingerprint(&self) -> u64;
+}
+
+impl Simulation for Session {
+    fn open(scenario: &Scenario) -> Result<Self, Diagnostic> {
+        Session::open(scenario)
+    }
+    fn perform_all(&mut self, lines: &[(u32, Statement)]) -> Result<(), Diagnostic> {
+        self.limit(Some(STEPS_MAX));
+        let done = lines
+            .iter()
+            .try_for_each(|(line, it)| self.perform(it).map_err(|error| error.on_line(*line)));
+        self.limit(None);
+        done
+    }
+    fn facts(&self) -> &dyn Facts {
+        self.facts()
+    }
+    fn scene(&self) -> Option<Scene> {
+        Some(self.scene())
+    }
+    fn set_goals(&mut self, goals: Vec<Condition>) {
+        self.set_goals(goals);
+    }
+    fn goals_reached(&self) -> Vec<bool> {
+        self.goals_reached()
+    }
+    fn point(&self) -> BranchPoint {
+        BranchPoint::of(self)
+    }
+    fn return_to(&mut self, point: &BranchPoint) -> Result<(), Diagnostic> {
+        self.branch_from(point, "solution").map(drop)
+    }
+    fn fingerprint(&self) -> u64 {
+        self.fingerprint()
+    }
+}
+
+/// A fleet has one branch, and its steps are microseconds.
+impl Simulation for FleetSession {
+    fn open(scenario: &Scenario) -> Result<Self, Diagnostic> {
+        FleetSession::open(scenario, None)
+    }
+    fn perform_all(&mut self, lines: &[(u32, Statement)]) -> Result<(), Diagnostic> {
+        let end = self.fleet().counts().events + 5 * STEPS_MAX;
+        lines.iter().try_for_each(|(line, it)| {
+            self.perform_within(it, end - self.fleet().counts().events)
+                .map_err(|error| error.on_line(*line))
+        })
+    }
+    fn facts(&self) -> &dyn Facts {
+        self.fleet()
+    }
+    fn set_goals(&mut self, goals: Vec<Condition>) {
+        self.set_goals(goals);
+    }
+    fn goals_reached(&self) -> Vec<bool> {
+        self.goals_reached()
+    }
+    fn point(&self) -> BranchPoint {
+        let now = self.fleet().now();
+        BranchPoint {
+            branch: String::new(),
+            at: HistoryPoint { step: now.0, actions: self.moves_until(now).count() as u64 },
+        }
+    }
+    fn return_to(&mut self, BranchPoint { at, .. }: &BranchPoint) -> Result<(), Diagnostic> {
+        *self =
+            FleetSession::run(&self.scenario_within(Micros(at.step), at.actions as usize), None)?;
+        Ok(())
+    }
+    fn fingerprint(&self) -> u64 {
+        self.fingerprint()
+    }
+}

@@ -1,0 +1,357 @@
+//! A fleet at one instant of its history: a square for each replica, and what is true in words.
+
+pub mod range;
+pub mod still;
+pub mod timeline;
+
+use crate::fleet::descriptor::RangeId;
+use crate::fleet::history::{GRAIN, Health, Overview, Remark, Standing, StoreStanding};
+use crate::fleet::options::Keepalive;
+use crate::fleet::rules::*;
+use crate::fleet::{SECOND, STORES_MAX, StoreId, StoreSet, store_name};
+use crate::protocol::cluster::NodeId;
+use crate::protocol::headline::capitalised;
+use crate::protocol::time::Micros;
+use crate::protocol::value::grouped;
+use crate::scenario::statement::Statement;
+use crate::session::fleet::FleetSession;
+use std::borrow::Cow;
+use std::ops::Range;
+
+/// The styles of the pictures, which a still takes along.
+pub const STYLE: &str = include_str!("../../static/fleet-pictures.css");
+
+/// What a replica is drawn as.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Square {
+    Leader,
+    Follower,
+    Leaderless,
+    Stopped,
+}
+
+impl Square {
+    pub const ALL: [Square; 4] =
+        [Square::Leader, Square::Follower, Square::Leaderless, Square::Stopped];
+
+    /// Its name in style sheets.
+    pub fn name(self) -> &'static str {
+        ["leads", "follows", "leaderless", "stopped"][self as usize]
+    }
+}
+
+/// Rows of squares, each as large as the room allows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Grid {
+    pub pitch: u32,
+    pub columns: u32,
+}
+
+impl Grid {
+    pub fn fit(squares: u32, width: u32, height: u32) -> Grid {
+        let pitch =
+            (2..=48).rfind(|pitch| (width / pitch) * (height / pitch) >= squares).unwrap_or(1);
+        Grid { pitch, columns: (width / pitch).max(1) }
+    }
+
+    /// The upper left corner of a square.
+    pub fn corner(self, place: usize) -> (u32, u32) {
+        (place as u32 % self.columns * self.pitch, place as u32 / self.columns * self.pitch)
+    }
+
+    /// Its side; the smallest have no gap between them.
+    pub fn side(self) -> u32 {
+        if self.pitch > 2 { self.pitch - (self.pitch / 6).max(1) } else { self.pitch }
+    }
+
+    /// The square under a point.
+    pub fn place_at(self, x: u32, y: u32) -> usize {
+        (y / self.pitch * self.columns + (x / self.pitch).min(self.columns - 1)) as usize
+    }
+}
+
+/// "1 range", "2,400 ranges".
+pub fn counted(count: u32, noun: &str) -> String {
+    format!("{} {noun}{}", grouped(count.into()), if count == 1 { "" } else { "s" })
+}
+
+/// An instant, to a tenth of a second.
+pub fn seconds(instant: Micros) -> String {
+    format!("{}.{} s", grouped(instant.0 / SECOND.0), instant.0 / 100_000 % 10)
+}
+
+fn spelled(number: u32) -> Option<&'static str> {
+    ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"]
+        .get(number as usize)
+        .copied()
+}
+
+/// What a store is, in a word.
+pub fn state(health: Health) -> &'static str {
+    match health {
+        Health::Up => "up",
+        Health::Down => "down",
+        Health::Paused => "paused",
+        Health::CutOff => "cut off",
+    }
+}
+
+/// A fleet at an instant.
+pub struct Moment<'a> {
+    pub session: &'a FleetSession,
+    pub at: Micros,
+    pub seen: Cow<'a, Overview>,
+}
+
+impl<'a> Moment<'a> {
+    pub fn new(session: &'a FleetSession, at: Micros) -> Self {
+        let history = session.fleet().history();
+        let seen = if at < session.fleet().now() {
+            Cow::Owned(history.at(at))
+        } else {
+            Cow::Borrowed(&history.present)
+        };
+        Moment { session, at, seen }
+    }
+
+    pub fn stores(&self) -> impl Iterator<Item = (StoreId, StoreStanding)> + Clone {
+        (0..).map(NodeId).zip(self.seen.stores.iter().copied())
+    }
+
+    /// The standing of a range that exists at this instant.
+    pub fn range(&self, range: RangeId) -> Option<&Standing> {
+        self.seen.ranges.get(range.index()).filter(|it| it.descriptor.is_some())
+    }
+
+    pub fn square(&self, range: &Standing, store: StoreId) -> Square {
+        match range.leader {
+            Some(leader) if leader == store => Square::Leader,
+            _ if self.seen.stores[store.index()].health != Health::Up => Square::Stopped,
+            Some(_) => Square::Follower,
+            None => Square::Leaderless,
+        }
+    }
+
+    /// For each store its replicas of some ranges, in the order of their numbers.
+    pub fn squares(&self, shown: Range<usize>) -> Vec<Vec<(RangeId, Square)>> {
+        let mut all = vec![Vec::new(); self.seen.stores.len()];
+        for (index, range) in self.seen.ranges.iter().enumerate().take(shown.end).skip(shown.start)
+        {
+            range.replicas.iter().for_each(|store| {
+                all[store.index()].push((RangeId::at(index), self.square(range, store)))
+            });
+        }
+        all
+    }
+
+    /// What each store that is up would have, if all had as much.
+    pub fn fair_share(&self, total: u32) -> u32 {
+        total / (self.stores().filter(|(_, it)| it.health == Health::Up).count() as u32).max(1)
+    }
+
+    /// The packets and the steps a second that it takes these ranges to keep alive, while all is calm.
+    pub fn upkeep(&self, way: Keepalive, heartbeat: Micros) -> (u64, u64) {
+        let (ranges, stores) = (u64::from(self.seen.tally.ranges), self.seen.stores.len() as u64);
+        let (messages, pairs) = (
+            2 * ranges * u64::from(self.session.fleet().setup().replicas - 1),
+            2 * stores * (stores - 1),
+        );
+        let rate = |count: u64| count * SECOND.0 / heartbeat.0;
+        match way {
+            Keepalive::Range => (rate(messages), rate(ranges + messages)),
+            Keepalive::Packed => (rate(2 * self.leading_pairs()), rate(ranges + messages)),
+            Keepalive::Sleep => (0, 0),
+            Keepalive::Store => (pairs, pairs),
+        }
+    }
+
+    /// The number of pairs of stores of which the first has a leader, and the second one of its followers.
+    fn leading_pairs(&self) -> u64 {
+        let mut followers = [StoreSet::EMPTY; STORES_MAX];
+        for range in &self.seen.ranges {
+            if let Some(store) = range.elected {
+                followers[store.index()] =
+                    followers[store.index()] | (range.replicas - store.into());
+            }
+        }
+        followers.iter().map(|it| it.len() as u64).sum()
+    }
+
+    /// The remarks up to this instant, the latest first.
+    pub fn remarks(&self) -> impl Iterator<Item = &Remark> {
+        self.session.fleet().history().remarks.iter().rev().skip_while(|it| it.at > self.at)
+    }
+
+    fn lately(&self, seconds: u64) -> impl Iterator<Item = &Remark> {
+        self.remarks().take_while(move |it| it.at + Micros(seconds * SECOND.0) > self.at)
+    }
+
+    /// The scenario's title, or with false its note, as of this instant.
+    pub fn caption(&self, is_title: bool) -> &str {
+        let said =
+            self.session.moves_until(self.at).rev().find_map(|(_, it)| match (it, is_title) {
+                (Statement::Title(text), true) | (Statement::Note(text), false) => {
+                    Some(text.as_str())
+                }
+                _ => None,
+            });
+        let word = if is_title { "title " } else { "note " };
+        said.or_else(|| self.session.set_up().lines().find_map(|line| line.strip_prefix(word)))
+            .unwrap_or_default()
+    }
+
+    /// "one range in six elects", where that is near enough; otherwise the number.
+    fn share(&self, part: u32, verb: &str) -> String {
+        let all = self.seen.tally.ranges;
+        let one_in = (all + part / 2) / part;
+        match spelled(one_in)
+            .filter(|_| one_in > 1 && part >= 20 && 10 * (one_in * part).abs_diff(all) < all)
+        {
+            Some(word) => format!("one range in {word} {verb}s"),
+            None => {
+                format!("{} {verb}{}", counted(part, "range"), if part == 1 { "s" } else { "" })
+            }
+        }
+    }
+
+    /// The headline, and a sentence that says why.
+    pub fn claim(&self) -> (String, String) {
+        let fleet = self.session.fleet();
+        if let Some(breach) =
+            fleet.breaches().first().filter(|_| fleet.history().broken_at <= Some(self.at))
+        {
+            return (format!("{} is broken.", breach.invariant), breach.because.clone());
+        }
+        let (headline, why) = self.trouble().or_else(|| self.work()).unwrap_or_else(|| self.calm());
+        // What has just happened says more than what lasts.
+        (headline, self.lately(2).next().map_or(why, |it| it.says.clone()))
+    }
+
+    /// The claim while faults leave ranges without a leader.
+    fn trouble(&self) -> Option<(String, String)> {
+        let tally = &self.seen.tally;
+        let faulty = self.stores().filter(|(_, it)| it.health != Health::Up);
+        let (store, last) =
+            faulty.clone().max_by_key(|(_, it)| it.since).filter(|_| tally.leaderless > 0)?;
+        let (name, count) = (store_name(store), faulty.clone().count() as u32);
+        let how = if last.health != Health::CutOff
+            && faulty.clone().all(|(_, it)| it.health == last.health)
+        {
+            state(last.health)
+        } else {
+            "lost"
+        };
+        let lead = format!(
+            "{} store{} {how}",
+            capitalised(spelled(count)?),
+            if count == 1 { "" } else { "s" }
+        );
+        if tally.unavailable > 0 {
+            let why = format!(
+                "No majority in {}: nothing is answered there, and nothing lost, until a store returns.",
+                counted(tally.unavailable, "range")
+            );
+            return Some((format!("{lead}: {}.", self.share(tally.unavailable, "stop")), why));
+        }
+        let orphans = self.seen.ranges.iter().filter(|it| {
+            it.descriptor.is_some()
+                && it.leader.is_none()
+                && faulty.clone().any(|(store, _)| it.elected == Some(store))
+        });
+        let (asleep, awake) = orphans.fold((0, 0), |(asleep, awake), it| {
+            if it.is_asleep { (asleep + 1, awake) } else { (asleep, awake + 1) }
+        });
+        let curve = self
+            .session
+            .fleet()
+            .history()
+            .leaderless
+            .iter()
+            .rev()
+            .skip_while(|(at, _)| *at > self.at);
+        let changed = self.stores().map(|(_, it)| it.since).max()?;
+        let most = curve
+            .take_while(|(at, _)| at.0 + GRAIN > changed.0)
+            .map(|(_, count)| *count)
+            .fold(tally.leaderless, u32::max);
+        if asleep > awake {
+            let lead = if count == 1 { format!("{name} is {how}") } else { lead };
+            let why = format!(
+                "In {} the followers sleep: no election timer runs until something wakes them.",
+                counted(asleep, "range")
+            );
+            return Some((
+                format!("{lead}: {} without leader.", counted(tally.leaderless, "range")),
+                why,
+            ));
+        }
+        let why = "Each range without a leader waits for a timeout of its own. The others go on with a majority.";
+        (awake > 0).then(|| (format!("{lead}: {}.", self.share(most, "elect")), why.to_string()))
+    }
+
+    /// The claim while the placer works, or clients do.
+    fn work(&self) -> Option<(String, String)> {
+        let headlines = [
+            (&SPLIT_IN_LOG, "A range splits, and no data moves."),
+            (&FREEZE_BEFORE_MERGE, "Two ranges become one."),
+            (&REPAIR, "The placer replaces lost replicas."),
+            (&DIVERSITY, "Replicas spread over the zones."),
+            (&BALANCE_REPLICAS, "Replicas move to emptier stores."),
+            (&BALANCE_LEADERS, "Leaders go to emptier stores."),
+        ];
+        if let Some((_, says)) =
+            headlines.iter().find(|(rule, _)| self.lately(1).any(|it| it.rule == Some(rule)))
+        {
+            return Some((says.to_string(), String::new()));
+        }
+        let (store, share) = self.seen.tally.busiest()?;
+        let (index, hottest) =
+            self.seen.ranges.iter().enumerate().max_by_key(|(_, it)| it.requests)?;
+        let all: u32 = self.seen.tally.requests.iter().sum();
+        (all >= 20).then(|| {
+            (
+                format!("{} takes {share}\u{a0}% of the writes.", store_name(store)),
+                format!(
+                    "Of {} in the last second, {} went to {}, the busiest range.",
+                    counted(all, "write"),
+                    grouped(hottest.requests.into()),
+                    RangeId::at(index)
+                ),
+            )
+        })
+    }
+
+    fn calm(&self) -> (String, String) {
+        let tally = &self.seen.tally;
+        let groups = counted(tally.ranges, "Raft group");
+        let gone = self
+            .stores()
+            .find(|(store, it)| it.health != Health::Up && tally.leaders[store.index()] == 0);
+        let headline = match gone {
+            _ if tally.leaderless > 0 => {
+                format!("{groups}, {} without leader.", grouped(tally.leaderless.into()))
+            }
+            Some((store, _)) => {
+                let why = format!(
+                    "It holds {}, which fall behind with every write until it returns.",
+                    counted(tally.replicas[store.index()], "replica")
+                );
+                return (
+                    format!("Without {}, every range has a leader.", store_name(store)),
+                    if tally.replicas[store.index()] > 1 { why } else { String::new() },
+                );
+            }
+            None if tally.asleep == tally.ranges => format!("{groups}, asleep."),
+            None => format!("{groups}, {}.", counted(tally.ranges, "leader")),
+        };
+        let fleet = self.session.fleet();
+        let [packets, steps] =
+            [fleet.last_second(|it| it.packets), fleet.last_second(|it| it.steps)].map(grouped);
+        match self.caption(false) {
+            "" if self.at == fleet.now() => {
+                (headline, format!("In the last second: {packets} packets, {steps} steps."))
+            }
+            note => (headline, note.to_string()),
+        }
+    }
+}

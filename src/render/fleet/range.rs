@@ -1,0 +1,88 @@
+//! One range of a fleet: its replicas side by side, and a sentence on how it stands.
+
+use super::{Moment, counted, state};
+use crate::fleet::history::{Health, Standing};
+use crate::fleet::{StoreId, store_name};
+use crate::protocol::inspect::Glyph;
+use crate::render::node::{kind_of, outline};
+use crate::render::pen::Pen;
+use crate::render::{Frame, Shape, hue, px};
+
+pub const FRAME: Frame = Frame { width: 308, height: 84 };
+
+/// What the replica on a store is.
+pub fn role(moment: &Moment, range: &Standing, store: StoreId) -> (Glyph, &'static str) {
+    let (voters, learners) =
+        range.descriptor.as_ref().map(|it| (it.voters, it.learners)).unwrap_or_default();
+    match moment.seen.stores[store.index()].health {
+        _ if range.leader == Some(store) => (Glyph::Hexagon, "leader"),
+        _ if range.candidates.contains(store) => (Glyph::Diamond, "candidate"),
+        Health::Up if learners.contains(store) => (Glyph::Eye, "learner"),
+        Health::Up if !voters.contains(store) => (Glyph::Circle, "removed"),
+        Health::Up if range.elected == Some(store) => (Glyph::Circle, "led last"),
+        Health::Up => (Glyph::Circle, "follower"),
+        health => (Glyph::Circle, state(health)),
+    }
+}
+
+/// Only one term is known of the past, the leader's or the highest: who is not sure to have it has no hue.
+pub fn shapes(moment: &Moment, range: &Standing) -> Vec<Shape> {
+    let (mut pen, room) = (Pen::default(), FRAME.width as i32 / range.replicas.len().max(1) as i32);
+    for (place, store) in (0..).zip(range.replicas.iter()) {
+        let ((glyph, role), x) = (role(moment, range, store), place * room + room / 2);
+        let has_term = range.leader.map_or(range.candidates, Into::into) == store.into();
+        let kind = if role == state(Health::Down) { "down" } else { kind_of(glyph) };
+        let mut node = Pen::default();
+        node.add("body", x, 32, outline(glyph, px(22.min(room / 2 - 3)).0));
+        node.centred("nm", x, 38, &store_name(store));
+        pen.group(
+            &format!(
+                "node {kind} {}",
+                hue(u64::from(if has_term { range.term } else { 0 }).into())
+            ),
+            node,
+            None,
+            "",
+        );
+        if room >= 56 {
+            pen.centred(
+                "lab2",
+                x,
+                78,
+                &if has_term && room >= 76 {
+                    format!("{role}, T{}", range.term)
+                } else {
+                    role.to_string()
+                },
+            );
+        }
+    }
+    pen.0
+}
+
+pub fn sentence(range: &Standing) -> String {
+    let Some(descriptor) = &range.descriptor else { return String::new() };
+    let how = match range.leader.map(store_name) {
+        None if !range.has_majority => {
+            "No majority of its replicas is left, so it commits nothing.".to_string()
+        }
+        None if !range.candidates.is_empty() => format!(
+            "A candidate needs {} of {} votes, its own included.",
+            descriptor.voters.len() / 2 + 1,
+            descriptor.voters.len()
+        ),
+        None if range.is_asleep => {
+            "Its followers sleep, and do not know that their leader is gone.".to_string()
+        }
+        None => "Its election timers are running.".to_string(),
+        Some(_) if descriptor.frozen_for.is_some() => {
+            "It is frozen, until its left neighbour takes it in.".to_string()
+        }
+        Some(_) if range.is_asleep => "It sleeps: no timer runs, and nothing is sent.".to_string(),
+        Some(leader) if range.requests > 0 => {
+            format!("{leader} leads it: {} in the last second.", counted(range.requests, "request"))
+        }
+        Some(leader) => format!("{leader} leads it."),
+    };
+    format!("Keys {}, epoch {}. {how}", descriptor.span(), descriptor.epoch)
+}

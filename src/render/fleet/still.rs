@@ -1,0 +1,96 @@
+//! A fleet for print: as a picture that looks right by itself, or as plain text.
+
+use super::timeline::{self, Window};
+use super::{Grid, Moment, STYLE, Square, counted, seconds, state};
+use crate::fleet::history::{Health, StoreStanding};
+use crate::fleet::{StoreId, store_name};
+use crate::render::count::wrapped;
+use crate::render::pen::Pen;
+use crate::render::{Form, Frame, still, svg};
+use std::fmt::Write;
+
+const MARGIN: i32 = 20;
+/// The height of a store's squares.
+const SQUARES: i32 = 200;
+
+fn summary(moment: &Moment, (store, it): (StoreId, StoreStanding)) -> String {
+    let leaders = counted(moment.seen.tally.leaders[store.index()], "leader");
+    let how = if it.health == Health::Up { &leaders } else { state(it.health) };
+    format!(
+        "{}: {how}, {}",
+        store_name(store),
+        counted(moment.seen.tally.replicas[store.index()], "replica")
+    )
+}
+
+pub fn picture(moment: &Moment, width: u32, style: &str) -> String {
+    let (across, (headline, why)) = (width as i32 - 2 * MARGIN, moment.claim());
+    let (mut pen, mut y) = (Pen::default(), MARGIN);
+    for (class, text, letter, line) in [("headline", &headline, 15, 32), ("why", &why, 8, 24)] {
+        for words in wrapped(text, (across / letter) as usize) {
+            y += line;
+            pen.text(class, MARGIN, y, &words);
+        }
+    }
+    y += 28;
+    for (square, x, says) in [
+        (Square::Leader, 0, "leader"),
+        (Square::Follower, 74, "follower"),
+        (Square::Leaderless, 160, "without leader"),
+    ] {
+        pen.rect(square.name(), (MARGIN + x, y - 10), (11, 11), 2);
+        pen.text("lab2", MARGIN + x + 16, y, says);
+    }
+    let (columns, all) = ((across / 280).clamp(1, 3), moment.squares(0..usize::MAX));
+    let room = (across + MARGIN) / columns;
+    let grid = Grid::fit(
+        all.iter().map(Vec::len).max().unwrap_or_default() as u32,
+        (room - MARGIN) as u32,
+        SQUARES as u32,
+    );
+    let top = y + 32;
+    for ((place, squares), store) in (0..).zip(&all).zip(moment.stores()) {
+        let x = MARGIN + place % columns * room;
+        y = top + place / columns * (SQUARES + 40);
+        pen.text("lab1", x, y, &summary(moment, store));
+        for kind in Square::ALL {
+            let (mut data, side) = (String::new(), grid.side());
+            for (x, y) in
+                (0..squares.len()).filter(|it| squares[*it].1 == kind).map(|it| grid.corner(it))
+            {
+                let _ = write!(data, "M{x} {y}h{side}v{side}h-{side}z");
+            }
+            pen.path(kind.name(), x, y + 10, &data);
+        }
+    }
+    y += SQUARES + MARGIN;
+    pen.add(
+        "",
+        0,
+        y,
+        Form::Group {
+            parts: timeline::shapes(moment, Window::around(moment.at, 12), width as i32),
+        },
+    );
+    let (mut paper, height) = (Pen::default(), y + timeline::HEIGHT + MARGIN);
+    paper.rect("paper", (0, 0), (width as i32, height), 0);
+    paper.group("fleet", pen, None, "");
+    svg::styled(
+        &paper.0,
+        Frame { width, height: height as u32 },
+        &headline,
+        &[style, still::STYLE, STYLE].concat(),
+    )
+}
+
+pub fn text(moment: &Moment) -> String {
+    let ((headline, why), tally) = (moment.claim(), &moment.seen.tally);
+    let head = format!(
+        "{headline}\n{why}\n\nAt {}: {}, {} without leader, {} asleep\n",
+        seconds(moment.at),
+        counted(tally.ranges, "range"),
+        tally.leaderless,
+        tally.asleep
+    );
+    moment.stores().fold(head, |text, store| text + &summary(moment, store) + "\n")
+}

@@ -1,0 +1,152 @@
+//! The number of ranges without a leader over time, with the reason for each stretch.
+
+use super::{Moment, state};
+use crate::fleet::history::{GRAIN, Health};
+use crate::fleet::{SECOND, store_name};
+use crate::protocol::cluster::NodeId;
+use crate::protocol::time::Micros;
+use crate::protocol::value::grouped;
+use crate::render::Shape;
+use crate::render::pen::Pen;
+use std::fmt::Write;
+
+/// Its height, and the margins beside the curve.
+pub const HEIGHT: i32 = 104;
+const LEFT: i32 = 64;
+const RIGHT: i32 = 20;
+const TOP: i32 = 20;
+const BOTTOM: i32 = 84;
+
+/// The stretch of time that is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Window {
+    pub start: Micros,
+    pub length: Micros,
+}
+
+impl Window {
+    /// The usual length: a store's death and all that follows fit in.
+    pub const USUAL: Micros = Micros(16 * SECOND.0);
+
+    /// The usual one, with about so many seconds before an instant.
+    pub fn around(instant: Micros, before: u64) -> Window {
+        Window {
+            start: Micros((instant.0 / SECOND.0).saturating_sub(before) * SECOND.0),
+            length: Window::USUAL,
+        }
+    }
+
+    /// One from the beginning to behind an instant.
+    pub fn whole(end: Micros) -> Window {
+        Window {
+            start: Micros::ZERO,
+            length: Micros(end.0.max(1).next_multiple_of(Window::USUAL.0)),
+        }
+    }
+
+    pub fn end(self) -> Micros {
+        self.start + self.length
+    }
+}
+
+pub fn shapes(moment: &Moment, window: Window, width: i32) -> Vec<Shape> {
+    let fleet = moment.session.fleet();
+    let (curve, room) = (&fleet.history().leaderless, (width - LEFT - RIGHT).max(1) as u64);
+    let x = |at: Micros| {
+        LEFT + (at.min(window.end()).saturating_sub(window.start).0 * room / window.length.0) as i32
+    };
+    let first = curve.partition_point(|(at, _)| *at <= window.start).saturating_sub(1);
+    let points = curve.range(first..).take_while(|(at, _)| *at <= window.end());
+    let most = points.clone().map(|(_, count)| *count).max().unwrap_or_default();
+    let y = |count: u32| BOTTOM - (BOTTOM - TOP) * count as i32 / most.max(10) as i32;
+    let (mut line, mut last) = (format!("M{LEFT} {BOTTOM}"), BOTTOM);
+    for (at, count) in points {
+        if std::mem::replace(&mut last, y(*count)) != last {
+            let _ = write!(line, "H{}V{last}", x(*at));
+        }
+    }
+    let mut pen = Pen::default();
+    pen.line("axis", (LEFT, BOTTOM), (width - RIGHT, BOTTOM));
+    pen.path("hill", 0, 0, &format!("{line}H{}V{BOTTOM}z", x(fleet.now())));
+    pen.path("ridge", 0, 0, &format!("{line}H{}", x(fleet.now())));
+    pen.before("peak m", LEFT - 10, TOP + 4, &grouped(most.max(10).into()));
+    pen.before("lab2", LEFT - 10, BOTTOM - 24, "without");
+    pen.before("lab2", LEFT - 10, BOTTOM - 9, "leader");
+    let steps =
+        (0..9).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power) * SECOND.0));
+    let step =
+        steps.into_iter().find(|it| it * room / window.length.0 >= 64).unwrap_or(window.length.0);
+    for tick in (window.start.0.div_ceil(step)..=window.end().0 / step).map(|it| it * step) {
+        pen.centred("lab2 m", x(Micros(tick)), HEIGHT - 4, &format!("{} s", tick / SECOND.0));
+    }
+    reasons(&mut pen, moment, window, most, &x);
+    pen.path("needle", x(moment.at), 0, &format!("M-4 {TOP}h8l-4 6zM0 {TOP}V{BOTTOM}"));
+    pen.0
+}
+
+/// Marks what befell stores, and names the stretches that follow a loss.
+fn reasons(pen: &mut Pen, moment: &Moment, window: Window, most: u32, x: &dyn Fn(Micros) -> i32) {
+    let fleet = moment.session.fleet();
+    let (history, timeout) = (fleet.history(), fleet.options().election_timeout());
+    let mut free = 0;
+    let mut stretches = vec![(Micros::ZERO, *timeout.start(), "no timeout yet")];
+    for pair in history.stores.windows(2) {
+        let [(_, before), (at, after)] = pair else { continue };
+        for ((store, old), new) in
+            (0..).map(NodeId).zip(before).zip(after).filter(|((_, old), new)| old != new)
+        {
+            if old.health == new.health {
+                let (first, last) = (*at + *timeout.start(), *at + *timeout.end());
+                stretches.extend([
+                    (new.since, *at, "no store has noticed"),
+                    (*at, first, "no timeout yet"),
+                    (
+                        first + Micros((last - first).0 / 2),
+                        last + *timeout.start(),
+                        "each elects on its own",
+                    ),
+                ]);
+            } else if (window.start..=window.end()).contains(at) {
+                let says = format!(
+                    "{} {}",
+                    store_name(store),
+                    if new.health == Health::Up { "back" } else { state(new.health) }
+                );
+                pen.line("ridge", (x(*at), TOP - 4), (x(*at), BOTTOM));
+                free = free.max(x(*at) + 8);
+                pen.text("peak", free, TOP - 6, &says);
+                free += 8 * says.len() as i32;
+            }
+        }
+    }
+    let mut free = Micros::ZERO;
+    for (from, to, says) in stretches {
+        // A reason holds for its stretch only if nothing else befell a store in it.
+        let is_disturbed = history.stores.iter().any(|(at, _)| from < *at && *at < to);
+        let count = |at: Micros| {
+            history
+                .leaderless
+                .get(history.leaderless.partition_point(|it| it.0 <= at).saturating_sub(1))
+                .map(|it| it.1)
+        };
+        // Ranges that were awake do not wait to be woken, and those without a majority never elect.
+        let is_wait = says.starts_with("no");
+        let is_true = if is_wait {
+            count(from) == count(to.saturating_sub(Micros(GRAIN)))
+        } else {
+            count(from) < Some(most / 3)
+        };
+        if is_true
+            && from >= free
+            && from < fleet.now()
+            && !is_disturbed
+            && x(to) - x(from) > 7 * says.len() as i32
+        {
+            pen.centred("reason", x(from).midpoint(x(to)), BOTTOM - 26, says);
+            if is_wait && to <= fleet.now() {
+                pen.line("border", (x(to), TOP), (x(to), BOTTOM));
+            }
+            free = to;
+        }
+    }
+}

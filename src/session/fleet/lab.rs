@@ -1,0 +1,57 @@
+//! A range as an ordinary Raft lab.
+
+use crate::fleet::Fleet;
+use crate::fleet::descriptor::RangeId;
+use crate::fleet::record::Unrecorded;
+use crate::protocol::time::Micros;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::parse::parse_statement;
+use crate::session::Session;
+use crate::session::open::open_scenario;
+
+/// A copy of a range, which has had all its inputs up to an instant and stands there. Behind that it wakes, and goes on by itself.
+pub fn open_range(fleet: &Fleet, range: RangeId, instant: Micros) -> Result<Session, Unrecorded> {
+    let unfit = |error: Diagnostic| {
+        Unrecorded::Unfit(format!("it does not fit into a lab: {}", error.message))
+    };
+    let title = format!(
+        "title {range} as it was at {}.{:02} s\n",
+        instant.0 / 1_000_000,
+        instant.0 / 10_000 % 100
+    );
+    let opened = open_scenario(&(title + &fleet.scenario_of(range, instant)?)).map_err(unfit)?;
+    if let Some(problem) = opened.problems.into_iter().next() {
+        return Err(unfit(problem));
+    }
+    let mut session = opened.session;
+    let here = session.position();
+    go_on(&mut session, fleet.options().disk()).map_err(unfit)?;
+    session.seek(here);
+    Ok(session)
+}
+
+/// Timers that stood still in the fleet are long overdue here, and would all fire at once. So the leader speaks first, or else
+/// the follower with the shortest timeout.
+fn go_on(session: &mut Session, disk: Micros) -> Result<(), Diagnostic> {
+    session.perform(&parse_statement(&format!("set disk {disk}"))?)?;
+    session.perform(&parse_statement("settle")?)?;
+    let world = session.world();
+    let running = || world.cluster().nodes().filter(|it| !world.host(*it).paused);
+    let overdue = running()
+        .filter_map(|node| {
+            world.host(node).timers[0]
+                .filter(|it| it.due <= world.now())
+                .map(|it| (it.length, node))
+        })
+        .min();
+    let first =
+        overdue.map(|(_, follower)| match running().find(|it| world.leader() == Some(*it)) {
+            Some(leader) => format!("heartbeat {}", world.cluster().name(leader)),
+            None => format!("timeout {}", world.cluster().name(follower)),
+        });
+    first
+        .as_deref()
+        .into_iter()
+        .chain(["settle", "timers auto", "network auto"])
+        .try_for_each(|line| session.perform(&parse_statement(line)?))
+}

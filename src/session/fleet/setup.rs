@@ -1,0 +1,76 @@
+//! The set-up lines of a fleet.
+
+use super::perform::{configured, unsupported};
+use crate::catalog::find_protocol;
+use crate::fleet::descriptor::RangeId;
+use crate::fleet::options::Options;
+use crate::fleet::{Fleet, REPLICAS_MAX, STORES_MAX, Setup};
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::number::count;
+use crate::scenario::phrase::{ClusterSpec, Members};
+use crate::scenario::statement::{Scenario, Statement};
+use crate::scenario::token::split_again;
+use crate::scenario::word::{Word, unknown};
+use crate::session::setup::set_up;
+
+/// The fleet before anything has happened, and the lines that say so.
+pub fn read(scenario: &Scenario, watched: Option<RangeId>) -> Result<(Fleet, String), Diagnostic> {
+    let Some((line, ClusterSpec { members: Members::Fleet(numbers), .. })) = scenario.cluster()
+    else {
+        return Err(Diagnostic::of_line(
+            1,
+            "a fleet begins with a line such as `cluster multi-raft stores=6 ranges=2400`",
+        ));
+    };
+    let mut setup = Setup { watched, ..size(numbers).map_err(|error| error.on_line(line))? };
+    let raft = find_protocol("raft").and_then(|it| it.protocol());
+    let mut options = Options::new(
+        raft.ok_or_else(|| Diagnostic::of_line(line, "the code of Raft is not here yet"))?,
+    );
+    let mut text = String::new();
+    for (line, statement) in set_up(scenario) {
+        match statement {
+            Statement::Seed(seed) => setup.seed = *seed,
+            Statement::Cluster(_) | Statement::Title(_) | Statement::Note(_) => {}
+            Statement::Set { .. } | Statement::Rule(..) => {
+                options = configured(options, statement).map_err(|error| error.on_line(line))?
+            }
+            _ => return Err(unsupported(statement).on_line(line)),
+        }
+        text += &format!("{statement}\n");
+    }
+    Ok((Fleet::new(setup, options), text))
+}
+
+/// Reads `stores=6 ranges=2400 replicas=3 zones=1`; these are also the defaults.
+fn size(numbers: &Word) -> Result<Setup, Diagnostic> {
+    const NAMES: [&str; 4] = ["stores", "ranges", "replicas", "zones"];
+    let mut said = [6, 2_400, 3, 1].map(|usual| (usual, numbers.column));
+    for token in split_again("", numbers)? {
+        let word = token.word;
+        let (name, value) = word.halves().ok_or_else(|| {
+            word.error(format!(
+                "\"{word}\" should be a name and a number, such as stores=6 or ranges=2400"
+            ))
+        })?;
+        let place = NAMES
+            .iter()
+            .position(|it| *it == name.text)
+            .ok_or_else(|| name.error(unknown("number", &name.text, &NAMES)))?;
+        said[place] = (count(&value, 0..=u64::MAX)?, value.column);
+    }
+    let within = |place: usize, most: u32, why: &str| match said[place] {
+        (number, _) if (1..=u64::from(most)).contains(&number) => Ok(number as u32),
+        (number, column) => Err(Diagnostic::at(
+            column,
+            format!("{why}: write {}={}", NAMES[place], number.clamp(1, most.into())),
+        )),
+    };
+    let stores = within(0, STORES_MAX as u32, &format!("a fleet has 1 to {STORES_MAX} stores"))?;
+    let replicas =
+        within(2, stores, "a range needs a replica, and each replica a store of its own")?;
+    let most = REPLICAS_MAX / replicas.max(3);
+    let ranges = within(1, most, &format!("there is room for 1 to {most} ranges of this size"))?;
+    let zones = within(3, stores, "a fleet needs a zone, and each zone a store")?;
+    Ok(Setup { stores, ranges, replicas, zones, seed: 1, watched: None })
+}

@@ -1,0 +1,153 @@
+//! Random runs of a fleet: splits, moves, merges and requests among faults of stores; then the faults end, and all must be well.
+
+use super::FleetSession;
+use crate::fleet::descriptor::RangeId;
+use crate::fleet::{Fleet, StoreSet, store_name};
+use crate::protocol::time::Micros;
+use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
+use crate::scenario::parse::parse_statement;
+use crate::sim::random::{Source, Streams};
+
+/// The keys that clients use: few, so that they meet.
+const KEYS: [&str; 8] = ["b", "e", "h", "k", "n", "q", "t", "w"];
+
+/// A random run.
+pub struct Run {
+    /// The fleet as far as it has come.
+    pub session: FleetSession,
+    dice: Dice,
+}
+
+struct Dice(Streams);
+
+impl Dice {
+    fn below(&mut self, bound: usize) -> usize {
+        self.0.below(Source::Choice, bound as u32) as usize
+    }
+
+    fn pick<T: Copy>(&mut self, all: &[T]) -> T {
+        all[self.below(all.len())]
+    }
+
+    /// One of these stores, if there is one.
+    fn store(&mut self, among: StoreSet) -> String {
+        store_name(among.iter().nth(self.below(among.len())).unwrap_or_default())
+    }
+
+    fn set_up(&mut self, ranges: Option<u32>) -> String {
+        let stores = 3 + self.below(5);
+        let (replicas, zones) =
+            (self.pick(&[1, 3, 3, 3, 3, 3, 5]).min(stores), self.pick(&[1, 1, 3]));
+        let ranges = ranges.unwrap_or(self.pick(&[1, 2, 4, 8]));
+        let options: [(&str, &[&str]); 12] = [
+            ("keepalive", &["range", "packed", "sleep", "store", "store"]),
+            ("latency", &["0.5ms..1.5ms", "1ms..40ms", "1ms..300ms"]),
+            ("loss", &["0%", "0%", "2%", "10%"]),
+            ("disk", &["0ms", "1ms", "30ms"]),
+            ("pre-vote", &["off", "on"]),
+            ("pipeline", &["off", "on"]),
+            ("parallel-disk", &["off", "on"]),
+            ("batch", &["1", "64"]),
+            ("stale-route", &["key", "epoch"]),
+            ("dead-after", &["10s", "1800s"]),
+            ("merge-after", &["off", "off", "30s"]),
+            ("entry-cost", &["0ms", "5ms"]),
+        ];
+        let cluster = format!(
+            "cluster multi-raft stores={stores} ranges={ranges} replicas={replicas} zones={zones}\n"
+        );
+        options.iter().fold(cluster, |text, (name, values)| {
+            text + &format!("set {name} {}\n", self.pick(values))
+        })
+    }
+
+    /// A statement, which the fleet may well refuse.
+    fn statement(&mut self, fleet: &Fleet) -> String {
+        let letters: String = (0..2).map(|_| char::from(b'a' + self.below(26) as u8)).collect();
+        let range: RangeId = fleet.locate(&letters);
+        let voters = fleet.descriptor(range).map(|it| it.voters).unwrap_or_default();
+        let all = fleet.all_stores();
+        let (any, member, other) = (self.store(all), self.store(voters), self.store(all - voters));
+        let (key, client) = (self.pick(&KEYS), 1 + self.below(3));
+        match self.below(100) {
+            0..15 => format!("request {key}={} as c{client}", fleet.calls().len()),
+            15..30 => format!("request get {key} as c{client}"),
+            30..36 => format!("split {range} at {letters}"),
+            36..43 => format!("move {range} {member}->{other}"),
+            43..49 => format!("merge {range}"),
+            49..52 => format!("transfer {range} to {member}"),
+            52..55 => format!("crash {any}"),
+            55..72 => format!("restart {any}"),
+            72 => format!("pause {any}"),
+            73..82 => format!("resume {any}"),
+            82..84 => format!("isolate {any}"),
+            84..86 => format!("cut {any}->{member}"),
+            86..91 => "heal".to_string(),
+            91..96 => format!("in {range} delay *->{member} all by {}s", self.pick(&[1, 5, 20])),
+            96..98 => format!("in {range} timeout {member}"),
+            98 => format!("placer {}", self.pick(&["on", "off"])),
+            _ => format!("add s{}", all.len() + 1),
+        }
+    }
+}
+
+impl Run {
+    /// A fleet of random size and options, to whose set-up these lines are added.
+    pub fn new(seed: u32, ranges: Option<u32>, lines: &str) -> Result<Run, Diagnostic> {
+        // The fleet draws from the streams of the seed itself.
+        let mut dice = Dice(Streams::new(!seed));
+        let session = FleetSession::run(
+            &format!("{}seed {seed}\n{lines}run 3s\n", dice.set_up(ranges)),
+            None,
+        )?;
+        Ok(Run { session, dice })
+    }
+
+    /// Carries out a line, unless it is impossible now. The error has the line that failed, and why.
+    fn attempt(&mut self, line: &str) -> Result<(), (String, String)> {
+        match parse_statement(line).and_then(|it| self.session.perform(&it)) {
+            Err(error) if error.kind != ErrorKind::Impossible => {
+                Err((line.to_string(), error.message))
+            }
+            _ => self.session.fleet().breaches().first().map_or(Ok(()), |it| {
+                Err(("expect safe".to_string(), format!("{}. {}", it.invariant, it.because)))
+            }),
+        }
+    }
+
+    /// Tries so many random statements, with events or time between them.
+    pub fn disturb(&mut self, statements: u64) -> Result<(), (String, String)> {
+        for _ in 0..statements {
+            let statement = self.dice.statement(self.session.fleet());
+            self.attempt(&statement)?;
+            let wait = match self.dice.pick(&[0, 0, 0, 5, 50, 500, 5_000]) {
+                0 => format!("step {}", 1 + self.dice.below(12)),
+                most => format!("run {}", Micros(self.dice.below(most * 1_000) as u64)),
+            };
+            self.attempt(&wait)?;
+        }
+        Ok(())
+    }
+
+    /// Ends all faults. Then every range must have a leader, every replica catch up, the placer rest, and every key be read.
+    pub fn recover(&mut self) -> Result<(), (String, String)> {
+        for store in self.session.fleet().all_stores().iter().map(store_name) {
+            self.attempt(&format!("restart {store}"))?;
+            self.attempt(&format!("resume {store}"))?;
+        }
+        for line in
+            ["heal", "set loss 0%", "set latency 0.5ms..1.5ms", "set merge-after off", "run 200s"]
+        {
+            self.attempt(line)?;
+        }
+        for (outcome, _) in &crate::fleet::invariants::OUTCOMES {
+            self.attempt(&format!("expect holds(\"{outcome}\")"))?;
+        }
+        for key in KEYS {
+            for line in [&format!("request get {key}"), "run 2s", "expect c1.reply != none"] {
+                self.attempt(line)?;
+            }
+        }
+        self.attempt("expect holds(\"Linearizability\")")
+    }
+}

@@ -1,0 +1,237 @@
+//! The clock of the page: the instant that is shown, and how much of each frame the fleet gets.
+//!
+//! No event is ever skipped. When they need more than their share of a frame, simulated time falls behind, and the clock says so.
+
+use super::*;
+use crate::fleet::SECOND;
+use crate::render::fleet::timeline::Window;
+
+/// The milliseconds of a frame that events may take, and those while nothing is drawn.
+const BUDGET_MS: f64 = 6.0;
+pub const UNDRAWN_MS: f64 = 45.0;
+/// The events between two looks at the time.
+const SLICE: u64 = 32;
+/// What one step forward or back is.
+const STEP: Micros = Micros::from_millis(250);
+/// The speeds that can be chosen, in thousandths of real time.
+pub const SPEEDS: [u64; 7] = [10, 250, 1_000, 4_000, 16_000, 60_000, 1_000_000];
+
+#[derive(Clone, Copy, PartialEq)]
+enum Motion {
+    Still,
+    Playing,
+    /// It shows what has happened already, at this speed, and stops at the end.
+    Replaying(u64),
+}
+
+pub struct Clock {
+    /// The instant that is shown, if it is not the last.
+    pub past: Option<Micros>,
+    pub speed: u64,
+    /// The speed that was reached in the last second, if that was less.
+    pub reached: Option<f64>,
+    pub shows_whole: bool,
+    window: Window,
+    motion: Motion,
+    last_frame: Option<f64>,
+    /// The instant up to which the fleet should have run.
+    due: Micros,
+    /// The real time and the instant at which the present second began.
+    lap: (f64, Micros),
+    /// The steps of all busy frames, and the milliseconds that they took.
+    work: (f64, f64),
+}
+
+impl Default for Clock {
+    fn default() -> Clock {
+        Clock {
+            past: None,
+            speed: 1_000,
+            reached: None,
+            shows_whole: false,
+            window: Window::whole(Micros::ZERO),
+            motion: Motion::Still,
+            last_frame: None,
+            due: Micros::ZERO,
+            lap: (0.0, Micros::ZERO),
+            work: (0.0, 0.0),
+        }
+    }
+}
+
+fn real_time() -> f64 {
+    gloo_utils::window().performance().map_or(0.0, |it| it.now())
+}
+
+impl Clock {
+    /// Stands at the end of another run. The timeline begins with the last fault of a store, if that is recent.
+    pub fn begin(&mut self, session: &FleetSession) {
+        let fault = session
+            .fleet()
+            .history()
+            .present
+            .stores
+            .iter()
+            .map(|it| it.since)
+            .max()
+            .unwrap_or_default();
+        *self = Clock {
+            window: Window::around(fault, 1),
+            speed: self.speed,
+            work: self.work,
+            ..Clock::default()
+        };
+    }
+
+    pub fn at(&self, session: &FleetSession) -> Micros {
+        self.past.unwrap_or(session.fleet().now())
+    }
+
+    pub fn is_running(&self) -> bool {
+        self.motion != Motion::Still
+    }
+
+    pub fn is_replaying(&self) -> bool {
+        matches!(self.motion, Motion::Replaying(_))
+    }
+
+    /// Plays, unless the reader has asked for less motion.
+    pub fn play_unasked(&mut self) {
+        if !browser::prefers_reduced_motion() {
+            self.motion = Motion::Playing;
+        }
+    }
+
+    pub fn pause(&mut self) {
+        (self.motion, self.last_frame, self.reached) = (Motion::Still, None, None);
+    }
+
+    pub fn seek(&mut self, session: &FleetSession, at: Micros) {
+        self.past =
+            Some(at.max(session.fleet().history().begins)).filter(|it| *it < session.fleet().now());
+    }
+
+    /// Shows what happened from an instant on, in at most four seconds.
+    pub fn replay(&mut self, session: &FleetSession, from: Micros) {
+        let now = session.fleet().now();
+        self.pause();
+        self.window = Window::around(from, 1);
+        self.seek(session, if browser::prefers_reduced_motion() { now } else { from });
+        if self.past.is_some() {
+            self.motion = Motion::Replaying(((now - from).0 / 4_000).max(2_000));
+        }
+    }
+
+    pub fn window(&self, session: &FleetSession) -> Window {
+        if self.shows_whole { Window::whole(session.fleet().now()) } else { self.window }
+    }
+
+    pub fn keep_in_sight(&mut self, session: &FleetSession) {
+        let at = self.at(session);
+        if at < self.window.start || at > self.window.end() {
+            self.window = Window::around(at, if at < self.window.start { 4 } else { 12 });
+        }
+    }
+
+    /// Gives the timeline to what follows, if a fault has just taken leaders away.
+    pub fn make_room(&mut self, session: &FleetSession) {
+        let (fleet, now) = (session.fleet(), session.fleet().now());
+        if fleet.history().present.stores.iter().any(|it| it.since == now)
+            && fleet.tally().leaderless > 0
+        {
+            self.window = Window::around(now, 2);
+        }
+    }
+
+    /// The steps a second that this machine has room for while it draws; none until it has had enough to do.
+    pub fn capacity(&self) -> Option<f64> {
+        (self.work.1 >= 10.0).then(|| self.work.0 / self.work.1 * BUDGET_MS * 60.0)
+    }
+
+    pub fn apply(&mut self, session: &mut FleetSession, action: &UiAction) {
+        let (at, now) = (self.at(session), session.fleet().now());
+        let deeds = || session.moves_until(now).map(|(at, _)| at);
+        let to = match *action {
+            UiAction::TogglePlay if !self.is_running() && !session.is_busy() => {
+                return self.motion = Motion::Playing;
+            }
+            UiAction::TogglePlay => at,
+            UiAction::Seek(instant) => now.min(Micros(instant)),
+            UiAction::End => now,
+            UiAction::StepBy(steps) => {
+                Micros(at.0.saturating_add_signed(steps.saturating_mul(STEP.0 as i64)))
+            }
+            UiAction::Headline(true) => deeds().find(|it| *it > at).unwrap_or(now),
+            UiAction::Headline(false) => deeds().rfind(|it| *it < at).unwrap_or_default(),
+            UiAction::Faster(by) => {
+                let place = SPEEDS
+                    .partition_point(|it| *it < self.speed)
+                    .saturating_add_signed(by as isize);
+                return self.speed = SPEEDS[place.min(SPEEDS.len() - 1)];
+            }
+            _ => return,
+        };
+        self.pause();
+        session.stop();
+        self.seek(session, to);
+        if to > now {
+            session.enqueue(Statement::Run(to - now));
+        }
+    }
+
+    /// Lets a session go on with its statements for so many milliseconds.
+    pub fn work(&mut self, session: &mut FleetSession, budget: f64) -> Result<(), Diagnostic> {
+        let (began, before) = (real_time(), session.fleet().counts().steps);
+        while session.is_busy() && real_time() < began + budget {
+            session.proceed(SLICE)?;
+        }
+        let steps = session.fleet().counts().steps - before;
+        if steps >= 500 {
+            self.work = (self.work.0 + steps as f64, self.work.1 + real_time() - began);
+        }
+        Ok(())
+    }
+
+    pub fn frame(&mut self, session: &mut FleetSession, real: f64) -> Result<(), Diagnostic> {
+        let speed = match self.motion {
+            _ if session.is_busy() => return self.work(session, BUDGET_MS),
+            Motion::Still => return Ok(()),
+            Motion::Playing => self.speed,
+            Motion::Replaying(speed) => speed,
+        };
+        let (now, last) = (session.fleet().now(), self.last_frame.replace(real));
+        // A hidden page has no frames, and no time passes in it.
+        let passed =
+            Micros((last.map_or(0.0, |last| (real - last).min(100.0)) * speed as f64) as u64);
+        if last.is_none() || self.past.is_some() {
+            (self.due, self.lap) = (now, (real, now));
+        }
+        if let Some(at) = self.past {
+            self.seek(session, at + passed);
+            if self.past.is_none() && self.is_replaying() {
+                self.pause();
+            }
+            return Ok(());
+        }
+        if real >= self.lap.0 + 1_000.0 {
+            let reached = (now - self.lap.1).0 as f64 / (real - self.lap.0);
+            (self.reached, self.lap) =
+                ((reached < 0.8 * speed as f64).then_some(reached / 1_000.0), (real, now));
+        }
+        // What a burst has cost is made up for, up to a second.
+        self.due = self.due.clamp(now, now + SECOND) + passed;
+        session.enqueue(Statement::Run(self.due - now));
+        let outcome = self.work(session, BUDGET_MS);
+        session.stop();
+        outcome
+    }
+}
+
+/// A speed against real time, to two digits: "0.23×", "4.5×", "900×".
+pub fn times(speed: f64) -> String {
+    let hundredths = (speed * 100.0).round() as u64;
+    let unit = 10_u64.pow(hundredths.max(10).ilog10() - 1);
+    let rounded = (hundredths + unit / 2) / unit * unit;
+    let number = format!("{}.{:02}", crate::protocol::value::grouped(rounded / 100), rounded % 100);
+    format!("{}×", number.trim_end_matches('0').trim_end_matches('.'))
+}

@@ -1,0 +1,79 @@
+//! What is opened over the panel: scenarios and the run as text, the invariants, and help.
+
+use super::frame::{button, tool};
+use super::*;
+use crate::fleet::Fleet;
+use crate::web::widgets::icon;
+
+const HELP: [(&str, &str); 5] = [
+    (
+        "Words",
+        "A range is a span of keys with a Raft group of its own; TiKV says region. A store is one process with one disk. A replica is one Raft server of a range, on one store. The placer says where replicas and leaders should be.",
+    ),
+    (
+        "Keys",
+        "Space plays. The arrows go by a quarter of a second, PageUp and PageDown to what you did, Home and End to the ends. + and - change the speed, V the view. Enter opens the selected range, P presents, S copies a link.",
+    ),
+    (
+        "Statements",
+        "crash s4 · pause s4 · partition s1 s2 | s3 · heal · add s7 · request pear=1 · request get pear · split r7 at m · merge r7 · transfer r7 to s3 · move r7 s1->s4 · placer on · set dead-after 20s · rule off fleet.wake-on-loss · run 60s",
+    ),
+    (
+        "The speedometer",
+        "Packets and steps follow from the numbers of ranges and stores. The speeds set them against the steps that this page has managed, in 6 ms of each frame.",
+    ),
+    (
+        "What is simplified",
+        "There are no transactions over several ranges, no leases, no skew between clocks, no admission control and no witnesses, and stores do not promise each other not to vote. Reads go through the log. Sizes are numbers, not bytes. Requests and reports to the placer arrive at once. Ranges sleep as in CockroachDB before 25.2.",
+    ),
+];
+
+impl FleetPage {
+    pub(super) fn drawer(&self) -> Option<Html> {
+        let (title, body) = match (self.sheet?, &self.session) {
+            (Sheet::Presets, _) => ("Scenarios", self.scenarios()),
+            (Sheet::Invariants, Some(session)) => {
+                ("Invariants, in all ranges", invariants(session.fleet()))
+            }
+            _ => (
+                "Multi-Raft",
+                HELP.iter()
+                    .map(|(head, says)| html! { <p><b>{ *head }</b>{ *says }</p> })
+                    .collect(),
+            ),
+        };
+        Some(html! {
+            <section class="sheet drawer" aria-label={title} tabindex="0">
+                <div class="name"><h2>{ title }</h2>{ tool(icon::CROSS, "Close", "close".to_string()) }</div>
+                { body }
+            </section>
+        })
+    }
+
+    fn scenarios(&self) -> Html {
+        html! {
+            <>
+                <div class="orders">{ for PRESETS.iter().map(|it| button("btn", &it.title(), format!("task preset {}", it.name))) }</div>
+                <p>{ "Lessons: " }<a href="#/learn/multi-raft-cockroach">{ "CockroachDB" }</a>{ ", " }<a href="#/learn/multi-raft-tikv">{ "TiKV" }</a></p>
+                <form data-do="task run {text}" key={&*self.draft}>
+                    <label for="text"><b>{ "This run as text" }</b></label>
+                    <textarea id="text" name="text" class="mono" rows="12" spellcheck="false" defaultvalue={self.draft.clone()} />
+                    <div class="orders">
+                        <button class="btn pri">{ "Run" }</button>
+                        { button("btn", "Save the run", "task save".to_string()) }
+                        { button("btn", "Picture (SVG)", "task picture".to_string()) }
+                    </div>
+                </form>
+                <label><b>{ "Open a file" }</b><input type="file" accept=".scenario,.txt" data-do="task file" /></label>
+            </>
+        }
+    }
+}
+
+fn invariants(fleet: &Fleet) -> Html {
+    let line = |it: crate::protocol::invariant::Invariant| {
+        let breach = fleet.breaches().iter().find(|breach| breach.invariant == it.name);
+        html! { <p><b>{ it.name }</b>{ it.description }if let Some(breach) = breach { <b class="broken">{ &breach.because }</b> }</p> }
+    };
+    fleet.invariants().into_iter().map(line).collect()
+}

@@ -1,0 +1,160 @@
+//! The panel: the speedometer or the placer's controls, and the selected range.
+
+use super::clock::times;
+use super::frame::{bar, button, tool};
+use super::*;
+use crate::fleet::history::{Health, Standing};
+use crate::fleet::options::{KEYS, Keepalive};
+use crate::fleet::{Fleet, STORES_MAX, StoreSet, store_name};
+use crate::protocol::value::grouped;
+use crate::render::fleet::range;
+use crate::sim::load::RATE;
+use crate::web::memo::memo;
+use crate::web::svg::Picture;
+use crate::web::widgets::icon;
+
+/// The ways to keep alive, each with its option's value and the milliseconds between heartbeats.
+const WAYS: [(&str, Keepalive, &str, u64); 5] = [
+    ("Each range, every 50 ms", Keepalive::Range, "range", 50),
+    ("Each range, every second", Keepalive::Range, "range", 1_000),
+    ("Packed for each pair of stores", Keepalive::Packed, "packed", 1_000),
+    ("Asleep", Keepalive::Sleep, "sleep", 1_000),
+    ("Asleep, and stores keep watch", Keepalive::Store, "store", 1_000),
+];
+
+/// The place of a speed on a scale on which each doubling is as long, in percent.
+fn on_scale(speed: f64) -> u32 {
+    (((speed * 32.0) as u32).max(1).ilog2() * 6).clamp(2, 100)
+}
+
+impl FleetPage {
+    pub(super) fn panel(&self, moment: &Moment) -> Html {
+        let is_alone = self.lesson.is_none();
+        html! {
+            if is_alone || self.selected.is_some() {
+                <aside class="panel" aria-label="Controls">
+                    if is_alone && self.view == View::Stores { { self.speedometer(moment) } } else if is_alone { { controls(moment.session.fleet()) } }
+                    { self.range(moment) }
+                </aside>
+            }
+        }
+    }
+
+    fn speedometer(&self, moment: &Moment) -> Html {
+        let fleet = moment.session.fleet();
+        let way = |(says, keepalive, word, millis): (&'static str, Keepalive, &str, u64)| {
+            let heartbeat = Micros::from_millis(millis);
+            let (packets, steps) = moment.upkeep(keepalive, heartbeat);
+            let speed = self.clock.capacity().map(|room| room / steps as f64);
+            html! {
+                <label class="way">
+                    <input type="radio" name="keepalive" checked={fleet.options().keepalive() == keepalive && fleet.options().heartbeat() == heartbeat}
+                        data-do={format!("do set keepalive {word}\nset heartbeat {heartbeat}")} />
+                    <span>{ says }</span>
+                    <b>{ if steps == 0 { Some("free".to_string()) } else { speed.map(times) } }</b>
+                    <small>{ format!("{} packets, {} steps a second", grouped(packets), grouped(steps)) }</small>
+                    { bar(speed.map_or(0, on_scale), on_scale(1.0)) }
+                </label>
+            }
+        };
+        let [packets, steps] =
+            [fleet.last_second(|it| it.packets), fleet.last_second(|it| it.steps)].map(grouped);
+        html! {
+            <section class="speedometer">
+                <h2>{ "Heartbeats" }<small>{ "and this page's top speed, once calm" }</small></h2>
+                <div role="radiogroup" aria-label="How ranges keep alive">{ for WAYS.map(way) }</div>
+                <small class="real">{ "real time" }</small>
+                <p><b>{ "Packing saves packets. Sleeping saves work." }</b></p>
+                <small class="counted">if self.past.is_none() { { format!("Last second: {packets} packets, {steps} steps.") } }</small>
+            </section>
+        }
+    }
+
+    fn range(&self, moment: &Moment) -> Html {
+        let Some(id) = self.selected else {
+            return html! { <section><h2>{ "One range" }</h2><p class="mid">{ "Press a square, or a row under Ranges. Any range opens as an ordinary Raft lab." }</p></section> };
+        };
+        let picture = |it| {
+            memo(Picture {
+                shapes: Rc::new(range::shapes(moment, it)),
+                frame: range::FRAME,
+                label: format!("The replicas of {id}"),
+                role: "img",
+            })
+        };
+        html! {
+            <section class="range">
+                <div class="name">
+                    <h2>{ format!("Range {id}") }</h2>
+                    if moment.range(id).is_some() { { button("btn pri", "Open", "task open".to_string()) } }
+                    { tool(icon::CROSS, "Close", "close".to_string()) }
+                </div>
+                if let Some(standing) = moment.range(id) {
+                    { picture(standing) }
+                    <p>{ range::sentence(standing) }</p>
+                    <div class="orders" key={id.0}>{ orders(moment, standing) }</div>
+                } else {
+                    <p>{ "There is no such range at this moment." }</p>
+                }
+            </section>
+        }
+    }
+}
+
+/// What can be asked of a range.
+fn orders(moment: &Moment, standing: &Standing) -> Option<Html> {
+    let descriptor = standing.descriptor.as_ref()?;
+    let (id, voters, middle) =
+        (descriptor.range, descriptor.voters, descriptor.middle().unwrap_or_default());
+    let up: StoreSet =
+        moment.stores().filter(|(_, it)| it.health == Health::Up).map(|(store, _)| store).collect();
+    let transfer =
+        |to: String| button("btn", &format!("Let {to} lead"), format!("do transfer {id} to {to}"));
+    let choice = |name: &'static str, stores: StoreSet| {
+        html! {
+            <select class="field" {name} aria-label={format!("Move {name}")}>
+                { for stores.iter().map(store_name).enumerate().map(|(place, store)| html! { <option selected={place == 0}>{ store }</option> }) }
+            </select>
+        }
+    };
+    Some(html! {
+        <>
+            { button("btn", "Write", format!("do request {middle}={}", moment.session.fleet().calls().len() + 1)) }
+            { button("btn", &format!("Split at {middle}"), format!("do split {id} at {middle}")) }
+            { button("btn", "Merge next", format!("do merge {id}")) }
+            { for standing.leader.iter().flat_map(|leader| ((voters & up) - (*leader).into()).iter()).map(store_name).map(transfer) }
+            if !(up - voters).is_empty() {
+                <form data-do={format!("do move {id} {{from}}->{{to}}")}>
+                    <button class="btn">{ "Move" }</button>{ "from" }{ choice("from", voters) }{ "to" }{ choice("to", up - voters) }
+                </form>
+            }
+        </>
+    })
+}
+
+/// The placer and the load.
+fn controls(fleet: &Fleet) -> Html {
+    let (settings, stores) = (&fleet.options().settings, fleet.all_stores().len());
+    let present = (settings.count(&RATE) > 0).then(|| settings.word(&KEYS));
+    let load = |(keys, says): (Option<&str>, &'static str)| {
+        let lines = keys.map_or("set rate 0/s".to_string(), |keys| {
+            format!("set keys {keys}\nset split-rate 300/s\nset rate 600/s")
+        });
+        html! { <label><input type="radio" name="load" checked={keys == present} data-do={format!("do {lines}")} />{ says }</label> }
+    };
+    let loads = [
+        (None, "No writes"),
+        (Some("even"), "Writes to all keys alike"),
+        (Some("hot"), "Four in five to keys that begin with p"),
+        (Some("ascending"), "Writes to ever larger keys"),
+    ];
+    html! {
+        <section class="placer">
+            <h2>{ "Placer and load" }</h2>
+            <label><input type="checkbox" checked={fleet.is_placer_on()} data-do="do placer {}" />{ "The placer balances, splits and repairs" }</label>
+            <div role="radiogroup" aria-label="Load">{ for loads.map(load) }</div>
+            <small>{ "These are 600 writes a second, and a range is split from 300 on, a tenth of TiKV's limit." }</small>
+            if stores < STORES_MAX { <p>{ button("btn", "Add a store", format!("do add s{}", stores + 1)) }</p> }
+        </section>
+    }
+}

@@ -1,0 +1,281 @@
+//! The three ways to look at a fleet: its stores, its ranges in the order of their keys, and how evenly it is spread.
+
+use super::frame::{bar, button, tool};
+use super::squares::Squares;
+use super::*;
+use crate::fleet::history::{Health, StoreStanding};
+use crate::fleet::{SECOND, StoreId, store_name};
+use crate::protocol::value::grouped;
+use crate::render::fleet::{Square, counted, range, seconds, state};
+use crate::scenario::word::worded;
+use crate::web::widgets::icon;
+
+/// The most replicas of a store that are buttons with names.
+const NAMED_MAX: usize = 24;
+/// The rows of a page of ranges.
+const ROWS: usize = 12;
+/// A screen narrower than this has no room for more than so many ranges.
+const NARROW: (u32, usize) = (668, 2_400);
+
+worded! {
+    /// A way to look at it.
+    #[derive(Default)]
+    View {
+        /// A square for each replica.
+        #[default]
+        Stores = "stores",
+        /// A table.
+        Ranges = "ranges",
+        /// Bars.
+        Balance = "balance",
+    }
+}
+
+/// What takes a pass over all ranges, and so is made anew only when a standing has changed.
+#[derive(Default)]
+pub struct Drawn {
+    made_for: Option<(u64, Option<Micros>, View)>,
+    /// The places of the ranges that have squares.
+    shown: std::ops::Range<usize>,
+    squares: Vec<Rc<Vec<(RangeId, Square)>>>,
+    by_key: Vec<RangeId>,
+}
+
+impl Drawn {
+    pub fn follow(&mut self, moment: &Moment, view: View, selected: Option<RangeId>, width: u32) {
+        let (fleet, all) = (moment.session.fleet(), &moment.seen.ranges);
+        let most = if width < NARROW.0 && fleet.setup().ranges as usize > NARROW.1 {
+            NARROW.1 / 2
+        } else {
+            all.len()
+        };
+        let first = selected.map_or(0, |it| it.index() / most * most).min(all.len() - most);
+        let wanted =
+            (fleet.history().revision, Some(moment.at).filter(|it| *it < fleet.now()), view);
+        if self.made_for.replace(wanted) == Some(wanted) && self.shown == (first..first + most) {
+            return;
+        }
+        self.shown = first..first + most;
+        match view {
+            View::Stores => {
+                self.squares = moment.squares(self.shown.clone()).into_iter().map(Rc::new).collect()
+            }
+            View::Ranges => {
+                let mut descriptors: Vec<_> =
+                    all.iter().filter_map(|it| it.descriptor.as_ref()).collect();
+                descriptors.sort_by_key(|it| &it.start);
+                self.by_key = descriptors.iter().map(|it| it.range).collect();
+            }
+            View::Balance => {}
+        }
+    }
+}
+
+/// Something that stores have more or less of.
+struct Measure<'a> {
+    noun: &'static str,
+    counts: &'a [u32],
+    fair: u32,
+}
+
+impl Measure<'_> {
+    fn all<'a>(moment: &'a Moment) -> [Measure<'a>; 3] {
+        let tally = &moment.seen.tally;
+        let of = |noun, counts: &'a [u32], total: Option<u32>| Measure {
+            noun,
+            counts,
+            fair: moment.fair_share(total.unwrap_or(counts.iter().sum())),
+        };
+        [
+            of("leaders", &tally.leaders, Some(tally.ranges)),
+            of("replicas", &tally.replicas, None),
+            of("writes a second", &tally.requests, None),
+        ]
+    }
+
+    fn bar(&self, store: StoreId) -> Html {
+        let full =
+            self.counts.iter().copied().fold(self.fair + self.fair.div_ceil(4), u32::max).max(1);
+        bar(100 * self.counts[store.index()] / full, 100 * self.fair / full)
+    }
+}
+
+impl FleetPage {
+    pub(super) fn stage(&self, moment: &Moment) -> Html {
+        match self.view {
+            View::Stores => self.stores(moment),
+            View::Ranges => self.ranges(moment),
+            View::Balance => balance(moment),
+        }
+    }
+
+    fn stores(&self, moment: &Moment) -> Html {
+        let ([leaders, _, writes], tally) = (Measure::all(moment), &moment.seen.tally);
+        let measure =
+            if writes.fair > 2 { Measure { noun: "writes/s", ..writes } } else { leaders };
+        let most = self.drawn.squares.iter().map(|it| it.len()).max().unwrap_or_default();
+        let store = |((id, standing), squares): ((StoreId, StoreStanding), &Rc<Vec<_>>)| {
+            let (name, count) = (store_name(id), measure.counts[id.index()]);
+            let named = |(range, square): &(RangeId, Square)| {
+                let requests = moment.range(*range).map_or(0, |it| it.requests);
+                let is_hot = *square == Square::Leader && requests > measure.fair.max(20);
+                html! {
+                    <button type="button" class={classes!(square.name(), is_hot.then_some("hot"))} title={square.name()}
+                        aria-pressed={(self.selected == Some(*range)).to_string()} data-do={format!("task range {range}")}>
+                        { range.to_string() }
+                        if is_hot { { format!(" {requests}/s") } }
+                    </button>
+                }
+            };
+            html! {
+                <section class="store" aria-label={name.clone()}>
+                    <div class="name">
+                        <b>{ &name }</b>
+                        { faults(moment, &name, standing) }
+                        if standing.health == Health::Up {
+                            <span class="has"><b>{ grouped(count.into()) }</b>{ " " }{ if count == 1 { measure.noun.replace("ers", "er") } else { measure.noun.to_string() } }</span>
+                        }
+                    </div>
+                    { measure.bar(id) }
+                    if most <= NAMED_MAX {
+                        <div class="named">{ for squares.iter().map(named) }</div>
+                    } else {
+                        <div class="squares">
+                            <Squares squares={squares.clone()} most={most.next_multiple_of(20) as u32} selected={self.selected} looks={self.looks}
+                                label={counted(squares.len() as u32, "replica")} />
+                        </div>
+                    }
+                </section>
+            }
+        };
+        let std::ops::Range { start, end } = self.drawn.shown;
+        html! {
+            <>
+                <p class="legend">
+                    <span><i class="leads" />{ "leader" }</span>
+                    <span><i class="follows" />{ "follower" }</span>
+                    <span><i class="leaderless" />{ format!("without leader, {}", grouped(tally.leaderless.into())) }</span>
+                    <span>{ format!("{} asleep", grouped(tally.asleep.into())) }</span>
+                    <span class="fair">{ format!("fair share, {}", grouped(measure.fair.into())) }</span>
+                    if end - start < moment.seen.ranges.len() && self.width > 0 {
+                        <b class="fewer">{ format!("This screen has room for r{} to r{end}. All {} run, and are counted.", start + 1, counted(tally.ranges, "range")) }</b>
+                    }
+                </p>
+                <div class="stores" key={moment.seen.stores.len()}>{ for moment.stores().zip(&self.drawn.squares).map(store) }</div>
+            </>
+        }
+    }
+
+    /// The page of ranges that has the selected one, or else the busiest.
+    fn ranges(&self, moment: &Moment) -> Html {
+        let all = &self.drawn.by_key;
+        let requests = |range: &RangeId| moment.range(*range).map_or(0, |it| it.requests);
+        let (most, total) =
+            all.iter().map(requests).fold((1, 0), |(most, total), it| (it.max(most), total + it));
+        let place = all
+            .iter()
+            .position(|it| Some(*it) == self.selected)
+            .or_else(|| all.iter().position(|it| 5 * requests(it) > total));
+        let first = place.unwrap_or_default() / ROWS * ROWS;
+        let row = |id: &RangeId| {
+            let (standing, descriptor) =
+                moment.range(*id).and_then(|it| Some((it, it.descriptor.as_ref()?)))?;
+            let cell = |(store, _)| {
+                let role = range::role(moment, standing, store).1;
+                html! { <td>if standing.replicas.contains(store) { <i class={moment.square(standing, store).name()} role="img" aria-label={role} title={role} /> }</td> }
+            };
+            Some(html! {
+                <tr class={classes!((self.selected == Some(*id)).then_some("on"))} data-do={format!("task range {id}")}>
+                    <th scope="row">{ button("btn quiet", &id.to_string(), format!("task range {id}")) }</th>
+                    <td>{ descriptor.span() }</td>
+                    <td class="mono wide">{ descriptor.epoch.to_string() }</td>
+                    <td class="mono wide">{ standing.term }</td>
+                    { for moment.stores().map(cell) }
+                    <td class="load">
+                        if standing.is_asleep { { "asleep" } } else { <div><span>{ standing.requests }</span>{ bar(100 * standing.requests / most, 0) }</div> }
+                    </td>
+                </tr>
+            })
+        };
+        let turn = |says, place: Option<usize>| {
+            place
+                .and_then(|it| all.get(it))
+                .map(|it| button("btn", says, format!("task range {it}")))
+        };
+        html! {
+            <>
+                <form class="legend" data-do="task range {name}">
+                    <input class="field" name="name" aria-label="A key, or a range" placeholder="A key, or r7" required=true />
+                    <button class="btn">{ "Find" }</button>
+                    <span class="grow" />
+                    { format!("{} to {} of {}", first + 1, all.len().min(first + ROWS), grouped(all.len() as u64)) }
+                    { turn("Before", first.checked_sub(ROWS)) }{ turn("Next", Some(first + ROWS)) }
+                </form>
+                <div class="listed">
+                    <table>
+                        <thead><tr>
+                            <th>{ "Range" }</th><th>{ "Keys" }</th><th class="wide">{ "Epoch" }</th><th class="wide">{ "Term" }</th>
+                            { for moment.stores().map(|(store, _)| html! { <th>{ store_name(store) }</th> }) }
+                            <th>{ "Writes/s" }</th>
+                        </tr></thead>
+                        <tbody>{ for all.iter().skip(first).take(ROWS).filter_map(row) }</tbody>
+                    </table>
+                </div>
+            </>
+        }
+    }
+}
+
+/// What has befallen a store, and what can be done to it. The first button stays in its place, and so keeps the keyboard.
+fn faults(moment: &Moment, name: &str, StoreStanding { health, since, .. }: StoreStanding) -> Html {
+    let (data, says, statement) = match health {
+        Health::Up => (icon::POWER, "Crash", format!("crash {name}")),
+        Health::Down => (icon::RESET, "Restart", format!("restart {name}")),
+        Health::Paused => (icon::PLAY, "Resume", format!("resume {name}")),
+        Health::CutOff => (icon::LINK, "Heal", format!("heal {name}-*")),
+    };
+    html! {
+        <>
+            <button type="button" class={if health == Health::Up { "btn quiet" } else { "btn" }} aria-label={format!("{says} {name}")} data-do={format!("do {statement}")}>
+                { icon::icon(data) }<span>{ says }</span>
+            </button>
+            if health == Health::Up {
+                { tool(icon::SCISSORS, &format!("Cut {name} off"), format!("do isolate {name}")) }
+            } else {
+                <span class="has gone">{ format!("{} {} s", state(health), (moment.at - since).0 / SECOND.0) }</span>
+            }
+        </>
+    }
+}
+
+fn balance(moment: &Moment) -> Html {
+    let (measures, setup) = (Measure::all(moment), moment.session.fleet().setup());
+    let row = |(store, standing): (StoreId, StoreStanding)| {
+        html! {
+            <tr>
+                <th scope="row">
+                    { store_name(store) }
+                    if setup.zones > 1 { <span class="dim">{ format!(" zone {}", setup.zone(store) + 1) }</span> }
+                    if standing.health != Health::Up { <span class="dim">{ format!(" {}", state(standing.health)) }</span> }
+                </th>
+                { for measures.iter().map(|it| html! { <td class="load"><div><span>{ grouped(it.counts[store.index()].into()) }</span>{ it.bar(store) }</div></td> }) }
+            </tr>
+        }
+    };
+    html! {
+        <>
+            <p class="legend">{ "The placer acts when two stores differ by more than ten leaders." }<span class="fair">{ "fair share" }</span></p>
+            <div class="listed" tabindex="0" role="group" aria-label="Balance">
+                <table class="balance">
+                    <thead><tr><th>{ "Store" }</th>{ for measures.iter().map(|it| html! { <th>{ crate::protocol::headline::capitalised(it.noun) }</th> }) }</tr></thead>
+                    <tbody>{ for moment.stores().map(row) }</tbody>
+                </table>
+                <ol class="remarks" aria-label="What happened last">
+                    { for moment.remarks().take(6).map(|it| html! {
+                        <li><span class="mono dim">{ seconds(it.at) }</span><span>{ &it.says }{ " " }<span class="dim">{ it.rule.map(|rule| rule.section) }</span></span></li>
+                    }) }
+                </ol>
+            </div>
+        </>
+    }
+}

@@ -1,0 +1,122 @@
+//! The page of a fleet.
+
+use quorarium::fleet::descriptor::RangeId;
+use quorarium::session::fleet::{FleetSession, open_range};
+use serde_json::json;
+use thirtyfour::prelude::*;
+
+use crate::harness::Browser;
+use crate::page::Page;
+
+/// The number of canvases that have a square of a range without a leader.
+const YELLOW: &str = "[...document.querySelectorAll('canvas')].filter(it =>
+    new Uint32Array(it.getContext('2d').getImageData(0, 0, it.width, it.height).data.buffer).includes(0xff8ae5ff)).length";
+
+async fn press(page: &Page, selector: &str) -> WebDriverResult<()> {
+    page.find(By::Css(selector)).await?.click().await?;
+    page.settle().await
+}
+
+/// What the page says that it has run, run natively: both must have had the same events.
+async fn same_natively(page: &Page, watched: Option<RangeId>) -> WebDriverResult<FleetSession> {
+    page.act("sheet presets").await?;
+    let text = page.find(By::Css("textarea")).await?.value().await?.expect("a text");
+    page.act("close").await?;
+    let session = FleetSession::run(&text, watched).expect(&text);
+    assert_eq!(page.fingerprint().await?, format!("{:016x}", session.fingerprint()), "{text}");
+    Ok(session)
+}
+
+#[test]
+fn a_store_dies_its_leaders_return_and_a_square_opens_as_a_lab() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.viewport(1440, 900).await?;
+        page.open("#/multi-raft?scenario=losing-a-store").await?;
+        page.sees("h1", "s4 is down").await?;
+        page.act("do run 5.8s").await?;
+        page.sees("h1", "One store down: one range in six elects.").await?;
+        assert!(page.is_true(&format!("{YELLOW} === 5")).await?);
+        press(page, "canvas").await?;
+        for (width, height, view) in [
+            (820, 1180, "ranges"),
+            (1366, 650, "balance"),
+            (390, 844, "stores"),
+            (1440, 900, "stores"),
+        ] {
+            page.viewport(width, height).await?;
+            page.act(&format!("task view {view}")).await?;
+            page.screenshot(&format!("fleet-{width}")).await?;
+            assert!(page.is_true("document.documentElement.scrollWidth <= innerWidth").await?);
+            assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
+        }
+        page.act("do run 10s").await?;
+        assert!(page.is_true(&format!("{YELLOW} === 0")).await?);
+        Ok(())
+    });
+    browser.run(async |page| {
+        let end = page.fingerprint().await?;
+        page.act("do split r1 at zz").await?;
+        page.sees(".toast", "take one inside").await?;
+        page.act("task run cluster multi-raft ranges=1000000").await?;
+        page.sees(".toast", "write ranges=20000").await?;
+        page.act("close").await?;
+        assert_eq!(page.fingerprint().await?, end);
+
+        // A deed in the past begins another run, and the browser keeps the first.
+        page.act("seek 13000000").await?;
+        assert!(page.is_true(&format!("{YELLOW} === 5")).await?);
+        press(page, "[aria-label='Restart s4']").await?;
+        page.sees(".toast", "Back button").await?;
+        assert_eq!(same_natively(page, None).await?.fleet().now().0, 13_000_000);
+        page.back().await?;
+        page.until(
+            "the first run",
+            &format!("document.querySelector('main').dataset.fingerprint === {}", json!(end)),
+        )
+        .await?;
+
+        page.act("end").await?;
+        let range = RangeId::parse(page.text(".range h2").await?.trim_start_matches("Range "));
+        let native = same_natively(page, range).await?;
+        let lab = open_range(native.fleet(), range.expect("a range"), native.fleet().now())
+            .expect("a lab");
+        press(page, "[data-do='task open']").await?;
+        page.sees(".top", "as it was at 27.81 s").await?;
+        assert_eq!(page.fingerprint().await?, format!("{:016x}", lab.fingerprint()));
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn ten_thousand_ranges_skip_nothing_and_their_link_opens_on_a_phone() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.viewport(1440, 900).await?;
+        page.open("#/multi-raft?scenario=ten-thousand&range=r7001").await?;
+        // Faster than any machine is, so that frames cut the storm wherever their time is up.
+        page.act("task speed 1000000").await?;
+        press(page, "[aria-label='Crash s4']").await?;
+        page.sees("h1", "Without s4, every range has a leader.").await?;
+        page.act("play").await?;
+        let made_for = same_natively(page, None).await?.fingerprint();
+        let (range, link) = (page.text(".range").await?, page.current_url().await?);
+        page.viewport(390, 844).await?;
+        page.open(&format!("#{}", link.fragment().expect("a moment"))).await?;
+        page.sees(".fewer", "room for r6001 to r7200").await?;
+        assert_eq!(
+            (page.text(".range").await?, page.fingerprint().await?),
+            (range, format!("{made_for:016x}"))
+        );
+        Ok(())
+    });
+    browser.run(async |page| {
+        // By now it has had more inputs than its share, and is run again to be opened.
+        for action in ["do request sffg=1", "do run 5s", "task open"] {
+            page.act(action).await?;
+        }
+        page.sees(".top", "r7001 as it was").await?;
+        page.assert_no_console_errors().await
+    });
+}

@@ -1,0 +1,154 @@
+//! Multi-Raft: its scenarios, its rules switched off, its refusals, and what its page says.
+#![cfg(not(target_arch = "wasm32"))]
+
+mod curves;
+mod random;
+
+use quorarium::fleet::rules::RULES;
+use quorarium::protocol::rule::Switch;
+use quorarium::protocol::time::Micros;
+use quorarium::render::fleet::{Moment, still};
+use quorarium::scenario::diagnostic::ErrorKind;
+use quorarium::scenario::evaluate::Facts;
+use quorarium::scenario::parse::{parse, parse_statement};
+use quorarium::session::fleet::FleetSession;
+use quorarium::session::fleet::presets::PRESETS;
+use std::fs;
+
+fn run(text: &str) -> FleetSession {
+    FleetSession::run(text, None).unwrap_or_else(|error| panic!("{error}\n{text}"))
+}
+
+fn does(session: &mut FleetSession, line: &str) {
+    session
+        .perform(&parse_statement(line).unwrap())
+        .unwrap_or_else(|error| panic!("{line}: {error}"));
+}
+
+#[test]
+fn every_scenario_ends_as_it_says_and_every_rule_is_reached() {
+    let (mut names, mut texts) = (String::new(), String::new());
+    for file in fs::read_dir("tests/fleet/scenarios").unwrap().map(|it| it.unwrap().path()) {
+        let text = fs::read_to_string(&file).unwrap();
+        let scenario = parse(&text).unwrap();
+        assert_eq!(parse(&scenario.to_string()), Ok(scenario));
+        run(&text);
+        names += &file.to_string_lossy();
+        texts += &text.replace("not cited", "");
+    }
+    (1..=28).for_each(|number| assert!(names.contains(&format!("fl{number:02}")), "FL{number}"));
+    RULES
+        .iter()
+        .for_each(|rule| assert!(texts.contains(&format!("cited {}", rule.id)), "{}", rule.id));
+}
+
+#[test]
+fn each_rule_that_is_off_does_the_harm_that_it_names_and_no_harm_when_on() {
+    for rule in RULES.iter().filter(|it| it.can_be_off()) {
+        let text = fs::read_to_string(format!(
+            "tests/fleet/mutants/{}.scenario",
+            &rule.id["fleet.".len()..]
+        ))
+        .expect(rule.id);
+        let session = run(&text);
+        match rule.switch {
+            Switch::Safety { breaks, .. } => {
+                assert_eq!(session.fleet().holds(breaks), Ok(false), "{}", rule.id)
+            }
+            _ => assert_eq!(session.fleet().breaches(), [], "{}", rule.id),
+        }
+        let error =
+            FleetSession::run(&text.replace("rule off", "rule on"), None).err().expect(rule.id);
+        assert!(
+            error.kind == ErrorKind::Unmet && !error.message.contains("broke. "),
+            "{}: {error}",
+            rule.id
+        );
+    }
+}
+
+#[test]
+fn a_refusal_says_what_would_do_and_changes_nothing() {
+    for (numbers, says) in [
+        ("ranges=1000000", "write ranges=20000"),
+        ("ranges=0", "write ranges=1"),
+        ("stores=2", "write replicas=2"),
+        ("stores=10", "write stores=9"),
+        ("rnges=5", "\"ranges\""),
+        ("5", "such as stores=6"),
+    ] {
+        let error =
+            FleetSession::run(&format!("cluster multi-raft {numbers}"), None).err().unwrap();
+        assert!(error.message.contains(says), "{numbers}: {error}");
+    }
+    let mut session = run(
+        "cluster multi-raft stores=3 ranges=2\ntimeout s1\nrun 9s\nadd s4\nadd s5\ncrash s4\ntransfer r2 to s2",
+    );
+    let state = |it: &FleetSession| (it.fingerprint(), it.to_scenario(it.fleet().now()));
+    let before = state(&session);
+    for (line, says) in [
+        (
+            "split r1 at t",
+            "r1 has the keys before n: take one inside, such as g, or split r2, which has t",
+        ),
+        ("split r2 at n", "take one inside"),
+        ("split r1 at a:b", "letters and digits"),
+        ("split r9 at b", "the last is r2"),
+        ("split r1", "split r7 at m"),
+        ("move r1 s1->s4", "s4 is down: take s5"),
+        ("move r1 s1->s2", "s2 has a replica of r1 already: take s5"),
+        ("move r1 s5->s4", "take s1 or s2 or s3"),
+        ("move r1 s1->s8", "there are s1, s2"),
+        ("transfer r1 to s5", "take s2 or s3"),
+        ("transfer to s2", "transfer r1 to s2"),
+        ("merge r2", "merge the one before it"),
+        ("merge r1", "another change of r2 is under way"),
+        ("add s9", "add s6"),
+        ("placer of", "placer on or placer off"),
+        ("request noop", "key=value"),
+        ("set disk 1ms", "before the first move"),
+        ("set keepalve range", "\"keepalive\""),
+        ("set split-size 96", "1KB to 1000MB"),
+        ("wipe s1", "open a range"),
+        ("in r1 crash s1", "`in` takes"),
+        ("in r1 drop s1->s2", "no message"),
+        ("expect r1.leadr = s1", "\"leader\""),
+    ] {
+        let error = session.perform(&parse_statement(line).unwrap()).expect_err(line);
+        assert!(error.message.contains(says), "{line}: {error}");
+        assert_eq!(state(&session), before, "{line}");
+    }
+}
+
+#[test]
+fn a_run_that_would_fill_the_memory_is_stopped_and_a_long_one_can_be_saved() {
+    let text =
+        "cluster multi-raft ranges=600\nset election-timeout 1ms..2ms\nset disk 100s\nrun 20s";
+    assert!(FleetSession::run(text, None).err().unwrap().message.contains("filled its memory"));
+    let long = run("cluster multi-raft ranges=1\nset keepalive sleep\nrun 900000s\nrun 900000s");
+    assert_eq!(run(&long.to_scenario(long.fleet().now())).fingerprint(), long.fingerprint());
+}
+
+#[test]
+fn each_preset_comes_to_the_headline_that_it_is_for() {
+    let ends = [
+        "2,400 Raft groups, asleep.",
+        "One store down: one range in six elects.",
+        "Two stores down: one range in five stops.",
+        "Replicas move to emptier stores.",
+        "A range splits, and no data moves.",
+        "10,000 Raft groups, 10,000 leaders.",
+    ];
+    assert_eq!(PRESETS.len(), ends.len());
+    for (preset, end) in PRESETS.iter().zip(ends) {
+        let session = run(&format!("{}run 12s", preset.text));
+        let mut instants = (0..session.fleet().now().0)
+            .step_by(500_000)
+            .map(|at| Moment::new(&session, Micros(at)));
+        let moment = instants.find(|it| it.claim().0 == end).expect(end);
+        // A still has a square for every replica.
+        let picture = still::picture(&moment, 1_180, "");
+        assert!(picture.matches("h-").count() as u32 >= moment.seen.tally.replicas.iter().sum());
+        assert!(still::text(&moment).starts_with(end));
+    }
+}

@@ -1,0 +1,137 @@
+//! Random runs: nothing breaks, a range is the same in a lab, and the past is what it was.
+
+use super::{does, run};
+use quorarium::fleet::descriptor::RangeId;
+use quorarium::protocol::cluster::NodeId;
+use quorarium::protocol::value::Value;
+use quorarium::render::fleet::Moment;
+use quorarium::scenario::evaluate::Facts;
+use quorarium::session::fleet::open_range;
+use quorarium::session::fleet::swarm::Run;
+use quorarium::sim::random::{Source, Streams};
+
+#[test]
+fn the_swarm_finds_nothing_while_ranges_split_move_and_merge() {
+    let (mut splits, mut merges, mut moves) = (0, 0, 0);
+    for seed in 1..=200 {
+        let mut run = Run::new(seed, None, "").unwrap();
+        assert_eq!(run.disturb(200).and_then(|()| run.recover()), Ok(()), "seed {seed}");
+        let (fleet, all) =
+            (run.session.fleet(), run.session.fleet().history().present.ranges.len() as u32);
+        splits += all - fleet.setup().ranges;
+        merges += all - fleet.tally().ranges;
+        moves += fleet.global("moves").unwrap().to_string().parse::<u32>().unwrap();
+    }
+    println!("{splits} splits, {merges} merges, {moves} moves");
+    assert!(splits.min(merges).min(moves) > 200);
+}
+
+#[test]
+fn the_swarm_finds_rules_that_are_off() {
+    for rule in [
+        "fleet.check-route",
+        "fleet.sleep-only-when-equal",
+        "fleet.wake-on-return",
+        "raft.refuse-log",
+    ] {
+        let finds = |seed| {
+            let mut run = Run::new(seed, None, &format!("rule off {rule}\n")).unwrap();
+            run.disturb(200).and_then(|()| run.recover()).is_err()
+        };
+        assert!((1..=100).any(finds), "{rule}");
+    }
+}
+
+/// Opens ranges as labs, compares every variable that a lab has of every node, and returns their scenarios.
+fn compare(run: &Run, ranges: impl Iterator<Item = usize>) -> Vec<String> {
+    let fleet = run.session.fleet();
+    let opened = ranges.map(RangeId::at).map(|range| {
+        let what = format!("seed {}, {range}", fleet.setup().seed);
+        let lab = open_range(fleet, range, fleet.now()).expect(&what);
+        for node in 0..lab.facts().names().len() {
+            let ours = fleet.variables(range, NodeId(node as u8));
+            for name in lab.facts().variable_names() {
+                let value =
+                    ours.iter().find(|it| it.0 == name).map_or(Value::None, |it| it.1.clone());
+                assert_eq!(
+                    lab.facts().variable(node, &name),
+                    Some(value),
+                    "{what}, node {node}, {name}"
+                );
+            }
+        }
+        assert_eq!(lab.facts().global("violated"), Some(Value::None), "{what}");
+        fleet.scenario_of(range, fleet.now()).unwrap()
+    });
+    opened.collect()
+}
+
+#[test]
+fn two_hundred_random_ranges_opened_as_labs_equal_the_fleet_in_every_variable() {
+    let mut run = Run::new(7, Some(400), "set keepalive store\nset rate 20/s\n").unwrap();
+    run.disturb(120).unwrap();
+    let (mut left, mut dice): (Vec<usize>, _) =
+        ((0..run.session.fleet().history().present.ranges.len()).collect(), Streams::new(1));
+    let scenarios = compare(
+        &run,
+        (0..200).map(|_| left.swap_remove(dice.below(Source::Choice, left.len() as u32) as usize)),
+    );
+    assert!(scenarios.iter().filter(|it| it.contains("crash")).count() > 50);
+}
+
+/// In a small fleet much more happens to each range.
+#[test]
+fn so_do_ranges_that_have_split_moved_and_merged() {
+    let mut all = Vec::new();
+    for seed in 1..=40 {
+        let mut run = Run::new(seed, None, "").unwrap();
+        run.disturb(80).unwrap();
+        all.extend(compare(&run, 0..run.session.fleet().history().present.ranges.len()));
+    }
+    println!("{} ranges", all.len());
+    for input in [
+        "state=[",
+        "range:merge",
+        "reconfigure",
+        "transfer to",
+        "\nsync",
+        "restart",
+        "resume",
+        "heal",
+        "drop",
+        "check-quorum",
+    ] {
+        assert!(all.iter().any(|it| it.contains(input)), "no range had {input}");
+    }
+}
+
+#[test]
+fn the_past_is_drawn_as_it_was_and_can_be_run_again() {
+    for seed in 1..=20 {
+        let (mut random, mut seen) = (Run::new(seed, None, "").unwrap(), Vec::new());
+        for _ in 0..8 {
+            random.disturb(12).unwrap();
+            let session = &mut random.session;
+            assert_eq!(
+                run(&session.to_scenario(session.fleet().now())).fingerprint(),
+                session.fingerprint()
+            );
+            does(session, "run 1ms");
+            seen.push((
+                session.fleet().now(),
+                session.fleet().history().present.clone(),
+                session.fingerprint(),
+            ));
+            does(session, "run 1ms");
+        }
+        for (at, then, fingerprint) in seen {
+            let moment = Moment::new(&random.session, at);
+            assert_eq!(
+                (&moment.seen.ranges[..then.ranges.len()], &moment.seen.stores, moment.seen.tally),
+                (&then.ranges[..], &then.stores, then.tally)
+            );
+            assert_eq!(run(&random.session.to_scenario(at)).fingerprint(), fingerprint);
+            assert!(moment.claim().0.split(' ').count() <= 8, "{:?}", moment.claim());
+        }
+    }
+}
