@@ -23,7 +23,7 @@ pub fn set_up<S: Simulation>(lesson: &Lesson, part: usize) -> Result<S, PlayErro
     Ok(session)
 }
 
-/// Carries out statements, one a line. A block that sets up a cluster is opened by [`set_up`], never here.
+/// Carries out statements, one a line. A block that sets up a cluster is opened by `set_up`, never here.
 pub fn perform(session: &mut dyn Simulation, text: &str) -> Result<(), Diagnostic> {
     let read = |(line, text)| {
         parse_statement(text).map(|it| (line, it)).map_err(|error| error.on_line(line))
