@@ -1,4 +1,4 @@
-//! Writes down the course, so that the page knows its lessons without fetching a list: `OUT_DIR/course.rs`.
+//! Writes down the course and the languages in `OUT_DIR`, so that the page knows them without fetching a list.
 //!
 //! Only what stands in front matter is read here, and what is wrong there is left to `quorarium check` to say well.
 
@@ -8,6 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 const LESSONS: &str = "lessons";
+const LANGUAGES: &str = "languages";
 
 fn main() {
     println!("cargo::rerun-if-changed={LESSONS}");
@@ -16,7 +17,7 @@ fn main() {
     let empty = Vec::new();
     let parts = course.get("part").and_then(toml::Value::as_array).unwrap_or(&empty);
     let (mut entries, mut abouts, mut asked) = (String::new(), String::new(), String::new());
-    let mut terms = Vec::new();
+    let (mut terms, mut files) = (Vec::new(), Vec::new());
     for part in parts {
         let text = |name: &str| part.get(name).and_then(toml::Value::as_str).unwrap_or_default();
         let lessons = lessons(&Path::new(LESSONS).join(text("folder")));
@@ -38,6 +39,7 @@ fn main() {
             let _ = write!(abouts, "{:?},", lesson.about);
             let _ = write!(asked, "{:?},", lesson.asked);
             terms.extend(lesson.terms);
+            files.push((format!("{}.md", lesson.id), lesson.text));
         }
         entries.push_str("] },");
     }
@@ -54,10 +56,33 @@ fn main() {
          /// The titles of its parts and the words that people ask with, in the same order.\n\
          pub static ASKED: &[&str] = &[{asked}];\n\
          /// Every term that a lesson explains, by name.\n\
-         pub static TERMS: &[(&str, &str)] = &[{terms}];\n"
+         pub static TERMS: &[(&str, &str)] = &[{terms}];\n\
+         /// The name and the text of each lesson's file, for a command line that has no folder of them.\n\
+         #[cfg(not(target_arch = \"wasm32\"))]\n\
+         pub static FILES: &[(&str, &str)] = &{files:?};\n"
     );
-    let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default()).join("course.rs");
-    fs::write(&out, made).unwrap_or_else(|error| panic!("{}: {error}", out.display()));
+    write("course.rs", &made);
+    write("languages.rs", &format!("&{:?}", languages()));
+}
+
+fn write(name: &str, text: &str) {
+    let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default()).join(name);
+    fs::write(&out, text).unwrap_or_else(|error| panic!("{}: {error}", out.display()));
+}
+
+/// The tag and the name of each language that has a table, after English.
+fn languages() -> Vec<(String, String)> {
+    println!("cargo::rerun-if-changed={LANGUAGES}");
+    let language = |path: PathBuf| {
+        let table: toml::Table = fs::read_to_string(&path).ok()?.parse().ok()?;
+        let name = table.get("name")?.as_str().filter(|name| !name.is_empty())?;
+        Some((path.file_stem()?.to_str()?.to_string(), name.to_string()))
+    };
+    let files = fs::read_dir(LANGUAGES).into_iter().flatten().flatten();
+    let mut all: Vec<_> = files.filter_map(|entry| language(entry.path())).collect();
+    all.sort();
+    all.insert(0, ("en".to_string(), "English".to_string()));
+    all
 }
 
 struct Lesson {
@@ -68,6 +93,7 @@ struct Lesson {
     asked: String,
     parts: usize,
     terms: Vec<(String, String)>,
+    text: String,
 }
 
 /// The lessons of a folder, in the order of their files.
@@ -78,6 +104,8 @@ fn lessons(folder: &Path) -> Vec<Lesson> {
         .flatten()
         .map(|entry| entry.path())
         .filter(|path| path.extension().is_some_and(|ending| ending == "md"))
+        // A translation has its language before that ending.
+        .filter(|path| path.with_extension("").extension().is_none())
         .collect();
     files.sort();
     files.iter().filter_map(|path| lesson(&fs::read_to_string(path).ok()?)).collect()
@@ -103,5 +131,6 @@ fn lesson(text: &str) -> Option<Lesson> {
         terms: terms
             .filter_map(|(name, says)| Some((name.clone(), says.as_str()?.to_string())))
             .collect(),
+        text: text.clone(),
     })
 }

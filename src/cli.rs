@@ -2,6 +2,8 @@
 
 mod compare;
 mod fleet;
+mod grade;
+mod languages;
 mod lessons;
 mod measure;
 mod render;
@@ -9,6 +11,7 @@ mod swarm;
 
 use clap::{Parser, Subcommand};
 use quorarium::session::runner::run_scenario;
+use quorarium::web::reference;
 use std::fs;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -50,10 +53,21 @@ enum Command {
     /// Writes the experiments of a folder as the list that the page fetches.
     #[command(hide = true)]
     ListExperiments { folder: PathBuf, out: PathBuf },
-    /// Proves lessons by playing them. Exit code 0: all of it holds; 1: something does not; 2: a file cannot be read.
+    /// Proves lessons by playing them, and lists what a language leaves in English. Exit code 0: all of it holds; 1: something does not; 2: a file cannot be read.
     Check(lessons::Check),
     /// Compiles lessons for the page, which opens them from the same host: `#/learn?file=<address>`.
     Compile(lessons::Compile),
+    /// Replays solutions that students hand in, and prints a table. Exit code 0: all reach their goals; 1: some do not; 2: bad input.
+    Grade(grade::Arguments),
+    /// Prints every statement and condition of the scenario language, with an example each.
+    Reference {
+        /// Markdown, a page to stand beside Quorarium's, or llms.txt.
+        #[arg(long, default_value = "markdown", value_parser = ["markdown", "html", "llms"])]
+        format: String,
+    },
+    /// Writes the tables of a folder of languages as the page fetches them.
+    #[command(hide = true)]
+    CompileLanguages { folder: PathBuf, out: PathBuf },
     /// Writes the file of a lesson to begin with.
     NewLesson(lessons::New),
     /// Prints a step of a scenario as a picture or as text. Exit code 0: printed; 1: the scenario fails; 2: bad input.
@@ -77,6 +91,15 @@ pub fn main() -> ExitCode {
         Command::Range { file, range } => Some(print(fleet::range(&file, &range))),
         Command::Check(arguments) => Some(lessons::run_check(&arguments)),
         Command::Compile(arguments) => Some(lessons::run_compile(&arguments)),
+        Command::Grade(arguments) => Some(grade::run(&arguments)),
+        Command::Reference { format } => Some(print(Ok(match &*format {
+            "html" => reference::page(),
+            "llms" => reference::llms(),
+            _ => reference::markdown(),
+        }))),
+        Command::CompileLanguages { folder, out } => {
+            languages::compile(&folder, &out).err().map(bad_input)
+        }
         Command::NewLesson(arguments) => Some(lessons::run_new(&arguments)),
         Command::Render(arguments) => Some(render::run(&arguments)),
         Command::FirstPicture => Some(first_picture()),

@@ -32,7 +32,7 @@ use crate::protocol::command::written;
 use crate::protocol::time::Micros;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
-use crate::scenario::statement::{Scenario, Statement};
+use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
 use crate::session::command_outcome::CommandOutcome;
 use crate::session::cost::Cost;
 use crate::session::{Session, setup};
@@ -141,8 +141,8 @@ impl Comparison {
         });
         let runs = runs.collect();
         Ok(Comparison {
-            question: said(&scenario, true),
-            about: said(&scenario, false),
+            question: said(&scenario, AnnotationKind::Title),
+            about: said(&scenario, AnnotationKind::Note),
             seed: seed.last().unwrap_or(1),
             watched,
             moves: script.moves,
@@ -190,14 +190,10 @@ pub fn with_seed(text: &str, seed: u32) -> Result<String, Vec<Diagnostic>> {
 }
 
 /// The first title, or the first note, of the set-up.
-fn said(scenario: &Scenario, is_title: bool) -> String {
+fn said(scenario: &Scenario, kind: AnnotationKind) -> String {
     let set_up = &scenario.lines[..column::end_of_set_up(scenario)];
-    let said = set_up.iter().find_map(|line| match &line.statement {
-        Some(Statement::Title(text)) if is_title => Some(text.clone()),
-        Some(Statement::Note(text)) if !is_title => Some(text.clone()),
-        _ => None,
-    });
-    said.unwrap_or_default()
+    let said = set_up.iter().find_map(|line| line.statement.as_ref()?.annotation(kind));
+    said.unwrap_or_default().to_string()
 }
 
 /// The moves and notes of all columns, with their times.
@@ -230,8 +226,10 @@ fn play(scenario: &Scenario, opened: &mut [(Column, Session)]) -> Result<Script,
         }
         check_clocks(line, opened)?;
         match statement {
-            Statement::Note(text) => script.captions.push((now, text.clone())),
-            Statement::Title(_) | Statement::Check(..) => {}
+            Statement::Annotation(AnnotationKind::Note, text) => {
+                script.captions.push((now, text.clone()))
+            }
+            Statement::Annotation(..) | Statement::Check(..) => {}
             Statement::Run(_) | Statement::RunUntil { .. } => {}
             Statement::Step(_) | Statement::Settle | Statement::In { .. } => {}
             _ => script.moves.push(Move { at: now, statement: statement.clone() }),

@@ -20,6 +20,7 @@ mod markdown;
 pub mod player;
 pub mod progress;
 pub mod prose;
+pub mod solution;
 
 use crate::scenario::parse::parse;
 use prose::{Prose, Text};
@@ -29,7 +30,7 @@ use serde::{Deserialize, Serialize};
 pub const FORMAT: u8 = 1;
 
 /// The version of the data that it becomes.
-const COMPILED: u8 = 3;
+const COMPILED: u8 = 4;
 
 /// The first bytes of compiled lessons; the version follows.
 const MARK: &[u8] = b"quorarium";
@@ -41,6 +42,12 @@ pub struct Lesson {
     pub id: String,
     /// Its title.
     pub title: String,
+    /// Its language, as a tag such as `de`.
+    pub lang: String,
+    /// The languages in which a translation lies beside it.
+    pub translations: Vec<String>,
+    /// Its place in its course, if it has one.
+    pub place: Option<Place>,
     /// The papers and sections that it teaches.
     pub papers: Vec<String>,
     /// The minutes that it takes.
@@ -54,6 +61,17 @@ pub struct Lesson {
     pub parts: Vec<Part>,
     /// The earlier lessons that the last parts ask about, by id.
     pub recalls: Vec<String>,
+}
+
+/// The place of a lesson in its course.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Place {
+    /// Its number, from 1.
+    pub number: usize,
+    /// The number of lessons.
+    pub of: usize,
+    /// The id and the title of the next one.
+    pub next: Option<(String, String)>,
 }
 
 /// A term, explained.
@@ -74,6 +92,13 @@ pub struct Part {
     pub blocks: Vec<Block>,
     /// What a later part explains, and this one therefore does not show.
     pub hides: Vec<Detail>,
+}
+
+impl Part {
+    /// The number of its goals.
+    pub fn goals(&self) -> usize {
+        self.blocks.iter().filter(|block| matches!(block, Block::Do(_))).count()
+    }
 }
 
 /// Something around the nodes and their messages that stays hidden until a part explains it.
@@ -198,6 +223,8 @@ pub struct Do {
     pub delivers: bool,
     /// Buttons, each with its words and its statements.
     pub buttons: Vec<(String, String)>,
+    /// The beginnings of the statements that a solution may have, such as `crash`; empty for the usual ones.
+    pub allows: Vec<String>,
     /// A line whose values follow the cluster; it may be empty.
     pub reading: Text,
 }
@@ -251,6 +278,16 @@ impl Lesson {
     /// The meaning of a glossary term of it.
     pub fn term(&self, name: &str) -> Option<&str> {
         self.terms.iter().find(|term| term.name == name).map(|term| &*term.says)
+    }
+
+    /// The name of its compiled file, in a language if it is a translation.
+    pub fn file_name(id: &str, translation: Option<&str>) -> String {
+        format!("{id}{}.lesson", translation.map(|lang| format!(".{lang}")).unwrap_or_default())
+    }
+
+    /// The number of its goals.
+    pub fn goals(&self) -> usize {
+        self.parts.iter().map(Part::goals).sum()
     }
 
     /// The number of its own parts.

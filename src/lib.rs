@@ -45,6 +45,7 @@
 //! | [`compare`] | one script run by several protocols, on one clock |
 //! | [`experiment`] | one scenario run for many values and seeds: what is measured, the closed form, the plot |
 //! | [`lesson`] | guided lessons: the format, the player, and the proof that a lesson holds |
+//! | [`language`] | other languages: the tables of `languages/`, and how a finished sentence finds its row |
 //! | [`render`] | a scene as keyed shapes, shapes as SVG text, and a still of both with its words |
 //! | `web` | the page: what it decides, compiled natively too, and how it is drawn (Yew, wasm only) |
 //! | `cli` | the native command line `quorarium` |
@@ -82,6 +83,7 @@ pub mod api;
 pub mod catalog;
 pub mod compare;
 pub mod experiment;
+pub mod language;
 pub mod lesson;
 pub mod presets;
 pub mod render;
@@ -92,3 +94,9 @@ pub mod session;
 pub mod web;
 
 pub use quorarium_engine::{fleet, machine, protocol, protocols, sim};
+
+/// The folder that the page is published in, with a `/` at its end: `QUORARIUM_URL` when this was built.
+pub const PUBLIC_URL: Option<&str> = match option_env!("QUORARIUM_URL") {
+    Some(url) if !url.is_empty() => Some(url),
+    _ => None,
+};

@@ -4,7 +4,7 @@
 //! be a twenty-fifth of its download.
 
 use crate::scenario::parse::parse_statement;
-use crate::scenario::statement::Statement;
+use crate::scenario::statement::AnnotationKind;
 
 /// A scenario with a name, as links and the page's list of presets open it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,22 +76,16 @@ pub fn of(protocol: &str) -> impl Iterator<Item = &'static Preset> {
 impl Preset {
     /// A few words on what happens in it: its `title`.
     pub fn title(&self) -> String {
-        self.first(|statement| match statement {
-            Statement::Title(text) => Some(text),
-            _ => None,
-        })
+        self.first(AnnotationKind::Title)
     }
 
     /// A sentence or two on what it shows: its first `note`.
     pub fn about(&self) -> String {
-        self.first(|statement| match statement {
-            Statement::Note(text) => Some(text),
-            _ => None,
-        })
+        self.first(AnnotationKind::Note)
     }
 
-    fn first(&self, wanted: fn(Statement) -> Option<String>) -> String {
-        let statements = self.text.lines().filter_map(|line| parse_statement(line).ok());
-        statements.filter_map(wanted).next().unwrap_or_default()
+    fn first(&self, kind: AnnotationKind) -> String {
+        let mut statements = self.text.lines().filter_map(|line| parse_statement(line).ok());
+        statements.find_map(|it| it.annotation(kind).map(str::to_string)).unwrap_or_default()
     }
 }

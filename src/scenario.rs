@@ -26,6 +26,9 @@
 //!
 //! `switch "main" at 50` goes to a step of a branch where `switch "main"` goes to its end. The branch may be the
 //! current one, so this is also how a scenario ends in the past.
+//! A move may say `leader` for a node. `aside` and `lesson` take the rest of their line, as `note` does.
+//! `docs/scenarios.md` is the reference, printed from the table of `grammar`.
+//!
 //! A comparison has no `cluster` line: `compare raft 5` and `compare multi-paxos 5 with stable-leader=off` are its
 //! columns, each with options of its own, and `watch z=3` is the command that it follows ([`crate::compare`]). A line
 //! for the columns of one protocol alone begins with `in`: `in zab elect A with A B C`.

@@ -38,7 +38,9 @@ use crate::scenario::phrase::{CheckVerb, LocalOption};
 use crate::scenario::statement::Statement;
 use crate::sim::action::Action;
 use crate::sim::event::Event;
-use crate::sim::history::{Branch, Comparison, History, Record};
+use crate::sim::history::{
+    Annotation, AnnotationKind, Branch, Comparison, History, HistoryPoint, Record,
+};
 use crate::sim::linearize::CallRecord;
 use crate::sim::linearize::Verdict;
 use crate::sim::trace::TraceLine;
@@ -47,6 +49,7 @@ use bookmark::BranchPoint;
 use budget::Budget;
 use command_outcome::CommandOutcome;
 use cost::Cost;
+pub use export::Written;
 use facts::Context;
 use scene::{BranchSummary, Scene};
 use space_time::SpaceTime;
@@ -122,11 +125,22 @@ impl Session {
         self.context.world()
     }
 
-    /// The last title or note so far; if there is none, the last one of the set-up.
-    fn remarked(&self, is_title: bool) -> Option<&str> {
-        let word = if is_title { "title " } else { "note " };
-        let in_set_up = self.set_up.lines().rev().find_map(|line| line.strip_prefix(word));
-        self.context.history.last_annotation(is_title).or(in_set_up)
+    /// The last annotation of a kind so far.
+    fn annotation(&self, kind: AnnotationKind) -> Option<&str> {
+        let here = HistoryPoint::of(self.world());
+        let all = self.annotations().into_iter();
+        all.rev().find(|(at, known, _)| *at <= here && *known == kind).map(|(.., text)| text)
+    }
+
+    /// The annotations of the current branch in order, those of the set-up first.
+    pub fn annotations(&self) -> Vec<(HistoryPoint, AnnotationKind, &str)> {
+        let start = self.context.history.branches()[0].begins();
+        let in_set_up = self.set_up.lines().filter_map(|line| {
+            let (word, text) = line.split_once(' ')?;
+            Some((start, AnnotationKind::ALL.into_iter().find(|it| it.word() == word)?, text))
+        });
+        let later = self.context.history.annotations().into_iter();
+        in_set_up.chain(later.map(|it| (it.at, it.kind, it.text.as_str()))).collect()
     }
 }
 
@@ -363,11 +377,11 @@ impl Session {
     }
     /// The title at the present step: the last `title` at or before it.
     pub fn heading(&self) -> Option<&str> {
-        self.remarked(true)
+        self.annotation(AnnotationKind::Title)
     }
     /// The caption at the present step: the last `note` at or before it.
     pub fn caption(&self) -> Option<&str> {
-        self.remarked(false)
+        self.annotation(AnnotationKind::Note)
     }
     /// A number that two sessions share only if their present states are the same.
     pub fn fingerprint(&self) -> u64 {
@@ -386,7 +400,27 @@ impl Session {
     pub fn to_scenario(&self) -> String {
         export::scenario(&self.context.history, &self.set_up)
     }
-    /// The same as a block of a lesson.
+    /// The same with an annotation at a point of it; none if the present state is before that point.
+    pub fn to_annotated_scenario(&self, annotation: &Annotation) -> Option<String> {
+        export::annotated(&self.context.history, &self.set_up, annotation)
+    }
+
+    /// Notes that the history as it stands has come from this text.
+    pub fn written_as(&self, text: &str) -> Written {
+        Written::new(&self.context.history, text)
+    }
+
+    /// True if nothing was added since.
+    pub fn is_all_in(&self, written: &Written) -> bool {
+        written.is_all(&self.context.history)
+    }
+
+    /// That text with what was added since; none if a branch of it was deleted or renamed.
+    pub fn continued(&self, written: &Written) -> Option<String> {
+        export::continued(&self.context.history, written)
+    }
+
+    /// The history up to the present state as a block of a lesson.
     pub fn to_block(&self) -> String {
         format!("```scenario\n{}```\n", self.to_scenario())
     }

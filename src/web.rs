@@ -19,6 +19,8 @@ pub mod lesson_source;
 pub mod link;
 pub mod pace;
 pub mod present;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod reference;
 pub mod route;
 pub mod studio;
 
@@ -40,6 +42,8 @@ mod fleet;
 mod home;
 #[cfg(target_arch = "wasm32")]
 mod lab_host;
+#[cfg(target_arch = "wasm32")]
+mod language;
 #[cfg(target_arch = "wasm32")]
 mod learn;
 #[cfg(target_arch = "wasm32")]
@@ -75,6 +79,7 @@ pub fn start() {
     browser::follow_theme();
     match browser::element("app") {
         Some(host) => yew::platform::spawn_local(async {
+            language::speak(&language::chosen().unwrap_or_default()).await;
             // If it does not come, the page asks again and says so.
             let _ = app::fetch(&route::Route::parse(&location::fragment())).await;
             yew::Renderer::<app::App>::with_root(host).render();

@@ -65,6 +65,13 @@ export interface Incident {
   says: string;
 }
 
+/** The embed has no use for a key, and has given the keyboard back: Escape, or a step beyond an end of its story. */
+export interface Key {
+  type: 'key';
+  /** The key, as `KeyboardEvent.key` names it. */
+  key: string;
+}
+
 /** A checkpoint of a lesson was passed. */
 export interface Checkpoint {
   type: 'checkpoint';
@@ -114,6 +121,8 @@ export interface QuorariumEvents {
   'quorarium:event': CustomEvent<Incident>;
   /** A checkpoint of a lesson was passed. */
   'quorarium:checkpoint': CustomEvent<Checkpoint>;
+  /** The keyboard is the page's again. */
+  'quorarium:key': CustomEvent<Key>;
   /** Something is wrong; errors of calls reject their promises instead. */
   'quorarium:error': CustomEvent<Failure>;
 }
@@ -216,7 +225,7 @@ export interface Resize {
 
 /** What an embed says to its host. */
 export type Message = Envelope & { id?: string | number } & (
-  Ready | Resize | Step | Incident | Checkpoint | State | Failure
+  Ready | Resize | Step | Incident | Checkpoint | Key | State | Failure
 );
 
 declare global {

@@ -17,12 +17,13 @@
   // outline is never drawn: its colour is that of the host's text, in red, green and blue however the host wrote it.
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(`
-    :host { display: block }
+    :host { display: block; margin-block: 1em }
     :host([hidden]), .live slot, .lost iframe { display: none }
     div { display: grid; outline-color: color-mix(in srgb, currentColor, currentColor) }
     slot, iframe { display: block; grid-area: 1/1; width: 100%; border: 0 }
     iframe { visibility: hidden }
     .live iframe { visibility: visible }
+    @media print { .still slot { display: block } :is(.still, div:not(.live)) iframe { display: none } }
   `);
 
   let count = 0;
@@ -136,7 +137,7 @@
       for (const key in said) {
         if (said[key] !== null) what += `${what.includes('?') ? '&' : '?'}${key}=${encodeURIComponent(said[key])}`;
       }
-      this.#frame.src = `${this.#home}#/embed/${what}`;
+      this.#frame.src = `${this.#home}${this.lang && `?lang=${this.lang}`}#/embed/${what}`;
       this.#timer = setTimeout(() => {
         const message = `No embed answered from ${this.#home} for ${PATIENCE} s.`;
         this.#box.className = 'lost';
@@ -202,6 +203,7 @@
         this.#grown = 0;
         // An embed that cannot show what it is asked for is there too, and says so.
         if (type === 'ready' || type === 'error') this.#wake(message.title);
+        if (type === 'key') this.#frame.blur();
         this.#emit(message);
       }
     }
@@ -210,7 +212,8 @@
       if (title) this.#entitle(title);
       clearTimeout(this.#timer);
       this.#isReady = true;
-      this.#box.className = 'live';
+      // On paper a still is better than a frame, which may be cut or not loaded.
+      this.#box.className = this.querySelector('img') ? 'live still' : 'live';
       this.#queue.splice(0).forEach(message => this.#send(message));
     }
 

@@ -1,6 +1,8 @@
 //! The table of rules in `docs/rules.md` is written from the rules themselves, and so is what is said of differing sources.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod generated;
+
 use quorarium::catalog;
 use quorarium::protocol::rule::Switch;
 use std::fmt::Write;
@@ -59,14 +61,7 @@ fn table() -> String {
 
 #[test]
 fn the_table_of_rules_is_up_to_date() {
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        std::fs::write(FILE, table()).unwrap();
-    }
-    let written = std::fs::read_to_string(FILE).unwrap_or_default();
-    assert!(
-        written == table(),
-        "{FILE} is out of date: run UPDATE_GOLDEN=1 cargo test --test rule_table"
-    );
+    generated::check(FILE, &table());
 }
 
 #[test]

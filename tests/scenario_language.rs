@@ -13,7 +13,7 @@ use quorarium::scenario::condition::{Condition, Expr, Literal, Operator, Path, P
 use quorarium::scenario::evaluate::Facts;
 use quorarium::scenario::parse::{parse, parse_statement};
 use quorarium::scenario::phrase::*;
-use quorarium::scenario::statement::{Line, Scenario, Statement};
+use quorarium::scenario::statement::{AnnotationKind, Line, Scenario, Statement};
 use quorarium::scenario::word::{Mode, Switch, Word, check_name};
 
 /// Every form of every statement, in canonical text.
@@ -757,7 +757,7 @@ fn cluster() -> impl Strategy<Value = ClusterSpec> {
 
 /// Titles and notes take their line as it is.
 fn is_free(statement: &Statement) -> bool {
-    matches!(statement, Statement::Title(_) | Statement::Note(_))
+    matches!(statement, Statement::Annotation(..))
 }
 
 fn free_text() -> impl Strategy<Value = String> {
@@ -775,8 +775,8 @@ fn settings() -> impl Strategy<Value = Statement> {
         select(Mode::ALL).prop_map(Statement::Timers),
         select(Mode::ALL).prop_map(Statement::Network),
         (select(Switch::ALL), plain()).prop_map(|(switch, rule)| Statement::Rule(switch, rule)),
-        free_text().prop_map(Statement::Title),
-        free_text().prop_map(Statement::Note),
+        (proptest::sample::select(&AnnotationKind::ALL), free_text())
+            .prop_map(|(kind, text)| Statement::Annotation(kind, text)),
     ]
 }
 
@@ -824,7 +824,7 @@ fn moves() -> impl Strategy<Value = Statement> {
 }
 
 fn line(statement: Option<Statement>, comment: Option<String>) -> Line {
-    let takes_all = matches!(statement, Some(Statement::Title(_) | Statement::Note(_)));
+    let takes_all = matches!(statement, Some(Statement::Annotation(..)));
     Line { number: 0, statement, comment: comment.filter(|_| !takes_all) }
 }
 

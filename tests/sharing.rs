@@ -183,3 +183,54 @@ fn an_address_is_asked_for_when_something_changed() {
     does(&mut lab, &["play"]);
     assert!(!lab.update_moment(), "not while it plays");
 }
+
+fn saved(lab: &mut LabState) -> (String, String) {
+    let BrowserEffect::Save(name, text) = lab.run_task("save") else { panic!("nothing is saved") };
+    (name, text)
+}
+
+#[test]
+fn a_file_opens_at_its_beginning_and_keeps_its_name_and_its_words() {
+    let story = include_str!("browser/story.scenario");
+    let mut lab = lab();
+    open(&mut lab, &ScenarioText::File("monday.scenario".into(), story.into()));
+    assert_eq!(lab.run.step(), 0);
+    does(&mut lab, &["seek 20"]);
+    assert_eq!(saved(&mut lab), ("monday.scenario".into(), story.into()));
+
+    // What is added follows the author's last line, be it at the end or on a branch.
+    does(&mut lab, &["end", "do crash leader"]);
+    assert_eq!(saved(&mut lab).1, format!("{story}\ncrash C\n"));
+    does(&mut lab, &["seek 20", "do crash B", "do set loss 5%", "do settle", "back"]);
+    let (_, text) = saved(&mut lab);
+    assert!(text.starts_with(story));
+    let again = open::open_scenario(&text).unwrap();
+    assert_eq!(again.problems, []);
+    assert_eq!(again.session.to_whole_scenario(), lab.run.session().to_whole_scenario());
+}
+
+#[test]
+fn leader_in_a_move_is_whoever_leads_then() {
+    let mut lab = lab();
+    lab.apply(UiAction::Statement("isolate leader".into()));
+    assert!(lab.refusal.starts_with("no node leads"), "{}", lab.refusal);
+    does(
+        &mut lab,
+        &[
+            "do timeout B",
+            "do settle",
+            "do heartbeat leader",
+            "do drop leader->C",
+            "do cut leader-A",
+            "do partition leader C | D",
+        ],
+    );
+    let text = lab.run.session().to_scenario();
+    assert!(
+        text.contains("timeout B heartbeat\n")
+            && text.contains("cut A-B\n")
+            && !text.contains("leader"),
+        "{text}"
+    );
+    assert!(open::open_scenario("cluster raft A leader").is_err());
+}

@@ -17,7 +17,7 @@ const FLOORS: &[&[&str]] = &[
     &["sim"],
     &["fleet"],
     &["scenario", "presets.rs"],
-    &["services"],
+    &["services", "language"],
     &["catalog.rs"],
     &["session"],
     &["render"],

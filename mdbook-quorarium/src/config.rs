@@ -25,7 +25,8 @@ impl Config {
     /// Reads the table.
     pub fn read(context: &PreprocessorContext) -> Result<Config> {
         let table: Option<Map<String, Value>> = context.config.get("preprocessor.quorarium")?;
-        let mut config = Config { page: None, defaults: Settings::default() };
+        let page = quorarium::PUBLIC_URL.map(|url| Page(url.to_string()));
+        let mut config = Config { page, defaults: Settings::default() };
         for (name, value) in table.unwrap_or_default() {
             let text = match &value {
                 Value::String(text) => text.clone(),

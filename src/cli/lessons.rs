@@ -1,7 +1,12 @@
 //! `quorarium check`, `compile` and `new-lesson`: for those who write lessons.
 
+use super::languages;
+use quorarium::lesson::Lesson;
 use quorarium::lesson::check::{Answer, CheckReport, Guesses, check};
 use quorarium::lesson::collection::{Collection, File, assemble};
+use quorarium::lesson::compile::Source;
+use quorarium::lesson::course::Outline;
+use std::collections::BTreeSet;
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
@@ -11,7 +16,7 @@ use std::time::Duration;
 /// The arguments of `check`.
 #[derive(clap::Args)]
 pub struct Check {
-    /// Lessons, or folders of them. A folder with a `course.toml` is a course.
+    /// Lessons, tables of languages, or folders of them. A folder with a `course.toml` is a course.
     #[arg(required = true)]
     paths: Vec<PathBuf>,
     /// Prints every question with the answer that the state gives, to be read: the author may have meant another one.
@@ -67,7 +72,17 @@ pub fn run_check(arguments: &Check) -> u8 {
 }
 
 fn prove(arguments: &Check) -> u8 {
-    let Some(assembled) = read(&arguments.paths) else { return 2 };
+    let (with_tables, lessons): (Vec<PathBuf>, Vec<PathBuf>) =
+        arguments.paths.iter().cloned().partition(|path| !languages::tables(path).is_empty());
+    let tables = with_tables.iter().flat_map(|path| languages::tables(path));
+    let code = tables
+        .map(|table| super::print(languages::check(&table).map_err(|wrong| (1, wrong))))
+        .max();
+    code.unwrap_or(0).max(if lessons.is_empty() { 0 } else { prove_lessons(&lessons, arguments) })
+}
+
+fn prove_lessons(paths: &[PathBuf], arguments: &Check) -> u8 {
+    let Some(assembled) = read(paths) else { return 2 };
     let mut total = CheckReport::default();
     let mut failed = complain(&assembled);
     for (path, source) in assembled.all() {
@@ -78,6 +93,10 @@ fn prove(arguments: &Check) -> u8 {
                     for Answer { ask, right, .. } in &proof.answers {
                         println!("  {ask}\n    {right}");
                     }
+                }
+                // A translation asks the same once more.
+                if assembled.translations.iter().any(|(known, _)| known == path) {
+                    continue;
                 }
                 total.parts += proof.parts;
                 total.answers.extend(proof.answers);
@@ -99,6 +118,10 @@ fn prove(arguments: &Check) -> u8 {
         total.answers.len(),
         total.goals
     );
+    for (path, _) in &assembled.translations {
+        println!("{path}: holds, as its original does");
+    }
+    untranslated(&assembled);
     // Of a few questions the figures say nothing.
     if total.answers.len() >= MANY {
         let Guesses { first, shortest, longest, any } = Guesses::over(&total.answers);
@@ -110,6 +133,18 @@ fn prove(arguments: &Check) -> u8 {
     0
 }
 
+/// Lists for each language that some lesson has the lessons that lack it.
+fn untranslated(assembled: &Collection) {
+    let all = || assembled.lessons.iter().map(|(_, source)| &source.lesson);
+    for lang in all().flat_map(|lesson| &lesson.translations).collect::<BTreeSet<_>>() {
+        let lacking: Vec<&str> =
+            all().filter(|it| !it.translations.contains(lang)).map(|it| &*it.id).collect();
+        if !lacking.is_empty() {
+            println!("not translated into {lang}: {}", lacking.join(", "));
+        }
+    }
+}
+
 /// Writes the files that the page fetches. Lessons are not played here: `check` does that.
 pub fn run_compile(arguments: &Compile) -> u8 {
     let Some(assembled) = read(&arguments.paths) else { return 2 };
@@ -117,9 +152,16 @@ pub fn run_compile(arguments: &Compile) -> u8 {
         return 1;
     }
     let written = fs::create_dir_all(&arguments.out).and_then(|()| {
-        assembled.all().try_for_each(|(_, source)| {
-            let file = arguments.out.join(format!("{}.lesson", source.lesson.id));
-            fs::write(file, source.lesson.to_bytes())
+        if let Some(outline) = &assembled.outline {
+            fs::write(
+                arguments.out.join(Outline::FILE),
+                postcard::to_allocvec(outline).unwrap_or_default(),
+            )?;
+        }
+        assembled.all().try_for_each(|(path, Source { lesson, .. })| {
+            let is_translation = assembled.translations.iter().any(|(known, _)| known == path);
+            let name = Lesson::file_name(&lesson.id, is_translation.then_some(&lesson.lang));
+            fs::write(arguments.out.join(name), lesson.to_bytes())
         })
     });
     match written {
@@ -164,7 +206,7 @@ pub fn run_new(arguments: &New) -> u8 {
 }
 
 /// Prints the errors in the files; true if there are any.
-fn complain(assembled: &Collection) -> bool {
+pub fn complain(assembled: &Collection) -> bool {
     for (path, error) in &assembled.wrong {
         eprintln!("{path}:{}: {}", error.line, error.message);
     }
@@ -173,7 +215,7 @@ fn complain(assembled: &Collection) -> bool {
 
 /// Reads lessons. Those of a course are read as a whole, so that their links and terms are known; only the errors of
 /// those that were asked for are listed.
-fn read(paths: &[PathBuf]) -> Option<Collection> {
+pub fn read(paths: &[PathBuf]) -> Option<Collection> {
     let mut wanted = Vec::new();
     let mut all = Vec::new();
     for path in paths {
@@ -205,6 +247,7 @@ fn read(paths: &[PathBuf]) -> Option<Collection> {
     }
     let mut assembled = assemble(&files);
     assembled.lessons.retain(|(path, _)| wanted.contains(path));
+    assembled.translations.retain(|(path, _)| wanted.contains(path));
     assembled.recall.take_if(|(path, _)| !wanted.contains(path));
     assembled.wrong.retain(|(path, _)| wanted.contains(path) || path.ends_with(".toml"));
     if wanted.iter().all(|path| !path.ends_with(".md")) {

@@ -4,6 +4,7 @@ use super::{Experiment, Measure, Parameter, Setting, formula, millis, rounded};
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::parse_statement;
 use crate::scenario::phrase::{LinkEnd, LocalOption, Members};
+use crate::scenario::statement::AnnotationKind;
 use crate::scenario::statement::{Line, Scenario, Statement};
 use crate::scenario::word::Word;
 use crate::session::{Session, setup::after_setup};
@@ -34,7 +35,7 @@ impl Experiment {
         let scenario = self.scenario_at(point, self.seed_of(number)).unwrap_or_default();
         let mut run =
             Run { session: Session::open(&scenario)?, from: 0, value: Ok(0.0), formula: None };
-        run.session.perform(&Statement::Title(self.name_of(number)))?;
+        run.session.perform(&Statement::Annotation(AnnotationKind::Title, self.name_of(number)))?;
         run.session.limit(Some(STEPS_MAX));
         run.value = match self.carry_out(&mut run, point, &scenario) {
             Ok(value) => Ok(rounded(value)),

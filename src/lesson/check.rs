@@ -4,6 +4,7 @@ use super::Block;
 use super::compile::Source;
 use super::player::{Goal, Outcome, Pending, PlayError, Player, Question, ShownBlock, Simulation};
 use super::prose::{LinkTarget, Text, plain, resolve_target, targets};
+use super::solution::Solution;
 use crate::experiment::Experiment;
 use crate::experiment::measurement::Measurement;
 use crate::scenario::diagnostic::Diagnostic;
@@ -76,7 +77,7 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
     // What it asks about earlier lessons has a file of its own.
     for (at, part) in lesson.parts.iter().enumerate().take(source.lines.len()) {
         proof.parts += 1;
-        proof.goals += part.blocks.iter().filter(|it| matches!(it, Block::Do(_))).count();
+        proof.goals += part.goals();
         for (block, it) in part.blocks.iter().enumerate() {
             if let Block::Experiment(text) = it
                 && let Err(error) = measure(text)
@@ -90,6 +91,7 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
             Err(error) => wrong.push(error),
             Ok((mut player, mut session)) => {
                 let error = play(&mut player, &mut *session, &mut wrong);
+                let error = error.or_else(|| uncounted(&player, &*session));
                 proof.answers.extend(player.seen().iter().filter_map(answer));
                 wrong.extend(player.wrong().iter().cloned());
                 wrong.extend(error);
@@ -103,6 +105,20 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
     complaints.sort();
     complaints.dedup();
     Err(complaints)
+}
+
+/// The error of a part whose own solution would not count if a student handed it in.
+fn uncounted(player: &Player, session: &dyn Simulation) -> Option<PlayError> {
+    let (block, _) = player.goals().next()?;
+    let solution = Solution::read(&player.solution(session).unwrap_or_default());
+    let why = match solution.and_then(|it| it.grade_any(player.lesson().clone())) {
+        Ok(reached) if !reached.contains(&false) => return None,
+        Ok(_) => "made again, it does not reach every goal".to_string(),
+        Err(error) => error.message,
+    };
+    let error =
+        Diagnostic::at(0, format!("the solution would not count if it were handed in: {why}"));
+    Some(PlayError { part: player.part(), block: Some(block), error })
 }
 
 /// Checks that every run of an experiment gives something, and that each mean is within 2 % of its curve.

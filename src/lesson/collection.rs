@@ -1,8 +1,9 @@
 //! Lessons of a folder put together, with their links to each other and the terms that they explain to each other.
 
 use super::compile::{Source, read};
+use super::course::{Listed, Outline};
 use super::prose::LinkTarget;
-use super::{Block, Detail, GlossaryTerm, Lesson, Part};
+use super::{Block, Detail, GlossaryTerm, Lesson, Part, Place};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::did_you_mean;
 use serde::Deserialize;
@@ -28,6 +29,10 @@ impl File {
 pub struct Collection {
     /// Each lesson with the path of its file.
     pub lessons: Vec<(String, Source)>,
+    /// Their translations, likewise.
+    pub translations: Vec<(String, Source)>,
+    /// The list of them, if they are a course.
+    pub outline: Option<Outline>,
     /// Questions about them, a part each, with the path of their file.
     pub recall: Option<(String, Source)>,
     /// Every term that a lesson explains, by name.
@@ -39,6 +44,7 @@ pub struct Collection {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct CourseText {
+    title: Option<String>,
     #[serde(default)]
     part: Vec<PartText>,
 }
@@ -75,6 +81,7 @@ pub fn assemble(files: &[File]) -> Collection {
     if let Some(file) = files.iter().find(|file| file.name() == "course.toml") {
         made.check_course(file);
     }
+    made.join_translations();
     made.wrong.sort();
     made.wrong.dedup();
     made
@@ -84,6 +91,15 @@ impl Collection {
     fn add(&mut self, file: &File, source: Source) {
         let id = &source.lesson.id;
         let stem = file.name().trim_end_matches(".md");
+        if let Some((_, lang)) = stem.split_once('.') {
+            if source.lesson.lang != lang {
+                let message = format!(
+                    "the name of this file says that it is a translation: write `lang = \"{lang}\"`"
+                );
+                self.complain(&file.path, source.id_line, message);
+            }
+            return self.translations.push((file.path.clone(), source));
+        }
         let bare = stem.trim_start_matches(|c: char| c.is_ascii_digit()).trim_start_matches('-');
         if bare != id && stem != id {
             let message =
@@ -237,13 +253,13 @@ impl Collection {
 
     /// Everything that can be played.
     pub fn all(&self) -> impl Iterator<Item = &(String, Source)> {
-        self.lessons.iter().chain(&self.recall)
+        self.lessons.iter().chain(&self.translations).chain(&self.recall)
     }
 
     /// Checks that a course has a part for every folder that holds a lesson.
     fn check_course(&mut self, file: &File) {
-        let folders = match toml::from_str::<CourseText>(&file.text) {
-            Ok(course) => course.part,
+        let CourseText { title, part: folders } = match toml::from_str::<CourseText>(&file.text) {
+            Ok(course) => course,
             Err(error) => {
                 let before = error.span().map_or(0, |span| span.start);
                 let line = file.text.bytes().take(before).filter(|byte| *byte == b'\n').count();
@@ -255,14 +271,105 @@ impl Collection {
             .lessons
             .iter()
             .map(|(path, _)| path.clone())
-            .filter(|path| folders.iter().all(|part| part.folder != folder_of(path)))
+            .filter(|path| {
+                !folders.is_empty() && folders.iter().all(|part| part.folder != folder_of(path))
+            })
             .collect();
         for path in homeless {
             let folder = folder_of(&path);
             let message = format!("course.toml has no part with the folder \"{folder}\"");
             self.complain(&path, 1, message);
         }
+        self.number(title.unwrap_or_else(|| "Lessons".to_string()));
     }
+
+    /// Makes the list of a course, and tells each lesson its place.
+    fn number(&mut self, title: String) {
+        let listed = |(_, Source { lesson, about, .. }): &(String, Source)| Listed {
+            id: lesson.id.clone(),
+            title: lesson.title.clone(),
+            lang: lesson.lang.clone(),
+            about: about.clone(),
+            minutes: lesson.minutes,
+            parts: lesson.own_parts(),
+        };
+        let lessons: Vec<Listed> = self.lessons.iter().map(listed).collect();
+        for (number, (_, source)) in (1..).zip(&mut self.lessons) {
+            let next = lessons.get(number).map(|it| (it.id.clone(), it.title.clone()));
+            source.lesson.place = Some(Place { number, of: lessons.len(), next });
+        }
+        self.outline = Some(Outline { title, lessons });
+    }
+
+    /// A translation has the place of its original, and may differ from it in words alone: a solution counts in both.
+    fn join_translations(&mut self) {
+        for (path, Source { lesson, id_line, lines, .. }) in &mut self.translations {
+            let mut complain =
+                |line, message| self.wrong.push((path.clone(), Diagnostic::of_line(line, message)));
+            let Some((_, original)) =
+                self.lessons.iter_mut().find(|(_, it)| it.lesson.id == lesson.id)
+            else {
+                complain(
+                    *id_line,
+                    format!("there is no lesson \"{}\" that this translates", lesson.id),
+                );
+                continue;
+            };
+            let original = &mut original.lesson;
+            if lesson.parts.len() != original.own_parts() {
+                complain(*id_line, format!("the original has {} parts", original.own_parts()));
+            }
+            for ((part, model), lines) in lesson.parts.iter_mut().zip(&original.parts).zip(&*lines)
+            {
+                part.hides.clone_from(&model.hides);
+                if script(part) != script(model) {
+                    complain(
+                        lines.heading,
+                        format!(
+                            "the statements and conditions differ from those of \"{}\"",
+                            model.title
+                        ),
+                    );
+                }
+            }
+            let lacking: Vec<GlossaryTerm> = original
+                .terms
+                .iter()
+                .filter(|it| lesson.term(&it.name).is_none())
+                .cloned()
+                .collect();
+            lesson.terms.extend(lacking);
+            lesson.place.clone_from(&original.place);
+            original.translations.push(lesson.lang.clone());
+        }
+    }
+}
+
+/// All of a part that is not words.
+fn script(part: &Part) -> Vec<&str> {
+    let mut all = Vec::new();
+    for block in &part.blocks {
+        match block {
+            Block::Scenario(text) | Block::Compare(text) => all.push(&**text),
+            Block::Predict(predict) => {
+                // The order of the choices is drawn from the words of the question.
+                let mut holds: Vec<&str> = predict.choices.iter().map(|it| &*it.holds).collect();
+                holds.sort_unstable();
+                all.extend(holds.into_iter().chain([&*predict.until]));
+            }
+            Block::Do(goal) => {
+                let buttons = goal.buttons.iter().map(|(_, moves)| moves);
+                all.extend(
+                    buttons
+                        .chain(&goal.allows)
+                        .chain([&goal.check, &goal.lost, &goal.solution])
+                        .map(String::as_str),
+                );
+            }
+            _ => {}
+        }
+    }
+    all
 }
 
 /// The folder of a file.

@@ -4,8 +4,9 @@ mod blocks;
 mod lint;
 
 use super::markdown;
-use super::prose::LinkTarget;
+use super::prose::{LinkTarget, plain};
 use super::{Block, FORMAT, GlossaryTerm, Lesson, Part, has_cluster};
+use crate::language::{ENGLISH, is_tag};
 use crate::scenario::diagnostic::Diagnostic;
 use blocks::Reader;
 use serde::Deserialize;
@@ -19,6 +20,8 @@ use toml::Spanned;
 pub struct Source {
     /// The lesson; its terms are those that it explains itself.
     pub lesson: Lesson,
+    /// What stands before its first part, as plain words.
+    pub about: String,
     /// The lines of its parts and blocks.
     pub lines: Vec<PartLines>,
     /// The links to terms and lessons, with their lines.
@@ -53,6 +56,7 @@ struct FrontMatter {
     format: Spanned<u8>,
     id: Spanned<String>,
     title: Spanned<String>,
+    lang: Option<Spanned<String>>,
     #[serde(default)]
     papers: Vec<String>,
     minutes: u8,
@@ -67,6 +71,39 @@ struct FrontMatter {
     terms: BTreeMap<Spanned<String>, String>,
 }
 
+impl FrontMatter {
+    /// What is wrong in it, and where.
+    fn errors(&self) -> impl Iterator<Item = (Range<usize>, String)> {
+        let id = self.id.get_ref();
+        let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+        let lang = self.lang.as_ref().filter(|lang| !is_tag(lang.get_ref()));
+        [
+            (*self.format.get_ref() != FORMAT).then(|| {
+                (
+                    self.format.span(),
+                    format!("this is read as format {FORMAT}: write `format = {FORMAT}`"),
+                )
+            }),
+            (id.is_empty() || !id.chars().all(is_plain)).then(|| {
+                (
+                    self.id.span(),
+                    "an id is made of small letters, digits and -, such as raft-roles".into(),
+                )
+            }),
+            self.title
+                .get_ref()
+                .trim()
+                .is_empty()
+                .then(|| (self.title.span(), "a lesson needs its title".into())),
+            lang.map(|lang| {
+                (lang.span(), "lang is the tag of a language, such as de or pt-BR".into())
+            }),
+        ]
+        .into_iter()
+        .flatten()
+    }
+}
+
 fn nothing() -> Spanned<Vec<String>> {
     Spanned::new(0..0, Vec::new())
 }
@@ -77,23 +114,10 @@ pub fn read(text: &str) -> Result<Source, Vec<Diagnostic>> {
     let front_matter: FrontMatter = from_toml(front, 2).map_err(|wrong| vec![wrong])?;
     let line = |span: Range<usize>| 2 + lines(front, span.start);
     let id_line = line(front_matter.id.span());
-    let mut wrong = Vec::new();
-    if *front_matter.format.get_ref() != FORMAT {
-        let message = format!("this is read as format {FORMAT}: write `format = {FORMAT}`");
-        wrong.push(Diagnostic::of_line(line(front_matter.format.span()), message));
-    }
-    let is_name = |name: &str| {
-        !name.is_empty()
-            && name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-')
-    };
-    if !is_name(front_matter.id.get_ref()) {
-        let message = "an id is made of small letters, digits and -, such as raft-roles";
-        wrong.push(Diagnostic::of_line(id_line, message));
-    }
-    if front_matter.title.get_ref().trim().is_empty() {
-        wrong
-            .push(Diagnostic::of_line(line(front_matter.title.span()), "a lesson needs its title"));
-    }
+    let mut wrong: Vec<Diagnostic> = front_matter
+        .errors()
+        .map(|(span, message)| Diagnostic::of_line(line(span), message))
+        .collect();
     let mut refers: Vec<(u32, LinkTarget)> = front_matter
         .after
         .get_ref()
@@ -132,10 +156,19 @@ pub fn read(text: &str) -> Result<Source, Vec<Diagnostic>> {
         front_matter.terms.keys().map(|name| (line(name.span()), name.get_ref().clone()));
     Ok(Source {
         id_line,
+        about: about
+            .iter()
+            .flat_map(|(_, prose)| prose.texts())
+            .map(plain)
+            .collect::<Vec<_>>()
+            .join(" "),
         explained: explained.collect(),
         lesson: Lesson {
             id: front_matter.id.into_inner(),
             title: front_matter.title.into_inner(),
+            lang: front_matter.lang.map_or(ENGLISH.to_string(), Spanned::into_inner),
+            translations: Vec::new(),
+            place: None,
             papers: front_matter.papers,
             minutes: front_matter.minutes,
             after: front_matter.after.into_inner(),

@@ -1,5 +1,7 @@
 //! The course: its lessons in order, as lists show them, and the terms that they explain. It is compiled in.
 
+use serde::{Deserialize, Serialize};
+
 /// Lessons that belong together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CoursePart {
@@ -31,7 +33,33 @@ pub fn lessons() -> impl Iterator<Item = &'static Entry> {
     COURSE.iter().flat_map(|part| part.lessons)
 }
 
-/// The place of a lesson among all, from 0.
-pub fn place(id: &str) -> Option<usize> {
-    lessons().position(|entry| entry.id == id)
+/// A course of somebody else, as `quorarium compile` writes it beside its lessons.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Outline {
+    /// Its title.
+    pub title: String,
+    /// Its lessons, in order.
+    pub lessons: Vec<Listed>,
+}
+
+/// A lesson of such a course.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Listed {
+    /// Its name in links.
+    pub id: String,
+    /// Its title.
+    pub title: String,
+    /// Its language.
+    pub lang: String,
+    /// What it is about.
+    pub about: String,
+    /// The minutes that it takes.
+    pub minutes: u8,
+    /// The number of its parts.
+    pub parts: usize,
+}
+
+impl Outline {
+    /// The name of its file.
+    pub const FILE: &str = "course.list";
 }

@@ -161,6 +161,13 @@ impl Player {
         self.goals_from.as_ref().map(|from| from.at.step)
     }
 
+    /// What the reader has done since the goals were set, as a file to hand in. None once a solution was shown.
+    pub fn solution(&self, session: &dyn Simulation) -> Option<String> {
+        let from =
+            self.goals_from.as_ref().filter(|_| self.goals().all(|(_, it)| !it.was_shown))?;
+        session.solution(from, format!("{}/{}", self.lesson.id, self.part + 1))
+    }
+
     /// True if everything in the part was done: its questions answered and its goals reached.
     pub fn is_done(&self) -> bool {
         self.pending() == Pending::Nothing && self.seen.len() == self.blocks().len()

@@ -3,6 +3,7 @@
 use super::layout::{Layout, Rows, count, tenths};
 use super::ring::WIDE;
 use super::{Anchor, Form, Frame, Point, Shape};
+use crate::language::TRANSLATE;
 use crate::protocol::headline::Count;
 use crate::protocol::inspect::PhaseState;
 use crate::session::scene::Scene;
@@ -32,8 +33,10 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     let before = before.chain(of(PhaseState::Now).map(|it| line("phase now", it.name)));
     let before: Vec<Line> = before.collect();
     let number = format!("{} of {}", nodes.len(), counted.of);
-    let after = wrapped(&counted.enough, letters);
-    let after = after.iter().map(|words| line("enough", words));
+    let translated = TRANSLATE.get()(&counted.enough);
+    let class = if translated.is_some() { "enough translated" } else { "enough" };
+    let after = wrapped(translated.as_ref().unwrap_or(&counted.enough), letters);
+    let after = after.iter().map(|words| line(class, words));
     let after = after.chain(of(PhaseState::Ahead).map(|it| line("phase", it.name)));
     // The number stands at the middle of its bracket, as far as all lines stay in the picture.
     let middle = match (nodes.first(), nodes.last()) {

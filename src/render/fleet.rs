@@ -13,7 +13,7 @@ use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::capitalised;
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
-use crate::scenario::statement::Statement;
+use crate::scenario::statement::AnnotationKind;
 use crate::session::fleet::FleetSession;
 use std::borrow::Cow;
 use std::ops::Range;
@@ -186,16 +186,10 @@ impl<'a> Moment<'a> {
         self.remarks().take_while(move |it| it.at + Micros(seconds * SECOND.0) > self.at)
     }
 
-    /// The scenario's title, or with false its note, as of this instant.
-    pub fn caption(&self, is_title: bool) -> &str {
-        let said =
-            self.session.moves_until(self.at).rev().find_map(|(_, it)| match (it, is_title) {
-                (Statement::Title(text), true) | (Statement::Note(text), false) => {
-                    Some(text.as_str())
-                }
-                _ => None,
-            });
-        let word = if is_title { "title " } else { "note " };
+    /// The scenario's title or its note, as of this instant.
+    pub fn caption(&self, kind: AnnotationKind) -> &str {
+        let said = self.session.moves_until(self.at).rev().find_map(|(_, it)| it.annotation(kind));
+        let word = &format!("{} ", kind.word());
         said.or_else(|| self.session.set_up().lines().find_map(|line| line.strip_prefix(word)))
             .unwrap_or_default()
     }
@@ -222,7 +216,11 @@ impl<'a> Moment<'a> {
         {
             return (format!("{} is broken.", breach.invariant), breach.because.clone());
         }
-        let (headline, why) = self.trouble().or_else(|| self.work()).unwrap_or_else(|| self.calm());
+        let trouble = self.trouble();
+        if let (None, Some(claim)) = (&trouble, self.change()) {
+            return claim;
+        }
+        let (headline, why) = trouble.or_else(|| self.work()).unwrap_or_else(|| self.calm());
         // What has just happened says more than what lasts.
         (headline, self.lately(2).next().map_or(why, |it| it.says.clone()))
     }
@@ -290,7 +288,8 @@ impl<'a> Moment<'a> {
     }
 
     /// The claim while the placer works, or clients do.
-    fn work(&self) -> Option<(String, String)> {
+    /// A change of ranges that has just happened, with the remark on that very change.
+    fn change(&self) -> Option<(String, String)> {
         let headlines = [
             (&SPLIT_IN_LOG, "A range splits, and no data moves."),
             (&FREEZE_BEFORE_MERGE, "Two ranges become one."),
@@ -299,11 +298,12 @@ impl<'a> Moment<'a> {
             (&BALANCE_REPLICAS, "Replicas move to emptier stores."),
             (&BALANCE_LEADERS, "Leaders go to emptier stores."),
         ];
-        if let Some((_, says)) =
-            headlines.iter().find(|(rule, _)| self.lately(1).any(|it| it.rule == Some(rule)))
-        {
-            return Some((says.to_string(), String::new()));
-        }
+        headlines.iter().find_map(|(rule, says)| {
+            Some((says.to_string(), self.lately(1).find(|it| it.rule == Some(rule))?.says.clone()))
+        })
+    }
+
+    fn work(&self) -> Option<(String, String)> {
         let (store, share) = self.seen.tally.busiest()?;
         let (index, hottest) =
             self.seen.ranges.iter().enumerate().max_by_key(|(_, it)| it.requests)?;
@@ -333,7 +333,7 @@ impl<'a> Moment<'a> {
             }
             Some((store, _)) => {
                 let why = format!(
-                    "It holds {}, which fall behind with every write until it returns.",
+                    "Its disk has {}. Those that are not replaced fall behind with every write.",
                     counted(tally.replicas[store.index()], "replica")
                 );
                 return (
@@ -347,7 +347,7 @@ impl<'a> Moment<'a> {
         let fleet = self.session.fleet();
         let [packets, steps] =
             [fleet.last_second(|it| it.packets), fleet.last_second(|it| it.steps)].map(grouped);
-        match self.caption(false) {
+        match self.caption(AnnotationKind::Note) {
             "" if self.at == fleet.now() => {
                 (headline, format!("In the last second: {packets} packets, {steps} steps."))
             }

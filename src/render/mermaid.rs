@@ -152,3 +152,11 @@ fn escaped(words: &str) -> String {
     }
     text
 }
+
+/// The steps that a diagram has at most if nobody says where it begins: more cannot be read in a page.
+const RECENT: u64 = 30;
+
+/// The last steps up to the present one, as a fenced block of Markdown.
+pub fn block(session: &Session) -> String {
+    format!("```mermaid\n{}```\n", sequence(session, session.position().saturating_sub(RECENT) + 1))
+}

@@ -3,6 +3,7 @@
 use super::count::wrapped;
 use super::layout::Beside;
 use super::stage::{self, Seen, StageParams};
+use super::stylesheet::{Theme, stylesheet};
 use super::{Anchor, Form, Frame, Point, Shape, node, px, svg};
 use crate::protocol::inspect::Vocabulary;
 use crate::session::Session;
@@ -13,6 +14,9 @@ use std::ops::RangeInclusive;
 
 /// The usual width of a picture, in whole pixels.
 pub const WIDTH: u32 = 1_180;
+/// The width of a column of text in documentation.
+pub const COLUMN: u32 = 720;
+
 /// The widths that a picture may have.
 pub const WIDTHS: RangeInclusive<i64> = 320..=4_000;
 
@@ -75,6 +79,11 @@ pub fn picture(session: &Session, width: u32, style: &str) -> String {
     }));
     let label = stage::title(&scene, session.protocol_title());
     svg::styled(&shapes, frame(height), &label, &format!("{style}{STYLE}"))
+}
+
+/// The picture for somebody's page: as wide as a column of text, and light or dark as its surroundings are.
+pub fn figure(session: &Session) -> String {
+    picture(session, COLUMN, &stylesheet(Theme::Auto))
 }
 
 fn heading_and_place(session: &Session, scene: &Scene) -> String {

@@ -1,125 +1,55 @@
-//! The table of statements: for each first word, the statement's form and the reader for the rest of its line.
+//! The readers of statements. Their table is in `forms`.
 
 mod cluster;
+pub mod forms;
 
+use self::forms::{FORMS, Form};
 use super::command::{CommandText, texts};
 use super::condition::{Condition, end_of_condition};
 use super::number;
-use super::phrase::{
-    CheckVerb, ExperimentVerb, FleetVerb, GivenValue, Joins, Link, LinkEnd, LocalOption,
-    MessageVerb, NodeVerb, Selector,
-};
+use super::phrase::{CheckVerb, GivenValue, Joins, Link, LinkEnd, LocalOption, NodeVerb, Selector};
 use super::statement::{KUBECTL, RECIPE, Statement};
 use super::token::{Token, TokenKind, TokenReader};
-use super::word::{Mode, Switch, Word, check_name, did_you_mean};
+use super::word::{Mode, Switch, Word, check_node, did_you_mean};
 use crate::protocol::value::COUNTER_MAX;
 use crate::scenario::diagnostic::Diagnostic;
-
-/// One row: the form of a statement, its first word first, and the reader for the rest of its line.
-struct Form {
-    usage: &'static str,
-    read: fn(&mut TokenReader) -> Result<Statement, Diagnostic>,
-}
-
-const fn form(
-    usage: &'static str,
-    read: fn(&mut TokenReader) -> Result<Statement, Diagnostic>,
-) -> Form {
-    Form { usage, read }
-}
-
-/// The form of a statement for one protocol of a comparison; it holds another statement.
-const IN: &str = "in PROTOCOL STATEMENT";
-
-/// Every statement but those that differ in their verb alone, and `title` and `note`, which take their line as it is.
-#[rustfmt::skip]
-const FORMS: &[Form] = &[
-    form("cluster PROTOCOL 5, cluster PROTOCOL A B C or cluster PROTOCOL ROLE=2 ROLE=5", |words| {
-        Ok(Statement::Cluster(cluster::cluster(words)?))
-    }),
-    form("compare PROTOCOL 5 or compare PROTOCOL 5 with OPTION=VALUE", |words| {
-        Ok(Statement::Compare(cluster::column(words)?))
-    }),
-    form("watch COMMAND", |words| Ok(Statement::Watch(command(words)?))),
-    form(IN, |words| Err(words.wanted("a protocol"))),
-    form("kubernetes nodes=2 apis=1 controllers=1 schedulers=1", |words| Ok(Statement::Kubernetes(cluster::roles(words)?))),
-    form("seed 7", |words| Ok(Statement::Seed(number(words, "a seed", 0)?))),
-    form("set OPTION VALUE", set),
-    form("timers auto or timers manual", |words| Ok(Statement::Timers(mode(words)?))),
-    form("network auto or network manual", |words| Ok(Statement::Network(mode(words)?))),
-    form("rule off RULE-ID or rule on RULE-ID", rule),
-    form("given A VARIABLE=VALUE LIST=[VALUE VALUE]", given),
-    form("step or step 12", step),
-    form("run 100ms or run until CONDITION within 5s", run),
-    form("delay A->B KIND by 20ms", delay),
-    form("settle", |_| Ok(Statement::Settle)),
-    form("timeout A or timeout A TIMER", timeout),
-    form("cut A-B, cut A->B or cut A-B C->D", |words| Ok(Statement::Cut(links(words)?))),
-    form("heal, heal A-B, heal A->B or heal A-B C->D", |words| {
-        Ok(Statement::Heal(if words.is_empty() { Vec::new() } else { links(words)? }))
-    }),
-    form("partition A B | C D E", partition),
-    form("request COMMAND as CLIENT to NODE", request),
-    form("kubectl apply web replicas=2 to api1", kubectl),
-    form("recipe c1 lock /locks/resource_1 to A", recipe),
-    form("propose P1 VALUE n=4", propose),
-    form("retry CLIENT", |words| Ok(Statement::Retry(words.word("a client")?))),
-    form("elect A with A B C", elect),
-    form("add A, add A learner or add A voter", add),
-    form("reconfigure A B C", |words| Ok(Statement::Reconfigure(words.nodes()?))),
-    form("transfer to A", transfer),
-    form("branch \"NAME\" at 41", branch),
-    form("switch \"NAME\" or switch \"NAME\" at 41", switch),
-];
-
-impl Form {
-    fn word(&self) -> &'static str {
-        self.usage.split([' ', ',']).next().unwrap_or(self.usage)
-    }
-}
 
 /// The statement that these words are.
 pub(super) fn statement(tokens: &[Token]) -> Result<Statement, Diagnostic> {
     let Some(first) = tokens.first() else {
         return Err(Diagnostic::at(1, "a statement is missing"));
     };
-    let word = if first.kind == TokenKind::Bare { first.word.text.as_str() } else { "" };
-    let begin = |usage: String| {
-        let mut words = TokenReader::new(tokens, usage);
-        words.next();
-        words
-    };
-    let (words, statement) = if let Some(verb) = NodeVerb::of(word) {
-        let mut words = begin(format!("{verb} A"));
-        let node = words.node()?;
-        (words, Statement::Node(verb, node))
-    } else if let Some(verb) = MessageVerb::of(word) {
-        let mut words = begin(format!("{verb} A->B KIND all, {verb} #41 or {verb} all"));
-        let messages = selector(&mut words)?;
-        (words, Statement::Message(verb, messages))
-    } else if let Some(verb) = CheckVerb::of(word) {
-        let mut words = begin(format!("{verb} CONDITION"));
-        let condition = Condition::read(&mut words)?;
-        end_of_condition(&words)?;
-        (words, Statement::Check(verb, condition))
-    } else if let Some(verb) = ExperimentVerb::of(word) {
-        return Ok(Statement::Experiment(verb, begin(String::new()).rest()));
-    } else if let Some(verb) = FleetVerb::of(word)
-// `transfer to A` is for one group.
-&& (verb != FleetVerb::Transfer || tokens.get(2).is_some_and(|third| third.is("to")))
-    {
-        return Ok(Statement::Fleet(verb, begin(String::new()).rest()));
-    } else if let (true, [_, protocol, inner @ ..]) = (IN.starts_with(&format!("{word} ")), tokens)
-    {
+    if let ([_, protocol, inner @ ..], true) = (tokens, first.is("in")) {
         return within(&protocol.word, statement(inner)?);
-    } else {
-        let form = FORMS.iter().find(|form| form.word() == word).ok_or_else(|| unknown(first))?;
-        let mut words = begin(form.usage.to_string());
-        let statement = (form.read)(&mut words)?;
-        (words, statement)
-    };
+    }
+    // A fleet has a `transfer r7 to s3` beside the `transfer to A` of one group.
+    let is_of_range = first.is("transfer") && tokens.get(2).is_some_and(|third| third.is("to"));
+    let mut forms = forms().filter(|form| first.is(form.word()));
+    let form = forms.nth(usize::from(is_of_range)).ok_or_else(|| unknown(first))?;
+    let mut words = TokenReader::new(tokens, form.usage);
+    words.next();
+    let statement = (form.read)(&mut words)?;
     words.finish()?;
     Ok(statement)
+}
+
+fn forms() -> impl Iterator<Item = &'static Form> {
+    FORMS.iter().copied().flatten()
+}
+
+fn on_node(verb: NodeVerb, words: &mut TokenReader) -> Result<Statement, Diagnostic> {
+    Ok(Statement::Node(verb, words.node()?))
+}
+
+fn check(verb: CheckVerb, words: &mut TokenReader) -> Result<Statement, Diagnostic> {
+    let condition = Condition::read(words)?;
+    end_of_condition(words)?;
+    Ok(Statement::Check(verb, condition))
+}
+
+/// An annotation is read before its line is split into words, so one that comes here stands inside another statement.
+fn annotation(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
+    Err(words.rest().error("words for people need a line of their own"))
 }
 
 /// A statement for one protocol of a comparison.
@@ -135,17 +65,6 @@ fn within(protocol: &Word, statement: Statement) -> Result<Statement, Diagnostic
     }
 }
 
-/// The first word of every statement.
-fn first_words() -> impl Iterator<Item = &'static str> {
-    let node_verbs = NodeVerb::ALL.iter().map(|verb| verb.word());
-    let message_verbs = MessageVerb::ALL.iter().map(|verb| verb.word());
-    let check_verbs = CheckVerb::ALL.iter().map(|verb| verb.word());
-    let verbs = node_verbs.chain(message_verbs).chain(check_verbs);
-    let verbs = verbs.chain(ExperimentVerb::ALL.iter().map(|verb| verb.word()));
-    let verbs = verbs.chain(FleetVerb::ALL.iter().map(|verb| verb.word()));
-    FORMS.iter().map(Form::word).chain(verbs).chain(["title", "note"])
-}
-
 fn unknown(first: &Token) -> Diagnostic {
     let word = &first.word;
     if word.text.starts_with('#') {
@@ -153,7 +72,7 @@ fn unknown(first: &Token) -> Diagnostic {
             "\"{word}\" is a message's number: a comment needs a space after its #"
         ));
     }
-    let meant = did_you_mean(&word.text, first_words());
+    let meant = did_you_mean(&word.text, forms().map(Form::word));
     word.error(format!("unknown statement \"{word}\"{meant}"))
 }
 
@@ -177,7 +96,10 @@ pub(crate) fn local_option(
 ) -> Result<Option<LocalOption>, Diagnostic> {
     // The last word is the value, and no duration or range is a name.
     let is_name = |next: &Token| {
-        next.word.text.split(['-', '>', '*']).all(|it| it.is_empty() || check_name(it).is_ok())
+        next.word
+            .text
+            .split(['-', '>', '*'])
+            .all(|it| it.is_empty() || check_node(&it.into()).is_ok())
     };
     let is_local = words.left() > 1 && words.peek().is_some_and(is_name);
     Ok(Some(match option.text.as_str() {
@@ -319,7 +241,7 @@ fn end(word: Word) -> Result<LinkEnd, Diagnostic> {
     if word.text == "*" {
         return Ok(LinkEnd::Any);
     }
-    check_name(&word.text).map_err(|message| word.error(message))?;
+    check_node(&word)?;
     Ok(LinkEnd::Node(word))
 }
 

@@ -2,7 +2,7 @@
 
 use super::grammar;
 use super::phrase::MULTI_RAFT;
-use super::statement::{Line, Place, Scenario, Statement};
+use super::statement::{AnnotationKind, Line, Place, Scenario, Statement};
 use super::token;
 use crate::scenario::diagnostic::Diagnostic;
 
@@ -54,20 +54,18 @@ fn line(number: u32, text: &str) -> Result<Line, Diagnostic> {
     Ok(Line { number, statement, comment })
 }
 
-/// `title` and `note`, which take the rest of their line as it is, a `#` included.
+/// Annotations, which take the rest of their line as it is, a `#` included.
 fn free_words(text: &str) -> Result<Option<Statement>, Diagnostic> {
     let trimmed = text.trim();
     let (word, rest) = trimmed.split_once(char::is_whitespace).unwrap_or((trimmed, ""));
-    let make = match word {
-        "title" => Statement::Title,
-        "note" => Statement::Note,
-        _ => return Ok(None),
+    let Some(kind) = AnnotationKind::ALL.into_iter().find(|kind| kind.word() == word) else {
+        return Ok(None);
     };
     let rest = rest.trim();
     if rest.is_empty() {
         return Err(Diagnostic::invalid(format!("{word} needs its words behind it")));
     }
-    Ok(Some(make(rest.to_string())))
+    Ok(Some(Statement::Annotation(kind, rest.to_string())))
 }
 
 /// The statements seen so far that may come only once, or only before others.

@@ -5,11 +5,12 @@ use super::condition::Condition;
 use super::number::Rate;
 use super::phrase::{
     CheckVerb, ClusterSpec, ColumnSpec, ExperimentVerb, FleetVerb, GivenValue, Joins, Link,
-    LocalOption, MULTI_RAFT, MessageVerb, NodeVerb, Selector, optional, spaced,
+    LinkEnd, LocalOption, MULTI_RAFT, MessageVerb, NodeVerb, Selector, optional, spaced,
 };
 use super::token::in_quotes;
 use super::word::{Mode, Switch, Word};
 use crate::protocol::time::Micros;
+pub use crate::sim::history::AnnotationKind;
 use std::fmt;
 
 /// The client whose requests are a statement of their own.
@@ -17,6 +18,9 @@ pub const KUBECTL: &str = "kubectl";
 
 /// The first word of a command that is for the program of a client, and not for its server.
 pub const RECIPE: &str = "recipe";
+
+/// What a move may say in the place of a name: the node that leads when the move is made.
+pub const LEADER: &str = "leader";
 
 /// The option that chooses what the log drives. It is set-up.
 pub const MACHINE: &str = "machine";
@@ -167,10 +171,8 @@ pub enum Statement {
         /// Durable variables and their values, none named twice.
         values: Vec<(Word, GivenValue)>,
     },
-    /// `title …`
-    Title(String),
-    /// `note …`
-    Note(String),
+    /// `title …`, `note …`, `aside …` and `lesson …`, with the rest of the line.
+    Annotation(AnnotationKind, String),
     /// `step` is `step 1`; never 0.
     Step(u32),
     /// `run 100ms`
@@ -279,6 +281,46 @@ pub enum Place {
 }
 
 impl Statement {
+    /// Its words, if it is an annotation of this kind.
+    pub fn annotation(&self, wanted: AnnotationKind) -> Option<&str> {
+        match self {
+            Statement::Annotation(kind, text) if *kind == wanted => Some(text),
+            _ => None,
+        }
+    }
+
+    /// The words of it that mean nodes.
+    pub fn nodes_mut(&mut self) -> Vec<&mut Word> {
+        fn ends(link: &mut Link) -> impl Iterator<Item = &mut Word> {
+            [&mut link.from, &mut link.to].into_iter().filter_map(|end| match end {
+                LinkEnd::Node(node) => Some(node),
+                LinkEnd::Any => None,
+            })
+        }
+        match self {
+            Statement::Node(_, node)
+            | Statement::Timeout { node, .. }
+            | Statement::SetClock { node, .. }
+            | Statement::SetLocal(LocalOption::Disk(node) | LocalOption::Region(node), _)
+            | Statement::Request { to: Some(node), .. }
+            | Statement::Propose { proposer: node, .. }
+            | Statement::Add { server: node, .. }
+            | Statement::Transfer(node) => vec![node],
+            Statement::Message(_, Selector::Link { link, .. })
+            | Statement::Delay { messages: Selector::Link { link, .. }, .. }
+            | Statement::SetLocal(LocalOption::Latency(link), _) => ends(link).collect(),
+            Statement::Cut(links) | Statement::Heal(links) => {
+                links.iter_mut().flat_map(ends).collect()
+            }
+            Statement::Partition(groups) => groups.iter_mut().flatten().collect(),
+            Statement::Reconfigure(nodes) => nodes.iter_mut().collect(),
+            Statement::Elect { leader, followers } => {
+                followers.iter_mut().chain([leader]).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
     /// The machine that it chooses.
     pub fn machine(&self) -> Option<&Word> {
         match self {
@@ -300,7 +342,7 @@ impl Statement {
             }
             Statement::SetLocal(..) | Statement::Experiment(..) => Place::Anywhere,
             Statement::Timers(_) | Statement::Network(_) => Place::Anywhere,
-            Statement::Title(_) | Statement::Note(_) => Place::Anywhere,
+            Statement::Annotation(..) => Place::Anywhere,
             Statement::Check(..) => Place::Check,
             _ => Place::Move,
         }
@@ -331,8 +373,7 @@ impl fmt::Display for Statement {
                 write!(f, "given {node}")?;
                 values.iter().try_for_each(|(name, value)| write!(f, " {name}={value}"))
             }
-            Statement::Title(text) => write!(f, "title {text}"),
-            Statement::Note(text) => write!(f, "note {text}"),
+            Statement::Annotation(kind, text) => write!(f, "{} {text}", kind.word()),
             Statement::Step(1) => f.write_str("step"),
             Statement::Step(count) => write!(f, "step {count}"),
             Statement::Run(time) => write!(f, "run {time}"),

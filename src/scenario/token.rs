@@ -1,7 +1,7 @@
 //! Splits a line of text into words with their columns, and writes a word back as text: the only place that knows
 //! quotation marks.
 
-use super::word::{Word, check_name};
+use super::word::{Word, check_node};
 use crate::protocol::time::Micros;
 use crate::scenario::diagnostic::Diagnostic;
 use std::borrow::Cow;
@@ -253,10 +253,10 @@ impl<'a> TokenReader<'a> {
         }
     }
 
-    /// The next word, which must be fit for a node's name.
+    /// The next word, which must be fit for a node's name, or be `leader`.
     pub fn node(&mut self) -> Result<Word, Diagnostic> {
         let word = self.word("a node")?;
-        check_name(&word.text).map_err(|message| word.error(message))?;
+        check_node(&word)?;
         Ok(word)
     }
 

@@ -1,5 +1,6 @@
 //! Words: names that remember their column, what may be a name, and what a mistyped word probably meant.
 
+use super::statement::LEADER;
 use super::token;
 use crate::scenario::diagnostic::Diagnostic;
 use std::cmp::Ordering;
@@ -197,6 +198,14 @@ pub fn check_name(text: &str) -> Result<(), String> {
         ));
     }
     Ok(())
+}
+
+/// Checks that a word can mean a node: it is a name, or `leader`.
+pub(super) fn check_node(word: &Word) -> Result<(), Diagnostic> {
+    if word.text == LEADER {
+        return Ok(());
+    }
+    check_name(&word.text).map_err(|message| word.error(message))
 }
 
 /// The end of a message about an unknown word: `, did you mean "crash"?`, or nothing when no candidate is near.

@@ -21,14 +21,59 @@ use std::fmt::Write;
 /// Steps after the present one are left out: what is shared is what is seen.
 pub fn scenario(history: &History, set_up: &str) -> String {
     let mut exporter = Exporter::new(history, set_up);
-    let here = HistoryPoint::of(history.world());
-    let mut cursor = Cursor::at_the_start_of(history, 0);
-    for (line, shared) in history.ancestry().into_iter().rev() {
-        cursor = Cursor { line, acts: 0, remarks: 0, ..cursor };
-        exporter.go_on(&mut cursor, shared.min(here));
-    }
-    exporter.tell_steps(&mut cursor);
+    exporter.tell_present_branch(None);
     exporter.text
+}
+
+/// The same with an annotation at a point of it; none if the present state is before that point.
+pub fn annotated(history: &History, set_up: &str, annotation: &Annotation) -> Option<String> {
+    let mut exporter = Exporter::new(history, set_up);
+    exporter.tell_present_branch(Some(annotation));
+    (annotation.at <= HistoryPoint::of(history.world())).then_some(exporter.text)
+}
+
+/// A text, and how much of a history it tells.
+pub struct Written {
+    text: String,
+    /// The name of each branch, its end, and the number of its annotations.
+    branches: Vec<(String, HistoryPoint, usize)>,
+    /// The branch at whose end the text ends; none if it ends in the past.
+    line: Option<usize>,
+}
+
+impl Written {
+    /// The text that a history has just come from.
+    pub(super) fn new(history: &History, text: &str) -> Written {
+        let branches = history.branches().iter();
+        Written {
+            text: text.to_string(),
+            branches: branches.map(|it| (it.name.clone(), it.ends(), it.remarks().len())).collect(),
+            line: (!history.is_in_the_past()).then(|| history.current()),
+        }
+    }
+
+    /// True if nothing was added to the history.
+    pub(super) fn is_all(&self, history: &History) -> bool {
+        self.branches == Written::new(history, "").branches
+    }
+}
+
+/// A text with what was added to its history since; none if a branch of it was deleted or renamed.
+pub fn continued(history: &History, written: &Written) -> Option<String> {
+    if written.is_all(history) {
+        return Some(written.text.clone());
+    }
+    let (mut exporter, mut cursors) = (Exporter::new(history, ""), Vec::new());
+    for (line, (name, end, remarks)) in written.branches.iter().enumerate() {
+        history.branches().get(line).filter(|it| it.name == *name && it.ends() >= *end)?;
+        let mut cursor = Cursor::at_the_start_of(history, line);
+        exporter.go_on(&mut cursor, *end);
+        exporter.tell_steps(&mut cursor);
+        (cursor.remarks == *remarks).then(|| cursors.push(cursor))?;
+    }
+    exporter.text = format!("{}\n\n", written.text.trim_end());
+    exporter.line = written.line;
+    Some(all_branches(exporter, cursors))
 }
 
 /// The whole history: all branches in the order in which they were opened, and then the present position.
@@ -37,9 +82,13 @@ pub fn scenario(history: &History, set_up: &str) -> String {
 /// parent leaves the end of it again, with all settings that were made there, and one that left its past without them
 /// does too.
 pub fn whole(history: &History, set_up: &str) -> String {
-    let mut exporter = Exporter::new(history, set_up);
-    let mut cursors = vec![Cursor::at_the_start_of(history, 0)];
-    for (line, branch) in history.branches().iter().enumerate() {
+    all_branches(Exporter::new(history, set_up), vec![Cursor::at_the_start_of(history, 0)])
+}
+
+/// Writes the rest of the branches that have cursors, and all others.
+fn all_branches(mut exporter: Exporter, mut cursors: Vec<Cursor>) -> String {
+    let history = exporter.history;
+    for (line, branch) in history.branches().iter().enumerate().skip(cursors.len()) {
         let Some(parent) = branch.parent else { continue };
         let begins = branch.begins();
         exporter.switch_to(parent);
@@ -50,7 +99,7 @@ pub fn whole(history: &History, set_up: &str) -> String {
         exporter.go_on(cursor, end);
         exporter.tell_steps(cursor);
         exporter.push(Statement::Branch { name: Word::new(&branch.name), at: begins.step });
-        exporter.line = line;
+        exporter.line = Some(line);
         cursors.push(Cursor::at_the_start_of(history, line));
     }
     let others = (0..cursors.len()).filter(|line| *line != history.current());
@@ -139,13 +188,29 @@ struct Exporter<'e> {
     text: String,
     /// True once the set-up has ended.
     moving: bool,
-    /// The branch that the scenario is on.
-    line: usize,
+    /// The branch at whose end the scenario is.
+    line: Option<usize>,
 }
 
 impl<'e> Exporter<'e> {
     fn new(history: &'e History, set_up: &str) -> Exporter<'e> {
-        Exporter { history, text: set_up.to_string(), moving: false, line: 0 }
+        Exporter { history, text: set_up.to_string(), moving: false, line: Some(0) }
+    }
+
+    /// Writes the way to the present state, with one further annotation.
+    fn tell_present_branch(&mut self, mut further: Option<&Annotation>) {
+        let history = self.history;
+        let here = HistoryPoint::of(history.world());
+        let mut cursor = Cursor::at_the_start_of(history, 0);
+        for (line, shared) in history.ancestry().into_iter().rev() {
+            cursor = Cursor { line, acts: 0, remarks: 0, ..cursor };
+            if let Some(annotation) = further.take_if(|it| it.at <= shared.min(here)) {
+                self.go_on(&mut cursor, annotation.at);
+                self.tell_remark(&mut cursor, annotation);
+            }
+            self.go_on(&mut cursor, shared.min(here));
+        }
+        self.tell_steps(&mut cursor);
     }
 
     /// Writes a branch's own moves and annotations up to a point, and counts the steps up to there.
@@ -163,7 +228,10 @@ impl<'e> Exporter<'e> {
                 {
                     self.tell_act(cursor, *at, action);
                 }
-                (_, Some(annotation)) => self.tell_remark(cursor, annotation),
+                (_, Some(annotation)) => {
+                    self.tell_remark(cursor, annotation);
+                    cursor.remarks += 1;
+                }
                 (_, None) => break,
             }
         }
@@ -189,11 +257,7 @@ impl<'e> Exporter<'e> {
     fn tell_remark(&mut self, cursor: &mut Cursor, annotation: &Annotation) {
         cursor.step_to(self.history, annotation.at.step);
         self.tell_steps(cursor);
-        let text = annotation.text.clone();
-        let is_title = annotation.is_title;
-        let annotation = if is_title { Statement::Title(text) } else { Statement::Note(text) };
-        let _ = writeln!(self.text, "{annotation}");
-        cursor.remarks += 1;
+        let _ = writeln!(self.text, "{} {}", annotation.kind.word(), annotation.text);
     }
 
     /// A setting made at step 0 is no set-up: the nodes had started before it. Something must stand between.
@@ -212,10 +276,10 @@ impl<'e> Exporter<'e> {
     }
 
     fn switch_to(&mut self, line: usize) {
-        if self.line != line {
+        if self.line != Some(line) {
             let name = Word::new(&self.history.branches()[line].name);
             self.push(Statement::Switch { name, at: None });
-            self.line = line;
+            self.line = Some(line);
         }
     }
 

@@ -80,6 +80,8 @@ pub struct FleetSession {
     wait: Option<Wait>,
     watchers: Vec<(CheckVerb, Condition)>,
     goals: Vec<(Condition, bool)>,
+    /// Where they were set, and after how many statements.
+    goals_from: (Point, usize),
 }
 
 impl FleetSession {
@@ -95,6 +97,7 @@ impl FleetSession {
             wait: None,
             watchers: Vec::new(),
             goals: Vec::new(),
+            goals_from: Default::default(),
         })
     }
 
@@ -270,6 +273,7 @@ impl FleetSession {
     /// Sets the goals. They are checked whenever work stops, and the session remembers which of them held once.
     pub fn set_goals(&mut self, conditions: Vec<Condition>) {
         self.goals = conditions.into_iter().map(|it| (it, false)).collect();
+        self.goals_from = (Point::of(&self.fleet), self.moves.len());
         self.fleet.forget_cited();
         self.check_goals();
     }
@@ -305,16 +309,24 @@ impl FleetSession {
 
     /// The same with at most so many of its statements.
     pub fn scenario_within(&self, instant: Micros, moves: usize) -> String {
+        self.scenario_of(&self.moves[..moves.min(self.moves.len())], instant)
+    }
+
+    /// The whole run, with one further line where the goals were set.
+    pub fn with_line_at_goals(&self, line: &Statement) -> String {
+        let mut moves = self.moves.clone();
+        moves.insert(self.goals_from.1, (self.goals_from.0, line.clone()));
+        self.scenario_of(&moves, self.fleet.now())
+    }
+
+    fn scenario_of(&self, moves: &[(Point, Statement)], instant: Micros) -> String {
         // The check ends the set-up, to which an option that was set at the first instant does not belong.
-        let is_ambiguous = self
-            .moves
+        let is_ambiguous = moves
             .first()
             .is_some_and(|(at, it)| at.time == Micros::ZERO && it.place() == Place::Anywhere);
         let mut text = self.set_up.clone() + if is_ambiguous { "expect safe\n" } else { "" };
         let mut last = Point::default();
-        for (at, statement) in
-            self.moves.iter().take(moves).take_while(|(at, _)| at.time <= instant)
-        {
+        for (at, statement) in moves.iter().take_while(|(at, _)| at.time <= instant) {
             text += &format!("{}{statement}\n", at.after(last));
             last = *at;
         }

@@ -29,13 +29,14 @@ impl Session {
             Statement::Branch { .. } | Statement::Switch { .. } => MOVE_TO_A_LINE,
             _ => 1,
         })?;
+        let statement = &resolve::with_leader(self.world(), statement)?;
         self.branch_name.clear();
         if self.context.history.is_in_the_past() {
             self.branch_name = branch_name::branch_name(self.world(), statement);
         }
         match statement {
-            Statement::Title(text) | Statement::Note(text) => {
-                self.context.history.annotate(matches!(statement, Statement::Title(_)), text);
+            Statement::Annotation(kind, text) => {
+                self.context.history.annotate(*kind, text);
                 Ok(())
             }
             Statement::Check(verb, condition) => self.check(*verb, condition),

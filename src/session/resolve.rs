@@ -8,7 +8,7 @@ use crate::protocol::time::parse_range;
 use crate::scenario::command::{CommandText, texts};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::phrase::{Link, LinkEnd, LocalOption, Selector};
-use crate::scenario::statement::{KUBECTL, RECIPE, Statement};
+use crate::scenario::statement::{KUBECTL, LEADER, RECIPE, Statement};
 use crate::scenario::word::{Word, unknown};
 use crate::sim::event::MessageLabel;
 use crate::sim::local::{Local, Region};
@@ -21,6 +21,16 @@ pub const USUAL_CLIENT: ClientId = ClientId(1);
 /// The one node with this name; otherwise an error that lists the nodes.
 pub fn node(cluster: &Cluster, word: &Word) -> Result<NodeId, Diagnostic> {
     cluster.node(&word.text).ok_or_else(|| word.error(unknown("node", &word.text, cluster.names())))
+}
+
+/// A statement with the name of the present leader wherever it says `leader`.
+pub fn with_leader(world: &World, statement: &Statement) -> Result<Statement, Diagnostic> {
+    let mut statement = statement.clone();
+    for word in statement.nodes_mut().into_iter().filter(|word| word.text == LEADER) {
+        let nobody = || Diagnostic::impossible("no node leads: `run until leader != none` first");
+        word.text = world.cluster().name(world.leader().ok_or_else(nobody)?).to_string();
+    }
+    Ok(statement)
 }
 
 /// The numbers of the messages that a selector means, in order. None is an error unless it says `all`.

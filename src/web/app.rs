@@ -15,6 +15,7 @@ use crate::catalog::find_protocol;
 use crate::lesson::course::lessons;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::stage;
+use crate::web::language::translated;
 use gloo_events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -86,6 +87,12 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        translated(self.in_english(ctx))
+    }
+}
+
+impl App {
+    fn in_english(&self, ctx: &Context<Self>) -> Html {
         if let Some(problem) = self.route.problem() {
             return lost(&problem);
         }
@@ -108,9 +115,7 @@ impl Component for App {
             Route::Unknown(_) => Html::default(),
         }
     }
-}
 
-impl App {
     /// The chunk that draws the present place.
     fn chunk(&self) -> Option<Came> {
         let wanted = chunk(&self.route)?;

@@ -31,6 +31,8 @@ pub enum Brings {
     Present(Presents),
     /// The experiments.
     Speed(super::speed::Speed),
+    /// The translator.
+    Language(super::language::Install),
     /// The fleet.
     Fleet(super::fleet::Pages),
 }
@@ -93,6 +95,8 @@ chunks! {
     Speed speed = super::speed::STYLE, Brings::Speed(super::speed::SPEED);
     /// The fleet.
     Fleet fleet = super::fleet::STYLE, Brings::Fleet(super::fleet::PAGES);
+    /// Other languages.
+    Language language = "", Brings::Language(super::language::install);
     /// The embed studio.
     Studio studio = super::studio::STYLE, Brings::Place(super::studio::page);
 }

@@ -22,6 +22,7 @@ use super::{dom_events, files, keys, location};
 use crate::compare::{Comparison, find_comparison, with_seed};
 use crate::protocol::time::Micros;
 use crate::render::Frame;
+use crate::web::language::translated;
 use columns::{Column, Room};
 use gloo_events::EventListener;
 use gloo_render::AnimationFrame;
@@ -180,6 +181,20 @@ impl Component for Compare {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        translated(self.in_english(ctx))
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        let room = (self.columns.len(), self.view);
+        if is_first || std::mem::replace(&mut self.measured, room) != room {
+            ctx.link().send_message(Message::Resized);
+        }
+        self.lead_focus();
+    }
+}
+
+impl Compare {
+    fn in_english(&self, ctx: &Context<Self>) -> Html {
         let press = ctx
             .link()
             .batch_callback(|event: MouseEvent| dom_events::click_action(&event).map(Message::Do));
@@ -221,16 +236,6 @@ impl Component for Compare {
         }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
-        let room = (self.columns.len(), self.view);
-        if is_first || std::mem::replace(&mut self.measured, room) != room {
-            ctx.link().send_message(Message::Resized);
-        }
-        self.lead_focus();
-    }
-}
-
-impl Compare {
     /// Draws this instant.
     fn draw(&mut self) {
         let Some(comparison) = &mut self.comparison else { return };

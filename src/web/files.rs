@@ -1,5 +1,6 @@
 //! Files of the page's host and of the reader, the clipboard, and what the browser keeps for the page.
 
+use super::link::quotable;
 use super::{browser, location};
 use gloo_file::{Blob, ObjectUrl};
 use gloo_timers::future::TimeoutFuture;
@@ -27,6 +28,13 @@ pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
         Err(error) => Err(error),
     };
     bytes.map(|bytes| Uint8Array::new(&bytes).to_vec()).map_err(|error| message(&error))
+}
+
+/// The same as a text; the error is a sentence.
+pub async fn fetch_text(address: &str) -> Result<String, String> {
+    let text = |bytes| String::from_utf8(bytes).map_err(|_| "it is no text".to_string());
+    let text = fetch(address).await.and_then(text);
+    text.map_err(|why| format!("{} could not be fetched: {why}.", quotable(address)))
 }
 
 /// The message of an exception.
@@ -68,7 +76,7 @@ pub enum Unreadable {
 
 /// Saves a text as a file of this name.
 pub fn save(name: &str, text: &str) {
-    let blob = Blob::new_with_options(text, Some("text/plain"));
+    let blob = Blob::new_with_options(text, Some("application/octet-stream"));
     let link = document().create_element("a").ok().and_then(|it| it.dyn_into::<HtmlElement>().ok());
     let Some(link) = link else { return };
     let url = ObjectUrl::from(blob);

@@ -11,7 +11,11 @@ mod panel;
 mod squares;
 mod views;
 
+use super::learn::score::Grader;
 use super::route::Route;
+use super::studio::stills::Stills;
+use crate::lesson::Lesson;
+use crate::web::language::translated;
 
 use super::action::UiAction;
 use super::browser::{self, listen};
@@ -53,11 +57,17 @@ pub struct Pages {
     pub alone: fn(&Page, &str) -> Html,
     /// Draws a part of a lesson.
     pub in_lesson: fn(&Page, Place) -> Html,
+    /// Grades a solution of such a part.
+    pub grade: Grader,
+    /// Makes its still.
+    pub stills: fn(Rc<Lesson>, usize) -> Option<Stills>,
 }
 
 pub const PAGES: Pages = Pages {
     alone: |page, query| html! { <FleetPage page={page.clone()} query={query.to_string()} /> },
     in_lesson: |page, place| html! { <FleetPage page={page.clone()} lesson={place} /> },
+    grade: super::learn::fleet::GRADE,
+    stills: super::learn::fleet::stills,
 };
 
 #[derive(PartialEq, Properties)]
@@ -180,7 +190,7 @@ impl Component for FleetPage {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        self.whole(ctx)
+        translated(self.whole(ctx))
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {

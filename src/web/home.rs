@@ -10,10 +10,10 @@ use super::learn::{continue_link, course_overview};
 use super::page::Page;
 use super::widgets::header::brand;
 use super::widgets::icon::{self, icon};
+use super::{language, location};
 use crate::catalog;
 use crate::lesson::course::lessons;
 use crate::presets;
-use crate::protocol::headline::capitalised;
 use crate::protocols::ProtocolEntry;
 use crate::render::layout::Beside;
 use yew::prelude::*;
@@ -62,6 +62,7 @@ impl LabHost for Hero {
                         <a href="#/speed">{ "Speed" }</a>
                     </nav>
                     <span class="grow" />
+                    <p class="languages">{ language::others() }</p>
                     <button type="button" class="btn ask" aria-label="What if the leader dies? Search (/)" data-do="sheet search">
                         { icon(icon::SEARCH) }{ "What if the leader dies?" }
                     </button>
@@ -102,7 +103,7 @@ fn told(state: &LabState, parts: &LabParts) -> Html {
     if !hero::is_disturbed(state) {
         return html! {
             <>
-                <h1>{ "Crash" }<br />{ "the leader." }</h1>
+                <h1 class="invitation">{ "Crash\nthe leader." }</h1>
                 <p class="brief">{ "Five real Raft nodes run in this page. Take the leader away, and four go on." }</p>
             </>
         };
@@ -119,9 +120,11 @@ fn acts(state: &LabState) -> Html {
         (Some(node), _) => ("restart", node),
         (None, leader) => ("crash", &nodes[leader.unwrap_or_default()]),
     };
+    let name = &node.name;
+    let says = if node.up { format!("Crash {name}") } else { format!("Restart {name}") };
     html! {
         <button type="button" class="btn pri lg" data-do={format!("do {verb} {}", node.name)}>
-            { icon(icon::POWER) }{ format!("{} {}", capitalised(verb), node.name) }
+            { icon(icon::POWER) }{ says }
         </button>
     }
 }
@@ -157,7 +160,9 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
             <ul class="quarter tools" aria-label="Tools">
                 { way("#/studio", "Put it into your docs", "A line of HTML") }
                 { way("#/learn", "Teach with it", &format!("{} lessons; P presents any of them", lessons().count())) }
+                if location::has_folder() { { way("./reference.html", "Write a story of your own", "The scenario language") } }
             </ul>
+            <p class="languages">{ language::others() }</p>
         </main>
     }
 }

@@ -30,8 +30,9 @@ pub const KEYS: &[(&str, &str)] = &[
     ("P", "present: show it to an audience; Esc ends that"),
     (
         "Enter → ↓ PageDown",
-        "while presenting: next, in a lab by steps or with PageDown by headlines; with ← ↑ PageUp previous",
+        "while presenting: the next note or stop; with ← ↑ PageUp the one before",
     ),
+    ("Q", "while presenting: the address, as a QR code"),
     ("Backspace", "while presenting: back to where exploring began"),
     ("Shift+1 … Shift+9", "while presenting in a lab: open an accident"),
     ("W Z B F", "while presenting: notes in a window, freeze, black, full screen"),

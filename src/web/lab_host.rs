@@ -71,6 +71,8 @@ pub enum Handled {
 
 /// A part of a lesson as a lecturer needs it.
 pub struct Lecture {
+    /// The language of its author.
+    pub lang: String,
     pub title: String,
     /// The lesson, and which part of it this is.
     pub place: String,

@@ -7,25 +7,33 @@ mod experiment;
 pub mod fleet;
 mod lecture;
 mod lesson;
+pub mod score;
 mod storage;
 
 pub use course::{continue_link, course_overview};
 
-use super::chunks::{Brings, Came, Chunk, Chunks};
+use super::browser::StyleSheet;
+use super::chunks::{Brings, Chunk};
 use super::embed::parent::{Event, post};
 use super::files;
+use super::fleet::Pages;
 use super::lab::Lab;
 use super::lab_host::HostProp;
+use super::language;
 use super::lesson_source::LessonSource;
 use super::link::quotable;
 use super::page::Page;
 use super::route::no_protocol;
+use super::studio::stills::Stills;
 use crate::catalog::find_protocol;
+use crate::lesson::course::Outline;
+use crate::lesson::player::Player;
 use crate::lesson::{Block, Lesson};
 use crate::protocols::ProtocolEntry;
 use crate::render::stage;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
+use crate::web::language::translated;
 use course::List;
 use lesson::LabLesson;
 use std::rc::Rc;
@@ -55,22 +63,33 @@ pub struct LearnProps {
 
 /// News from outside.
 pub enum Message {
-    /// The file of a lesson came, or why it did not.
-    Came(LessonSource, Result<Rc<Lesson>, String>),
-    /// The code of a protocol came, or why it did not.
-    Code(Result<(), String>),
-    /// The code of the fleet came.
-    Fleet(Came),
+    /// All that the address with this name and query needs has come, or why it did not.
+    Came((AttrValue, AttrValue), Result<Needed, String>),
     /// The reader tries again to fetch what did not come.
     Again,
+}
+
+/// What an address needs.
+pub enum Needed {
+    /// The list of a course, and its folder.
+    Course(String, Outline),
+    /// A part of a lesson, and the code that it runs on.
+    Part(fleet::Place, Code),
+}
+
+/// The code that a part runs on.
+pub enum Code {
+    Cluster(&'static ProtocolEntry),
+    Fleet(Pages, &'static str),
 }
 
 /// The component.
 pub struct Learn {
     lesson: Option<(LessonSource, Rc<Lesson>)>,
-    /// The part that is shown.
+    /// The part or the list that is shown.
     part: Option<Html>,
-    chunks: Chunks,
+    /// The styles of the fleet, once a part has had one.
+    style: Option<StyleSheet>,
     problem: String,
 }
 
@@ -79,8 +98,7 @@ impl Component for Learn {
     type Properties = LearnProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut learn =
-            Learn { lesson: None, part: None, chunks: Chunks::default(), problem: String::new() };
+        let mut learn = Learn { lesson: None, part: None, style: None, problem: String::new() };
         learn.arrive(ctx);
         learn
     }
@@ -91,25 +109,25 @@ impl Component for Learn {
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        let LearnProps { page, name, query } = ctx.props();
         match message {
-            Message::Came(source, Ok(lesson)) => {
-                self.lesson = Some((source, lesson));
-                self.arrive(ctx);
-            }
-            Message::Fleet(came) => {
-                self.chunks.came(Chunk::Fleet, Ok(came));
-                self.arrive(ctx);
-            }
-            Message::Code(Ok(())) => self.arrive(ctx),
-            Message::Came(_, Err(problem)) | Message::Code(Err(problem)) => {
-                self.fail(problem);
-            }
+            Message::Came(address, _) if (&address.0, &address.1) != (name, query) => return false,
+            Message::Came(_, needed) => match needed.and_then(|needed| self.show(page, needed)) {
+                Ok(part) => self.part = Some(part),
+                Err(problem) => self.fail(problem),
+            },
             Message::Again => self.arrive(ctx),
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        translated(self.in_english(ctx))
+    }
+}
+
+impl Learn {
+    fn in_english(&self, ctx: &Context<Self>) -> Html {
         if !self.problem.is_empty() {
             return html! {
                 <main class="shell">
@@ -132,88 +150,121 @@ impl Component for Learn {
             <main class="shell" aria-busy="true"><p>{ "Opening the lesson." }</p></main>
         }
     }
-}
 
-impl Learn {
     /// Shows this in place of a lesson, and reports it to the parent of an embed.
     fn fail(&mut self, problem: String) {
         post(&Event::Error { id: None, message: &problem });
         self.problem = problem;
     }
 
-    /// Follows the address, as far as the files that it names are here; the others are fetched.
+    /// Follows the address. What it names is fetched, unless it is here.
     fn arrive(&mut self, ctx: &Context<Self>) {
         self.problem.clear();
         self.part = None;
-        let LearnProps { page, name, query } = ctx.props();
-        if name.is_empty() && query.is_empty() {
-            return;
+        let (name, query) = (ctx.props().name.clone(), ctx.props().query.clone());
+        if !name.is_empty() || !query.is_empty() {
+            let known = self.lesson.clone();
+            ctx.link().send_future(async move {
+                let needed = needed(&name, &query, known).await;
+                Message::Came((name, query), needed)
+            });
         }
-        let (source, part) = match LessonSource::parse(name, query) {
-            Ok(named) => named,
-            Err(problem) => return self.fail(problem),
+    }
+
+    fn show(&mut self, page: &Page, needed: Needed) -> Result<Html, String> {
+        let ((lesson, source, part), code) = match needed {
+            Needed::Course(folder, outline) => return Ok(course::outline(&folder, &outline)),
+            Needed::Part(place, code) => (place, code),
         };
-        let lesson = match &self.lesson {
-            Some((known, lesson)) if *known == source => lesson.clone(),
-            _ => {
-                ctx.link().send_future(async move {
-                    let address = source.file();
-                    let came = match files::fetch(&address).await {
-                        Ok(bytes) => Lesson::from_bytes(&bytes).map_err(|it| it.to_string()),
-                        Err(why) => {
-                            Err(format!("{} could not be fetched: {why}.", quotable(&address)))
-                        }
-                    };
-                    Message::Came(source, came.map(Rc::new))
-                });
-                return;
+        score::begin(&lesson);
+        self.lesson = Some((source.clone(), lesson.clone()));
+        match code {
+            Code::Fleet(pages, style) => {
+                self.style.get_or_insert_with(|| StyleSheet::new(style));
+                Ok((pages.in_lesson)(page, (lesson, source, part)))
             }
-        };
-        let part = part.unwrap_or_else(|| order(&lesson).first().copied().unwrap_or_default());
-        if part >= lesson.parts.len() {
-            return self.fail(format!(
-                "\"{}\" has {} parts, and there is no part {}.",
-                lesson.title,
-                lesson.parts.len(),
-                part.saturating_add(1)
-            ));
+            Code::Cluster(entry) => {
+                let lesson = LabLesson::enter(page, lesson, source, part, entry)?;
+                let (key, host) = (lesson.part.address(), page.wrap(HostProp(Rc::new(lesson))));
+                Ok(html! { <Lab {key} protocol={entry.name} page={page.clone()} {host} /> })
+            }
         }
-        match protocol(&lesson, part) {
-            Ok(entry) if entry.protocol().is_some() && lesson.has_fleet(part) => {
-                match self.chunks.get(Chunk::Fleet) {
-                    Some(Brings::Fleet(pages)) => {
-                        self.part = Some((pages.in_lesson)(page, (lesson, source, part)))
-                    }
-                    _ => ctx.link().send_future(async {
-                        let missing = |_| {
-                            Message::Code(Err(
-                                "The code of Multi-Raft could not be fetched.".to_string()
-                            ))
-                        };
-                        Chunk::Fleet.fetch().await.map_or_else(missing, Message::Fleet)
-                    }),
-                }
-            }
-            Ok(entry) if entry.protocol().is_some() => {
-                match LabLesson::enter(page, lesson, source, part, entry) {
-                    Ok(lesson) => {
-                        let (key, host) =
-                            (lesson.part.address(), page.wrap(HostProp(Rc::new(lesson))));
-                        self.part = Some(
-                            html! { <Lab {key} protocol={entry.name} page={page.clone()} {host} /> },
-                        );
-                    }
-                    Err(problem) => self.fail(problem),
-                }
-            }
-            Ok(entry) => ctx.link().send_future(async move {
-                let came = stage::fetch(entry).await;
-                Message::Code(
-                    came.map_err(|_| format!("The code of {} could not be fetched.", entry.title)),
-                )
-            }),
-            Err(problem) => self.fail(problem),
+    }
+}
+
+async fn needed(
+    name: &str,
+    query: &str,
+    known: Option<(LessonSource, Rc<Lesson>)>,
+) -> Result<Needed, String> {
+    if let Some(folder) = LessonSource::course(query).filter(|_| name.is_empty()) {
+        let outline = postcard::from_bytes(&bytes(&format!("{folder}/{}", Outline::FILE)).await?);
+        let damaged = |_| "This is no compiled course. `quorarium compile` makes one of a folder with a course.toml.";
+        return Ok(Needed::Course(folder, outline.map_err(damaged)?));
+    }
+    let (source, part) = LessonSource::parse(name, query)?;
+    let lesson = match known.filter(|(known, _)| *known == source) {
+        Some((_, lesson)) => lesson,
+        None => Rc::new(fetch(&source).await?),
+    };
+    let part = part.unwrap_or_else(|| order(&lesson).first().copied().unwrap_or_default());
+    let code = code(&lesson, part).await?;
+    Ok(Needed::Part((lesson, source, part), code))
+}
+
+async fn bytes(address: &str) -> Result<Vec<u8>, String> {
+    files::fetch(address)
+        .await
+        .map_err(|why| format!("{} could not be fetched: {why}.", quotable(address)))
+}
+
+/// A lesson in the language of the page, if it has that one. Where the reader has chosen none, the page takes the lesson's.
+async fn fetch(source: &LessonSource) -> Result<Lesson, String> {
+    let read = async |address: &str| {
+        Lesson::from_bytes(&bytes(address).await?).map_err(|it| it.to_string())
+    };
+    let (file, wanted) = (source.file(), language::present());
+    let lesson = read(&file).await?;
+    if language::chosen().is_none() {
+        language::speak(&lesson.lang).await;
+    }
+    if !lesson.translations.contains(&wanted) {
+        return Ok(lesson);
+    }
+    Ok(read(&Lesson::file_name(file.trim_end_matches(".lesson"), Some(&wanted)))
+        .await
+        .unwrap_or(lesson))
+}
+
+/// Fetches the code that a part runs on.
+async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
+    if part >= lesson.parts.len() {
+        let (title, parts) = (&lesson.title, lesson.parts.len());
+        return Err(format!(
+            "\"{title}\" has {parts} parts, and there is no part {}.",
+            part.saturating_add(1)
+        ));
+    }
+    let missing = |title: &str| format!("The code of {title} could not be fetched.");
+    let entry = protocol(lesson, part)?;
+    stage::fetch(entry).await.map_err(|_| missing(entry.title))?;
+    if !lesson.has_fleet(part) {
+        return Ok(Code::Cluster(entry));
+    }
+    match Chunk::Fleet.fetch().await.map(|came| (came.brings, came.style)) {
+        Ok((Brings::Fleet(pages), style)) => Ok(Code::Fleet(pages, style)),
+        _ => Err(missing("Multi-Raft")),
+    }
+}
+
+/// The stills of a part as it begins, by the name and the query of its address.
+pub async fn stills(name: &str, query: &str) -> Option<Stills> {
+    match needed(name, query, None).await.ok()? {
+        Needed::Part((lesson, _, part), Code::Fleet(pages, _)) => (pages.stills)(lesson, part),
+        Needed::Part((lesson, _, part), _) => {
+            Some(Stills::of(&Player::enter(lesson, part).ok()?.1))
         }
+        Needed::Course(..) => None,
     }
 }
 

@@ -9,6 +9,8 @@ pub enum LessonSource {
     Ours(String),
     /// A compiled file of this host, by its address.
     File(String),
+    /// One of a course on this host: the address of its folder, and the id.
+    InCourse(String, String),
 }
 
 impl LessonSource {
@@ -22,7 +24,8 @@ impl LessonSource {
         if name.is_empty() {
             return LessonSource::of_file(query);
         }
-        if let Some(pair) = said(query).next() {
+        let course = LessonSource::course(query);
+        if let Some(pair) = said(query).next().filter(|_| course.is_none()) {
             return Err(format!(
                 "In the address of a lesson, \"{}\" means nothing.",
                 quotable(pair)
@@ -31,7 +34,40 @@ impl LessonSource {
         if !id.chars().all(|it| it.is_ascii_alphanumeric() || it == '-') {
             return Err(format!("There is no lesson \"{}\" here.", quotable(id)));
         }
-        Ok((LessonSource::Ours(id.to_string()), number.map(part).transpose()?))
+        let source = match course {
+            Some(folder) => LessonSource::InCourse(folder, id.to_string()),
+            None => LessonSource::Ours(id.to_string()),
+        };
+        Ok((source, number.map(part).transpose()?))
+    }
+
+    /// The folder of a course, if a query names that and nothing else.
+    pub fn course(query: &str) -> Option<String> {
+        let [pair] = said(query).collect::<Vec<_>>()[..] else { return None };
+        let folder = percent_decode(pair.strip_prefix("course=")?)?;
+        Some(folder.trim_end_matches('/').to_string()).filter(|it| !it.is_empty())
+    }
+
+    /// Another lesson of the same course; none for a lesson that came alone.
+    pub fn sibling(&self, id: &str) -> Option<LessonSource> {
+        match self {
+            LessonSource::Ours(_) => Some(LessonSource::Ours(id.to_string())),
+            LessonSource::InCourse(folder, _) => {
+                Some(LessonSource::InCourse(folder.clone(), id.to_string()))
+            }
+            LessonSource::File(_) => None,
+        }
+    }
+
+    /// The address of the list of its course; with an id, of that lesson where a reader begins it.
+    pub fn in_course(&self, id: Option<&str>) -> String {
+        let path = id.map(|id| format!("/{id}")).unwrap_or_default();
+        match self {
+            LessonSource::InCourse(folder, _) => {
+                format!("#/learn{path}?course={}", percent_encode(folder))
+            }
+            _ => format!("#/learn{path}"),
+        }
     }
 
     fn of_file(query: &str) -> Result<(LessonSource, Option<usize>), String> {
@@ -64,21 +100,23 @@ impl LessonSource {
         match self {
             LessonSource::Ours(id) => format!("./lessons/{id}.lesson"),
             LessonSource::File(file) => file.clone(),
+            LessonSource::InCourse(folder, id) => format!("{folder}/{id}.lesson"),
         }
     }
 
     /// The address of a part, from 0.
     pub fn address(&self, part: usize) -> String {
-        match self.path_and_query(part) {
-            (path, query) if query.is_empty() => format!("#/learn/{path}"),
-            (_, query) => format!("#/learn?{query}"),
-        }
+        let (path, query) = self.path_and_query(part);
+        format!("#/learn{path}{}{query}", if query.is_empty() { "" } else { "?" })
     }
 
     /// The path and the query that name a part, from 0, in an address.
     pub fn path_and_query(&self, part: usize) -> (String, String) {
         match self {
-            LessonSource::Ours(id) => (format!("{id}/{}", part + 1), String::new()),
+            LessonSource::Ours(id) => (format!("/{id}/{}", part + 1), String::new()),
+            LessonSource::InCourse(folder, id) => {
+                (format!("/{id}/{}", part + 1), format!("course={}", percent_encode(folder)))
+            }
             LessonSource::File(file) => {
                 (String::new(), format!("file={}&part={}", percent_encode(file), part + 1))
             }
@@ -111,7 +149,10 @@ mod tests {
         let file = LessonSource::File("my lessons/a.lesson".to_string());
         for (source, part) in [(ours, 0), (file, 3)] {
             let (name, query) = source.path_and_query(part);
-            assert_eq!(LessonSource::parse(&name, &query), Ok((source, Some(part))));
+            assert_eq!(
+                LessonSource::parse(name.trim_start_matches('/'), &query),
+                Ok((source, Some(part)))
+            );
         }
         for query in ["", "present=1", "&"] {
             assert_eq!(LessonSource::parse("zab", query).map(|(_, part)| part), Ok(None));

@@ -15,7 +15,7 @@ pub const TEXT_MAX: usize = 1_000_000;
 /// The moment that an address names. A missing field changes nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
-    /// The history, `s` or `scenario`.
+    /// The history, `s`, `scenario` or `file`.
     pub source: Option<Source>,
     /// The branch, `b`.
     pub branch: Option<String>,
@@ -38,9 +38,18 @@ pub enum Source {
     Packed(Vec<u8>),
     /// A preset of the protocol, by name.
     Named(String),
+    /// A file of the page's host, by its address.
+    File(String),
 }
 
 impl Link {
+    /// The link to a text, made without a browser.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn packed(text: &str) -> Link {
+        let bytes = miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 9);
+        Link { source: Some(Source::Packed(bytes)), ..Link::default() }
+    }
+
     /// Reads the part after the `?`. Unknown and malformed parameters are left out, and listed in sentences.
     pub fn parse(query: &str) -> (Link, Vec<String>) {
         let (mut link, mut problems) = (Link::default(), Vec::new());
@@ -68,7 +77,7 @@ impl Link {
     /// instant.
     pub fn of_comparison(query: &str) -> (Link, Vec<String>) {
         let (mut link, mut problems) = Link::parse(query);
-        let is_named = matches!(link.source, Some(Source::Named(_)));
+        let is_named = matches!(link.source, Some(Source::Named(_) | Source::File(_)));
         let is_drawn = |view: View| matches!(view, View::Stage | View::Tables);
         let foreign = [
             ("scenario", is_named),
@@ -86,14 +95,17 @@ impl Link {
 
     fn take(&mut self, name: &str, value: String) -> Result<(), &'static str> {
         match name {
-            "s" | "scenario" if self.source.is_some() => return Err("is a second scenario"),
+            "s" | "scenario" | "file" if self.source.is_some() => {
+                return Err("is a second scenario");
+            }
             "s" => {
                 let packed = value.strip_prefix('1').ok_or("was made by another version")?;
                 let bytes = from_base64url(packed).filter(|bytes| !bytes.is_empty());
                 self.source = Some(Source::Packed(bytes.ok_or("is damaged or incomplete")?));
             }
-            "scenario" if value.is_empty() => return Err("names no scenario"),
+            "scenario" | "file" if value.is_empty() => return Err("names no scenario"),
             "scenario" => self.source = Some(Source::Named(value)),
+            "file" => self.source = Some(Source::File(value)),
             "b" if value.is_empty() => return Err("names no branch"),
             "b" => self.branch = Some(value),
             "k" => self.step = Some(digits(&value, 10).ok_or("is not the number of a step")?),
@@ -123,6 +135,7 @@ impl Link {
         match &self.source {
             Some(Source::Packed(bytes)) => pairs.push(format!("s=1{}", to_base64url(bytes))),
             Some(Source::Named(name)) => pairs.push(format!("scenario={}", percent_encode(name))),
+            Some(Source::File(file)) => pairs.push(format!("file={}", percent_encode(file))),
             None => {}
         }
         let said = [
@@ -170,7 +183,7 @@ pub(super) fn percent_encode(text: &str) -> String {
     let mut all = String::new();
     for byte in text.bytes() {
         match byte {
-            b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' | b'-' | b'_' | b'.' | b'~' => {
+            b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' | b'-' | b'_' | b'.' | b'~' | b'/' => {
                 all.push(char::from(byte));
             }
             _ => all.push_str(&format!("%{byte:02X}")),

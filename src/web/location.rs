@@ -14,6 +14,11 @@ pub fn page() -> String {
     address.split('#').next().unwrap_or_default().to_string()
 }
 
+/// True if other files lie beside the page; the page in one file has none, and so no worker.
+pub fn has_folder() -> bool {
+    super::browser::find("meta[name=worker]").is_some()
+}
+
 /// True if the page is an embed.
 pub fn is_embed() -> bool {
     fragment().starts_with("#/embed/")

@@ -1,5 +1,6 @@
 //! Parts of the page that are drawn again only when their value has changed.
 
+use crate::web::language::translated;
 use std::any::Any;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -51,7 +52,7 @@ impl Component for MemoComponent {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        ctx.props().part.draw()
+        translated(ctx.props().part.draw())
     }
 }
 

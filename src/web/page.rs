@@ -76,10 +76,8 @@ impl Page {
         let Some(Embedding { query: own, .. }) = &self.embedding else {
             return lesson.address(part);
         };
-        match lesson.path_and_query(part) {
-            (path, query) if query.is_empty() => format!("#/embed/learn/{path}?{own}"),
-            (_, query) => format!("#/embed/learn?{query}&{own}"),
-        }
+        let (path, query) = lesson.path_and_query(part);
+        format!("#/embed/learn{path}?{query}{}{own}", if query.is_empty() { "" } else { "&" })
     }
 
     /// The same address outside of the embed; none if there is no embed.

@@ -5,7 +5,10 @@
 
 pub mod font_size;
 pub mod slides;
+pub mod story;
 
+#[cfg(target_arch = "wasm32")]
+mod address;
 #[cfg(target_arch = "wasm32")]
 mod caption;
 #[cfg(target_arch = "wasm32")]

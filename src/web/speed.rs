@@ -9,6 +9,7 @@ use super::widgets::header::brand;
 use super::widgets::icon::{self, icon};
 use super::{browser, dom_events, files, location};
 use crate::experiment::{Listed, claim};
+use crate::web::language::translated;
 use figure::{Figure, Room};
 use yew::prelude::*;
 
@@ -54,6 +55,9 @@ async fn shown(Props { name, query }: Props) -> Result<Shown, String> {
         let text = files::unpack(&bytes, TEXT_MAX).await;
         let text = text.map_err(|_| "The text of this link is damaged, incomplete or too long.")?;
         return Ok(Shown::One(text.into()));
+    }
+    if let Some(Source::File(file)) = &link.source {
+        return Ok(Shown::One(files::fetch_text(file).await?.into()));
     }
     if !problems.is_empty() {
         return Err(problems.join(" "));
@@ -131,6 +135,12 @@ impl Component for Experiments {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        translated(self.in_english(ctx))
+    }
+}
+
+impl Experiments {
+    fn in_english(&self, ctx: &Context<Self>) -> Html {
         let share = ctx.link().callback_future(|_| {
             let copied = files::copy(&(location::page() + &location::fragment()));
             async {
@@ -171,9 +181,7 @@ impl Component for Experiments {
             </main>
         }
     }
-}
 
-impl Experiments {
     /// One experiment, beside its text.
     fn one(&self, ctx: &Context<Self>, text: &AttrValue) -> Html {
         let write = ctx.link().batch_callback(|event: InputEvent| {

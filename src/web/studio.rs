@@ -8,6 +8,8 @@ pub mod spec;
 mod form;
 #[cfg(target_arch = "wasm32")]
 mod page;
+#[cfg(target_arch = "wasm32")]
+pub mod stills;
 
 #[cfg(target_arch = "wasm32")]
 pub use page::{STYLE, page};

@@ -35,8 +35,8 @@ pub enum Task {
     Packed(u64, Result<Link, &'static str>),
     /// The text of a link has come.
     Came(Link, Vec<String>, Result<ScenarioText, String>),
-    /// A file has come, or cannot be read: its name and its text.
-    Read(String, Result<String, Unreadable>),
+    /// A file has come, or a text that was handed to the lab; or why there is none.
+    Read(Result<ScenarioText, String>),
     /// The time in which a deletion can be undone by its button is over.
     Forget(String),
     /// The outcome of an action in a sheet.
@@ -90,9 +90,7 @@ pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
         }
         Task::Came(link, ..) if state.sharing.followed.as_ref() != Some(&link) => None,
         Task::Came(link, problems, text) => {
-            if let Ok(ScenarioText::Packed(packed)) = &text
-                && let Some(entry) = lacking(packed)
-            {
+            if let Some(entry) = text.as_ref().ok().and_then(|text| lacking(text.words())) {
                 return fetched(entry, Task::Came(link, problems, text));
             }
             match text {
@@ -101,22 +99,15 @@ pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
             }
             None
         }
-        Task::Read(name, text) => {
-            if let Some(entry) = text.as_deref().ok().and_then(lacking) {
-                return fetched(entry, Task::Read(name, text));
+        Task::Read(Ok(text)) => match lacking(text.words()) {
+            Some(entry) => fetched(entry, Task::Read(Ok(text))),
+            None => {
+                state.open_text(&text, &Link::default(), Vec::new());
+                None
             }
-            match text {
-                Ok(text) => {
-                    state.open_text(&ScenarioText::File(name, text), &Link::default(), Vec::new());
-                }
-                Err(Unreadable::Damaged) => {
-                    state
-                        .not_opened(format!("\"{name}\" cannot be read: it is no file with text."));
-                }
-                Err(Unreadable::TooLong) => state.not_opened(format!(
-                    "\"{name}\" is longer than {TEXT_MAX} bytes, the most that is opened here."
-                )),
-            }
+        },
+        Task::Read(Err(problem)) => {
+            state.not_opened(problem);
             None
         }
         Task::Forget(name) => {
@@ -206,34 +197,46 @@ fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
     if is_lost {
         problems.push("The lab opens from its start.".to_string());
     }
-    let steps =
-        link.step.filter(|step| *step > 0).map(|step| format!("step {step}\n")).unwrap_or_default();
-    state.open_text(&ScenarioText::SetUp(format!("{set_up}{steps}")), &link, problems);
+    state.open_text(&ScenarioText::fresh(set_up, &link), &link, problems);
     None
 }
 
-/// Unpacks the text of a link, or fetches the preset that it names.
-async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, String> {
+/// Unpacks the text of a link, or fetches the one that it names.
+pub async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, String> {
     let text = match source {
-        Source::Packed(bytes) => files::unpack(&bytes, TEXT_MAX)
-            .await
-            .map(ScenarioText::Packed)
-            .map_err(|wrong| match wrong {
-                Unreadable::Damaged => "This link is damaged or incomplete.",
-                Unreadable::TooLong => "The scenario of this link is too long to be opened.",
-            }),
+        Source::Packed(bytes) => match files::unpack(&bytes, TEXT_MAX).await {
+            Ok(text) => Ok(ScenarioText::Packed(text)),
+            Err(Unreadable::Damaged) => Err("This link is damaged or incomplete.".to_string()),
+            Err(Unreadable::TooLong) => {
+                Err("The scenario of this link is too long to be opened.".to_string())
+            }
+        },
         Source::Named(name) => {
-            let bytes = files::fetch(&LabState::preset_file(protocol, &name)?).await.ok();
-            let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
-            text.map(|text| ScenarioText::Preset(name, text))
-                .ok_or("This scenario could not be fetched: reload the page to try again.")
+            let text = files::fetch_text(&LabState::preset_file(protocol, &name)?).await;
+            text.map(|text| ScenarioText::Preset(name, text)).map_err(|_| {
+                "This scenario could not be fetched: reload the page to try again.".to_string()
+            })
+        }
+        Source::File(file) => {
+            files::fetch_text(&file).await.map(|text| ScenarioText::Hosted(file, text))
         }
     };
     text.map_err(|problem| format!("{problem} The lab opens from its start."))
 }
 
 fn read(file: File) -> Option<Next> {
-    then(async move { Task::Read(file.name(), files::text(&file, TEXT_MAX).await) })
+    then(async move {
+        let name = file.name();
+        Task::Read(match files::text(&file, TEXT_MAX).await {
+            Ok(text) => Ok(ScenarioText::File(name, text)),
+            Err(Unreadable::Damaged) => {
+                Err(format!("\"{name}\" cannot be read: it is no file with text."))
+            }
+            Err(Unreadable::TooLong) => Err(format!(
+                "\"{name}\" is longer than {TEXT_MAX} bytes, the most that is opened here."
+            )),
+        })
+    })
 }
 
 /// Makes the address of the present moment.

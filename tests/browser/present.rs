@@ -174,14 +174,15 @@ fn a_clicker_steps_blackens_and_opens_accidents() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.present("#/lab/raft?scenario=figure-8&k=30&present=1").await?;
+        // In a story with notes the arrows go by steps only with Shift.
         let mut step = 30;
-        for next in [Key::Right, Key::Down, Key::Enter] {
-            page.keys(next.clone() + "").await?;
+        for next in [Key::Right, Key::Down, Key::Right] {
+            page.shifted(next.clone() + "").await?;
             step += 1;
             assert_eq!(page.place().await?.0, step, "{next:?}");
         }
         for previous in [Key::Left, Key::Up] {
-            page.keys(previous.clone() + "").await?;
+            page.shifted(previous.clone() + "").await?;
             step -= 1;
             assert_eq!(page.place().await?.0, step, "{previous:?}");
         }
@@ -221,7 +222,7 @@ fn what_is_explored_leaves_the_lecture_as_it_was() {
     browser.run(async |page| {
         page.present("#/lab/raft?scenario=figure-8&k=30&present=1").await?;
         let (place, before) = (page.place().await?, page.fingerprint().await?);
-        for name in ["aside", "aside 2"] {
+        for name in ["detour", "detour 2"] {
             page.act("do crash S2").await?;
             assert_ne!(page.fingerprint().await?, before);
             assert!(page.text(".exploring").await?.contains("returns to step 30"));
@@ -265,14 +266,14 @@ fn notes_stand_in_a_window_of_their_own_while_the_picture_stands_still() {
         page.until("frozen", "document.querySelector('.clicker [aria-pressed=true]')").await?;
         page.keys(Key::PageDown + "").await?;
         page.until(
-            "the next step",
-            "document.querySelector('.present h2').textContent.startsWith('Step 31')",
+            "the next note",
+            "document.querySelector('.present h2').textContent.startsWith('Step 36')",
         )
         .await?;
         page.switch_to_window(shown.clone()).await?;
         assert_eq!(page.place().await?.0, 30, "the picture stands still");
         page.keys("z").await?;
-        assert_eq!(page.place().await?.0, 31);
+        assert_eq!(page.place().await?.0, 36);
         // Messages of other windows are ignored.
         page.evaluate("postMessage({ ns: 'quorarium-notes', do: 'next' }, '*')").await?;
         page.settle().await?;
@@ -280,12 +281,12 @@ fn notes_stand_in_a_window_of_their_own_while_the_picture_stands_still() {
         page.query(By::XPath("//button[contains(., 'Next')]")).first().await?.click().await?;
         page.until(
             "one step",
-            "document.querySelector('.present h2').textContent.startsWith('Step 32')",
+            "document.querySelector('.present h2').textContent.startsWith('Step 37')",
         )
         .await?;
         page.close_window().await?;
         page.switch_to_window(shown).await?;
-        assert_eq!(page.place().await?.0, 32);
+        assert_eq!(page.place().await?.0, 37);
         page.assert_no_console_errors().await
     });
 }
@@ -313,7 +314,10 @@ fn in_a_lesson_the_answer_is_hidden_until_the_next_click() {
         page.keys(Key::Backspace + "").await?;
         assert_eq!(page.fingerprint().await?, asked);
         assert_eq!(page.big().await?, "When does A become leader?");
-        next().await?;
+        for round in ["Vote", "Talk to a neighbour", "Vote again"] {
+            assert_eq!((&*page.text(".round").await?, &page.fingerprint().await?), (round, &asked));
+            next().await?;
+        }
         page.until("the answer", "document.querySelector('.right b')").await?;
         page.is_legible("an answer", &mut wrong).await?;
         page.screenshot("present-answer").await?;

@@ -237,6 +237,7 @@ fn a_file_without_an_end_is_opened_as_far_as_it_goes() {
         page.open_file("endless.scenario", &text).await?;
         page.until("it stops", "document.querySelector('.notice')").await?;
         assert!(page.notice().await?.contains("goes on for longer"));
+        page.act("end").await?;
         assert!(page.step().await? > 100_000);
         Ok(())
     });
@@ -257,6 +258,8 @@ fn a_file_can_be_dropped_on_the_page() {
             "document.querySelector('.crumb .heading')?.textContent === 'Dropped'",
         )
         .await?;
+        assert_eq!(page.step().await?, 0, "a file opens at its beginning");
+        page.act("end").await?;
         let step = page.step().await?;
         assert!(step >= 3);
         page.until("an address", &format!("location.hash.includes('k={step}')")).await

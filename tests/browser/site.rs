@@ -77,20 +77,20 @@ pub fn book() -> &'static str {
 
 /// The address of the page as it is built with one more file among the experiments.
 pub fn with_experiment(name: &str, text: &str) -> String {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("one-more");
-    let files = folder.join("experiments");
-    copy(&built_page(), &folder)
-        .and_then(|()| copy(&root().join("experiments"), &files))
-        .and_then(|()| fs::write(files.join(name), text))
-        .expect("a copy");
-    let mut list = Command::new(env!("CARGO_BIN_EXE_quorarium"));
-    assert!(
-        list.arg("list-experiments")
-            .arg(&files)
-            .arg(files.join("list.bin"))
-            .status()
-            .is_ok_and(|it| it.success())
-    );
+    with_files("one-more", |folder| {
+        let files = folder.join("experiments");
+        copy(&root().join("experiments"), &files)
+            .and_then(|()| fs::write(files.join(name), text))
+            .expect("a copy");
+        quorarium(folder, &["list-experiments", "experiments", "experiments/list.bin"]);
+    })
+}
+
+/// The address of a copy of the page in a folder of this name, with what is put beside it.
+pub fn with_files(name: &str, put: impl FnOnce(&Path)) -> String {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    copy(&built_page(), &folder).expect("a copy");
+    put(&folder);
     served(folder, FOLDER)
 }
 
@@ -108,7 +108,7 @@ fn copy(from: &Path, to: &Path) -> std::io::Result<()> {
     Ok(())
 }
 
-fn xtask(arguments: &[&str]) {
+pub fn xtask(arguments: &[&str]) {
     cargo(&[&["xtask"], arguments].concat());
 }
 
@@ -119,8 +119,15 @@ fn cargo(arguments: &[&str]) {
     assert!(status.is_ok_and(|status| status.success()), "cargo {line} failed");
 }
 
+/// Runs our command line in a folder.
+pub fn quorarium(folder: &Path, arguments: &[&str]) {
+    let status =
+        Command::new(env!("CARGO_BIN_EXE_quorarium")).args(arguments).current_dir(folder).status();
+    assert!(status.is_ok_and(|it| it.success()), "quorarium {arguments:?}");
+}
+
 /// Serves a folder under a path, from this process until it ends; returns the address.
-fn served(folder: PathBuf, path: &'static str) -> String {
+pub fn served(folder: PathBuf, path: &'static str) -> String {
     let server = Server::http("127.0.0.1:0").expect("a free port on 127.0.0.1");
     let address = server.server_addr().to_ip().expect("the server has an address");
     thread::spawn(move || {

@@ -69,12 +69,12 @@ fn what_is_chosen_is_seen_and_copied() {
             .evaluate("return [...document.querySelectorAll('.snippets .seg button')].map(it => it.textContent)")
             .await?
             .convert()?;
-        assert_eq!(tabs.len(), 8);
+        assert_eq!(tabs.len(), 11);
         for (at, tab) in tabs.iter().enumerate() {
             let press = format!("document.querySelectorAll('.snippets .seg button')[{at}].click()");
             page.evaluate(&press).await?;
             let lines = page.copied("Copy the lines").await?;
-            assert!(lines.contains("raft/figure-8") && lines.contains("21"), "{tab}: {lines}");
+            assert!(lines.contains("figure-8") && lines.contains("21"), "{tab}: {lines}");
             page.until("the word", "document.querySelector('.snippets .done').textContent === 'Copied.'")
                 .await?;
         }

@@ -6,14 +6,14 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The exit code, what is printed, and what is complained of.
-fn quorarium(arguments: &[&str]) -> (Option<i32>, String, String) {
+pub fn quorarium(arguments: &[&str]) -> (Option<i32>, String, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_quorarium")).args(arguments).output().unwrap();
     let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
     (output.status.code(), text(&output.stdout), text(&output.stderr))
 }
 
 /// A folder of its own that is empty.
-fn folder(name: &str) -> PathBuf {
+pub fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("lessons").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
@@ -21,7 +21,7 @@ fn folder(name: &str) -> PathBuf {
 }
 
 /// A file in a folder, and its path as the program prints it.
-fn written(folder: &Path, path: &str, text: &str) -> String {
+pub fn written(folder: &Path, path: &str, text: &str) -> String {
     let path = folder.join(path.rsplit('/').next().unwrap());
     fs::write(&path, text).unwrap();
     path.to_string_lossy().replace('\\', "/")

@@ -7,6 +7,7 @@ mod command;
 mod course;
 mod order;
 mod playing;
+mod solutions;
 mod typed;
 
 use quorarium::lesson::collection::{Collection, File, assemble};

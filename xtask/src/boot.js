@@ -4,8 +4,16 @@
 (async () => {
   const root = document.documentElement;
   let chosen = null;
+  let lang = new URLSearchParams(location.search).get("lang");
   // An embed keeps nothing, and in some frames asking is an error.
-  try { if (!location.hash.startsWith("#/embed")) chosen = localStorage.getItem("quorarium-theme"); } catch {}
+  try {
+    if (!location.hash.startsWith("#/embed")) {
+      chosen = localStorage.getItem("quorarium-theme");
+      if (lang) localStorage.setItem("quorarium-lang", lang);
+      lang ??= localStorage.getItem("quorarium-lang");
+    }
+  } catch {}
+  if (lang) root.dataset.lang = lang;
   root.dataset.theme = chosen ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
   root.toggleAttribute("data-fixed", chosen !== null);
   // The picture in the page is that of the start page alone.

@@ -3,20 +3,20 @@
 use std::collections::BTreeSet;
 use std::env;
 use std::fs;
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 use serde_json::Value;
-use size::LATER;
+use size::{LATER, OFFLINE};
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::bundles;
 use crate::data;
 use crate::install;
 use crate::links::{self, Kind, Link};
-use crate::project::{Project, WASM, describe};
+use crate::project::{Project, WASM, describe, printed};
+use crate::single;
 use crate::sources;
 use crate::split::{self, LOADER};
 use crate::style;
@@ -87,6 +87,10 @@ pub fn build(project: &Project, profile: Profile) -> Result<()> {
         with_policy(&page, &format!("{NOTHING_ELSE}; {STYLED}; {OWN_FILES}"))?.as_bytes(),
     )?;
     dist.remove_the_rest()?;
+    // Packing a program that was built for debugging takes minutes.
+    if profile == Profile::Release {
+        dist.write(OFFLINE, single::of_folder(&dist.folder)?.as_bytes())?;
+    }
     report(project, profile)
 }
 
@@ -112,15 +116,11 @@ fn style(project: &Project, links: &[Link], dist: &mut Dist) -> Result<String> {
 
 /// The page with the cluster of the start page in the place that index.html keeps for it.
 fn with_first_picture(project: &Project, page: &str) -> Result<String> {
-    let mut quorarium = project.quorarium();
-    let output = quorarium.arg("first-picture").stderr(Stdio::inherit()).output();
-    let output = output.context("could not start cargo")?;
-    if !output.status.success() || !page.contains(FIRST_PICTURE) {
-        bail!(
-            "index.html got no first picture: it needs `{FIRST_PICTURE}`, and `quorarium first-picture` to work"
-        );
+    let picture = printed(project.quorarium().arg("first-picture"))?;
+    if !page.contains(FIRST_PICTURE) {
+        bail!("index.html got no first picture: it needs `{FIRST_PICTURE}`");
     }
-    Ok(page.replacen(FIRST_PICTURE, String::from_utf8(output.stdout)?.trim_end(), 1))
+    Ok(page.replacen(FIRST_PICTURE, picture.trim_end(), 1))
 }
 
 /// The policy must stand before everything that it governs.
@@ -232,7 +232,7 @@ pub fn slim(script: &str) -> String {
     slim
 }
 
-/// Compiles a binary to wasm and says where it is: cargo is asked, since the target folder can be anywhere.
+/// Compiles a binary to wasm and says where it is.
 pub fn compile(
     project: &Project,
     profile: Profile,
@@ -247,24 +247,20 @@ pub fn compile(
         cargo.args(["--profile", "page"]);
         cargo.args(["--config", &format!("target.{WASM}.rustflags={:?}", short_paths())]);
     }
-    cargo.args(["--message-format", "json-render-diagnostics"]).stdout(Stdio::piped());
-    cargo.arg("--").args(link);
+    executable(cargo, bin, link)
+}
+
+/// Runs a build, with these flags for the compiler, and says where its program is: cargo is asked, since the target folder can
+/// be anywhere.
+pub fn executable(mut cargo: Command, bin: &str, flags: &[&str]) -> Result<PathBuf> {
+    cargo.args(["--message-format", "json-render-diagnostics", "--"]).args(flags);
     println!("> {}", describe(&cargo));
-    let mut child = cargo.spawn().context("could not start cargo")?;
-    let stdout = child.stdout.take().context("cargo has no output to read")?;
-    let mut compiled = None;
-    for line in BufReader::new(stdout).lines() {
-        let message: Value = serde_json::from_str(&line?).unwrap_or_default();
-        if message["reason"] == "compiler-artifact" && message["target"]["name"] == bin {
-            let names = message["filenames"].as_array().into_iter().flatten();
-            let wasm = names.filter_map(Value::as_str).find(|name| name.ends_with(".wasm"));
-            compiled = wasm.map(PathBuf::from).or(compiled);
-        }
-    }
-    if !child.wait()?.success() {
-        bail!("the program does not compile for {WASM}: see above");
-    }
-    compiled.with_context(|| format!("cargo built no wasm file for the binary `{bin}`"))
+    let messages =
+        printed(&mut cargo).with_context(|| format!("{bin} does not compile: see above"))?;
+    let messages = messages.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+    let mut own = messages.filter(|message| message["target"]["name"] == bin);
+    let found = own.find_map(|message| message["executable"].as_str().map(PathBuf::from));
+    found.with_context(|| format!("cargo built no file for the binary `{bin}`"))
 }
 
 /// Flags under which what a panic says of a library names no folder of this machine: shorter, and the same on all machines.

@@ -1,4 +1,4 @@
-//! What the page fetches beside its program: the lessons, the scenarios, the experiments, and what our source says of every rule.
+//! What the page fetches beside its program: the lessons, the scenarios, the experiments, the languages, the reference, and what our source says of every rule.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -7,17 +7,26 @@ use anyhow::{Context, Result};
 use serde_json::{Map, Value, json};
 
 use crate::build::write_into;
-use crate::project::{Project, run};
+use crate::project::{Project, printed, run};
 use crate::rule_source;
 
 /// Writes all of it into the folder of the page; what was written.
 pub fn write(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     let mut written = write_sources(project, folder)?;
-    written.extend(write_lessons(project, folder)?);
+    written.extend(compiled(project, ["compile", "lessons", "--out"], &folder.join("lessons"))?);
     written.extend(write_scenarios(project, folder)?);
     let experiments = write_into(folder, "experiments/list.bin", &[])?;
     run(project.quorarium().args(["list-experiments", "experiments"]).arg(&experiments))?;
     written.push(experiments);
+    written.extend(compiled(
+        project,
+        ["compile-languages", "languages"],
+        &folder.join("languages"),
+    )?);
+    for (format, name) in [("html", "reference.html"), ("llms", "llms.txt")] {
+        let text = printed(project.quorarium().args(["reference", "--format", format]))?;
+        written.push(write_into(folder, name, text.as_bytes())?);
+    }
     Ok(written)
 }
 
@@ -56,14 +65,18 @@ fn write_scenarios(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(written)
 }
 
-/// Every lesson, compiled by our own command line: a file each, and their list.
-fn write_lessons(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
-    let folder = folder.join("lessons");
+/// Fills a folder by a command of our own command line.
+fn compiled<const N: usize>(
+    project: &Project,
+    command: [&str; N],
+    folder: &Path,
+) -> Result<Vec<PathBuf>> {
     if folder.exists() {
-        fs::remove_dir_all(&folder)
+        fs::remove_dir_all(folder)
             .with_context(|| format!("could not empty {}", folder.display()))?;
     }
-    run(project.quorarium().args(["compile", "lessons", "--out"]).arg(&folder))?;
-    let entries = fs::read_dir(&folder).context("could not list the lessons")?;
+    run(project.quorarium().args(command).arg(folder))?;
+    let entries =
+        fs::read_dir(folder).with_context(|| format!("could not list {}", folder.display()))?;
     Ok(entries.map(|entry| Ok(entry?.path())).collect::<std::io::Result<_>>()?)
 }

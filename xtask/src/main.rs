@@ -3,6 +3,7 @@
 // The simulator must not read clocks or iterate hash maps (clippy.toml); a build tool may.
 #![allow(clippy::disallowed_types)]
 
+mod archive;
 mod base;
 mod bench;
 mod build;
@@ -16,7 +17,9 @@ mod links;
 mod npm;
 mod package;
 mod project;
+mod release;
 mod rule_source;
+mod scorm;
 mod serve;
 mod single;
 mod sources;
@@ -42,6 +45,9 @@ cargo xtask dist [--base /PATH/] [--out FOLDER]
                                             the page for a host, into site/ unless told otherwise
 cargo xtask single-file [--out FILE]        the page as one file that opens without a network
 cargo xtask npm [--out npm]                 writes the npm package into a folder and prints its size
+cargo xtask release [--out release] [--programs]
+                                            all of these as files to give away, with the programs for this machine
+cargo xtask scorm LESSON [--out FILE]       a lesson, by its id or its Markdown file, as a package of SCORM 1.2
 cargo xtask data [--out FOLDER]             writes the lessons and the sources of rules into a page that trunk built
 cargo xtask test [--only STAGE]...          runs every stage of tests, or the named ones
 cargo xtask test --browser firefox|webkit   the page, and the shorter half of its tests in another browser
@@ -91,6 +97,16 @@ fn run(arguments: &[String]) -> Result<()> {
             let out = options.out.unwrap_or_else(|| PathBuf::from("quorarium.html"));
             single::single_file(&Project::find()?, &out)
         }
+        "release" => {
+            let options = Options::read(rest, &["--out", "--programs"])?;
+            let out = options.out.unwrap_or_else(|| PathBuf::from("release"));
+            release::release(&Project::find()?, &out, options.only_programs)
+        }
+        "scorm" => {
+            let (lesson, rest) =
+                rest.split_first().context("name a lesson: cargo xtask scorm quorums")?;
+            scorm::scorm(&Project::find()?, lesson, Options::read(rest, &["--out"])?.out)
+        }
         "data" => {
             let options = Options::read(rest, &["--out"])?;
             // Trunk says by this variable where the page is that it builds.
@@ -120,6 +136,7 @@ struct Options {
     only: Vec<String>,
     base: Option<Base>,
     out: Option<PathBuf>,
+    only_programs: bool,
 }
 
 impl Options {
@@ -130,6 +147,7 @@ impl Options {
             only: Vec::new(),
             base: None,
             out: None,
+            only_programs: false,
         };
         let mut words = arguments.iter();
         while let Some(word) = words.next() {
@@ -146,6 +164,7 @@ impl Options {
             };
             match name {
                 "--debug" => options.profile = Profile::Debug,
+                "--programs" => options.only_programs = true,
                 "--port" => {
                     let text = value()?;
                     options.port = text.parse().with_context(|| {

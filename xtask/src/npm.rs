@@ -9,7 +9,7 @@ use wasm_bindgen_cli_support::Bindgen;
 
 use crate::build::{self, Profile};
 use crate::install;
-use crate::project::Project;
+use crate::project::{Project, public_url};
 
 /// The binary, and the feature that it needs.
 const BIN: &str = "package";
@@ -99,13 +99,7 @@ fn empty(folder: &Path) -> Result<()> {
 
 /// The package's manifest; version, description and licence are those of the crate.
 fn manifest(project: &Project, has_element: bool) -> Result<Value> {
-    let mut cargo = project.cargo();
-    let output = cargo.args(["metadata", "--no-deps", "--format-version", "1"]).output()?;
-    let metadata: Value =
-        serde_json::from_slice(&output.stdout).context("cargo said nothing of the crate")?;
-    let crates = metadata["packages"].as_array().into_iter().flatten();
-    let known = crates.into_iter().find(|known| known["name"] == NAME);
-    let known = known.with_context(|| format!("cargo knows no crate {NAME}"))?;
+    let known = project.manifest()?;
     let mut exports = json!({
         ".": {
             "types": "./quorarium.d.ts",
@@ -125,6 +119,7 @@ fn manifest(project: &Project, has_element: bool) -> Result<Value> {
         "version": known["version"],
         "description": known["description"],
         "license": known["license"].as_str().map(|license| format!("({license})")),
+        "homepage": public_url()?.unwrap_or_default(),
         "keywords": ["consensus", "raft", "paxos", "zab", "simulation"],
         "type": "module",
         "main": "./quorarium.js",

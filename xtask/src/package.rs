@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use serde_json::json;
 
+use crate::archive::{self, Entry};
 use crate::base::{Base, addresses, file_of};
 use crate::build;
 use crate::digest::sha384;
@@ -39,12 +40,22 @@ pub fn package(project: &Project, base: Option<&Base>, out: &Path) -> Result<()>
         package.place(base)?;
     }
     package.check(base)?;
+    package.write(size::OFFLINE, &read(&project.dist().join(size::OFFLINE))?)?;
     let (count, place) = (package.written.len(), out.display());
     match base {
         Some(base) => println!("{place}: {count} files, for the folder {base} of a host"),
         None => println!("{place}: {count} files, for any folder of any host"),
     }
     Ok(())
+}
+
+/// The same files for an archive, each with a prefix before its path.
+pub fn entries(project: &Project, prefix: &str) -> Result<Vec<Entry>> {
+    let folder = project.root.join("target/site");
+    // Files of an earlier package would stay.
+    let _ = fs::remove_dir_all(&folder);
+    package(project, None, &folder)?;
+    archive::entries(&folder, prefix)
 }
 
 /// Refuses a folder that holds something else than a page of ours.

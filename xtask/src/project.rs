@@ -42,6 +42,18 @@ impl Project {
         command
     }
 
+    /// What cargo knows of the package `quorarium`.
+    pub fn manifest(&self) -> Result<serde_json::Value> {
+        let metadata =
+            printed(self.cargo().args(["metadata", "--no-deps", "--format-version", "1"]))?;
+        let metadata: serde_json::Value = serde_json::from_str(&metadata)?;
+        let mut crates = metadata["packages"].as_array().into_iter().flatten();
+        crates
+            .find(|known| known["name"] == "quorarium")
+            .cloned()
+            .context("cargo knows no crate quorarium")
+    }
+
     /// A call of our own command line.
     pub fn quorarium(&self) -> Command {
         let mut command = self.cargo();
@@ -78,6 +90,33 @@ pub fn run_watched(command: &mut Command, mut see: impl FnMut(&str)) -> Result<(
         bail!("`{line}` failed ({status})");
     }
     Ok(())
+}
+
+/// What a command prints, which must succeed.
+pub fn printed(command: &mut Command) -> Result<String> {
+    let line = describe(command);
+    let output = command.stderr(Stdio::inherit()).output();
+    let output = output.with_context(|| format!("could not start `{line}`"))?;
+    if !output.status.success() {
+        bail!("`{line}` failed ({})", output.status);
+    }
+    Ok(String::from_utf8(output.stdout)?)
+}
+
+/// The folder that the page is published in: the one setting from which snippets, links and notes take their address.
+pub fn public_url() -> Result<Option<String>> {
+    let url = env::var("QUORARIUM_URL").ok().filter(|url| !url.is_empty());
+    let is_folder = |url: &str| {
+        ["https://", "http://"]
+            .iter()
+            .any(|it| url.strip_prefix(it).is_some_and(|rest| rest.ends_with('/')))
+    };
+    if url.as_deref().is_some_and(|url| !is_folder(url)) {
+        bail!(
+            "QUORARIUM_URL is the address of a folder, with a / at its end, such as https://example.org/quorarium/"
+        );
+    }
+    Ok(url)
 }
 
 /// Runs a command silently; its output if it could be started and succeeded.

@@ -11,7 +11,7 @@ use anyhow::{Context, Result, bail};
 use flate2::Compression;
 use flate2::write::{DeflateEncoder, GzEncoder};
 use serde_json::json;
-use size::LATER;
+use size::{LATER, OFFLINE};
 
 use crate::build;
 use crate::digest::{base64, sha256};
@@ -23,7 +23,7 @@ use crate::tags::{Tag, tags};
 /// Builds the page unless it is there, and writes it as one file.
 pub fn single_file(project: &Project, out: &Path) -> Result<()> {
     build::build_unless_fresh(project)?;
-    let html = of_folder(&project.dist())?;
+    let html = read_text(&project.dist(), OFFLINE)?;
     if let Some(folder) = out.parent() {
         fs::create_dir_all(folder)
             .with_context(|| format!("could not make the folder {}", folder.display()))?;
@@ -38,7 +38,7 @@ pub fn single_file(project: &Project, out: &Path) -> Result<()> {
 }
 
 /// The page of a folder, with everything that it loads.
-fn of_folder(dist: &Path) -> Result<String> {
+pub fn of_folder(dist: &Path) -> Result<String> {
     let html = read_text(dist, "index.html")?;
     let mut inlined = Inlined { page: String::new(), policy: Vec::new() };
     let mut at = 0;
@@ -193,6 +193,7 @@ mod tests {
             ("sources/s.json", "{}"),
             ("lessons/l.lesson", "lesson"),
             ("experiments/list.bin", ""),
+            ("languages/de.bin", ""),
             ("scenarios/p.s.scenario", ""),
         ] {
             let path = dist.join(name);

@@ -7,13 +7,14 @@ use std::path::Path;
 use std::time::SystemTime;
 
 /// Files and folders of the workspace that a change of the page can come from.
-const SOURCES: [&str; 10] = [
+const SOURCES: [&str; 11] = [
     "engine",
     "src",
     "static",
     "scenarios",
     "lessons",
     "experiments",
+    "languages",
     "xtask",
     "index.html",
     "Cargo.toml",

@@ -19,8 +19,9 @@ struct Stage {
 }
 
 /// Cheap and telling stages come first: a run stops at the first that fails.
-const STAGES: [Stage; 9] = [
+const STAGES: [Stage; 10] = [
     Stage { name: "format", work: format },
+    Stage { name: "workflows", work: workflows },
     Stage { name: "clippy", work: clippy },
     Stage { name: "native", work: native },
     Stage { name: "real", work: real },
@@ -31,9 +32,13 @@ const STAGES: [Stage; 9] = [
     Stage { name: "docs", work: docs },
 ];
 
-/// Stages that run when they are named: the shorter half of the browser tests, in other browsers.
-const ON_DEMAND: [Stage; 2] =
-    [Stage { name: "firefox", work: firefox }, Stage { name: "webkit", work: webkit }];
+/// Stages that run when they are named: the shorter half of the browser tests in other browsers, and a figure in the sites
+/// of five tools, which fetch some hundred megabytes.
+const ON_DEMAND: [Stage; 3] = [
+    Stage { name: "firefox", work: firefox },
+    Stage { name: "webkit", work: webkit },
+    Stage { name: "sites", work: sites },
+];
 
 /// The shorter half: what people do in a lab and in the course, and how it is drawn.
 const SHORTER_HALF: [&str; 8] = [
@@ -95,6 +100,14 @@ fn format(project: &Project) -> Result<()> {
     install::component(project, "rustfmt", "fmt")?;
     run(project.cargo().args(["fmt", "--all", "--check"]))
         .context("`cargo fmt --all` puts it right")
+}
+
+/// The npm package of actionlint is a library, so a script calls it.
+fn workflows(project: &Project) -> Result<()> {
+    install::tools(&[install::Tool::Node, install::Tool::Npm])?;
+    let folder = project.root.join("tests/workflows");
+    install::packages(&folder)?;
+    run(Command::new("node").arg("lint.js").current_dir(folder))
 }
 
 fn clippy(project: &Project) -> Result<()> {
@@ -181,6 +194,12 @@ fn browser(project: &Project) -> Result<()> {
     test_in(project, &[], &[])
 }
 
+fn sites(project: &Project) -> Result<()> {
+    install::tools(install::FOR_CHROMIUM)?;
+    build::build_unless_fresh(project)?;
+    test_in(project, &["--ignored", "--nocapture", "sites::"], &[])
+}
+
 fn firefox(project: &Project) -> Result<()> {
     install::tools(install::FOR_FIREFOX)?;
     let driver = install::geckodriver(project)?;
@@ -218,7 +237,7 @@ fn test_in(project: &Project, which: &[&str], variables: &[(&str, &OsStr)]) -> R
         return outcome;
     }
     for name in &failed {
-        run(tests().args(["--exact", name]))
+        run(tests().args(["--include-ignored", "--exact", name]))
             .with_context(|| format!("{name} failed beside others, and alone"))?;
     }
     println!("failed beside others, passed alone: {}", failed.join(", "));

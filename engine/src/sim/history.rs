@@ -8,7 +8,7 @@ mod branches;
 mod compare;
 mod replay;
 
-pub use branches::{Annotation, Branch, HistoryPoint};
+pub use branches::{Annotation, AnnotationKind, Branch, HistoryPoint};
 pub use compare::{Comparison, Difference};
 
 use super::action::Action;
@@ -217,20 +217,19 @@ impl History {
     }
 
     /// Adds an annotation at the present point. Also in the past: it changes nothing.
-    pub fn annotate(&mut self, is_title: bool, text: &str) {
+    pub fn annotate(&mut self, kind: AnnotationKind, text: &str) {
         let at = HistoryPoint::of(&self.world);
         let owner = self.branches.owner_of(self.current, at);
-        self.branches.0[owner].remark(Annotation { at, is_title, text: text.to_string() });
+        self.branches.0[owner].remark(Annotation { at, kind, text: text.to_string() });
     }
 
-    /// The last note, or the last title, at or before the present point of the current branch.
-    pub fn last_annotation(&self, is_title: bool) -> Option<&str> {
-        let here = HistoryPoint::of(&self.world);
-        self.ancestry().into_iter().find_map(|(index, shared)| {
-            let remarks = self.branches.0[index].remarks().iter().rev();
-            let mut known = remarks.filter(|it| it.at <= here.min(shared));
-            known.find(|it| it.is_title == is_title).map(|it| it.text.as_str())
-        })
+    /// The annotations of the current branch in order, with those of the past that it shares.
+    pub fn annotations(&self) -> Vec<&Annotation> {
+        let mut all = Vec::new();
+        for (index, shared) in self.ancestry().into_iter().rev() {
+            all.extend(self.branches.0[index].remarks().iter().filter(|it| it.at <= shared));
+        }
+        all
     }
 
     /// One step forward: into the recorded future if there is one, otherwise the next event.

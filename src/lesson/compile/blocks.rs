@@ -50,6 +50,8 @@ struct DoText {
     delivers: bool,
     #[serde(default)]
     buttons: Vec<(String, Spanned<String>)>,
+    #[serde(default)]
+    allows: Vec<String>,
     reading: Option<Spanned<String>>,
 }
 
@@ -341,6 +343,7 @@ impl Reader<'_> {
             focus: read.focus,
             delivers: read.delivers,
             buttons,
+            allows: read.allows,
             reading,
         };
         (Block::Do(task), before)

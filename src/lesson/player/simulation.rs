@@ -10,7 +10,7 @@ use crate::session::bookmark::BranchPoint;
 use crate::session::fleet::FleetSession;
 use crate::session::open::STEPS_MAX;
 use crate::session::scene::Scene;
-use crate::sim::history::HistoryPoint;
+use crate::sim::history::{Annotation, AnnotationKind, HistoryPoint};
 
 /// All that a player needs of it.
 pub trait Simulation {
@@ -34,6 +34,9 @@ pub trait Simulation {
     fn point(&self) -> BranchPoint;
     /// Goes on anew from an earlier place, to show a solution.
     fn return_to(&mut self, point: &BranchPoint) -> Result<(), Diagnostic>;
+    /// The run as a scenario, with a line `lesson NAME` where the goals were set; none if it has gone back behind that.
+    fn solution(&self, goals_from: &BranchPoint, name: String) -> Option<String>;
+
     /// A number that says what state it is in.
     fn fingerprint(&self) -> u64;
 }
@@ -67,6 +70,14 @@ impl Simulation for Session {
     }
     fn return_to(&mut self, point: &BranchPoint) -> Result<(), Diagnostic> {
         self.branch_from(point, "solution").map(drop)
+    }
+
+    fn solution(&self, goals_from: &BranchPoint, text: String) -> Option<String> {
+        self.to_annotated_scenario(&Annotation {
+            at: goals_from.at,
+            kind: AnnotationKind::Lesson,
+            text,
+        })
     }
     fn fingerprint(&self) -> u64 {
         self.fingerprint()
@@ -105,6 +116,10 @@ impl Simulation for FleetSession {
         *self =
             FleetSession::run(&self.scenario_within(Micros(at.step), at.actions as usize), None)?;
         Ok(())
+    }
+
+    fn solution(&self, _: &BranchPoint, name: String) -> Option<String> {
+        Some(self.with_line_at_goals(&Statement::Annotation(AnnotationKind::Lesson, name)))
     }
     fn fingerprint(&self) -> u64 {
         self.fingerprint()

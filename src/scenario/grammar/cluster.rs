@@ -4,7 +4,7 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::number;
 use crate::scenario::phrase::{ClusterSpec, ColumnSpec, MULTI_RAFT, Members, NODES_MAX};
 use crate::scenario::token::TokenReader;
-use crate::scenario::word::Word;
+use crate::scenario::word::{Word, check_name};
 
 /// A protocol and its nodes.
 pub(super) fn cluster(words: &mut TokenReader) -> Result<ClusterSpec, Diagnostic> {
@@ -22,6 +22,9 @@ pub(super) fn cluster(words: &mut TokenReader) -> Result<ClusterSpec, Diagnostic
         let names = words.nodes()?;
         if let Some(extra) = names.get(usize::from(NODES_MAX)) {
             return Err(extra.error(format!("a cluster has 1 to {NODES_MAX} nodes")));
+        }
+        for name in &names {
+            check_name(&name.text).map_err(|message| name.error(message))?;
         }
         Members::Names(names)
     };

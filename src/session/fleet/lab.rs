@@ -1,6 +1,7 @@
 //! A range as an ordinary Raft lab.
 
 use crate::fleet::Fleet;
+use crate::fleet::SECOND;
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::record::Unrecorded;
 use crate::protocol::time::Micros;
@@ -24,6 +25,13 @@ pub fn open_range(fleet: &Fleet, range: RangeId, instant: Micros) -> Result<Sess
         return Err(unfit(problem));
     }
     let mut session = opened.session;
+    if session.now() + SECOND < instant {
+        let note = format!(
+            "note In the fleet it had no event after {} ms, so the lab opens there.",
+            session.now().0 / 1_000
+        );
+        parse_statement(&note).and_then(|note| session.perform(&note)).map_err(unfit)?;
+    }
     let here = session.position();
     go_on(&mut session, fleet.options().disk()).map_err(unfit)?;
     session.seek(here);

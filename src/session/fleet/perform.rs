@@ -90,7 +90,7 @@ pub fn act(fleet: &mut Fleet, whole: &Statement) -> Result<(), Diagnostic> {
             fleet.intervene(range, &select(fleet, range, messages)?, Fate::Delay(*by))
         }
         (_, Some(_)) => return Err(unsupported(whole)),
-        (Statement::Title(_) | Statement::Note(_), _) => Ok(()),
+        (Statement::Annotation(..), _) => Ok(()),
         (Statement::Set { .. } | Statement::Rule(..), _) => {
             fleet.configure(configured(fleet.options().clone(), statement)?)
         }
@@ -153,8 +153,8 @@ fn tell_placer(fleet: &mut Fleet, verb: FleetVerb, rest: &Word) -> Result<(), Di
         FleetVerb::Transfer => {
             Goal::Transfer(store(fleet, &words.expect("to").and_then(|()| words.word("a store"))?)?)
         }
-        FleetVerb::Move => match link(&mut words)? {
-            Link { from: LinkEnd::Node(from), to: LinkEnd::Node(to), both_ways: false } => {
+        FleetVerb::Move => match link(&mut words) {
+            Ok(Link { from: LinkEnd::Node(from), to: LinkEnd::Node(to), both_ways: false }) => {
                 Goal::Move(store(fleet, &from)?, store(fleet, &to)?)
             }
             _ => return Err(rest.error("a replica goes from one store to another: move r7 s1->s4")),

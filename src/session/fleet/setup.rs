@@ -31,7 +31,7 @@ pub fn read(scenario: &Scenario, watched: Option<RangeId>) -> Result<(Fleet, Str
     for (line, statement) in set_up(scenario) {
         match statement {
             Statement::Seed(seed) => setup.seed = *seed,
-            Statement::Cluster(_) | Statement::Title(_) | Statement::Note(_) => {}
+            Statement::Cluster(_) | Statement::Annotation(..) => {}
             Statement::Set { .. } | Statement::Rule(..) => {
                 options = configured(options, statement).map_err(|error| error.on_line(line))?
             }

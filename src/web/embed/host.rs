@@ -33,10 +33,17 @@ pub struct EmbedHost {
     /// Wakes the lab; handed over when the lab is drawn.
     wake: RefCell<Option<Callback<UiAction>>>,
     is_attended: Cell<bool>,
+    /// The last step of the story that was opened; 0 for a cluster that begins here.
+    pub(super) end: Cell<u64>,
+    /// The keys that would do nothing now.
+    idle_keys: RefCell<Vec<&'static str>>,
 }
 
 /// The host command of the button that fills the screen.
 pub(super) const FULL: &str = "full";
+
+/// The host command of a key that is for the parent; its name follows.
+const HAND_BACK: &str = "hand-back ";
 
 /// The refusal of every fault.
 pub(super) const NO_FAULTS: &str = "Faults are switched off here. Open it in the lab to try them.";
@@ -60,12 +67,34 @@ impl EmbedHost {
             is_leaving: Cell::default(),
             wake: RefCell::default(),
             is_attended: Cell::default(),
+            end: Cell::default(),
+            idle_keys: RefCell::default(),
         }
     }
 
     /// The host inside.
     pub(super) fn inner(&self) -> Option<&dyn LabHost> {
         self.within.as_ref().map(|host| &*host.0)
+    }
+
+    /// Escape where nothing is open, and the keys that would step beyond an end of the story. A lesson turns pages with those.
+    fn idle_keys(&self, state: &LabState) -> Vec<&'static str> {
+        let (options, session) = (&state.view_options, state.run.session());
+        if options.sheet.is_some() || options.panel.is_some() {
+            return Vec::new();
+        }
+        let mut keys = vec!["Escape"];
+        if self.inner().is_none() && !state.playback.is_replaying() {
+            let (step, end) = (session.position(), self.end.get());
+            let is_told = end > 0 && (step, session.last_step()) == (end, end);
+            if is_told || session.next_due().is_none() {
+                keys.extend(["ArrowRight", "PageDown"]);
+            }
+            if step == 0 {
+                keys.extend(["ArrowLeft", "PageUp"]);
+            }
+        }
+        keys
     }
 
     /// A reader's action where faults are switched off; none if it would be one.
@@ -134,6 +163,10 @@ impl LabHost for EmbedHost {
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
+        let is_free = key.name == "Escape" || (key.on.is_none() && !key.shift);
+        if is_free && self.idle_keys.borrow().contains(&key.name) {
+            return Some(UiAction::HostCommand(format!("{HAND_BACK}{}", key.name)));
+        }
         self.inner()?.key_action(key)
     }
 
@@ -141,6 +174,10 @@ impl LabHost for EmbedHost {
         let action = match action {
             UiAction::HostCommand(words) if words == messages::WAKE => {
                 return messages::obey(self, state);
+            }
+            UiAction::HostCommand(ref words) if let Some(key) = words.strip_prefix(HAND_BACK) => {
+                parent::hand_back(key);
+                return Handled::Done;
             }
             UiAction::HostCommand(words) if words == FULL => {
                 browser::toggle_fullscreen();
@@ -161,6 +198,7 @@ impl LabHost for EmbedHost {
             host.after_update(state);
         }
         messages::look(self, state);
+        self.idle_keys.replace(self.idle_keys(state));
     }
 
     fn after_render(&self) {

@@ -151,6 +151,7 @@ pub fn look(frame: &EmbedHost, state: &mut LabState) {
             let mut problems = frame.problems.take();
             problems.extend(Some(state.sharing.notice.clone()).filter(|it| !it.is_empty()));
             state.sharing.notice = problems.join(" ");
+            frame.end.set(now.1);
             tell_ready(state);
             tell_step(state, now.0);
         }
@@ -235,11 +236,15 @@ fn fail(id: Option<&MessageId>, says: &str) {
     post(&Event::Error { id, message: says });
 }
 
+fn title(state: &LabState) -> &str {
+    state.run.session().heading().unwrap_or(state.run.title())
+}
+
 /// The first message.
 fn tell_ready(state: &LabState) {
     post(&Event::Ready {
         protocol: state.run.session().protocol(),
-        title: state.run.title(),
+        title: title(state),
         step: state.run.step(),
         last: state.run.shown.last_step,
     });
@@ -249,7 +254,7 @@ fn tell_state(id: &MessageId, state: &LabState, scenario: Option<&str>) {
     post(&Event::State {
         id,
         protocol: state.run.session().protocol(),
-        title: state.run.title(),
+        title: title(state),
         step: state.run.step(),
         last: state.run.shown.last_step,
         time: milliseconds(state),

@@ -33,6 +33,8 @@ pub enum Event<'a> {
     },
     /// A notable event.
     Event { kind: &'a str, step: u64, says: &'a str },
+    /// The embed has no use for this key, and has given the keyboard back.
+    Key { key: &'a str },
     /// A part of a lesson is done; its number counts from 1.
     Checkpoint { lesson: &'a str, part: usize },
     /// The answer to a message.
@@ -81,28 +83,50 @@ fn parent() -> Option<Window> {
 
 /// Sends the parent a message; without a parent nothing is sent.
 pub fn post(event: &Event) {
-    let Some(parent) = parent() else { return };
-    let envelope = Envelope { ns: NAMESPACE, v: VERSION, event };
+    send(&Envelope { ns: NAMESPACE, v: VERSION, event });
+}
+
+/// The same in anybody's words.
+pub fn send(message: &impl Serialize) {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
-    if let Ok(message) = envelope.serialize(&serializer) {
+    if let (Some(parent), Ok(message)) = (parent(), message.serialize(&serializer)) {
         let _ = parent.post_message(&message, "*");
     }
 }
 
-/// Calls back with the messages of the parent, as long as the page is open.
-pub fn listen(mut take: impl FnMut(&JsValue) + 'static) {
+/// Gives the keyboard back to the parent, with the key that was pressed.
+pub fn hand_back(key: &str) {
+    let Some(parent) = parent() else { return };
+    let _ = parent.focus();
+    post(&Event::Key { key });
+    // The deck of reveal.js listens for calls of its own methods, as JSON in a text.
+    let method = match key {
+        "ArrowRight" | "PageDown" => "next",
+        "ArrowLeft" | "PageUp" => "prev",
+        _ => return,
+    };
+    send(&format!("{{\"method\":\"{method}\",\"args\":[]}}"));
+}
+
+/// Calls back with every message of the parent that is an object, as long as the page is open.
+pub fn overhear(mut take: impl FnMut(&JsValue) + 'static) {
     let heard = browser::on(&window(), "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
         let is_parent = parent().is_some_and(|parent| browser::is_from(event, &parent));
-        let data = event.data();
-        if is_parent
-            && data.is_object()
-            && get(&data, "ns").as_string().as_deref() == Some(NAMESPACE)
-        {
-            take(&data);
+        if is_parent && event.data().is_object() {
+            take(&event.data());
         }
     });
     heard.forget();
+}
+
+/// The same with those in our namespace.
+pub fn listen(mut take: impl FnMut(&JsValue) + 'static) {
+    overhear(move |message| {
+        if get(message, "ns").as_string().as_deref() == Some(NAMESPACE) {
+            take(message);
+        }
+    });
     // Links that lead out of the embed open a window of their own.
     let options = EventListenerOptions::run_in_capture_phase();
     let pressed = EventListener::new_with_options(&document(), "click", options, |event| {

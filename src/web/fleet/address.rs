@@ -56,6 +56,10 @@ pub async fn read(query: &str) -> Wanted {
             Some(preset) => wanted.text = preset.text.to_string(),
             None => problems.push(format!("There is no scenario \"{}\".", quotable(&name))),
         },
+        Some(Source::File(file)) => match files::fetch_text(&file).await {
+            Ok(text) => (wanted.text, wanted.plays) = (text, false),
+            Err(problem) => problems.push(problem),
+        },
         None => {}
     }
     Wanted { at: link.step.map(Micros), fingerprint: link.fingerprint, problems, ..wanted }

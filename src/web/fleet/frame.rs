@@ -6,6 +6,7 @@ use crate::protocol::headline::capitalised;
 use crate::protocol::value::grouped;
 use crate::render::Frame;
 use crate::render::fleet::{counted, seconds, timeline};
+use crate::scenario::statement::AnnotationKind;
 use crate::web::memo::memo;
 use crate::web::svg::Picture;
 use crate::web::widgets::dock::playback_buttons;
@@ -109,7 +110,7 @@ impl FleetPage {
                         <span class="place">{ "Multi-Raft" }</span>
                         if let Some(it) = moment {
                             <b>{ format!("{}, {}", counted(it.seen.tally.ranges, "range"), counted(it.seen.stores.len() as u32, "store")) }</b>
-                            { it.caption(true) }
+                            { it.caption(AnnotationKind::Title) }
                         }
                     </p>
                 </div>

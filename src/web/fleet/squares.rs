@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::render::fleet::{Grid, Square};
+use crate::web::language::translated;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
@@ -56,7 +57,9 @@ impl Component for Squares {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        html! { <canvas ref={&self.canvas} role="img" aria-label={&ctx.props().label} onclick={ctx.link().callback(|click| click)} /> }
+        translated(
+            html! { <canvas ref={&self.canvas} role="img" aria-label={&ctx.props().label} onclick={ctx.link().callback(|click| click)} /> },
+        )
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {

@@ -5,6 +5,7 @@ use super::focus::Focus;
 use super::navigation::{dropped, visited};
 use super::pointer::{Pointed, Pointer};
 use super::scrolling::Scrolling;
+use super::sharing::ScenarioText;
 use super::state::{LabState, SEED};
 use super::view_options::View;
 use crate::catalog::find_protocol;
@@ -14,6 +15,7 @@ use crate::web::app::lost;
 use crate::web::browser::{self, listen};
 use crate::web::chunks::{Came, Chunk, Chunks};
 use crate::web::lab_host::{Handled, HostProp, LabHost};
+use crate::web::language::translated;
 use crate::web::page::{Destination, Page};
 use crate::web::rule_source::{self, Sources};
 use crate::web::tasks::Task;
@@ -149,11 +151,11 @@ impl Component for Lab {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        match &self.state {
+        translated(match &self.state {
             Ok(state) => self.lay_out(ctx, state),
             Err(message) if message.is_empty() => Html::default(),
             Err(message) => lost(message),
-        }
+        })
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
@@ -194,7 +196,7 @@ impl Lab {
             UiAction::Task(words) => return self.run(ctx, Task::Words(words)),
             UiAction::Text(text) => {
                 state.sharing.is_opening = true;
-                return self.run(ctx, Task::Read("The text".to_string(), Ok(text)));
+                return self.run(ctx, Task::Read(Ok(ScenarioText::Given(text))));
             }
             UiAction::ToLesson => {
                 if let Some(lesson) = &state.sharing.from_lesson {

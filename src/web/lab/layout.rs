@@ -1,6 +1,7 @@
 //! The layout of a lab.
 
 use super::component::{Lab, Message};
+use crate::language::TRANSLATE;
 use crate::render::{Shape, stage};
 use crate::sim::trace::SIMULATION;
 use crate::web::action::UiAction;
@@ -113,7 +114,8 @@ impl LabParts<'_> {
     /// What is true now, and below it what the last step did.
     pub fn words(&self) -> Html {
         let headline = &self.state.on_stage().0.headline;
-        let class = match headline.chars().count() {
+        let translated = TRANSLATE.get()(headline);
+        let class = match translated.as_ref().unwrap_or(headline).chars().count() {
             ..=22 => "headline",
             23..=30 => "headline long",
             _ => "headline longer",

@@ -95,7 +95,7 @@ impl LabRun {
             self.session.seek(self.session.position().saturating_sub(1));
             return self.go_to_start_of_headline();
         }
-        let now = headline(&self.session);
+        let now = self.headline();
         for _ in 0..HEADLINE_STEPS {
             let next = self.session.position() + 1;
             if next <= self.session.last_step() {
@@ -103,17 +103,27 @@ impl LabRun {
             } else if !self.take_step() {
                 return;
             }
-            if headline(&self.session) != now {
+            if self.headline() != now {
                 return;
             }
         }
     }
 
+    /// What an audience reads: the author's note, otherwise the headline.
+    fn headline(&self) -> String {
+        self.note().map_or_else(|| self.session.scene().headline, str::to_string)
+    }
+
+    /// The author's note on this moment; on a detour it would be untrue.
+    pub fn note(&self) -> Option<&str> {
+        self.session.caption().filter(|_| self.bookmark.is_none())
+    }
+
     fn go_to_start_of_headline(&mut self) {
-        let now = headline(&self.session);
+        let now = self.headline();
         while let Some(before) = self.session.position().checked_sub(1) {
             self.session.seek(before);
-            if headline(&self.session) != now {
+            if self.headline() != now {
                 return self.session.seek(before + 1);
             }
         }
@@ -141,18 +151,18 @@ impl LabRun {
         self.stashed.is_some()
     }
 
-    /// Begins a branch aside for a statement, so that the present branch stays as it is, and bookmarks the place.
+    /// Begins a detour for a statement, so that the present branch stays as it is, and bookmarks the place.
     /// Returns the name of the branch.
-    pub fn begin_aside(&mut self) -> Option<String> {
+    pub fn begin_detour(&mut self) -> Option<String> {
         let here = self.place();
         let from = BranchPoint::of(&self.session);
-        let name = self.session.branch_from(&from, "aside").ok()?;
+        let name = self.session.branch_from(&from, "detour").ok()?;
         self.bookmark = Some(here);
         Some(name)
     }
 
-    /// Deletes the branch aside again, since the statement could not be performed on it.
-    pub fn drop_aside(&mut self, name: &str) {
+    /// Deletes the detour again, since the statement could not be performed on it.
+    pub fn drop_detour(&mut self, name: &str) {
         if let Some(bookmark) = self.bookmark.take() {
             let _ = self.session.perform(&bookmark.statement());
             let _ = self.session.delete_branch(name);
@@ -195,9 +205,4 @@ impl LabRun {
         });
         broken.collect::<Vec<_>>().join(" ")
     }
-}
-
-/// What an audience reads: where the author of a history has written notes, these, otherwise the headline.
-fn headline(session: &Session) -> String {
-    session.caption().map_or_else(|| session.scene().headline, str::to_string)
 }

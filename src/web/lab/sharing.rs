@@ -15,7 +15,7 @@ use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use address::Address;
 use branch_edits::BranchEdits;
-pub use opening::ScenarioText;
+pub use opening::{Origin, ScenarioText};
 use search::Search;
 
 /// The state of links, files, branches and search.
@@ -25,8 +25,8 @@ pub struct Sharing {
     pub is_embedded: bool,
     /// The lesson that the history comes from, if it was handed over by one.
     pub from_lesson: Option<FromLesson>,
-    /// The name and the text of the preset that the history began as.
-    preset: Option<(String, String)>,
+    /// The preset or the file that the history began as.
+    pub origin: Option<Origin>,
     /// A scenario is being opened: the page is quiet until it is here.
     pub is_opening: bool,
     /// The link that was followed last: the text of an earlier one comes too late.
@@ -102,8 +102,7 @@ impl LabState {
         match word {
             "copy" => return self.copied(rest),
             "save" => {
-                let text = self.run.session().to_whole_scenario();
-                return BrowserEffect::Save(self.file_name(), text);
+                return BrowserEffect::Save(self.file_name(), self.file_text());
             }
             "text" => self.sharing.text = Some(self.run.session().to_whole_scenario()),
             "file" => return BrowserEffect::Read,
@@ -128,16 +127,23 @@ impl LabState {
         match (what, &self.sharing.address.text) {
             ("link", Some(Ok(address))) => BrowserEffect::Copy(address.clone()),
             ("line", _) => BrowserEffect::Copy(session.to_scenario()),
-            ("whole", _) => BrowserEffect::Copy(session.to_whole_scenario()),
+            ("whole", _) => BrowserEffect::Copy(self.file_text()),
             ("block", _) => BrowserEffect::Copy(session.to_block()),
             ("solution", _) => BrowserEffect::Copy(session.to_solution()),
             _ => BrowserEffect::Nothing,
         }
     }
 
-    fn file_name(&self) -> String {
-        let protocol = self.run.session().protocol();
-        let name = self.sharing.preset.as_ref().map_or(protocol, |(name, _)| name);
-        format!("{name}.scenario")
+    /// The name under which the history is saved.
+    pub fn file_name(&self) -> String {
+        let usual = || format!("{}.scenario", self.run.session().protocol());
+        self.sharing.origin.as_ref().map_or_else(usual, |origin| origin.name.clone())
+    }
+
+    /// The whole history, in its author's words as far as these go.
+    fn file_text(&self) -> String {
+        let session = self.run.session();
+        let kept = self.sharing.origin.as_ref().and_then(|it| session.continued(&it.written));
+        kept.unwrap_or_else(|| session.to_whole_scenario())
     }
 }

@@ -212,15 +212,15 @@ impl LabState {
     }
 
     /// Performs a statement. Before an audience one that changes something leaves the branch that is presented as it
-    /// is: it is performed on a branch aside.
+    /// is: it is performed on a detour.
     pub(super) fn perform(&mut self, statement: &Statement) {
         let (run, playback) = (&mut self.run, &mut self.playback);
         let scenario = run.session().to_scenario();
         crash::note(Notes { scenario, action: statement.to_string() });
         let position = run.session().position();
-        let is_aside =
+        let is_detour =
             self.view_options.is_presenting && run.bookmark.is_none() && changes(statement);
-        let aside = if is_aside { run.begin_aside() } else { None };
+        let detour = if is_detour { run.begin_detour() } else { None };
         // The reader acts on what is seen: between two steps the clock moves on first. In the past that would begin
         // another branch, so there the action happens in the instant of the step.
         let waited = playback.clock.saturating_sub(run.session().now());
@@ -242,8 +242,8 @@ impl LabState {
             }
             Err(refusal) => {
                 self.refusal = refusal.message;
-                if let Some(name) = aside {
-                    run.drop_aside(&name);
+                if let Some(name) = detour {
+                    run.drop_detour(&name);
                 }
             }
         }
@@ -339,8 +339,7 @@ fn changes(statement: &Statement) -> bool {
             | Statement::Settle
             | Statement::Branch { .. }
             | Statement::Switch { .. }
-            | Statement::Note(_)
-            | Statement::Title(_)
+            | Statement::Annotation(..)
             | Statement::Check(..)
     )
 }

@@ -3,7 +3,6 @@
 use super::experiment::Experiment;
 use super::lesson::LessonPart;
 use crate::catalog::find_protocol;
-use crate::lesson::course::{lessons, place};
 use crate::lesson::player::{Goal, Outcome, Pending, Question, ShownBlock};
 use crate::lesson::prose::{Inline, LinkTarget, Prose, Text, filled};
 use crate::lesson::{Block, Detail, Part as Page};
@@ -11,6 +10,7 @@ use crate::protocol::options::{OptionSpec, OptionValue};
 use crate::protocols::ProtocolEntry;
 use crate::scenario::evaluate::Facts;
 use crate::web::action::UiAction;
+use crate::web::language::authored;
 use crate::web::widgets::header::brand;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
@@ -34,8 +34,7 @@ pub struct RunState<'a> {
 impl LessonPart {
     /// The bar: the lesson, the progress in it, and the ways out.
     pub(super) fn bar(&self, tabs: Html, has_lab: bool) -> Html {
-        let place = place(&self.lesson.id);
-        let all = lessons().count();
+        let place = self.lesson.place.as_ref().filter(|_| self.source.sibling("").is_some());
         let now = self.now.borrow();
         let segment = |(part, page): (usize, &Page)| {
             let class = match (part == self.at, now.progress.has(&self.lesson.id, part)) {
@@ -57,13 +56,13 @@ impl LessonPart {
                 <div class="here">
                     <a class="brand" href="#/" aria-label="Quorarium, home">{ brand() }<span>{ "Quorarium" }</span></a>
                     <p class="crumb">
-                        <a class="dim place" href="#/learn">
+                        <a class="dim place" href={self.source.in_course(None)}>
                             { match place {
-                                Some(place) => format!("Lesson {} of {all}", place + 1),
+                                Some(place) => format!("Lesson {} of {}", place.number, place.of),
                                 None => "Lessons".to_string(),
                             } }
                         </a>
-                        <b>{ &self.lesson.title }</b>
+                        <b>{ self.own(&self.lesson.title) }</b>
                     </p>
                 </div>
                 <ol class="prog" aria-label="Parts">{ for self.lesson.parts.iter().enumerate().take(self.lesson.own_parts()).map(segment) }</ol>
@@ -92,6 +91,8 @@ impl LessonPart {
         let now = self.now.borrow();
         let page = self.lesson.parts.get(self.at).map_or("", |page| &page.title);
         let (next, title) = self.next();
+        let is_own = self.lesson.parts.iter().any(|part| part.title == title);
+        let title = if is_own { self.own(&title) } else { title.into() };
         let recalled = self.lesson.recalled_in(self.at);
         let waits = now.drawn.pending();
         let goals: Vec<(usize, &Goal)> = now.drawn.goals().collect();
@@ -129,10 +130,10 @@ impl LessonPart {
         html! {
             <article class="story" aria-labelledby="part" tabindex="-1">
                 <div class="words">
-                <h1 id="part">{ if recalled.is_some() { "Do you remember?" } else { page } }</h1>
+                <h1 id="part">if recalled.is_some() { { "Do you remember?" } } else { { self.own(page) } }</h1>
                 { for now.drawn.seen().iter().enumerate().map(block) }
                 if let Some(lesson) = recalled.filter(|_| waits == Pending::Nothing) {
-                    <p class="dim">{ "From " }<a class="web" href={format!("#/learn/{lesson}/1")}>{ page }</a></p>
+                    <p class="dim">{ "From " }<a class="web" href={self.source.sibling(lesson).map(|it| it.address(0))}>{ page }</a></p>
                 }
                 if !now.problem.is_empty() {
                     <p class="astray" role="status">
@@ -148,7 +149,7 @@ impl LessonPart {
                     if let Some(part) = self.before() {
                         <a class="btn quiet" href={self.address_of(part)}>
                             { chevron("m15 5-7 7 7 7") }
-                            <span>{ self.lesson.parts.get(part).map_or("", |page| &page.title) }</span>
+                            <span>{ self.own(self.lesson.parts.get(part).map_or("", |page| &page.title)) }</span>
                         </a>
                     }
                     <span class="grow" />
@@ -156,7 +157,7 @@ impl LessonPart {
                         { icon(icon::RESET) }
                     </button>
                     <a class={classes!("btn", (waits == Pending::Nothing).then_some("pri"))} href={next}>
-                        <span>{ format!("Next: {title}") }</span>{ chevron("m9 5 7 7-7 7") }
+                        <span>{ "Next: " }{ title }</span>{ chevron("m9 5 7 7-7 7") }
                     </a>
                 </nav>
             </article>
@@ -184,7 +185,16 @@ impl LessonPart {
         }
     }
 
+    /// Words of the lesson's author.
+    fn own(&self, words: &str) -> Html {
+        authored(&self.lesson.lang, words.into())
+    }
+
     fn text(&self, at: usize, text: &Text, act: &Callback<UiAction>) -> Html {
+        authored(&self.lesson.lang, self.inlines(at, text, act))
+    }
+
+    fn inlines(&self, at: usize, text: &Text, act: &Callback<UiAction>) -> Html {
         let mut is_after_link = false;
         let part = |part: &Inline| {
             // A button is a word of its own, and its full stop would begin the next line.
@@ -202,7 +212,7 @@ impl LessonPart {
     }
 
     fn inline(&self, at: usize, part: &Inline, act: &Callback<UiAction>) -> Html {
-        let inside = |text: &Text| self.text(at, text, act);
+        let inside = |text: &Text| self.inlines(at, text, act);
         match part {
             Inline::Words(words) => html! { words },
             Inline::Value(value) => html! { <span class="value">{ value }</span> },
@@ -244,7 +254,7 @@ impl LessonPart {
                 }
             }
             Inline::Link(text, LinkTarget::Lesson(id)) => {
-                html! { <a class="web" href={format!("#/learn/{id}")}>{ inside(text) }</a> }
+                html! { <a class="web" href={self.source.in_course(Some(id))}>{ inside(text) }</a> }
             }
             Inline::Link(text, LinkTarget::Web(address)) if address.starts_with("https://") => {
                 html! { <a class="web" href={address.clone()} rel="noopener" target="_blank">{ inside(text) }</a> }
@@ -278,7 +288,7 @@ impl LessonPart {
         html! {
             <aside class="opened" role="note">
                 <b>{ title }</b>
-                <p>{ says }</p>
+                <p>if lines.is_empty() { { self.own(says) } } else { { says } }</p>
                 if !lines.is_empty() { <pre class="mono">{ lines.join("\n") }</pre> }
             </aside>
         }
@@ -360,7 +370,7 @@ impl LessonPart {
                     if !goal.task.buttons.is_empty() {
                         <div class="tries">
                             { for goal.task.buttons.iter().enumerate().map(|(place, (says, moves))| html! {
-                                <button type="button" class={classes!("btn", is_set(moves, state).then_some("on"))} data-do={format!("guide press {at} {place}")}>{ says }</button>
+                                <button type="button" class={classes!("btn", is_set(moves, state).then_some("on"))} data-do={format!("guide press {at} {place}")}>{ self.own(says) }</button>
                             }) }
                         </div>
                     }
@@ -402,6 +412,9 @@ impl LessonPart {
             <section class="goals" aria-labelledby="goals">
                 <h2 id="goals">{ if goals.len() == 1 { "Your goal" } else { "Goals" } }</h2>
                 <ul>{ for goals.iter().map(goal) }</ul>
+                if self.now.borrow().solution.1.is_some() {
+                    <button type="button" class="btn quiet" data-do="guide save" title="A file with your moves, to hand in">{ "Save solution" }</button>
+                }
             </section>
         }
     }

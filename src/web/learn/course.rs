@@ -2,9 +2,11 @@
 //! progress.
 
 use super::storage;
-use crate::lesson::course::{ABOUT, COURSE, CoursePart, Entry, TERMS, lessons};
+use crate::lesson::course::{ABOUT, COURSE, CoursePart, Entry, Listed, Outline, TERMS, lessons};
 use crate::lesson::progress::Progress;
 use crate::web::browser;
+use crate::web::language::translated;
+use crate::web::lesson_source::LessonSource;
 use crate::web::widgets::header::brand;
 use crate::web::widgets::icon::{self, icon};
 use wasm_bindgen::JsCast;
@@ -144,16 +146,9 @@ pub fn List() -> Html {
             </section>
         }
     };
-    html! {
+    translated(html! {
         <main class="home learnlist">
-            <header class="bar">
-                <a class="brand" href="#/" aria-label="Quorarium, home">
-                    { brand() }<span>{ "Quorarium" }</span>
-                </a>
-                <nav aria-label="Places">
-                    <a href="#/">{ "Labs" }</a><a href="#/compare">{ "Compare" }</a>
-                </nav>
-            </header>
+            { bar() }
             <div>
                 <h1>{ "Lessons" }</h1>
                 <p class="mid">
@@ -183,6 +178,46 @@ pub fn List() -> Html {
                     <span role="status" class="mid">{ *said }</span>
                 </form>
             </section>
+        </main>
+    })
+}
+
+fn bar() -> Html {
+    html! {
+        <header class="bar">
+            <a class="brand" href="#/" aria-label="Quorarium, home">
+                { brand() }<span>{ "Quorarium" }</span>
+            </a>
+            <nav aria-label="Places">
+                <a href="#/">{ "Labs" }</a><a href="#/compare">{ "Compare" }</a>
+            </nav>
+        </header>
+    }
+}
+
+/// The page of somebody else's course.
+pub fn outline(folder: &str, outline: &Outline) -> Html {
+    let progress = storage::load_progress();
+    let lesson = |it: &Listed| {
+        let count = progress.count(&it.id).min(it.parts);
+        let address =
+            LessonSource::InCourse(folder.to_string(), it.id.clone()).in_course(Some(&it.id));
+        html! {
+            <li class={(count == it.parts).then_some("done")}>
+                <span class="dot">if count == it.parts { { icon(icon::TICK) } }</span>
+                <div>
+                    <a class="name" href={address} lang={it.lang.clone()}>{ &it.title }</a>
+                    <p lang={it.lang.clone()}>{ &it.about }</p>
+                    <p class="dim">{ format!("{} minutes, {count} of {} parts done", it.minutes, it.parts) }</p>
+                </div>
+            </li>
+        }
+    };
+    html! {
+        <main class="home learnlist">
+            { bar() }
+            <div><h1 lang={outline.lessons.first().map(|it| it.lang.clone())}>{ &outline.title }</h1></div>
+            <section><ol class="lessons">{ for outline.lessons.iter().map(lesson) }</ol></section>
         </main>
     }
 }

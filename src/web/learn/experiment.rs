@@ -2,6 +2,7 @@
 
 use crate::protocols::Missing;
 use crate::web::chunks::{Brings, Came, Chunk, Chunks};
+use crate::web::language::translated;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -29,6 +30,12 @@ impl Component for Experiment {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        translated(self.in_english(ctx))
+    }
+}
+
+impl Experiment {
+    fn in_english(&self, ctx: &Context<Self>) -> Html {
         let inside = match self.0.get(Chunk::Speed) {
             Some(Brings::Speed(speed)) => (speed.figure)(ctx.props().text.clone()),
             _ if self.0.is_coming() => Html::default(),

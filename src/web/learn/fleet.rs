@@ -2,9 +2,14 @@
 
 use super::article::RunState;
 use super::lesson::{LessonPart, button};
+use super::score::Grader;
 use crate::lesson::Lesson;
 use crate::lesson::player::{Pending, Player, perform};
+use crate::lesson::solution::Solution;
 use crate::protocol::time::Micros;
+use crate::render::fleet::{Moment, still};
+use crate::render::still::COLUMN;
+use crate::render::stylesheet::{Theme, stylesheet};
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::session::fleet::FleetSession;
 use crate::web::action::UiAction;
@@ -12,11 +17,23 @@ use crate::web::embed::parent::{Event, post};
 use crate::web::lesson_source::LessonSource;
 use crate::web::location;
 use crate::web::page::Page;
+use crate::web::studio::stills::Stills;
 use std::rc::Rc;
 use yew::prelude::*;
 
 /// A lesson, where it comes from, and a part of it.
 pub type Place = (Rc<Lesson>, LessonSource, usize);
+
+/// Grades a solution on a fleet.
+pub const GRADE: Grader = Solution::grade::<FleetSession>;
+
+/// The still of a part as it begins.
+pub fn stills(lesson: Rc<Lesson>, part: usize) -> Option<Stills> {
+    let (_, session) = Player::enter_on::<FleetSession>(lesson, part).ok()?;
+    let moment = Moment::new(&session, session.fleet().now());
+    let picture = still::picture(&moment, COLUMN, &stylesheet(Theme::Auto));
+    Some(Stills { picture, diagram: None, caption: moment.claim().0 })
+}
 
 pub struct FleetLesson {
     pub part: LessonPart,
@@ -35,7 +52,7 @@ impl FleetLesson {
             step: 0,
             last: 0,
         });
-        Ok((FleetLesson { part: LessonPart::new(page, source, player) }, session))
+        Ok((FleetLesson { part: LessonPart::new(page, source, player, GRADE) }, session))
     }
 
     /// True if the reader's next step is the lesson's own.
@@ -79,7 +96,7 @@ impl FleetLesson {
     pub fn update(&self, session: &mut FleetSession) {
         let now = &mut *self.part.now.borrow_mut();
         now.player.update_goals(session);
-        self.part.catch_up(now);
+        self.part.catch_up(now, session);
     }
 
     pub fn bar(&self, tabs: Html) -> Html {

@@ -27,6 +27,7 @@ impl LessonPart {
             })
         });
         Lecture {
+            lang: self.lesson.lang.clone(),
             buttons: buttons.collect(),
             title: page.map(|page| page.title.clone()).unwrap_or_default(),
             place: format!("{}, {}", self.lesson.title, self.place().to_ascii_lowercase()),

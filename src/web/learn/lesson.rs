@@ -1,17 +1,19 @@
 //! A part of a lesson as far as its reader has come, and as the host of a lab, over whose session it is played.
 
 use super::article::RunState;
+use super::score::{self, Grader};
 use super::{order, storage};
-use crate::lesson::course::{lessons, place};
 use crate::lesson::player::statements;
-use crate::lesson::player::{Pending, Player, ShownBlock};
+use crate::lesson::player::{Pending, Player, ShownBlock, Simulation};
 use crate::lesson::progress::Progress;
 use crate::lesson::prose::{LinkTarget, resolve_target};
+use crate::lesson::solution::Solution;
 use crate::lesson::{Block, Detail, Lesson};
 use crate::protocols::ProtocolEntry;
 use crate::render::Shape;
 use crate::render::layout::Beside;
 use crate::render::target::Target;
+use crate::session::Session;
 use crate::web::action::UiAction;
 use crate::web::embed::parent::{Event, post};
 use crate::web::keys::Key;
@@ -23,7 +25,7 @@ use crate::web::lab_host::{Handled, LabHost, Lecture};
 use crate::web::lesson_source::LessonSource;
 use crate::web::page::{Destination, Page};
 use crate::web::widgets::header::tab;
-use crate::web::{browser, location};
+use crate::web::{browser, files, location};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -32,7 +34,9 @@ use yew::prelude::*;
 pub struct LessonPart {
     page: Page,
     pub(super) lesson: Rc<Lesson>,
-    source: LessonSource,
+    pub(super) source: LessonSource,
+    /// Grades on the kind of simulation that this part has.
+    grade: Grader,
     pub(super) at: usize,
     /// All parts, in the order in which this reader meets them.
     order: Vec<usize>,
@@ -57,12 +61,19 @@ pub(super) struct ReaderState {
     stops: Vec<u64>,
     /// The newest parts of the page, as selectors: each is scrolled to.
     new: &'static [&'static str],
+    /// The number of goals that were reached, and the file with the moves that did so.
+    pub solution: (usize, Option<String>),
     /// The progress in all lessons.
     pub progress: Progress,
 }
 
 impl LessonPart {
-    pub(super) fn new(page: &Page, source: LessonSource, player: Player) -> LessonPart {
+    pub(super) fn new(
+        page: &Page,
+        source: LessonSource,
+        player: Player,
+        grade: Grader,
+    ) -> LessonPart {
         let (lesson, at) = (player.lesson().clone(), player.part());
         let now = ReaderState {
             drawn: player.clone(),
@@ -73,11 +84,12 @@ impl LessonPart {
             problem: String::new(),
             stops: Vec::new(),
             new: &[],
+            solution: (0, None),
             progress: storage::load_progress(),
         };
 
         let order = order(&lesson);
-        LessonPart { page: page.clone(), lesson, source, at, order, now: RefCell::new(now) }
+        LessonPart { page: page.clone(), lesson, source, grade, at, order, now: RefCell::new(now) }
     }
 
     /// Its address.
@@ -113,18 +125,14 @@ impl LessonPart {
             };
             return (self.address_of(part), title.to_string());
         }
-        let next = place(&self.lesson.id).and_then(|place| lessons().nth(place + 1));
-        match next.filter(|_| matches!(self.source, LessonSource::Ours(_))) {
-            Some(next) => {
-                let source = LessonSource::Ours(next.id.to_string());
-                // An embed knows no reader, so nothing earlier is asked there.
-                let address = match self.address_outside() {
-                    Some(_) => self.page.lesson_address(&source, 0),
-                    None => format!("#/learn/{}", next.id),
-                };
-                (address, next.title.to_string())
+        let next = self.lesson.place.as_ref().and_then(|place| place.next.as_ref());
+        match next.and_then(|(id, title)| Some((id, title, self.source.sibling(id)?))) {
+            // An embed knows no reader, so nothing earlier is asked there.
+            Some((_, title, source)) if self.address_outside().is_some() => {
+                (self.page.lesson_address(&source, 0), title.clone())
             }
-            None => ("#/learn".to_string(), "all lessons".to_string()),
+            Some((id, title, _)) => (self.source.in_course(Some(id)), title.clone()),
+            None => (self.source.in_course(None), "all lessons".to_string()),
         }
     }
 
@@ -158,9 +166,26 @@ impl LessonPart {
                 now.opened = if now.opened == wanted { None } else { wanted };
                 now.new = &[".story .opened"];
             }
+            "save" => self.save_solution(now),
             "next" => location::visit(&self.next().0),
             _ => {}
         }
+    }
+
+    /// A student must not learn from the lecturer's table that the file does not count.
+    fn save_solution(&self, now: &mut ReaderState) {
+        let text = now.solution.1.clone().unwrap_or_default();
+        now.problem = match Solution::read(&text)
+            .and_then(|it| (self.grade)(&it, self.lesson.clone()))
+        {
+            Ok(reached) if reached.contains(&true) => {
+                return files::save(&format!("{}-{}.scenario", self.lesson.id, self.at + 1), &text);
+            }
+            Ok(_) => {
+                "This run does not count: it left the story before the goal was set".to_string()
+            }
+            Err(error) => format!("This run does not count: {}", error.message),
+        };
     }
 
     pub fn key_action(&self, key: &Key) -> Option<UiAction> {
@@ -187,7 +212,12 @@ impl LessonPart {
     }
 
     /// Shows the text as far as the player has come, and records a part that is done.
-    pub(super) fn catch_up(&self, now: &mut ReaderState) {
+    pub(super) fn catch_up(&self, now: &mut ReaderState, session: &dyn Simulation) {
+        let reached = now.player.goals().filter(|(_, goal)| goal.is_reached).count();
+        if reached != now.solution.0 {
+            now.solution = (reached, now.player.solution(session).filter(|_| reached > 0));
+            now.solution.1.iter().for_each(|text| score::hand_in(text, self.grade));
+        }
         if now.drawn.seen() != now.player.seen() {
             if now.drawn.pending() != now.player.pending() {
                 // All of it if there is room, and if not, the beginning.
@@ -200,6 +230,7 @@ impl LessonPart {
         if is_own && now.drawn.is_done() && now.progress.add(&self.lesson.id, self.at) {
             storage::save_progress(&now.progress);
             post(&Event::Checkpoint { lesson: &self.lesson.id, part: self.at + 1 });
+            score::report(&self.lesson.id);
         }
     }
 
@@ -252,7 +283,7 @@ impl LabLesson {
             }
         };
         Ok(LabLesson {
-            part: LessonPart::new(page, source, player),
+            part: LessonPart::new(page, source, player, Solution::grade::<Session>),
             entry,
             fresh: RefCell::new(Some(state)),
         })
@@ -425,7 +456,7 @@ impl LabHost for LabLesson {
         if now.drawn.seen() != now.player.seen() {
             state.view_options.shows_quorums = outlines_quorums(&now.player);
         }
-        self.part.catch_up(now);
+        self.part.catch_up(now, state.run.session());
     }
 
     fn after_render(&self) {

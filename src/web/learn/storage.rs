@@ -2,13 +2,21 @@
 
 use crate::lesson::progress::Progress;
 use crate::web::files;
+use std::cell::RefCell;
 
 /// The name under which the progress is stored.
 const KEPT: &str = "quorarium-progress";
 
+thread_local! {
+    /// An embed stores nothing, and still goes from part to part.
+    static OF_THIS_VISIT: RefCell<Progress> = RefCell::default();
+}
+
 /// The progress in all lessons, as far as this browser has it.
 pub fn load_progress() -> Progress {
-    files::stored(KEPT).parse().unwrap_or_default()
+    let mut all: Progress = files::stored(KEPT).parse().unwrap_or_default();
+    OF_THIS_VISIT.with_borrow(|done| all.merge(done));
+    all
 }
 
 /// Stores the progress.
@@ -17,4 +25,5 @@ pub fn save_progress(progress: &Progress) {
     let mut all = load_progress();
     all.merge(progress);
     files::store(KEPT, &all.to_string());
+    OF_THIS_VISIT.set(all);
 }

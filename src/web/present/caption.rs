@@ -1,7 +1,7 @@
 //! The caption that an audience reads at a moment: a step, the title of a part, a question, or its answer.
 
 use super::presenter::PresenterState;
-use super::slides::Slide;
+use super::slides::{Round, Slide};
 use crate::web::lab::state::LabState;
 use crate::web::lab_host::{Lecture, LectureQuestion};
 
@@ -10,7 +10,7 @@ pub enum Caption<'a> {
     /// A sentence, its reason and its section.
     Words(String, String, String),
     /// A question, while its answer is hidden.
-    Question(&'a LectureQuestion),
+    Question(&'a LectureQuestion, Round),
     /// The headline, the number of the answer that came true, that answer, and why.
     Answer(String, usize, &'a str, &'a str),
 }
@@ -35,7 +35,9 @@ pub fn caption<'a>(
         (Some(Slide::Goals), Some(lecture)) => {
             Caption::Words("Try it.".to_string(), lecture.goals.join(" "), String::new())
         }
-        (Some(Slide::Ask(block)), _) => asked(block).map_or_else(|| step(state), Caption::Question),
+        (Some(Slide::Ask(block, round)), _) => {
+            asked(block).map_or_else(|| step(state, now), |it| Caption::Question(it, round))
+        }
         (Some(Slide::Answer(block)), _) => {
             let found = asked(block).and_then(|asked| Some((asked, asked.right?)));
             let answer = found.and_then(|(asked, right)| Some((right, asked.choices.get(right)?)));
@@ -43,18 +45,19 @@ pub fn caption<'a>(
                 Some((right, (says, why))) => {
                     Caption::Answer(state.run.shown.scene.headline.clone(), right + 1, says, why)
                 }
-                None => step(state),
+                None => step(state, now),
             }
         }
-        _ => step(state),
+        _ => step(state, now),
     }
 }
 
 /// What the lecturer wrote here, otherwise what is true now; below it what the step did. At the start of a recorded
 /// history that is its title.
-fn step<'a>(state: &LabState) -> Caption<'a> {
+fn step<'a>(state: &LabState, now: &PresenterState) -> Caption<'a> {
     let session = state.run.session();
-    let note = session.caption().unwrap_or_default().to_string();
+    let stop = now.story.present(state.run.step()).filter(|_| state.run.bookmark.is_none());
+    let note = stop.map(|stop| stop.note.clone()).unwrap_or_default();
     let empty = String::new;
     if let Some(heading) = session.heading().filter(|_| state.run.step() == 0) {
         return Caption::Words(heading.to_string(), note, empty());

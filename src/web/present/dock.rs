@@ -7,6 +7,9 @@ use yew::prelude::*;
 
 /// The icon of the notes window.
 const NOTES: &str = "M4 4h11v11H4zM9 19h11V8";
+/// The icon of a QR code.
+const CODE: &str = "M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h2v2h-2zM18 18h2v2h-2z";
+
 /// The icon for freezing the picture.
 const FREEZE: &str = "M12 3v18M4.500 7.500l15 9M19.500 7.500l-15 9";
 /// The icon for a black screen.
@@ -42,6 +45,7 @@ pub fn dock(state: &LabState, now: &PresenterState) -> Html {
             <span class="rule" />
             { button(state.run.shown.scene.request_label(), icon::CLIENT, "sheet request", None) }
             { button("Notes in a window (W)", NOTES, "present notes", None) }
+            { button("Show the address (Q)", CODE, "present address", Some(now.shows_address)) }
             { button("Freeze the picture (Z)", FREEZE, "present freeze", Some(now.is_frozen)) }
             { button("Black screen (B)", BLACK, "present black", Some(now.is_black)) }
             { button("Full screen (F)", FULL, "present full", None) }

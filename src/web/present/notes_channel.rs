@@ -4,7 +4,7 @@
 //! is ever carried out but the clicker's own actions.
 
 use super::presenter::PresenterState;
-use super::slides::Slide;
+use super::slides::{Round, Slide};
 use crate::lesson::player::Pending;
 use crate::presets;
 use crate::web::action::UiAction;
@@ -89,8 +89,8 @@ pub fn notes_update(
         ..NotesUpdate::default()
     };
     if let Some(lecture) = lecture {
-        let page = now.slides.as_ref().map(|trail| trail.page());
-        let asked = lecture.questions.iter().find(|asked| page == Some(Slide::Ask(asked.block)));
+        let is_asked = |block| now.slides.as_ref().is_some_and(|it| it.round(block).is_some());
+        let asked = lecture.questions.iter().find(|asked| is_asked(asked.block));
         let choices =
             |asked: &LectureQuestion| asked.choices.iter().map(|(says, _)| says.clone()).collect();
         return NotesUpdate {
@@ -107,10 +107,15 @@ pub fn notes_update(
         .filter(|line| !line.is_idle_heartbeat)
         .map(|line| format!("{}. {}", line.trace.event.step, line.trace.says))
         .collect();
+    let stop = now.story.present(step);
     let presets = presets::of(session.protocol()).map(|preset| preset.title());
     NotesUpdate {
         title: session.heading().unwrap_or(session.protocol_title()).to_string(),
-        notes: session.caption().map(str::to_string).into_iter().collect(),
+        notes: stop
+            .into_iter()
+            .flat_map(|it| [&it.note].into_iter().chain(&it.asides))
+            .cloned()
+            .collect(),
         events: lines[lines.len().saturating_sub(EVENTS)..].to_vec(),
         presets: presets.collect(),
         ..update
@@ -125,14 +130,20 @@ fn ahead(state: &LabState, lecture: Option<&Lecture>, now: &PresenterState) -> S
         line.map_or("A new step.".to_string(), |line| line.trace.says.clone())
     };
     let (Some(lecture), Some(trail), None) = (lecture, &now.slides, &state.run.bookmark) else {
-        return recorded();
+        return match now.story.ahead(state.run.step()) {
+            _ if now.story.is_empty() || state.run.bookmark.is_some() => recorded(),
+            Some(stop) => stop.note.clone(),
+            None => "The end of the story.".to_string(),
+        };
     };
     if !trail.is_last() {
         return "A stop that was shown before.".to_string();
     }
     let asked = |block: usize| lecture.questions.iter().find(|asked| asked.block == block);
     match lecture.stop {
-        Pending::Question(block) if trail.page() == Slide::Ask(block) => "The answer.".to_string(),
+        Pending::Question(block) if let Some(round) = trail.round(block) => {
+            round.next().map_or("The answer.", Round::says).to_string()
+        }
         Pending::Question(block) => asked(block).map_or(String::new(), |asked| asked.ask.clone()),
         Pending::Moves(_) => "The story goes on.".to_string(),
         Pending::Goals if trail.page() != Slide::Goals => lecture.goals.join(" "),

@@ -2,6 +2,7 @@
 
 use super::notes_channel::{self, NotesUpdate};
 use crate::web::browser::{StyleSheet, on};
+use crate::web::language::translated;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use gloo_utils::{document, window};
@@ -63,6 +64,12 @@ impl Component for Notes {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        translated(self.in_english(ctx))
+    }
+}
+
+impl Notes {
+    fn in_english(&self, ctx: &Context<Self>) -> Html {
         let told = &self.told;
         if notes_channel::opener().is_none() || told.is_over {
             return html! {
@@ -92,9 +99,7 @@ impl Component for Notes {
             </main>
         }
     }
-}
 
-impl Notes {
     fn buttons(&self) -> Html {
         let told = &self.told;
         let button = |name: &'static str,
@@ -179,8 +184,10 @@ fn pressed(event: &web_sys::Event) {
     let words = match (digit, &*name) {
         (Some(digit), _) if digit != "0" => format!("preset {digit}"),
         (_, "Enter" | " ") if on_button => return,
-        (_, "ArrowRight" | "ArrowDown" | "PageDown" | "Enter" | " ") => "next".to_string(),
-        (_, "ArrowLeft" | "ArrowUp" | "PageUp") => "previous".to_string(),
+        (_, "PageDown") => "next page".to_string(),
+        (_, "PageUp") => "previous page".to_string(),
+        (_, "ArrowRight" | "ArrowDown" | "Enter" | " ") => "next".to_string(),
+        (_, "ArrowLeft" | "ArrowUp") => "previous".to_string(),
         (_, "Backspace") => "return".to_string(),
         (_, "b" | "B") => "black".to_string(),
         (_, "z" | "Z") => "freeze".to_string(),

@@ -1,5 +1,6 @@
 //! The page before an audience: the picture, one sentence with its reason, and a band of steps.
 
+use super::address;
 use super::caption::{Caption, caption};
 use super::dock::dock;
 use super::font_size::{fit, fit_choices};
@@ -7,10 +8,7 @@ use super::presenter::PresenterState;
 use crate::web::lab::LabParts;
 use crate::web::lab::state::LabState;
 use crate::web::lab_host::{Lecture, LectureQuestion};
-use crate::web::location;
-use crate::web::memo::{Memo, memo};
 use crate::web::widgets::icon::{self, icon};
-use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write;
 use yew::prelude::*;
 
@@ -26,11 +24,13 @@ pub fn page(
     lecture: Option<&Lecture>,
     now: &PresenterState,
 ) -> Html {
+    let said = caption(state, lecture, now);
     html! {
         <div class="show">
             <header class="words">
-                { words(&caption(state, lecture, now)) }
+                { words(&said, lecture.map(|it| it.lang.clone())) }
                 <div class="count">
+                    if let Caption::Question(_, round) = &said { <p class="round">{ round.says() }</p> }
                     if let Some(mark) = &state.run.bookmark {
                         <p class="exploring">
                             <b>{ "Exploring" }</b>{ format!("Backspace returns to step {}", mark.step) }
@@ -39,7 +39,7 @@ pub fn page(
                     <p>{ format!("Step {} of {}", state.run.step(), state.run.shown.last_step) }</p>
                     { invariants(state) }
                 </div>
-                { memo(Code { address: address() }) }
+                { address::small(state) }
             </header>
             <section class="stagebox" aria-label="Stage">{ parts.picture() }</section>
             if let Some(lecture) = lecture.filter(|it| !it.buttons.is_empty()) {
@@ -55,51 +55,12 @@ pub fn page(
     }
 }
 
-/// The address of what is shown, without the wish to present it.
-fn address() -> String {
-    let fragment = location::fragment();
-    let (path, query) = fragment.split_once('?').unwrap_or((&fragment, ""));
-    let rest: Vec<&str> = query.split('&').filter(|it| !["", "present=1"].contains(it)).collect();
-    let query = if rest.is_empty() { String::new() } else { format!("?{}", rest.join("&")) };
-    format!("{}{path}{query}", location::page())
-}
-
-/// The longest address whose code can be read from the back of a room.
-const QR_LETTERS: usize = 230;
-
-/// The address as a QR code for the phones of the audience; a history of one's own is too long for it.
-#[derive(Clone, PartialEq)]
-struct Code {
-    address: String,
-}
-
-impl Memo for Code {
-    fn draw(&self) -> Html {
-        let code = QrCode::encode_text(&self.address, QrCodeEcc::Low);
-        let Some(code) = code.ok().filter(|_| self.address.len() <= QR_LETTERS) else {
-            return Html::default();
-        };
-        let size = code.size();
-        let mut data = String::new();
-        for (y, x) in (0..size).flat_map(|y| (0..size).map(move |x| (y, x))) {
-            if code.get_module(x, y) {
-                let _ = write!(data, "M{x} {y}h1v1h-1z");
-            }
-        }
-        let label = format!("QR code of {}", self.address);
-        html! {
-            <svg class="qr" viewBox={format!("-3 -3 {0} {0}", size + 6)} role="img" aria-label={label}>
-                <path d={data} />
-            </svg>
-        }
-    }
-}
-
 /// The stage, and what lies over it.
 pub fn over(state: &LabState, now: &PresenterState) -> Html {
     html! {
         <>
             { now.still.clone() }
+            if now.shows_address { { address::large(state) } }
             { dock(state, now) }
             if now.is_black {
                 <div class="black" role="img" aria-label="The screen is black. The next click ends that." />
@@ -108,7 +69,8 @@ pub fn over(state: &LabState, now: &PresenterState) -> Html {
     }
 }
 
-fn words(said: &Caption) -> Html {
+/// `lang` is the language of the lesson, in which questions and answers are.
+fn words(said: &Caption, lang: Option<String>) -> Html {
     let letters = |text: &str| text.chars().count();
     match said {
         Caption::Words(says, why, cite) => {
@@ -125,18 +87,18 @@ fn words(said: &Caption) -> Html {
             html! {
                 <div class={format!("said fit-{size}")}>
                     <h1 class="big">{ says }</h1>
-                    <p class="why right">
+                    <p class="why right" {lang}>
                         <span class="sign">{ icon(icon::TICK) }</span><span class="sr">{ "Right: " }</span>
                         <b>{ format!("{number}. {}:", answer.trim_end_matches('.')) }</b>{ " " }{ *why }
                     </p>
                 </div>
             }
         }
-        Caption::Question(asked) => question(asked),
+        Caption::Question(asked, _) => question(asked, lang),
     }
 }
 
-fn question(asked: &LectureQuestion) -> Html {
+fn question(asked: &LectureQuestion, lang: Option<String>) -> Html {
     let letters = |text: &str| text.chars().count();
     let choices: Vec<usize> = asked.choices.iter().map(|(says, _)| letters(says)).collect();
     let size = fit_choices(letters(&asked.ask), &choices);
@@ -150,7 +112,7 @@ fn question(asked: &LectureQuestion) -> Html {
         }
     };
     html! {
-        <div class={format!("said asks fit-{size}")}>
+        <div class={format!("said asks fit-{size}")} {lang}>
             <h1 class="big">{ &asked.ask }</h1>
             <ol>{ for asked.choices.iter().enumerate().map(choice) }</ol>
         </div>

@@ -3,6 +3,7 @@
 use super::notes_channel::{self, NotesUpdate};
 use super::page;
 use super::slides::{Click, Slides};
+use super::story::{Story, go_to_outcome};
 use crate::lesson::player::Pending;
 use crate::presets;
 use crate::render::Shape;
@@ -49,6 +50,10 @@ struct Presenter {
 pub(super) struct PresenterState {
     /// The slides of a part of a lesson.
     pub slides: Option<Slides>,
+    /// The stops of a lab.
+    pub story: Story,
+    /// The address fills the screen.
+    pub shows_address: bool,
     /// The screen is black.
     pub is_black: bool,
     /// The picture is frozen.
@@ -71,16 +76,17 @@ impl Presenter {
             && matches!(stop, Some(Pending::Moves(_) | Pending::Question(_)))
     }
 
-    /// Goes to the next slide, or the one before; in a lab, and while the lecturer explores, to a step.
-    fn turn(&self, state: &mut LabState, is_on: bool) -> Handled {
+    /// Goes to the next slide of a lesson or the next stop of a story, or to the one before.
+    fn turn(&self, state: &mut LabState, is_on: bool, stride: Stride) -> Handled {
         let now = &mut *self.now.borrow_mut();
-        if is_on && std::mem::take(&mut now.is_black) {
+        if is_on && (std::mem::take(&mut now.is_black) | std::mem::take(&mut now.shows_address)) {
             return Handled::Done;
         }
-        let step = UiAction::StepBy(if is_on { 1 } else { -1 });
-        let (Some(inner), Some(lecture), None) = (&self.inner, self.lecture(), &state.run.bookmark)
-        else {
-            return Handled::Pass(step);
+        if state.run.bookmark.is_some() {
+            return explore(state, is_on, stride);
+        }
+        let (Some(inner), Some(lecture)) = (&self.inner, self.lecture()) else {
+            return tell(&mut now.story, state, is_on, stride);
         };
         if state.playback.is_replaying() {
             // A click during a replay ends it at once.
@@ -95,7 +101,11 @@ impl Presenter {
         if is_elsewhere && matches!(lecture.stop, Pending::Moves(_) | Pending::Question(_)) {
             go(state, &trail.mark().clone());
         }
-        match if is_on { trail.next(lecture.stop) } else { trail.previous() } {
+        match if is_on {
+            trail.next(lecture.stop, stride != Stride::Step)
+        } else {
+            trail.previous()
+        } {
             Click::Turn => {}
             Click::To(bookmark) => go(state, &bookmark),
             Click::GoOn => {
@@ -120,7 +130,11 @@ impl Presenter {
         let (word, rest) = words.split_once(' ').unwrap_or((words, ""));
         let now = || self.now.borrow_mut();
         match word {
-            "next" | "previous" => return self.turn(state, word == "next"),
+            "next" | "previous" => {
+                let stride = if rest == "page" { Stride::Page } else { Stride::Arrow };
+                return self.turn(state, word == "next", stride);
+            }
+            "address" => now().shows_address ^= true,
             "black" => {
                 let is_black = now().is_black;
                 now().is_black = !is_black;
@@ -186,11 +200,14 @@ impl LabHost for Presenter {
             return Some(UiAction::Present(format!("preset {digit}")));
         }
         let words = match key.name {
-            // In a lesson a click is a stop of the lesson.
-            "PageDown" if self.lecture().is_none() => return Some(UiAction::Headline(true)),
-            "PageUp" if self.lecture().is_none() => return Some(UiAction::Headline(false)),
-            "Enter" | "ArrowRight" | "ArrowDown" | "PageDown" => "next",
-            "ArrowLeft" | "ArrowUp" | "PageUp" => "previous",
+            "PageDown" => "next page",
+            "PageUp" => "previous page",
+            "ArrowRight" | "ArrowDown" if key.shift => return Some(UiAction::StepBy(1)),
+            "ArrowLeft" | "ArrowUp" if key.shift => return Some(UiAction::StepBy(-1)),
+            "Enter" | "ArrowRight" | "ArrowDown" => "next",
+            "ArrowLeft" | "ArrowUp" => "previous",
+            "Escape" if now.shows_address => "address",
+            "q" | "Q" => "address",
             " " => return Some(UiAction::TogglePlay),
             "Backspace" => "return",
             "Escape" => "",
@@ -216,7 +233,14 @@ impl LabHost for Presenter {
             UiAction::StepBy(1) | UiAction::TogglePlay
                 if self.waits(state) && !state.playback.is_playing =>
             {
-                self.turn(state, true)
+                self.turn(state, true, Stride::Step)
+            }
+            UiAction::StepBy(1) if state.run.bookmark.is_some() => {
+                explore(state, true, Stride::Step)
+            }
+            UiAction::TogglePlay if state.run.bookmark.is_some() && !state.playback.is_playing => {
+                let_run(state);
+                Handled::Pass(action)
             }
             UiAction::HostCommand(words) if words == "next" => {
                 self.lecture().iter().for_each(|lecture| leave(&lecture.after.0));
@@ -236,6 +260,9 @@ impl LabHost for Presenter {
         let now = &mut *self.now.borrow_mut();
         now.is_open = state.view_options.sheet.is_some() || state.view_options.panel.is_some();
         let lecture = self.lecture();
+        if lecture.is_none() && state.run.bookmark.is_none() {
+            now.story.follow(state.run.session());
+        }
         if lecture.is_some() && now.slides.is_none() {
             now.slides = Some(Slides::new(state.run.place()));
         }
@@ -273,6 +300,60 @@ impl Drop for Presenter {
     }
 }
 
+/// The key by which the lecturer goes on. Where there are stops, arrows and the page keys of a clicker both go by them.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Stride {
+    Step,
+    Arrow,
+    Page,
+}
+
+/// A click in a lab: to a note, and what happens on the way is seen. Without notes, to a headline or a step.
+fn tell(story: &mut Story, state: &mut LabState, is_on: bool, stride: Stride) -> Handled {
+    if story.is_empty() {
+        return Handled::Pass(match stride {
+            Stride::Page => UiAction::Headline(is_on),
+            _ => UiAction::StepBy(if is_on { 1 } else { -1 }),
+        });
+    }
+    state.playback.end_replay(&mut state.run);
+    story.follow(state.run.session());
+    let (from, last) = (state.run.step(), state.run.shown.last_step);
+    state.run.session_mut().seek(if is_on { story.next(from, last) } else { story.previous(from) });
+    state.replay_from(from);
+    Handled::Done
+}
+
+/// A click on a detour: a clicker goes on to what comes of it, or back to the stop; other keys go by steps.
+fn explore(state: &mut LabState, is_on: bool, stride: Stride) -> Handled {
+    if is_on && (stride == Stride::Page || state.run.session().next_due().is_none()) {
+        let_run(state);
+    }
+    Handled::Pass(match (stride, &state.run.bookmark) {
+        (Stride::Page, Some(stop)) if !is_on => UiAction::go_to(stop),
+        (Stride::Page, _) => {
+            state.playback.end_replay(&mut state.run);
+            let from = state.run.step();
+            if go_to_outcome(state.run.session_mut()) {
+                state.replay_from(from);
+                return Handled::Done;
+            }
+            UiAction::Headline(true)
+        }
+        _ => UiAction::StepBy(if is_on { 1 } else { -1 }),
+    })
+}
+
+/// A story moves its messages and timers by hand, and nobody does so on a detour from it.
+fn let_run(state: &mut LabState) {
+    let scene = state.run.shown.scene.clone();
+    for (is_manual, what) in [(scene.network_manual, "network"), (scene.timers_manual, "timers")] {
+        if is_manual {
+            state.apply(UiAction::Statement(format!("{what} auto")));
+        }
+    }
+}
+
 /// A pixel of a page of 1920 by 1080, in pixels of this one.
 fn unit() -> f64 {
     let share = |length: Result<JsValue, JsValue>, whole: f64| {
@@ -294,10 +375,8 @@ fn go(state: &mut LabState, bookmark: &Bookmark) {
 /// Goes to another address, and goes on presenting there.
 fn leave(address: &str) {
     let sign = if address.contains('?') { '&' } else { '?' };
-    let address = match address {
-        "#/learn" => address.to_string(),
-        _ => format!("{address}{sign}present=1"),
-    };
+    let is_list = address == "#/learn" || address.starts_with("#/learn?course=");
+    let address = if is_list { address.to_string() } else { format!("{address}{sign}present=1") };
     location::visit(&address);
 }
 

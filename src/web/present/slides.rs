@@ -11,11 +11,38 @@ pub enum Slide {
     /// The outcome of moves.
     Moves,
     /// A question, by its block; its answer is hidden.
-    Ask(usize),
+    Ask(usize, Round),
     /// Its answer.
     Answer(usize),
     /// The goals.
     Goals,
+}
+
+/// What the audience does while a question stands: Mazur's peer instruction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Round {
+    /// Each decides alone.
+    Vote,
+    /// Neighbours try to convince each other.
+    Talk,
+    /// Each decides once more.
+    VoteAgain,
+}
+
+impl Round {
+    /// The words on the screen.
+    pub fn says(self) -> &'static str {
+        match self {
+            Round::Vote => "Vote",
+            Round::Talk => "Talk to a neighbour",
+            Round::VoteAgain => "Vote again",
+        }
+    }
+
+    /// The round after this one.
+    pub fn next(self) -> Option<Round> {
+        [Round::Talk, Round::VoteAgain].get(self as usize).copied()
+    }
 }
 
 /// The effect of a click.
@@ -59,17 +86,26 @@ impl Slides {
         self.at + 1 == self.pages.len()
     }
 
-    /// The next click, while the lesson waits for this.
-    pub fn next(&mut self, stop: Pending) -> Click {
+    /// The round of a question, if it is the present slide.
+    pub fn round(&self, block: usize) -> Option<Round> {
+        match self.page() {
+            Slide::Ask(asked, round) if asked == block => Some(round),
+            _ => None,
+        }
+    }
+
+    /// The next click, while the lesson waits for this. A room that agrees needs no second vote.
+    pub fn next(&mut self, stop: Pending, votes_again: bool) -> Click {
         if !self.is_last() {
             self.at += 1;
             return Click::To(self.mark().clone());
         }
         let (page, click) = match stop {
-            Pending::Question(block) if self.page() == Slide::Ask(block) => {
-                (Slide::Answer(block), Click::GoOn)
-            }
-            Pending::Question(block) => (Slide::Ask(block), Click::Turn),
+            Pending::Question(block) => match self.round(block).map(Round::next) {
+                None => (Slide::Ask(block, Round::Vote), Click::Turn),
+                Some(Some(round)) if votes_again => (Slide::Ask(block, round), Click::Turn),
+                Some(_) => (Slide::Answer(block), Click::GoOn),
+            },
             Pending::Moves(_) => (Slide::Moves, Click::GoOn),
             Pending::Goals if self.page() != Slide::Goals => (Slide::Goals, Click::Turn),
             Pending::Goals | Pending::Nothing => return Click::Leave,
@@ -106,18 +142,21 @@ mod tests {
     #[test]
     fn an_answer_is_hidden_until_the_next_click() {
         let mut trail = Slides::new(mark(4));
-        assert_eq!((trail.next(Pending::Question(2)), trail.page()), (Click::Turn, Slide::Ask(2)));
         assert_eq!(
-            (trail.next(Pending::Question(2)), trail.page()),
+            (trail.next(Pending::Question(2), false), trail.page()),
+            (Click::Turn, Slide::Ask(2, Round::Vote))
+        );
+        assert_eq!(
+            (trail.next(Pending::Question(2), false), trail.page()),
             (Click::GoOn, Slide::Answer(2))
         );
         trail.arrive(mark(7));
         assert_eq!(
-            trail.next(Pending::Question(5)),
+            trail.next(Pending::Question(5), false),
             Click::Turn,
             "the next question is a stop of its own"
         );
-        assert_eq!((trail.page(), trail.mark()), (Slide::Ask(5), &mark(7)));
+        assert_eq!((trail.page(), trail.mark()), (Slide::Ask(5, Round::Vote), &mark(7)));
     }
 
     #[test]
@@ -125,27 +164,27 @@ mod tests {
         let mut trail = Slides::new(mark(0));
         let stops = [Pending::Moves(1), Pending::Question(3), Pending::Question(3)];
         for (step, stop) in (1..).zip(stops) {
-            if trail.next(stop) == Click::GoOn {
+            if trail.next(stop, false) == Click::GoOn {
                 trail.arrive(mark(step));
             }
         }
         let shown = trail.page();
         assert_eq!(trail.previous(), Click::To(mark(1)));
-        assert_eq!(trail.page(), Slide::Ask(3));
+        assert_eq!(trail.page(), Slide::Ask(3, Round::Vote));
         assert_eq!(trail.previous(), Click::To(mark(1)));
         assert_eq!(trail.previous(), Click::To(mark(0)));
         assert_eq!(trail.previous(), Click::Leave);
         for to in [1, 1, 3] {
-            assert_eq!(trail.next(Pending::Nothing), Click::To(mark(to)));
+            assert_eq!(trail.next(Pending::Nothing, false), Click::To(mark(to)));
         }
         assert_eq!(trail.page(), shown);
-        assert_eq!(trail.next(Pending::Nothing), Click::Leave);
+        assert_eq!(trail.next(Pending::Nothing, false), Click::Leave);
     }
 
     #[test]
     fn goals_are_shown_before_the_part_is_left() {
         let mut trail = Slides::new(mark(0));
-        assert_eq!((trail.next(Pending::Goals), trail.page()), (Click::Turn, Slide::Goals));
-        assert_eq!(trail.next(Pending::Goals), Click::Leave);
+        assert_eq!((trail.next(Pending::Goals, false), trail.page()), (Click::Turn, Slide::Goals));
+        assert_eq!(trail.next(Pending::Goals, false), Click::Leave);
     }
 }

@@ -1,6 +1,8 @@
 //! A link to this moment, and the history as text and as a file.
 
+use crate::render::{mermaid, still};
 use crate::web::lab::state::LabState;
+use crate::web::{files, location};
 use yew::prelude::*;
 
 /// The link, the text and the file.
@@ -15,6 +17,8 @@ pub fn share(state: &LabState) -> Html {
                 <code>{ format!("{:016x}", state.run.shown.fingerprint) }</code>{ "." }
             </p>
             { studio(state) }
+            <h3>{ "As a still" }</h3>
+            { stills(state) }
             <h3>{ "As text" }</h3>
             <div class="ways">
                 <button type="button" class="btn" data-do="task copy line">{ "Copy as scenario" }</button>
@@ -38,7 +42,36 @@ pub fn share(state: &LabState) -> Html {
                 </label>
             </div>
             <p class="dim">{ "A file can be dropped anywhere on the page too." }</p>
+            { page_files() }
         </>
+    }
+}
+
+/// This step as files for pages without scripts. They are made here, so that a lab need not fetch the code for them.
+fn stills(state: &LabState) -> Html {
+    let session = state.run.session();
+    let name = state.file_name();
+    let stem = format!("{}-{}", name.trim_end_matches(".scenario"), state.run.step());
+    let button = |says: &'static str, name: String, text: String| {
+        html! { <button type="button" class="btn" onclick={move |_| files::save(&name, &text)}>{ says }</button> }
+    };
+    html! {
+        <div class="ways">
+            { button("Picture (SVG)", format!("{stem}.svg"), still::figure(session)) }
+            { button("Diagram (Mermaid)", format!("{stem}.md"), mermaid::block(session)) }
+        </div>
+    }
+}
+
+/// The files that lie beside the page, unless it is one file itself.
+fn page_files() -> Html {
+    html! {
+        if location::has_folder() {
+            <div class="ways">
+                <a class="btn" href="./quorarium.html" download="quorarium.html">{ "Download for use offline" }</a>
+                <a class="btn" href="./reference.html" target="_blank">{ "The scenario language" }</a>
+            </div>
+        }
     }
 }
 

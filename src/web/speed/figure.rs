@@ -10,6 +10,7 @@ use crate::experiment::{Experiment, claim, figure};
 use crate::protocol::headline::capitalised;
 use crate::render::Frame;
 use crate::web::browser::{is_low, listen};
+use crate::web::language::translated;
 use crate::web::memo::memo;
 use crate::web::svg::Picture;
 use crate::web::{dom_events, files, location};
@@ -215,6 +216,12 @@ impl Component for Figure {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        translated(self.in_english(ctx))
+    }
+}
+
+impl Figure {
+    fn in_english(&self, ctx: &Context<Self>) -> Html {
         let Props { text, room } = ctx.props();
         let (title, note) = claim(text);
         let is_busy = matches!(self.state, State::Opening | State::Running { .. });
@@ -239,9 +246,7 @@ impl Component for Figure {
             </>
         }
     }
-}
 
-impl Figure {
     fn start(&mut self, ctx: &Context<Self>, tries_worker: bool) {
         let job = Job { text: ctx.props().text.to_string(), may_take_long: self.may_take_long };
         let hear = ctx.link().callback(Message::Report);

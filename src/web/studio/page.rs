@@ -3,7 +3,9 @@
 use super::form::form;
 use super::snippets::{Tool, snippet};
 use super::spec::{HEIGHTS, Spec};
+use super::stills::{Stills, stills};
 use crate::web::browser::{is_from, on};
+use crate::web::language::translated;
 use crate::web::page::Page;
 use crate::web::widgets::header::brand;
 use crate::web::widgets::icon::{self, icon};
@@ -34,6 +36,8 @@ pub struct StudioProps {
 pub enum Message {
     /// The form has another choice.
     Chosen(Box<Spec>),
+    /// The stills of the moment with this address were made, or cannot be.
+    Drawn(String, Option<Stills>),
     /// The reader chose another tool.
     Tool(Tool),
     /// This text is to be copied.
@@ -51,6 +55,8 @@ pub struct Studio {
     spec: Spec,
     problems: Vec<String>,
     tool: Tool,
+    /// The address of the moment whose stills were asked for, and these once they are made.
+    stills: (String, Option<Stills>),
     /// The step that the embed shows, and the last one.
     seen: Option<(u64, u64)>,
     height: u32,
@@ -76,6 +82,7 @@ impl Component for Studio {
             spec,
             problems,
             tool: Tool::Html,
+            stills: Default::default(),
             seen: None,
             height: HEIGHTS.0,
             done: "",
@@ -102,6 +109,8 @@ impl Component for Studio {
                 self.problems.clear();
                 location::replace(&self.spec.address());
             }
+            Message::Drawn(moment, stills) if moment == self.stills.0 => self.stills.1 = stills,
+            Message::Drawn(..) => return false,
             Message::Tool(tool) => (self.tool, self.done) = (tool, ""),
             Message::Copy(text) => {
                 let copied = files::copy(&text);
@@ -124,6 +133,26 @@ impl Component for Studio {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
+        translated(self.in_english(ctx))
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        if self.stills.0 != self.spec.outside() {
+            self.stills = (self.spec.outside(), None);
+            let spec = self.spec.clone();
+            ctx.link()
+                .send_future(async move { Message::Drawn(spec.outside(), stills(&spec).await) });
+        }
+        let Some(frame) = self.frame.cast::<HtmlElement>() else { return };
+        let height = self.spec.size.height.unwrap_or(self.height);
+        for (name, length) in [("width", self.spec.size.width), ("height", height)] {
+            let _ = frame.style().set_property(name, &format!("{length}px"));
+        }
+    }
+}
+
+impl Studio {
+    fn in_english(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
         let chosen = link.callback(|spec: Spec| Message::Chosen(Box::new(spec)));
         html! {
@@ -146,28 +175,31 @@ impl Component for Studio {
         }
     }
 
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
-        let Some(frame) = self.frame.cast::<HtmlElement>() else { return };
-        let height = self.spec.size.height.unwrap_or(self.height);
-        for (name, length) in [("width", self.spec.size.width), ("height", height)] {
-            let _ = frame.style().set_property(name, &format!("{length}px"));
-        }
-    }
-}
-
-impl Studio {
     /// The embed. Its address differs from that of the page around it, since browsers refuse a page inside itself.
     fn preview(&self) -> Html {
-        let address = format!("{}?studio{}", location::page(), self.spec.frame());
+        let page = location::page();
+        let address = format!(
+            "{page}{}studio{}",
+            if page.contains('?') { '&' } else { '?' },
+            self.spec.frame()
+        );
         html! {
             <iframe ref={self.frame.clone()} src={address} title="The frame as your readers see it"></iframe>
         }
     }
 
     fn lines(&self, link: &yew::html::Scope<Self>) -> Html {
-        let page = location::page();
-        let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder).to_string() + "/";
-        let made = snippet(self.tool, &self.spec, &page, &folder);
+        let stills = self.stills.1.as_ref().filter(|_| self.stills.0 == self.spec.outside());
+        let caption = stills.map_or(&self.spec.name, |it| &it.caption);
+        let made = snippet(self.tool, &self.spec, &public_page(), caption);
+        let save = |says: &'static str, name: String, text: Option<String>| {
+            let is_missing = text.is_none();
+            html! {
+                <button type="button" class="btn" disabled={is_missing}
+                    onclick={move |_| text.iter().for_each(|text| files::save(&name, text))}>{ says }</button>
+            }
+        };
+        let file = self.spec.still();
         let tab = |(tool, name): &(Tool, &'static str)| {
             let (tool, is_on) = (*tool, *tool == self.tool);
             html! {
@@ -198,10 +230,26 @@ impl Studio {
                 <h2>{ "Copy it" }</h2>
                 <div class="seg" role="group" aria-label="Tool">{ for Tool::ALL.iter().map(tab) }</div>
                 { block(made.place, &made.lines, "Copy the lines") }
+                <p class="stills">
+                    { save("Picture (SVG)", file.clone(), stills.map(|it| it.picture.clone())) }
+                    { save("Diagram (Mermaid)", file.replace(".svg", ".md"), stills.and_then(|it| it.diagram.clone())) }
+                    if made.lines.contains(&file) {
+                        <span class="mid">{ format!("Put {file} beside your page: it is seen without scripts, while the frame loads, and on paper.") }</span>
+                    }
+                </p>
                 if let Some((says, lines)) = &made.once { { block(says, lines, "Copy what is done once") } }
                 <p class="done" role="status">{ self.done }</p>
             </section>
         }
+    }
+}
+
+/// The address under which others reach the page: its own, unless it is the page in one file.
+fn public_page() -> String {
+    let own = location::page();
+    match location::has_folder() {
+        true => own.split('?').next().unwrap_or_default().to_string(),
+        false => crate::PUBLIC_URL.unwrap_or("/quorarium/").to_string(),
     }
 }
 

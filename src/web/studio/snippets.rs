@@ -15,25 +15,34 @@ pub enum Tool {
     Docusaurus,
     /// MkDocs.
     MkDocs,
+    /// VitePress.
+    VitePress,
     /// Sphinx.
     Sphinx,
     /// Hugo.
     Hugo,
     /// Jupyter.
     Jupyter,
+    /// Slides of reveal.js.
+    Reveal,
+    /// Markdown where no script runs, as on GitHub.
+    Readme,
 }
 
 impl Tool {
     /// All of them, with their names.
-    pub const ALL: [(Tool, &str); 8] = [
+    pub const ALL: [(Tool, &str); 11] = [
         (Tool::Html, "HTML"),
         (Tool::Iframe, "iframe"),
         (Tool::MdBook, "mdBook"),
         (Tool::Docusaurus, "Docusaurus"),
         (Tool::MkDocs, "MkDocs"),
+        (Tool::VitePress, "VitePress"),
         (Tool::Sphinx, "Sphinx"),
         (Tool::Hugo, "Hugo"),
         (Tool::Jupyter, "Jupyter"),
+        (Tool::Reveal, "reveal.js"),
+        (Tool::Readme, "README"),
     ];
 }
 
@@ -48,39 +57,47 @@ pub struct Snippet {
     pub lines: String,
 }
 
-/// The lines for a tool; `page` is the address of our page, up to the `#`, and `folder` that of its folder.
-pub fn snippet(tool: Tool, spec: &Spec, page: &str, folder: &str) -> Snippet {
-    let script = format!("{folder}embed.js");
-    let element = element(spec);
+/// The longest address that a still links to. With the element's own copy of it, the markup stays under 2 KB.
+const LINKED_MAX: usize = 600;
+
+/// The styles of a deck: a figure as wide as its still, and without scripts the slides one below the other.
+const DECK: &str = "<style>.reveal quorarium-stage { display: block; width: 720px; margin: auto }</style>\n\
+    <noscript><style>.reveal .slides, .reveal .slides > section { display: block; position: static } .reveal { overflow: auto }</style></noscript>";
+
+/// The lines for a tool. `page` is the address of our page, up to the `#`; `caption` says what the still shows.
+pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
+    let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
+    let script = format!("{folder}/embed.js");
+    let tag = format!("<script src=\"{script}\" defer></script>");
+    let still = Still::new(spec, page, caption);
+    let open = format!("<quorarium-stage{}>", written(spec));
+    let element = |inside: String| format!("{open}{inside}</quorarium-stage>");
     let (place, lines, once) = match tool {
         Tool::Html => (
             "Where the frame is to stand.",
-            element,
-            Some((
-                "Once a page, in its head:",
-                format!("<script src=\"{script}\" defer></script>"),
-            )),
+            element(still.html()),
+            Some(("Once a page, in its head:", tag)),
         ),
-        Tool::Iframe => {
-            ("Where the frame is to stand. No script is needed.", iframe(spec, page), None)
-        }
-        // The block knows presets and lessons; all else is the element.
-        Tool::MdBook if !spec.is_named() => (
-            "In a chapter.",
-            format!("<script src=\"{script}\" defer></script>\n<div>{element}</div>"),
+        Tool::Iframe => (
+            "Where the frame is to stand. No script is needed.",
+            format!("{}\n<noscript>{}</noscript>", iframe(spec, page), still.html()),
             None,
         ),
+        // The block knows presets and lessons, and draws their stills itself; all else is the element.
+        Tool::MdBook if !spec.is_named() => {
+            ("In a chapter.", format!("{tag}\n<div>{}</div>", element(still.html())), None)
+        }
         Tool::MdBook => (
             "In a chapter.",
             block(spec),
             Some((
-                "Once, in book.toml, after cargo install mdbook-quorarium:",
-                format!("[preprocessor.quorarium]\npage = \"{folder}\""),
+                "Once, in book.toml, with the program mdbook-quorarium of the release on your path:",
+                format!("[preprocessor.quorarium]\npage = \"{folder}/\""),
             )),
         ),
         Tool::Docusaurus => (
             "In a page of Markdown (MDX).",
-            element,
+            element(still.markdown()),
             Some((
                 "Once, in docusaurus.config.js:",
                 format!("scripts: [{{ src: '{script}', defer: true }}],"),
@@ -88,25 +105,92 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, folder: &str) -> Snippet {
         ),
         Tool::MkDocs => (
             "In a page of Markdown, with an empty line before and after.",
-            element,
+            element(still.markdown()),
             Some(("Once, in mkdocs.yml:", format!("extra_javascript:\n  - {script}"))),
         ),
+        Tool::VitePress => (
+            "In a page of Markdown.",
+            element(format!("\n\n{}\n\n", still.markdown())),
+            Some((
+                "Once, in .vitepress/config.js:",
+                format!(
+                    "head: [['script', {{ src: '{script}', defer: '' }}]],\n\
+                     vue: {{ template: {{ compilerOptions: {{ isCustomElement: tag => tag === 'quorarium-stage' }} }} }},"
+                ),
+            )),
+        ),
+        // The picture is a directive of its own, so that Sphinx copies it, and has it in PDF and EPUB too.
         Tool::Sphinx => (
             "In a page of reStructuredText.",
-            format!(".. raw:: html\n\n{}", indented(&element, "   ")),
+            format!(
+                ".. raw:: html\n\n   {open}\n\n{}\n\n.. raw:: html\n\n   </quorarium-stage>",
+                still.directive()
+            ),
             Some((
                 "Once, in conf.py:",
                 format!("html_js_files = [('{script}', {{'defer': 'defer'}})]"),
             )),
         ),
         Tool::Hugo => (
-            "In a page of Markdown.",
-            shortcode(spec),
-            Some(("Once, as layouts/shortcodes/quorarium.html:", layout(&script))),
+            "In a page of Markdown, with the picture in its bundle.",
+            format!(
+                "{{{{< quorarium{} still=\"{}\" alt=\"{}\" >}}}}",
+                written(spec),
+                still.file,
+                still.caption
+            ),
+            Some(("Once, as layouts/shortcodes/quorarium.html:", layout(&tag))),
         ),
-        Tool::Jupyter => ("In a cell of code.", jupyter(spec, page), None),
+        Tool::Jupyter => ("In a cell of code.", jupyter(spec, page, &still.file), None),
+        Tool::Reveal => (
+            "A slide. A click gives the figure the keys; Escape, and an arrow beyond its last step, give them back.",
+            format!("<section>\n{}\n</section>", element(still.html())),
+            Some(("Once, in the head:", format!("{tag}\n{DECK}"))),
+        ),
+        Tool::Readme => (
+            "In Markdown where no script runs. The picture leads to the live page.",
+            still.markdown(),
+            None,
+        ),
     };
     Snippet { once, place, lines }
+}
+
+/// The picture that stands beside a page, for readers without scripts, for slow networks and for paper.
+struct Still {
+    file: String,
+    /// Without the signs that mean something in any of the markups.
+    caption: String,
+    /// The live moment, unless its address is too long.
+    link: Option<String>,
+}
+
+impl Still {
+    fn new(spec: &Spec, page: &str, caption: &str) -> Still {
+        let is_plain = |sign: &char| !"\"<>&[]{}*_`\\|".contains(*sign);
+        Still {
+            file: spec.still(),
+            caption: caption.chars().filter(is_plain).take(160).collect(),
+            link: Some(format!("{page}{}", spec.outside())).filter(|it| it.len() <= LINKED_MAX),
+        }
+    }
+
+    fn html(&self) -> String {
+        let image = format!("<img src=\"{}\" alt=\"{}\" width=\"100%\">", self.file, self.caption);
+        self.link
+            .iter()
+            .fold(image, |image, link| format!("<a href=\"{}\">{image}</a>", escaped(link)))
+    }
+
+    fn markdown(&self) -> String {
+        let image = format!("![{}](./{})", self.caption, self.file);
+        self.link.iter().fold(image, |image, link| format!("[{image}]({link})"))
+    }
+
+    fn directive(&self) -> String {
+        let image = format!(".. image:: {}\n   :alt: {}", self.file, self.caption);
+        self.link.iter().fold(image, |image, link| format!("{image}\n   :target: {link}"))
+    }
 }
 
 /// The attributes of the element, name and value.
@@ -144,20 +228,13 @@ fn written(spec: &Spec) -> String {
     pairs.map(|(name, value)| format!(" {name}=\"{}\"", escaped(&value))).collect()
 }
 
-fn element(spec: &Spec) -> String {
-    format!("<quorarium-stage{}></quorarium-stage>", written(spec))
-}
-
-fn shortcode(spec: &Spec) -> String {
-    format!("{{{{< quorarium{} >}}}}", written(spec))
-}
-
 /// The file with which Hugo makes an element from a shortcode, with every attribute that is given.
-fn layout(script: &str) -> String {
+fn layout(tag: &str) -> String {
     let given =
         |name: &&str| format!("{{{{ with .Get \"{name}\" }}}} {name}=\"{{{{ . }}}}\"{{{{ end }}}}");
     let all: String = NAMES.iter().map(given).collect();
-    format!("<script src=\"{script}\" defer></script>\n<quorarium-stage{all}></quorarium-stage>")
+    let still = "<img src=\"{{ .Get \"still\" }}\" alt=\"{{ .Get \"alt\" }}\" width=\"100%\">";
+    format!("{tag}\n<quorarium-stage{all}>{still}</quorarium-stage>")
 }
 
 /// The attributes of the element.
@@ -187,13 +264,11 @@ fn iframe(spec: &Spec, page: &str) -> String {
     )
 }
 
-fn jupyter(spec: &Spec, page: &str) -> String {
-    let Size { width, height } = spec.size;
-    let address = format!("{page}{}", without_fit(spec).frame());
+/// One output in two forms: a notebook shows the frame, and its PDF the picture.
+fn jupyter(spec: &Spec, page: &str, still: &str) -> String {
+    let frame = iframe(spec, page).replace(['\\', '\''], "");
     format!(
-        "from IPython.display import IFrame\nIFrame(\"{}\", width={width}, height={})",
-        address.replace(['\\', '"'], ""),
-        height.unwrap_or(TALL)
+        "display({{'text/html': '{frame}',\n         'image/svg+xml': open('{still}', encoding='utf-8').read()}}, raw=True)"
     )
 }
 
@@ -204,10 +279,6 @@ fn without_fit(spec: &Spec) -> Spec {
     let mut spec = spec.clone();
     spec.options.fits_content = false;
     spec
-}
-
-fn indented(text: &str, by: &str) -> String {
-    text.lines().map(|line| format!("{by}{line}")).collect::<Vec<_>>().join("\n")
 }
 
 /// A value, escaped for an HTML attribute.
@@ -222,33 +293,36 @@ mod tests {
     const PAGE: &str = "https://example.org/q/";
 
     fn lines(tool: Tool, name: &str, query: &str) -> String {
-        snippet(tool, &Spec::parse(name, query).0, PAGE, PAGE).lines
+        snippet(tool, &Spec::parse(name, query).0, PAGE, "S1 [leads].").lines
     }
 
     #[test]
-    fn every_tool_gets_its_lines() {
+    fn every_tool_gets_its_lines_with_a_still() {
         let of = |tool| lines(tool, "raft/figure-8", "k=20&controls=step&size=480x420");
-        let element = "<quorarium-stage scenario=\"raft/figure-8\" step=\"20\" controls=\"step\" height=\"420\"></quorarium-stage>";
-        for tool in [Tool::Html, Tool::Docusaurus, Tool::MkDocs] {
-            assert_eq!(of(tool), element);
-        }
-        assert_eq!(of(Tool::Sphinx), format!(".. raw:: html\n\n   {element}"));
+        let open = "<quorarium-stage scenario=\"raft/figure-8\" step=\"20\" controls=\"step\" height=\"420\">";
+        let link = "https://example.org/q/#/lab/raft?scenario=figure-8&k=20";
+        let picture = format!("[![S1 leads.](./raft-figure-8-20.svg)]({link})");
+        assert_eq!(of(Tool::Readme), picture);
+        assert_eq!(of(Tool::MkDocs), format!("{open}{picture}</quorarium-stage>"));
+        assert_eq!(
+            of(Tool::Html),
+            format!(
+                "{open}<a href=\"{}\"><img src=\"raft-figure-8-20.svg\" alt=\"S1 leads.\" width=\"100%\"></a></quorarium-stage>",
+                escaped(link)
+            )
+        );
         assert_eq!(
             of(Tool::MdBook),
             "```quorarium scenario=raft/figure-8 step=20 controls=step height=420\n```"
         );
-        assert_eq!(
-            of(Tool::Hugo),
-            "{{< quorarium scenario=\"raft/figure-8\" step=\"20\" controls=\"step\" height=\"420\" >}}"
-        );
-        assert_eq!(
-            of(Tool::Iframe),
-            "<iframe src=\"https://example.org/q/#/embed/raft/figure-8?k=20&amp;controls=step\" width=\"480\" height=\"420\" title=\"Quorarium: raft/figure-8\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\"></iframe>"
-        );
-        assert_eq!(
-            of(Tool::Jupyter),
-            "from IPython.display import IFrame\nIFrame(\"https://example.org/q/#/embed/raft/figure-8?k=20&controls=step\", width=480, height=420)"
-        );
+        assert!(of(Tool::Iframe).starts_with("<iframe src=\"https://example.org/q/#/embed/raft/figure-8?k=20&amp;controls=step\" width=\"480\" height=\"420\""));
+        for (tool, name) in Tool::ALL.into_iter().filter(|(tool, _)| *tool != Tool::MdBook) {
+            assert!(of(tool).contains("raft-figure-8-20.svg"), "{name}");
+            for length in [500, 1_400] {
+                let long = lines(tool, "raft", &format!("s=1{}&k=3", "a".repeat(length)));
+                assert!(long.len() <= 2_048, "{name}: {}", long.len());
+            }
+        }
     }
 
     #[test]
@@ -264,22 +338,21 @@ mod tests {
         for (name, query) in [("raft", "size=720xauto"), ("raft", "s=1abc&size=720xauto")] {
             assert!(lines(Tool::MdBook, name, query).contains("<quorarium-stage "));
         }
-        let once = snippet(Tool::Hugo, &Spec::parse("raft", "").0, PAGE, PAGE).once.unwrap().1;
+        let once = snippet(Tool::Hugo, &Spec::parse("raft", "").0, PAGE, "").once.unwrap().1;
         assert!(once.contains("{{ with .Get \"step\" }} step=\"{{ . }}\"{{ end }}"), "{once}");
     }
 
     #[test]
     fn what_stands_in_an_attribute_stays_in_it() {
         let hostile = lines(Tool::Html, "raft/\"><script>alert(1)</script>", "");
-        assert_eq!(hostile.matches('<').count(), 2, "{hostile}");
-        let hostile = lines(Tool::Jupyter, "raft/\"+import os", "b=\"");
-        assert_eq!(hostile.matches('"').count(), 2, "{hostile}");
-        let lesson = lines(Tool::Html, "learn/raft-roles/2", "size=720xauto");
-        assert_eq!(lesson, "<quorarium-stage lesson=\"raft-roles/2\"></quorarium-stage>");
-        let packed = lines(Tool::Html, "raft", "s=1abc&k=3&b=x&size=720xauto");
-        assert_eq!(
-            packed,
-            "<quorarium-stage scenario=\"raft?s=1abc&amp;b=x\" step=\"3\"></quorarium-stage>"
+        assert_eq!(hostile.matches('<').count(), 5, "{hostile}");
+        let hostile = lines(Tool::Jupyter, "raft/'+import os", "b='");
+        assert_eq!(hostile.matches('\'').count(), 10, "{hostile}");
+        let lesson = lines(Tool::Html, "learn/raft-roles/2", "");
+        assert!(lesson.starts_with("<quorarium-stage lesson=\"raft-roles/2\"><a href=\"https://example.org/q/#/learn/raft-roles/2\">"));
+        let packed = lines(Tool::Html, "raft", "s=1abc&k=3&b=x");
+        assert!(
+            packed.starts_with("<quorarium-stage scenario=\"raft?s=1abc&amp;b=x\" step=\"3\">")
         );
     }
 }

@@ -1,6 +1,7 @@
 //! The choice made in the studio, and its addresses.
 
-use crate::web::embed::options::{Options, is_lesson};
+use crate::protocol::digest::Digest;
+use crate::web::embed::options::{Options, Subject, is_lesson};
 
 /// The size of an embed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,7 +49,7 @@ impl Spec {
             name: name.to_string(),
             moment: Vec::new(),
             options,
-            size: Size { width: 720, height: Some(420) },
+            size: Size { width: 720, height: None },
         };
         for pair in query.split('&').filter(|pair| !pair.is_empty()) {
             let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
@@ -110,6 +111,31 @@ impl Spec {
         pairs.extend(own.split('&').filter(differs).map(str::to_string));
         let query = if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) };
         format!("#/embed/{}{query}", self.name)
+    }
+
+    /// The address of the same moment outside of a frame, from its `#` on.
+    pub fn outside(&self) -> String {
+        let pairs: Vec<String> =
+            self.moment.iter().map(|(key, value)| format!("{key}={value}")).collect();
+        match Options::parse(&self.name, &pairs.join("&")).0.subject {
+            Subject::Lab { protocol, query } => format!("#/lab/{protocol}?{query}"),
+            Subject::Lesson { query, .. } => format!("#/{}?{query}", self.name),
+        }
+        .trim_end_matches('?')
+        .to_string()
+    }
+
+    /// The name of the file of its still.
+    pub fn still(&self) -> String {
+        let name: String =
+            self.name.chars().map(|it| if it.is_ascii_alphanumeric() { it } else { '-' }).collect();
+        // Two histories of one's own must not share a file.
+        let own = self
+            .parameter("s")
+            .or(self.parameter("file"))
+            .map(|it| format!("-{:04x}", Digest::of(it) as u16));
+        let step = self.step().map(|step| format!("-{step}"));
+        format!("{name}{}{}.svg", own.unwrap_or_default(), step.unwrap_or_default())
     }
 
     /// The address of the studio with this choice.

@@ -28,7 +28,11 @@ pub const EMBED_CAP: u64 = 3 * 1024;
 const EMBED: &str = "embed.js";
 
 /// The places in `dist/` of the files that the page fetches when they are first needed.
-pub const LATER: [&str; 5] = ["later/", SOURCES, "scenarios/", "lessons/", "experiments/"];
+pub const LATER: [&str; 6] =
+    ["later/", SOURCES, "scenarios/", "lessons/", "experiments/", "languages/"];
+
+/// The page in one file. It lies in the folder to be downloaded, and is no part of the page's weight.
+pub const OFFLINE: &str = "quorarium.html";
 
 /// The place of our source of each protocol's rules, a file for each.
 const SOURCES: &str = "sources/";
@@ -46,14 +50,18 @@ pub struct Weight {
 }
 
 impl Weight {
-    /// True for a font. Fonts have a cap of their own: the page can be read before they come.
+    /// True for a font that every reader fetches. Fonts have a cap of their own: the page can be read before they come.
     pub fn is_font(&self) -> bool {
         [".woff2", ".woff", ".ttf", ".otf"].iter().any(|end| self.path.ends_with(end))
+            && !self.is_later()
     }
 
     /// True if the page starts without it; files for people to read, such as licences, are never fetched.
     pub fn is_later(&self) -> bool {
-        let is_to_read = [".txt", ".md", ".d.ts"].iter().any(|end| self.path.ends_with(end));
+        let is_to_read =
+            [".txt", ".md", ".d.ts", "reference.html", "reference.css", "-extended.woff2"]
+                .iter()
+                .any(|end| self.path.ends_with(end));
         is_to_read || LATER.iter().any(|folder| self.path.starts_with(folder))
     }
 }
@@ -165,7 +173,7 @@ fn visit(folder: &Path, inside: &str, weights: &mut Vec<Weight>) -> io::Result<(
         let path = format!("{inside}{}", entry.file_name().to_string_lossy());
         if entry.file_type()?.is_dir() {
             visit(&entry.path(), &format!("{path}/"), weights)?;
-        } else {
+        } else if path != OFFLINE {
             let bytes = fs::read(entry.path())?;
             let brotli = compressed(&bytes)?;
             let gzip = if path == EMBED { Some(gzipped(&bytes)?) } else { None };

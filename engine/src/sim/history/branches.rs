@@ -22,13 +22,36 @@ impl HistoryPoint {
     }
 }
 
-/// A note or a title between actions. It changes nothing, so it is no action and may be put into the past.
+/// What an annotation is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum AnnotationKind {
+    /// It names the story from here on.
+    Title,
+    /// It is a caption, and a stop while presenting.
+    Note,
+    /// Only the lecturer sees it.
+    Aside,
+    /// It names the part of a lesson that the moves after it solve.
+    Lesson,
+}
+
+impl AnnotationKind {
+    /// All of them.
+    pub const ALL: [Self; 4] = [Self::Title, Self::Note, Self::Aside, Self::Lesson];
+
+    /// Its word in a scenario.
+    pub fn word(self) -> &'static str {
+        ["title", "note", "aside", "lesson"][self as usize]
+    }
+}
+
+/// Words between actions. They change nothing, so they are no action and may be put into the past.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Annotation {
     /// Its point.
     pub at: HistoryPoint,
-    /// True if it is a title; otherwise it is a note.
-    pub is_title: bool,
+    /// What it is for.
+    pub kind: AnnotationKind,
     /// The text.
     pub text: String,
 }

@@ -2,7 +2,7 @@
 
 use crate::web::lab::state::LabState;
 use crate::web::lab::view_options::{Sheet, View};
-use crate::web::link::{LINK_MAX, Link, Source};
+use crate::web::link::{LINK_MAX, Link};
 
 /// The most bytes of a text that is packed into a link; what is longer would not become short enough.
 const PACKED_MAX: usize = 60_000;
@@ -69,7 +69,7 @@ impl LabState {
         self.sharing.address.moment = Some(moment);
     }
 
-    /// The link to the present moment, and the text to pack into it if it names no preset.
+    /// The link to the present moment, and the text to pack into it if it names no preset and no file.
     pub fn link(&self) -> (Link, Option<String>) {
         let shown = &self.run.shown;
         let link = Link {
@@ -80,24 +80,12 @@ impl LabState {
             is_presented: self.view_options.is_presenting,
             ..Link::default()
         };
-        let text = self.run.session().to_whole_scenario();
-        match self.sharing.preset.as_ref().filter(|(_, preset)| self.is_unchanged(preset, &text)) {
-            Some((name, _)) => {
-                let source = Some(Source::Named(name.clone()));
-                (Link { source, ..link }, None)
-            }
-            None => (link, Some(text)),
+        let session = self.run.session();
+        let origin = self.sharing.origin.as_ref().filter(|it| session.is_all_in(&it.written));
+        match origin.and_then(|it| it.source.clone()) {
+            None => (link, Some(session.to_whole_scenario())),
+            source => (Link { source, ..link }, None),
         }
-    }
-
-    /// True if nothing was added to a preset: opened anew, and gone to the same step, it exports the same text.
-    fn is_unchanged(&self, preset: &str, text: &str) -> bool {
-        let Ok(mut fresh) = crate::session::open::open_scenario(preset) else { return false };
-        let branches = fresh.session.branches();
-        let present = self.run.shown.branches.iter().position(|branch| branch.is_current);
-        let branch = present.and_then(|place| branches.get(place));
-        let went = branch.map(|it| fresh.session.perform(&it.switch_near(self.run.step())));
-        went == Some(Ok(())) && fresh.session.to_whole_scenario() == text
     }
 
     /// True if a text is short enough to pack.

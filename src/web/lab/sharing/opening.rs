@@ -4,9 +4,9 @@ use super::LabState;
 use crate::catalog::find_protocol;
 use crate::presets;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::session::{Session, open};
+use crate::session::{Session, Written, open};
 use crate::web::crash::{self, Notes};
-use crate::web::link::{Link, TEXT_MAX, quotable};
+use crate::web::link::{Link, Source, TEXT_MAX, quotable};
 
 /// A text to open, by its origin, which decides the step that it opens at.
 #[derive(Clone, Debug, PartialEq)]
@@ -17,18 +17,57 @@ pub enum ScenarioText {
     Packed(String),
     /// A lab without a history: its set-up.
     SetUp(String),
-    /// A file, with its name.
+    /// A file of the reader, with its name: it opens at its beginning.
     File(String, String),
+    /// A file of the page's host, with its address: likewise.
+    Hosted(String, String),
+    /// A text that was typed, or that the parent of an embed sent: it opens where it ends.
+    Given(String),
 }
 
 impl ScenarioText {
-    fn words(&self) -> &str {
+    /// A set-up that has run by itself up to the step of a link.
+    pub fn fresh(set_up: &str, link: &Link) -> ScenarioText {
+        let steps = link.step.filter(|step| *step > 0).map(|step| format!("step {step}\n"));
+        ScenarioText::SetUp(format!("{set_up}{}", steps.unwrap_or_default()))
+    }
+
+    /// The scenario.
+    pub fn words(&self) -> &str {
         match self {
             ScenarioText::Preset(_, text)
             | ScenarioText::Packed(text)
             | ScenarioText::SetUp(text)
+            | ScenarioText::Given(text)
+            | ScenarioText::Hosted(_, text)
             | ScenarioText::File(_, text) => text,
         }
+    }
+}
+
+/// The text of an author that a history began as.
+pub struct Origin {
+    /// The name of its file.
+    pub name: String,
+    /// How a link names it; a file of the reader has no address.
+    pub source: Option<Source>,
+    /// The text, and how much of the history it tells.
+    pub written: Written,
+}
+
+impl Origin {
+    fn of(text: &ScenarioText, session: &Session) -> Option<Origin> {
+        let (name, source) = match text {
+            ScenarioText::Preset(name, _) => {
+                (format!("{name}.scenario"), Some(Source::Named(name.clone())))
+            }
+            ScenarioText::Hosted(address, _) => {
+                (address.rsplit('/').next()?.to_string(), Some(Source::File(address.clone())))
+            }
+            ScenarioText::File(name, _) => (name.clone(), None),
+            _ => return None,
+        };
+        Some(Origin { name, source, written: session.written_as(text.words()) })
     }
 }
 
@@ -65,7 +104,8 @@ impl LabState {
             Ok(opened) => opened,
             Err(problem) => {
                 let what = match text {
-                    ScenarioText::File(name, _) => {
+                    ScenarioText::Given(_) => "The text was not opened: ".to_string(),
+                    ScenarioText::File(name, _) | ScenarioText::Hosted(name, _) => {
                         format!("\"{}\" was not opened: ", quotable(name))
                     }
                     _ => "The scenario of this link cannot be opened: ".to_string(),
@@ -73,6 +113,7 @@ impl LabState {
                 return self.not_opened(format!("{what}{}", problem.sentence()));
             }
         };
+        let origin = Origin::of(text, &opened.session).filter(|_| !opened.is_truncated);
         let went = go_to(&mut opened.session, text, link);
         self.replace(opened.session);
         self.playback.narration = self.run.sentence();
@@ -80,9 +121,7 @@ impl LabState {
         self.view_options.sheet = None;
         self.view_options.view = link.view.unwrap_or(self.view_options.view);
         self.view_options.is_presenting |= link.is_presented;
-        if let ScenarioText::Preset(name, text) = text {
-            self.sharing.preset = Some((name.clone(), text.clone()));
-        }
+        self.sharing.origin = origin;
         let found = &opened.problems;
         let shown = if opened.is_truncated { found.last() } else { found.first() };
         problems.extend(shown.map(Diagnostic::sentence));
@@ -96,7 +135,7 @@ impl LabState {
         }
         self.sharing.notice = problems.join(" ");
         // A file has no address yet: it gets an entry of its own in the browser's history.
-        if !matches!(text, ScenarioText::File(..)) {
+        if !matches!(text, ScenarioText::File(..) | ScenarioText::Given(_)) {
             self.moment_is_addressed();
         }
         crash::note(Notes { scenario: self.run.session().to_scenario(), action: String::new() });
@@ -122,6 +161,12 @@ fn go_to(session: &mut Session, text: &ScenarioText, link: &Link) -> Result<(), 
             session.seek(*step);
             session.caption().is_some()
         }),
+        // A file that goes back into its past at its end was saved there.
+        (None, ScenarioText::File(..) | ScenarioText::Hosted(..))
+            if session.position() == session.last_step() =>
+        {
+            Some(0)
+        }
         (None, _) => link.branch.as_ref().and(line).map(|line| line.last_step),
         (step, _) => step,
     };
@@ -153,7 +198,10 @@ fn go_to(session: &mut Session, text: &ScenarioText, link: &Link) -> Result<(), 
 
 fn too_long(text: &ScenarioText) -> String {
     let what = match text {
-        ScenarioText::File(name, _) => format!("\"{}\"", quotable(name)),
+        ScenarioText::File(name, _) | ScenarioText::Hosted(name, _) => {
+            format!("\"{}\"", quotable(name))
+        }
+        ScenarioText::Given(_) => "The text".to_string(),
         _ => "The scenario of this link".to_string(),
     };
     format!("{what} is longer than {TEXT_MAX} bytes, the most that is opened here.")

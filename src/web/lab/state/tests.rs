@@ -184,7 +184,7 @@ fn before_an_audience_what_is_done_happens_on_a_line_of_its_own() {
         assert_eq!(lab.run.bookmark, None);
     }
     let names: Vec<&str> = lab.run.shown.branches.iter().map(|line| &*line.name).collect();
-    assert_eq!(names[1..], ["aside", "aside 2"]);
+    assert_eq!(names[1..], ["detour", "detour 2"]);
 }
 
 #[test]

@@ -1,0 +1,130 @@
+//! The score of an embedded lesson, told to a course system in the two messages of SPLICE.
+//!
+//! The score is the share of the goals that solutions reach. The system keeps these as the state, and what it hands back
+//! is graded anew. A frame is one exercise, so only its first lesson is scored.
+
+use super::{Code, code, storage};
+use crate::lesson::Lesson;
+use crate::lesson::progress::Progress;
+use crate::lesson::solution::{Grade, Solution};
+use crate::session::Session;
+use crate::web::embed::parent::{get, overhear, send};
+use crate::web::location;
+use serde::{Deserialize, Serialize};
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// Grades a solution on one kind of simulation.
+pub type Grader = fn(&Solution, Rc<Lesson>) -> Grade;
+
+struct Score {
+    lesson: Rc<Lesson>,
+    /// The goals that count, by part and place.
+    reached: Vec<(usize, usize)>,
+    /// The solutions that reach them.
+    solutions: Vec<String>,
+}
+
+/// What the course system keeps.
+#[derive(Serialize, Deserialize)]
+struct State {
+    progress: String,
+    solutions: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct Message {
+    subject: &'static str,
+    message_id: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    score: Option<f64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    state: Option<State>,
+}
+
+thread_local! {
+    static SCORE: RefCell<Option<Score>> = const { RefCell::new(None) };
+}
+
+fn message(subject: &'static str) -> Message {
+    Message {
+        subject,
+        message_id: format!("quorarium-{}", js_sys::Math::random()),
+        score: None,
+        state: None,
+    }
+}
+
+/// A lesson was opened: asks for its state, if it is the first of an embed.
+pub fn begin(lesson: &Rc<Lesson>) {
+    if !location::is_embed() || SCORE.with_borrow(Option::is_some) {
+        return;
+    }
+    SCORE.set(Some(Score { lesson: lesson.clone(), reached: Vec::new(), solutions: Vec::new() }));
+    let lesson = lesson.clone();
+    overhear(move |message| {
+        if get(message, "subject").as_string().as_deref() == Some("SPLICE.getState.response")
+            && let Ok(state) = serde_wasm_bindgen::from_value(get(message, "state"))
+        {
+            yew::platform::spawn_local(restore(lesson.clone(), state));
+        }
+    });
+    send(&message("SPLICE.getState"));
+}
+
+async fn restore(lesson: Rc<Lesson>, state: State) {
+    for text in state.solutions.iter().take(lesson.goals()) {
+        let Ok(solution) = Solution::read(text) else { continue };
+        match code(&lesson, solution.part).await {
+            Ok(Code::Cluster(_)) => _ = count(text, Solution::grade::<Session>),
+            Ok(Code::Fleet(pages, _)) => _ = count(text, pages.grade),
+            // It may be a good one, and a report without it would lose it.
+            Err(_) if solution.part < lesson.parts.len() => return,
+            Err(_) => {}
+        }
+    }
+    storage::save_progress(&state.progress.parse::<Progress>().unwrap_or_default());
+    report(&lesson.id);
+}
+
+/// Counts what a solution reaches; true if some of that is new.
+fn count(text: &str, grade: Grader) -> bool {
+    SCORE.with_borrow_mut(|score| {
+        let (Some(score), Ok(solution)) = (score, Solution::read(text)) else { return false };
+        let reached = grade(&solution, score.lesson.clone()).unwrap_or_default();
+        let goals =
+            (0..reached.len()).filter(|goal| reached[*goal]).map(|goal| (solution.part, goal));
+        let new: Vec<_> = goals.filter(|goal| !score.reached.contains(goal)).collect();
+        score.solutions.extend((!new.is_empty()).then(|| text.to_string()));
+        score.reached.extend(&new);
+        !new.is_empty()
+    })
+}
+
+/// The reader has reached a goal.
+pub fn hand_in(text: &str, grade: Grader) {
+    if count(text, grade) {
+        report(&Solution::read(text).map(|it| it.lesson).unwrap_or_default());
+    }
+}
+
+/// Reports the score, if this is the lesson that has one. Without goals its parts count.
+pub fn report(id: &str) {
+    SCORE.with_borrow(|score| {
+        let Some(Score { lesson, reached, solutions }) =
+            score.as_ref().filter(|it| it.lesson.id == id)
+        else {
+            return;
+        };
+        let progress = storage::load_progress();
+        let (done, all) = match lesson.goals() {
+            0 => (progress.count(id), lesson.own_parts()),
+            goals => (reached.len(), goals),
+        };
+        send(&Message {
+            score: Some(done.min(all) as f64 / all.max(1) as f64),
+            state: Some(State { progress: progress.to_string(), solutions: solutions.clone() }),
+            ..message("SPLICE.reportScoreAndState")
+        });
+    });
+}

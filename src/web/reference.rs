@@ -1,0 +1,179 @@
+//! The reference of the scenario language, printed from the parser's table and the protocols' own lists: as Markdown, as
+//! a page whose examples open in the lab, and as `llms.txt`.
+
+use super::link::Link;
+use crate::catalog;
+use crate::presets;
+use crate::protocol::erased::AnyProtocol;
+use crate::scenario::grammar::forms::{FORMS, GROUPS};
+use crate::scenario::parse::parse;
+use crate::scenario::statement::Statement;
+use crate::session::Session;
+use crate::sim::observer::PROPERTIES;
+use crate::sim::world::Setup;
+use std::fmt::Write;
+
+const INTRODUCTION: &str = "\
+A scenario is a text file, `NAME.scenario`, that says what happens to a cluster and what is expected of it. It has one statement a line: \
+first the set-up, then moves and expectations. A `#` begins a comment, unless a digit follows it. A duration has a unit: `250us`, \
+`1.5ms`, `2s`. Wherever a move names a node, `leader` means the node that leads at that moment.
+
+`quorarium run FILE` checks a scenario, and a file that is dropped on a lab opens there.";
+
+/// A cluster with a leader and one committed write: the examples of conditions are true of it.
+const WRITTEN: &str = "timeout A\nsettle\nrequest x=1\nsettle";
+
+/// Each kind of condition: its form, its meaning, and one that is true after [`WRITTEN`].
+#[rustfmt::skip]
+const CONDITIONS: &[(&str, &str, &str)] = &[
+    ("NODE.VARIABLE", "A variable of a node, by the paper's name, or of the `leader`. A crashed node has only what is on its disk.", "B.votedFor = A and leader.currentTerm = 1"),
+    ("VARIABLE[INDEX], log.length, log.terms", "A part of a variable. Logs count from 1.", "A.log[2] = 1:x=1 and A.nextIndex[B] = 3 and A.state[x] = 1 and A.log.terms = [1 1]"),
+    ("any.VARIABLE, all.VARIABLE, majority.VARIABLE", "Some node that is up, every node that is up, or more than half of all nodes.", "any.role = leader and all.currentTerm = 1 and majority.log.length = 2"),
+    ("= != < <= > >=", "Comparisons, with spaces around them, of numbers, durations, words and lists. `none` is the lack of a value.", "leader != none and A.commitIndex > 1 and A.commitIndex >= 2 and B.commitIndex < 3 and time <= 1ms"),
+    ("LIST contains ELEMENT", "A list has this element, or a text this part.", "A.log contains 1:x=1"),
+    ("count(CONDITION)", "The number of nodes that are up and of which this is true.", "count(role = follower) = 2"),
+    ("not, and, or, ( )", "`not` binds tightest, then `and`, then `or`.", "not (leader = B or leader = C)"),
+    ("cited RULE-ID", "The last move carried out this rule. Inside `run until`, `always` and `never`: the last event did.", "cited raft.commit-majority"),
+    ("holds(\"PROPERTY\")", "An invariant has held so far, or one of the properties that are listed below.", "holds(\"Election Safety\") and holds(\"Linearizability\")"),
+    ("leader, committed, chosen", "The node that leads, in the highest term; all commands ever committed; in Basic Paxos the chosen value.", "leader = A and committed = [x=1]"),
+    ("safe, violated, broken", "No invariant has broken; the name of the first that did; the names of all that did.", "safe and violated = none and broken = []"),
+    ("time, inFlight, lost, sent.KIND, delivered.KIND", "The clock, and numbers of messages.", "inFlight = 0 and lost = 0 and sent.RequestVote = 2 and delivered.RequestVote = 2"),
+    ("waiting, answered, latency, throughput", "The clients without a reply; the number of writes that were answered, their time, and how many a second.", "waiting = []"),
+];
+
+/// The scenarios that `llms.txt` has whole.
+#[rustfmt::skip]
+const STORIES: [(&str, &str); 10] = [
+    ("raft", "split-vote"), ("raft", "isolated-leader"), ("raft", "figure-8"), ("raft", "joint-consensus"), ("paxos", "chosen-by-three"),
+    ("multi-paxos", "gaps"), ("zab", "truncate"), ("register", "two-writers"), ("etcd", "keys-and-leases"), ("zookeeper", "five-clients"),
+];
+
+/// A statement or a condition.
+pub struct Entry {
+    /// Its forms.
+    pub usage: &'static str,
+    /// Its meaning, as Markdown.
+    pub says: &'static str,
+    /// A whole scenario that shows it.
+    pub example: String,
+}
+
+/// All entries, in groups with their titles.
+pub fn entries() -> Vec<(&'static str, Vec<Entry>)> {
+    let entry = |usage, says, lines: &str| {
+        let has_cluster = lines.starts_with("cluster ") || lines.starts_with("compare ");
+        let cluster = if has_cluster { "" } else { "cluster raft 3\n" };
+        Entry { usage, says, example: format!("{cluster}{lines}\n") }
+    };
+    let statements = FORMS
+        .iter()
+        .map(|group| group.iter().map(|it| entry(it.usage, it.about.0, it.about.1)).collect());
+    let conditions = CONDITIONS
+        .iter()
+        .map(|(usage, says, holds)| entry(usage, says, &format!("{WRITTEN}\nexpect {holds}")));
+    GROUPS.into_iter().zip(statements).chain([("Conditions", conditions.collect())]).collect()
+}
+
+/// The address that opens a scenario, a comparison, an experiment or a fleet, from its `#` on.
+pub fn address(text: &str) -> String {
+    let scenario = parse(text).unwrap_or_default();
+    let place = match scenario.protocols().last() {
+        _ if scenario.is_fleet() => "multi-raft".to_string(),
+        _ if scenario.comparison().is_some() => "compare".to_string(),
+        _ if scenario.statements().any(|(_, it)| matches!(it, Statement::Experiment(..))) => {
+            "speed".to_string()
+        }
+        protocol => format!("lab/{}", protocol.unwrap_or(&"")),
+    };
+    format!("#/{place}?{}", Link::packed(text).print())
+}
+
+/// The reference as Markdown.
+pub fn markdown() -> String {
+    written(|_| String::new())
+}
+
+/// The reference as a page that stands beside `index.html`.
+pub fn page() -> String {
+    let text = written(|example| format!("[Run it](./{})\n\n", address(example)));
+    let mut body = String::new();
+    let options = pulldown_cmark::Options::ENABLE_TABLES;
+    pulldown_cmark::html::push_html(&mut body, pulldown_cmark::Parser::new_ext(&text, options));
+    let mut contents = String::new();
+    for title in text.lines().filter_map(|line| line.strip_prefix("## ")) {
+        let id = title.to_ascii_lowercase().replace(' ', "-");
+        body = body.replacen(&format!("<h2>{title}<"), &format!("<h2 id=\"{id}\">{title}<"), 1);
+        let _ = write!(contents, "<a href=\"#{id}\">{title}</a>");
+    }
+    include_str!("reference.html").replace("{{contents}}", &contents).replace("{{body}}", &body)
+}
+
+/// The reference for language models, with ten whole scenarios.
+pub fn llms() -> String {
+    let mut text = format!(
+        "# Quorarium\n\n> Real Paxos, Raft and ZAB nodes over a simulated network, in the browser and on the command line. \
+         This file has the language of its scenarios, and ten examples.\n\n{}\n## Ten examples\n\n",
+        markdown().split_once("\n\n").unwrap_or_default().1
+    );
+    for preset in STORIES.iter().filter_map(|(protocol, name)| presets::named(protocol, name)) {
+        let _ = write!(text, "### {}\n\n```scenario\n{}```\n\n", preset.title(), preset.text);
+    }
+    text
+}
+
+fn written(after: impl Fn(&str) -> String) -> String {
+    let mut text = format!("# The scenario language\n\n{INTRODUCTION}\n\n");
+    for (title, entries) in entries() {
+        let _ = write!(text, "## {title}\n\n");
+        for Entry { usage, says, example } in entries {
+            let is_one = title == "Conditions";
+            let forms =
+                usage.replace(", ", "`, `").replace(" or ", if is_one { " or " } else { "`, `" });
+            let _ = write!(
+                text,
+                "### `{forms}`\n\n{says}\n\n```scenario\n{example}```\n\n{}",
+                after(&example)
+            );
+        }
+    }
+    let _ = write!(text, "The properties of `holds`: {}.\n\n## Protocols\n", PROPERTIES.join(", "));
+    let mut known = Vec::new();
+    catalog::loaded().for_each(|protocol| describe(protocol, &mut known, &mut text));
+    text
+}
+
+/// The names that a protocol brings, and those of its options that no earlier one had.
+fn describe(protocol: &'static dyn AnyProtocol, known: &mut Vec<&'static str>, text: &mut String) {
+    let setup = Setup::new(protocol, protocol.cluster(3));
+    let Ok(session) = Session::new(setup, String::new()) else { return };
+    let profile = protocol.profile();
+    let _ = write!(text, "\n### {}: `cluster {}`\n\n", profile.title, profile.name);
+    let timers = (0..protocol.timer_count()).map(|place| protocol.timer(place).name);
+    let rules = catalog::own_rules(protocol).into_iter().filter(|rule| rule.can_be_off());
+    for (title, names) in [
+        ("Variables", session.facts().variable_names().join("`, `")),
+        ("Messages", protocol.messages().join("`, `")),
+        ("Timers", timers.collect::<Vec<_>>().join("`, `")),
+        (
+            "Invariants",
+            session.invariants().iter().map(|it| it.name).collect::<Vec<_>>().join("`, `"),
+        ),
+        ("Rules that can be off", rules.map(|it| it.id).collect::<Vec<_>>().join("`, `")),
+    ] {
+        if !names.is_empty() {
+            let _ = writeln!(text, "- {title}: `{names}`");
+        }
+    }
+    let mut head = "\n| option, unless it is listed above | default | effect |\n|---|---|---|\n";
+    for (option, _) in session.options() {
+        if !known.contains(&option.description) {
+            known.push(option.description);
+            let (head, default) = (std::mem::take(&mut head), session.default_of(option));
+            let _ = writeln!(
+                text,
+                "{head}| `{}` | `{default}` | {} |",
+                option.name, option.description
+            );
+        }
+    }
+}

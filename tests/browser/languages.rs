@@ -1,0 +1,78 @@
+//! The start page, a lab and the first lesson in every language, on a narrow phone.
+
+use quorarium::language::LANGUAGES;
+use thirtyfour::prelude::*;
+
+use crate::harness::Browser;
+use crate::page::Page;
+
+/// The texts that are marked as English and have several words: single ones are names.
+const ENGLISH: &str = "[...document.querySelectorAll('body [lang=en]')].map(it => it.textContent.trim()).filter(it => /[a-z]{2} [a-z]{2}/.test(it))";
+
+/// The texts that reach beyond the window, or beyond something that hides what does not fit.
+const CUT: &str = "const cut = [], walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = new Range();
+    while (walker.nextNode()) {
+        const text = walker.currentNode;
+        range.selectNode(text);
+        const box = range.getBoundingClientRect();
+        if (!box.width || !text.data.trim() || text.parentElement.closest('.sr') || getComputedStyle(text.parentElement.closest('svg g') ?? text.parentElement).display === 'none' || !text.parentElement.checkVisibility({ visibilityProperty: true })) continue;
+        for (let it = text.parentElement; it; it = it.parentElement) {
+            const room = it.getBoundingClientRect(), hides = it === document.documentElement || getComputedStyle(it).overflowX !== 'visible';
+            if (room.width <= 1 && hides) break;
+            if (hides && (box.left < room.left - 1 || box.right > room.right + 1)) cut.push(text.data);
+        }
+    }
+    return cut";
+
+async fn look(page: &Page, name: &str, found: &mut Vec<String>) -> WebDriverResult<()> {
+    page.settle().await?;
+    page.screenshot(name).await?;
+    for script in [CUT, &format!("return {ENGLISH}")] {
+        let texts: Vec<String> = page.evaluate(script).await?.convert()?;
+        found.extend(texts.iter().map(|text| format!("{name}: {text}")));
+    }
+    Ok(())
+}
+
+#[test]
+fn nothing_is_cut_and_nothing_stays_english() {
+    let Some(browser) = Browser::open() else { return };
+    for (tag, _) in LANGUAGES {
+        browser.run(async |page| {
+            let mut found = Vec::new();
+            page.viewport(358, 740).await?;
+            page.open(&format!("?lang={tag}")).await?;
+            assert!(page.is_true(&format!("document.documentElement.lang === '{tag}'")).await?);
+            let has_letters = page
+                .requests()
+                .await?
+                .iter()
+                .any(|it| it.contains("language") || it.contains("extended"));
+            assert_eq!(has_letters, *tag != "en");
+            look(page, &format!("{tag}-start"), &mut found).await?;
+            // From here on the browser remembers the language.
+            page.open("#/lab/raft").await?;
+            for action in
+                ["do run until leader != none", "do request x=1", "do settle", "do crash leader"]
+            {
+                page.act(action).await?;
+                look(page, &format!("{tag}-lab"), &mut found).await?;
+            }
+            page.open("#/learn/why-agree/1").await?;
+            for part in 1..=6 {
+                page.evaluate(&format!("location.hash = '#/learn/why-agree/{part}'")).await?;
+                page.query(By::Css(format!(".prog li:nth-child({part}) .now"))).first().await?;
+                page.act("guide on").await?;
+                look(page, &format!("{tag}-lesson-{part}"), &mut found).await?;
+            }
+            assert_eq!(found, Vec::<String>::new());
+            page.assert_no_console_errors().await
+        });
+    }
+    browser.run(async |page| {
+        page.open("?lang=de#/lab/zab").await?;
+        page.act("step").await?;
+        assert!(page.is_true("document.querySelector('.brief [lang=en]') && !document.querySelector('.transport [lang=en]')").await?);
+        Ok(())
+    });
+}

@@ -1,0 +1,103 @@
+//! `cargo xtask release`: everything for those who have no Rust, with checksums and notes.
+
+use std::env::consts::{ARCH, EXE_SUFFIX, OS};
+use std::fs;
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::{Context, Result, bail};
+use sha2::{Digest, Sha256};
+use size::OFFLINE;
+
+use crate::archive::{self, Entry};
+use crate::build::{self, Profile};
+use crate::project::{Project, printed, public_url};
+use crate::{npm, package};
+
+/// The programs, each called like its package.
+const PROGRAMS: [&str; 2] = ["quorarium", "mdbook-quorarium"];
+
+/// The file of checksums, as `sha256sum --check` reads it.
+const SUMS: &str = "SHA256SUMS";
+
+/// Writes a release into a folder. What differs between machines is the programs, and these can be had alone.
+pub fn release(project: &Project, out: &Path, only_programs: bool) -> Result<()> {
+    let url = public_url()?;
+    let version = project.manifest()?["version"].as_str().unwrap_or_default().to_string();
+    if fs::read_dir(out).is_ok_and(|mut it| it.next().is_some()) && !out.join(SUMS).exists() {
+        bail!(
+            "{} holds something else than an earlier release: name another folder with --out",
+            out.display()
+        );
+    }
+    let mut files = vec![programs(project, &version)?];
+    if !only_programs {
+        build::build(project, Profile::Release)?;
+        let site = archive::zip(&package::entries(project, "quorarium/")?)?;
+        files.push(Entry::new(format!("quorarium-{version}-site.zip"), site));
+        files.push(Entry::new(OFFLINE, build::read(&project.dist().join(OFFLINE))?));
+        let folder = project.root.join("target/npm");
+        npm::build(project, &folder)?;
+        let tarball = archive::tar_gz(&archive::entries(&folder, "package/")?)?;
+        files.push(Entry::new(format!("quorarium-{version}.tgz"), tarball));
+        files.push(Entry::new("RELEASE-NOTES.md", notes(project, &version, url)));
+    }
+    let sum = |file: &Entry| format!("{:x}  {}\n", Sha256::digest(&file.bytes), file.name);
+    files.push(Entry::new(SUMS, files.iter().map(sum).collect::<String>()));
+    for file in files {
+        let path = build::write_into(out, &file.name, &file.bytes)?;
+        println!("{:>9.1} KB  {}", file.bytes.len() as f64 / 1024.0, path.display());
+    }
+    Ok(())
+}
+
+/// The programs for this machine, with their licences and the example of a book.
+fn programs(project: &Project, version: &str) -> Result<Entry> {
+    let name = format!("quorarium-{version}-{OS}-{ARCH}");
+    let example = project.root.join("mdbook-quorarium/examples/book");
+    let mut files = archive::entries(&example.join("src"), &format!("{name}/example-book/src/"))?;
+    files.push(Entry::new(
+        format!("{name}/example-book/book.toml"),
+        build::read(&example.join("book.toml"))?,
+    ));
+    for licence in ["LICENSE-APACHE", "LICENSE-MIT"] {
+        files.push(Entry::new(
+            format!("{name}/{licence}"),
+            build::read(&project.root.join(licence))?,
+        ));
+    }
+    for program in PROGRAMS {
+        let mut cargo = project.cargo();
+        cargo.args(["rustc", "--release", "-p", program, "--bin", program]);
+        let built = build::read(&build::executable(cargo, program, &["-C", "strip=symbols"])?)?;
+        files.push(Entry {
+            is_program: true,
+            ..Entry::new(format!("{name}/{program}{EXE_SUFFIX}"), built)
+        });
+    }
+    let packed = match OS {
+        "windows" => archive::zip(&files).map(|bytes| Entry::new(format!("{name}.zip"), bytes)),
+        _ => archive::tar_gz(&files).map(|bytes| Entry::new(format!("{name}.tar.gz"), bytes)),
+    };
+    packed.context("could not pack the programs")
+}
+
+/// What each file is for, and the subjects of the commits since the last tag.
+fn notes(project: &Project, version: &str, url: Option<String>) -> String {
+    let git = |words: &[&str]| {
+        printed(Command::new("git").args(words).current_dir(&project.root)).unwrap_or_default()
+    };
+    let tags =
+        git(&["tag", "--merged", "HEAD", "--no-contains", "HEAD", "--sort=-version:refname", "v*"]);
+    let changes = match tags.lines().next() {
+        Some(tag) => format!(
+            "Since {tag}:\n\n{}",
+            git(&["log", "--no-merges", "--format=- %s", &format!("{tag}..HEAD")])
+        ),
+        None => "This is the first release.\n".to_string(),
+    };
+    include_str!("release-notes.md")
+        .replace("{{version}}", version)
+        .replace("{{online}}", &url.map(|url| format!(" It runs at <{url}>.")).unwrap_or_default())
+        .replace("{{changes}}", &changes)
+}

@@ -1,0 +1,62 @@
+// Stands between a lesson, which speaks SPLICE, and a course system, which speaks SCORM 1.2.
+const frame = document.querySelector('iframe');
+
+// The most characters of the state that SCORM 1.2 promises to keep.
+const SUSPEND_MAX = 4096;
+
+// The system's API stands in a window around this one, or around the one that opened it.
+const find = from => {
+  for (let at = from; at; at = at === at.parent ? null : at.parent) {
+    try { if (at.API) return at.API; } catch { /* a window of another host */ }
+  }
+};
+const found = find(window) ?? find(top.opener);
+const api = String(found?.LMSInitialize('')) === 'true' ? found : null;
+document.querySelector('p').hidden = Boolean(api);
+const get = name => api?.LMSGetValue(`cmi.${name}`) ?? '';
+const set = values => {
+  for (const name in values) api?.LMSSetValue(`cmi.${name}`, String(values[name]));
+  api?.LMSCommit('');
+};
+
+const through = (bytes, way) => new Response(new Blob([bytes]).stream().pipeThrough(way));
+const pack = async state =>
+  btoa(String.fromCharCode(...new Uint8Array(await through(JSON.stringify(state), new CompressionStream('deflate-raw')).arrayBuffer())));
+const unpack = async text =>
+  through(Uint8Array.from(atob(text), it => it.charCodeAt(0)), new DecompressionStream('deflate-raw')).json();
+
+const keep = async ({ score, state }) => {
+  // A solution that has no room is left out, and the score that it earned stays.
+  state.solutions.sort((a, b) => a.length - b.length);
+  let packed;
+  while ((packed = await pack(state)).length > SUSPEND_MAX && state.solutions.pop());
+  const raw = Math.max(Math.round(100 * score), Number(get('core.score.raw')) || 0);
+  set({
+    'suspend_data': packed,
+    'core.score.min': 0,
+    'core.score.max': 100,
+    'core.score.raw': raw,
+    'core.lesson_status': raw === 100 ? 'completed' : 'incomplete',
+  });
+};
+
+// Packing takes time, and an older report must not overtake a newer one.
+let kept = Promise.resolve();
+// The lesson leads on to others, which are not this exercise.
+let first;
+addEventListener('message', async ({ source, data }) => {
+  if (source !== frame.contentWindow) return;
+  if (data?.subject === 'SPLICE.getState') {
+    const state = await unpack(get('suspend_data')).catch(() => null);
+    source.postMessage({ subject: 'SPLICE.getState.response', message_id: data.message_id, state }, location.origin);
+  } else if (data?.subject === 'SPLICE.reportScoreAndState') {
+    kept = kept.then(() => keep(data));
+  } else if (data?.type === 'checkpoint') {
+    first ??= data.lesson;
+    if (data.lesson === first) set({ 'core.lesson_location': data.part });
+  }
+});
+
+addEventListener('pagehide', () => api?.LMSFinish(''));
+set({ 'core.exit': 'suspend', ...(get('core.lesson_status') === 'not attempted' && { 'core.lesson_status': 'incomplete' }) });
+frame.src = frame.dataset.src + (Number(get('core.lesson_location')) || 1);
