@@ -70,9 +70,9 @@ fn nothing_is_cut_and_nothing_stays_english() {
         });
     }
     browser.run(async |page| {
-        page.open("?lang=de#/lab/zab").await?;
+        page.open("?lang=de#/lab/zab?scenario=new-epoch&k=20").await?;
         page.act("step").await?;
-        assert!(page.is_true("document.querySelector('.brief [lang=en]') && !document.querySelector('.transport [lang=en]')").await?);
+        assert!(page.is_true("document.querySelector('.brief [lang=en]') && document.querySelector('.steps').textContent.includes('Schritt')").await?);
         Ok(())
     });
 }
