@@ -26,6 +26,8 @@ use std::time::Duration;
 
 use harness::Browser;
 use page::Page;
+use quorarium::catalog;
+use quorarium::find::Case;
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
@@ -117,6 +119,79 @@ async fn experiment(page: &Page, name: &str, text: &str) -> WebDriverResult<()> 
         page.evaluate(stop).await?.convert::<f64>()?
     );
     Ok(())
+}
+
+/// The frames while a search runs, its rate, and the time from Stop to the frame that says so.
+async fn search(page: &Page) -> WebDriverResult<()> {
+    let choose = |place: usize| format!("document.querySelectorAll('.choice')[{place}].click()");
+    page.open("#/find/raft?rule=none").await?;
+    for size in [2, 3] {
+        page.until("the end of a search", "document.querySelector('.result[aria-busy=false]')")
+            .await?;
+        page.evaluate(&choose(size)).await?;
+        page.until("its end", "document.querySelector('.result[aria-busy=false]')").await?;
+        println!(
+            "{} {}, checksum {}",
+            page.text("h1").await?,
+            page.text(".pace").await?,
+            page.text(".checksum").await?
+        );
+    }
+    for rule in ["raft?rule=raft.term-before-length", "paxos?rule=none"] {
+        page.open(&format!("#/find/{rule}")).await?;
+        page.until("the choices", "document.querySelector('.choice')").await?;
+        page.evaluate("[...document.querySelectorAll('.choice')].pop().click()").await?;
+        watch_frames(page, rule).await?;
+    }
+    let stop = "return new Promise(done => {
+        document.querySelectorAll('.choice')[2].click();
+        setTimeout(() => {
+            const start = performance.now(), status = document.querySelector('.status');
+            status.querySelector('.btn').click();
+            const look = () => requestAnimationFrame(() => setTimeout(() =>
+                status.textContent.includes('stopped') ? done(performance.now() - start) : look()));
+            look() }, 1000) })";
+    println!(
+        "  Stop answers, ms                 {:.1}",
+        page.evaluate(stop).await?.convert::<f64>()?
+    );
+    page.open("#/find/adversary").await?;
+    watch_frames(page, "the adversary").await
+}
+
+/// For every rule the milliseconds from the guess until the harm is on the screen, and what is said in the end: rows for the
+/// table in the README.
+#[test]
+fn harms() {
+    let Some(browser) = Browser::open() else { return };
+    let guess = "return new Promise(done => {
+        const start = performance.now(), text = it => document.querySelector(it)?.textContent;
+        let harm;
+        document.querySelector('.choice').click();
+        const look = () => requestAnimationFrame(() => {
+            if (text('.falling .now')) harm ??= Math.round(performance.now() - start);
+            text('.road') ? done([harm, text('.falling .now'), text('.status span')].map(String)) : look() });
+        look() })";
+    browser.run(async |page| {
+        for case in catalog::loaded().flat_map(Case::all) {
+            let (name, id) = (case.protocol.profile().name, case.rule.id);
+            page.open(&format!("#/find/{name}?rule={id}")).await?;
+            page.until("the choices", "document.querySelector('.choice')").await?;
+            let row: Vec<String> = page.evaluate(guess).await?.convert()?;
+            println!("| {name} | {id} | {} |", row.join(" | "));
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn searches() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.viewport(1440, 900).await?;
+        page.cdp().send_raw("Performance.enable", json!({})).await?;
+        search(page).await
+    });
 }
 
 /// Notes when the squares of a fleet appear, and finds the memory of the program.

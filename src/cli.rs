@@ -1,6 +1,7 @@
 //! The native command line.
 
 mod compare;
+mod explore;
 mod fleet;
 mod grade;
 mod languages;
@@ -77,6 +78,8 @@ enum Command {
     FirstPicture,
     /// Searches random clusters, faults and requests for a breach. Exit code 0: nothing was found; 1: something was.
     Swarm(swarm::Arguments),
+    /// Tries every schedule from the end of a scenario, breadth first. Exit code 0: nothing breaks within the bounds; 1: something does; 2: bad input; 3: a limit was reached first.
+    Explore(explore::Arguments),
 }
 
 /// Carries out the command line; the exit code is the highest of all files.
@@ -102,6 +105,7 @@ pub fn main() -> ExitCode {
         }
         Command::NewLesson(arguments) => Some(lessons::run_new(&arguments)),
         Command::Render(arguments) => Some(render::run(&arguments)),
+        Command::Explore(arguments) => Some(explore::run(&arguments).unwrap_or_else(bad_input)),
         Command::FirstPicture => Some(first_picture()),
         Command::Swarm(arguments) => Some(swarm::run(&arguments)),
     };

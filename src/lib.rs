@@ -44,6 +44,7 @@
 //! | [`session`] | statements carried out on a history; scenes, facts, JSON, whole stories |
 //! | [`compare`] | one script run by several protocols, on one clock |
 //! | [`experiment`] | one scenario run for many values and seeds: what is measured, the closed form, the plot |
+//! | [`find`] | one rule off: the search for the shortest way to harm, that way beside the rule on; the adversary |
 //! | [`lesson`] | guided lessons: the format, the player, and the proof that a lesson holds |
 //! | [`language`] | other languages: the tables of `languages/`, and how a finished sentence finds its row |
 //! | [`render`] | a scene as keyed shapes, shapes as SVG text, and a still of both with its words |
@@ -83,6 +84,7 @@ pub mod api;
 pub mod catalog;
 pub mod compare;
 pub mod experiment;
+pub mod find;
 pub mod language;
 pub mod lesson;
 pub mod presets;

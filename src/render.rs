@@ -27,6 +27,7 @@ pub mod target;
 #[cfg(test)]
 mod test_support;
 pub mod timeline;
+pub mod undecided;
 
 use crate::protocol::epoch::Epoch;
 use std::fmt;

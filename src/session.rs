@@ -121,7 +121,7 @@ impl Session {
 
 impl Session {
     /// The world at the present step.
-    pub(super) fn world(&self) -> &World {
+    pub fn world(&self) -> &World {
         self.context.world()
     }
 

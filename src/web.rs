@@ -37,6 +37,8 @@ mod dom_events;
 #[cfg(target_arch = "wasm32")]
 mod files;
 #[cfg(target_arch = "wasm32")]
+mod find;
+#[cfg(target_arch = "wasm32")]
 mod fleet;
 #[cfg(target_arch = "wasm32")]
 mod home;
@@ -68,6 +70,8 @@ pub mod tasks;
 mod views;
 #[cfg(target_arch = "wasm32")]
 mod widgets;
+#[cfg(target_arch = "wasm32")]
+mod worker;
 
 /// Replaces the shell that index.html shows until the code of the page is here.
 #[cfg(target_arch = "wasm32")]
@@ -88,11 +92,13 @@ pub fn start() {
     }
 }
 
-/// In a worker the same program runs an experiment.
+/// In a worker the same program runs an experiment, or a search.
 #[cfg(target_arch = "wasm32")]
 async fn work() {
-    match chunks::Chunk::Speed.fetch().await.map(|came| came.brings) {
+    let chunk = if worker::name() == "find" { chunks::Chunk::Find } else { chunks::Chunk::Speed };
+    match chunk.fetch().await.map(|came| came.brings) {
         Ok(chunks::Brings::Speed(speed)) => (speed.work)(),
+        Ok(chunks::Brings::Find(find)) => (find.work)(),
         _ => wasm_bindgen::throw_str("the worker's code did not come"),
     }
 }

@@ -193,3 +193,47 @@ fn an_experiment_is_printed_as_csv_json_or_one_run() {
         assert!(ended == Some(code) && complaint.contains(said), "{complaint}");
     }
 }
+
+#[test]
+fn explore_says_what_it_has_exhausted_and_what_not() {
+    let whole = file("explore.scenario", "cluster raft 3\n");
+    let bounds = ["--timeouts", "1", "--requests", "1", "--heartbeats", "0"];
+    let (code, said, _) = quorarium("explore", &[&[&*whole], &bounds[..]].concat());
+    assert_eq!(code, Some(0));
+    assert!(
+        said.contains("1 timeout, 1 request, no heartbeat, no crash")
+            && said.contains("182 unique states"),
+        "{said}"
+    );
+    for limit in [["--depth", "4"], ["--states", "500"], ["--memory", "1"]] {
+        let (code, said, _) = quorarium("explore", &[&whole, limit[0], limit[1]]);
+        assert!(
+            code == Some(3) && said.contains(&format!("nothing found so far: {}", limit[0])),
+            "{said}"
+        );
+    }
+    let service = file("explore-service.scenario", "cluster etcd 3\n");
+    for wrong in [
+        &[&*whole, "--invariant", "Agreement"][..],
+        &[&whole, "--coarse", "--syncs"],
+        &[&service],
+        &["no such file"],
+    ] {
+        let (code, _, complaint) = quorarium("explore", wrong);
+        assert!(code == Some(2) && !complaint.is_empty(), "{wrong:?}");
+    }
+}
+
+#[test]
+fn explore_goes_on_from_the_end_of_a_scenario_and_writes_one_that_replays() {
+    let begun = file(
+        "begun.scenario",
+        "cluster raft 3\nrule off raft.refuse-voted\nset disk 1ms\ntimeout A\n",
+    );
+    let out = file("explored.scenario", "");
+    let (code, said, _) =
+        quorarium("explore", &[&begun, "--invariant", "Election Safety", "--out", &out]);
+    assert!(code == Some(1) && said.contains("Election Safety broke after 5 steps"), "{said}");
+    assert_eq!(run(&[&out]).0, Some(0));
+    assert_eq!(quorarium("explore", &[&out]).0, Some(2));
+}

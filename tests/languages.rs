@@ -15,7 +15,8 @@ use std::path::Path;
 
 /// The sections that come from sources, each with the beginnings of its paths. A file belongs to the first that names it.
 #[rustfmt::skip]
-const ROOMS: [(&str, &[&str]); 6] = [
+const ROOMS: [(&str, &[&str]); 7] = [
+    ("find-page", &["src/web/find", "src/render/undecided"]),
     ("multi-raft-page", &["src/web/fleet", "src/render/fleet"]),
     ("speed-page", &["src/web/speed"]),
     ("compare-page", &["src/web/compare"]),

@@ -161,7 +161,7 @@ fn options(kind: &dyn AnyProtocol, rule_off: Option<&'static Rule>) -> SwarmOpti
     let known = OPTIONS.iter().filter(|(id, _)| rule_off.is_some_and(|rule| means(id, kind, rule)));
     let set = known.flat_map(|(_, set)| *set);
     let set = set.map(|(name, value)| (name.to_string(), value.to_string())).collect();
-    SwarmOptions { events: 2000, rule_off, set }
+    SwarmOptions { events: 2000, rule_off, set, ..SwarmOptions::default() }
 }
 
 fn run(kind: &'static dyn AnyProtocol, seed: u32, rule_off: Option<&'static Rule>) -> Report {
@@ -313,7 +313,12 @@ fn an_option_that_is_set_is_the_same_in_every_run() {
     let set =
         vec![("heartbeat-entries".to_string(), "off".to_string()), ("loss".into(), "3%".into())];
     for seed in 1..=5 {
-        let short = SwarmOptions { events: 100, rule_off: None, set: set.clone() };
+        let short = SwarmOptions {
+            events: 100,
+            rule_off: None,
+            set: set.clone(),
+            ..SwarmOptions::default()
+        };
         let failure = Failure::Guarantee("");
         let options = swarm::record(raft, seed, &short, failure).setup.options;
         for wanted in &set {

@@ -21,7 +21,7 @@ const FLOORS: &[&[&str]] = &[
     &["catalog.rs"],
     &["session"],
     &["render"],
-    &["compare", "experiment"],
+    &["compare", "experiment", "find"],
     &["lesson"],
     &["web", "cli", "api", "npm", "main.rs", "lib.rs"],
 ];

@@ -25,6 +25,7 @@ pub mod shared_vec;
 pub mod snapshot;
 pub mod sort;
 pub mod stance;
+pub mod theory;
 pub mod time;
 pub mod value;
 

@@ -13,6 +13,7 @@ pub mod zab;
 
 use crate::protocol::Protocol;
 use crate::protocol::erased::{AnyProtocol, Erased};
+use crate::protocol::theory::Theory;
 use std::pin::Pin;
 use std::sync::OnceLock;
 
@@ -112,6 +113,14 @@ macro_rules! registry {
                 fetch: || Box::pin($module()),
             }
         }),*];
+
+        /// What a search needs of the protocol with this name.
+        pub fn theory(name: &str) -> Option<Theory> {
+            $(if name == $module::$protocol::PROFILE.name {
+                return Some(Theory::of::<$module::$protocol>());
+            })*
+            None
+        }
     };
 }
 

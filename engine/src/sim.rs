@@ -1,9 +1,11 @@
 //! The simulated world that protocols run in: nodes, network, disks, clients, clock, and their history.
 
 pub mod action;
+pub mod adversary;
 pub mod client;
 pub mod disk;
 pub mod event;
+pub mod explore;
 pub mod history;
 pub mod linearize;
 pub mod load;

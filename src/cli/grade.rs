@@ -59,6 +59,9 @@ pub fn run(arguments: &Arguments) -> u8 {
         // A remark quotes a student's file, which must not write on the lecturer's terminal.
         rows.push(row.map(|cell| cell.replace(char::is_control, " ")));
     }
+    if rows.len() == 1 {
+        return super::bad_input("there is no file that ends in .scenario there".to_string());
+    }
     code.max(super::print(Ok(if arguments.csv { csv(&rows) } else { table(&rows) })))
 }
 
@@ -66,7 +69,10 @@ pub fn run(arguments: &Arguments) -> u8 {
 fn files(path: &Path) -> Vec<PathBuf> {
     let Ok(entries) = fs::read_dir(path) else { return vec![path.to_path_buf()] };
     let mut inside: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-    inside.retain(|it| it.is_dir() || it.extension().is_some_and(|ending| ending == "scenario"));
+    inside.retain(|it| {
+        (it.is_dir() && !it.is_symlink())
+            || it.extension().is_some_and(|ending| ending == "scenario")
+    });
     inside.sort();
     inside.iter().flat_map(|it| files(it)).collect()
 }

@@ -85,7 +85,12 @@ pub fn run(arguments: &Arguments) -> u8 {
             return 2;
         }
     };
-    let options = SwarmOptions { events: arguments.events, rule_off, set: arguments.options() };
+    let options = SwarmOptions {
+        events: arguments.events,
+        rule_off,
+        set: arguments.options(),
+        ..SwarmOptions::default()
+    };
     let tally = search(arguments, |seed| Tally::of(seed, swarm::run(protocol, seed, &options)));
     if let Some(hit) = &tally.first {
         tell(protocol, hit, &options);

@@ -220,7 +220,7 @@ impl Reader<'_, '_> {
                         None => self.complain(
                             line,
                             format!(
-                                "\"{dest_url}\" leads nowhere: links begin with look:, rule:, term:, lesson: or https:"
+                                "\"{dest_url}\" leads nowhere: links begin with look:, rule:, term:, lesson:, find: or https:"
                             ),
                         ),
                     }

@@ -72,6 +72,8 @@ pub enum LinkTarget {
     Lesson(String),
     /// An address on the web.
     Web(String),
+    /// The search for the harm of a rule, by its id; or the adversary.
+    Find(String),
 }
 
 impl LinkTarget {
@@ -84,6 +86,7 @@ impl LinkTarget {
             "rule" => LinkTarget::Rule(name),
             "term" => LinkTarget::Term(name),
             "lesson" => LinkTarget::Lesson(name),
+            "find" => LinkTarget::Find(name),
             // No other scheme, so that no address can be a script.
             "https" => LinkTarget::Web(address.to_string()),
             _ => return None,

@@ -95,7 +95,12 @@ fn allows(goal: &Do, statement: &Statement) -> bool {
         Statement::Step(_) | Statement::Run(_) | Statement::RunUntil { .. } | Statement::Settle => {
             true
         }
-        Statement::Message(MessageVerb::Deliver, _) | Statement::Node(NodeVerb::Sync, _) => true,
+        Statement::Message(MessageVerb::Deliver, _) | Statement::Node(NodeVerb::Sync, _) => {
+            // By hand both take no time, which would reach any goal of speed. `settle` is saved as such deliveries.
+            let is_timed =
+                ["latency", "throughput"].iter().any(|measure| goal.check.contains(measure));
+            !is_timed || statements(&goal.solution).any(|(_, line)| line == "settle")
+        }
         Statement::Branch { .. } | Statement::Switch { .. } => false,
         _ if statement.place() == Place::SetUp => false,
         _ if !goal.allows.is_empty() => {

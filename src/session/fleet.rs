@@ -80,8 +80,6 @@ pub struct FleetSession {
     wait: Option<Wait>,
     watchers: Vec<(CheckVerb, Condition)>,
     goals: Vec<(Condition, bool)>,
-    /// Where they were set, and after how many statements.
-    goals_from: (Point, usize),
 }
 
 impl FleetSession {
@@ -97,7 +95,6 @@ impl FleetSession {
             wait: None,
             watchers: Vec::new(),
             goals: Vec::new(),
-            goals_from: Default::default(),
         })
     }
 
@@ -273,7 +270,6 @@ impl FleetSession {
     /// Sets the goals. They are checked whenever work stops, and the session remembers which of them held once.
     pub fn set_goals(&mut self, conditions: Vec<Condition>) {
         self.goals = conditions.into_iter().map(|it| (it, false)).collect();
-        self.goals_from = (Point::of(&self.fleet), self.moves.len());
         self.fleet.forget_cited();
         self.check_goals();
     }
@@ -312,11 +308,20 @@ impl FleetSession {
         self.scenario_of(&self.moves[..moves.min(self.moves.len())], instant)
     }
 
-    /// The whole run, with one further line where the goals were set.
-    pub fn with_line_at_goals(&self, line: &Statement) -> String {
-        let mut moves = self.moves.clone();
-        moves.insert(self.goals_from.1, (self.goals_from.0, line.clone()));
-        self.scenario_of(&moves, self.fleet.now())
+    /// The whole run, with one further line at an instant, after so many statements; none if it has not come so far.
+    pub fn with_line(&self, line: &Statement, instant: Micros, moves: usize) -> Option<String> {
+        let mut text = format!("{}{line}\n", self.scenario_within(instant, moves));
+        let mut last = None;
+        let later = self.moves.get(moves..)?.iter().map(|(at, it)| (*at, format!("{it}\n")));
+        for (at, statement) in later.chain([(Point::of(&self.fleet), String::new())]) {
+            text += &match last.replace(at) {
+                Some(last) => at.after(last),
+                None if at.time == instant => String::new(),
+                None => run_lines(Micros(at.time.0.checked_sub(instant.0)?)),
+            };
+            text += &statement;
+        }
+        Some(text)
     }
 
     fn scenario_of(&self, moves: &[(Point, Statement)], instant: Micros) -> String {

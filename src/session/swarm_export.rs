@@ -19,12 +19,7 @@ pub fn scenario(short: &ShrunkRun, failure: Failure) -> String {
         Ok(world) => world,
         Err(error) => unreachable!("a set-up that has run does not open: {error}"),
     };
-    for action in &short.acts {
-        lines.extend(told(&world, action).map(|statement| statement.to_string()));
-        if let Err(error) = world.perform(action, false) {
-            unreachable!("a move that was made is impossible: {error}");
-        }
-    }
+    lines.extend(moves(&mut world, &short.acts));
     let stages = short.recovery.iter().flat_map(|recovery| &recovery.steps);
     lines.extend(stages.filter_map(|stage| match stage {
         // With all links whole, there is nothing to name.
@@ -37,6 +32,31 @@ pub fn scenario(short: &ShrunkRun, failure: Failure) -> String {
     }));
     lines.push(expectation(failure));
     lines.join("\n") + "\n"
+}
+
+/// The lines that lead from a world to an invariant that breaks, and expect it.
+pub fn way(world: &World, actions: &[Action], failure: Failure) -> String {
+    let mut world = world.clone();
+    let lines = moves(&mut world, actions);
+    let is_first = world.breaches().first().is_some_and(|it| it.invariant == failure.theorem());
+    let last = if is_first {
+        format!("expect violated = \"{}\"", failure.theorem())
+    } else {
+        expectation(failure)
+    };
+    format!("{}\n{last}\n", lines.join("\n"))
+}
+
+/// Performs actions, and returns their statements.
+pub fn moves(world: &mut World, actions: &[Action]) -> Vec<String> {
+    let mut lines = Vec::new();
+    for action in actions {
+        lines.extend(told(world, action).map(|statement| statement.to_string()));
+        if let Err(error) = world.perform(action, false) {
+            unreachable!("a move that was made is impossible: {error}");
+        }
+    }
+    lines
 }
 
 fn set_up(setup: &Setup) -> Vec<String> {
@@ -65,7 +85,9 @@ fn set_up(setup: &Setup) -> Vec<String> {
 fn expectation(failure: Failure) -> String {
     let (key, value) = PROBE_WRITE;
     match failure {
-        Failure::Invariant(name) => format!("expect broken contains \"{name}\""),
+        Failure::Invariant(_) | Failure::LostWrite => {
+            format!("expect broken contains \"{}\"", failure.theorem())
+        }
         Failure::Guarantee(name) => format!("expect not holds(\"{name}\")"),
         Failure::Recovery(Missing::Leader) => "expect leader != none".to_string(),
         Failure::Recovery(Missing::Answer) => format!("expect not waiting contains {CLIENT}"),

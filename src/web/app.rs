@@ -109,6 +109,7 @@ impl App {
             Route::Compare { script: name, query }
             | Route::Learn { lesson: name, query }
             | Route::Speed { name, query }
+            | Route::Find { name, query }
             | Route::Studio { name, query } => self.fetched_place(name, query),
             Route::Fleet { query } => self.fetched_place("", query),
             Route::Notes => self.fetched_place("", ""),
@@ -151,6 +152,7 @@ impl App {
         match self.chunk().map(|came| came.brings) {
             Some(Brings::Place(draw)) => draw(&self.page, name, query),
             Some(Brings::Speed(speed)) => (speed.page)(name, query),
+            Some(Brings::Find(find)) => (find.page)(name, query),
             Some(Brings::Fleet(pages)) => (pages.alone)(&self.page, query),
             Some(Brings::Present(presents)) => (presents.notes)(),
             _ => Html::default(),
@@ -209,6 +211,7 @@ fn chunk(route: &Route) -> Option<Chunk> {
     match route {
         Route::Compare { .. } => Some(Chunk::Compare),
         Route::Speed { .. } => Some(Chunk::Speed),
+        Route::Find { .. } => Some(Chunk::Find),
         Route::Fleet { .. } => Some(Chunk::Fleet),
         Route::Learn { .. } => Some(Chunk::Learn),
         Route::Embed { name, .. } if is_lesson(name) => Some(Chunk::Learn),
@@ -239,6 +242,7 @@ fn title(route: &Route) -> &'static str {
         Route::Home => "Quorarium",
         Route::Compare { .. } => "Compare",
         Route::Speed { .. } => "Speed",
+        Route::Find { .. } => "Find a bug",
         Route::Fleet { .. } => "Multi-Raft",
         Route::Learn { .. } => "Lessons",
         Route::Embed { .. } | Route::Studio { .. } | Route::Notes => "Quorarium",
@@ -256,6 +260,7 @@ fn wanted(route: &Route) -> Option<&'static ProtocolEntry> {
         Route::Compare { .. }
         | Route::Learn { .. }
         | Route::Speed { .. }
+        | Route::Find { .. }
         | Route::Studio { .. }
         | Route::Notes
         | Route::Unknown(_) => None,

@@ -31,6 +31,8 @@ pub enum Brings {
     Present(Presents),
     /// The experiments.
     Speed(super::speed::Speed),
+    /// The searches.
+    Find(super::find::Find),
     /// The translator.
     Language(super::language::Install),
     /// The fleet.
@@ -93,6 +95,8 @@ chunks! {
     Compare compare = super::compare::STYLE, Brings::Place(super::compare::page);
     /// The experiments.
     Speed speed = super::speed::STYLE, Brings::Speed(super::speed::SPEED);
+    /// Find a bug, and the adversary.
+    Find find = super::find::STYLE, Brings::Find(super::find::FIND);
     /// The fleet.
     Fleet fleet = super::fleet::STYLE, Brings::Fleet(super::fleet::PAGES);
     /// Other languages.

@@ -369,6 +369,11 @@ impl FleetPage {
             }
             UiAction::Present(_) => (self.is_presented, self.width) = (!self.is_presented, 0),
             UiAction::Close if self.sheet.is_some() => self.sheet = None,
+            UiAction::Close
+                if self.selected.is_none() && !self.is_presented && location::is_embed() =>
+            {
+                super::embed::parent::hand_back("Escape")
+            }
             UiAction::Close => (self.selected, self.is_presented, self.width) = (None, false, 0),
             UiAction::NextView => self.view = View::ALL[(self.view as usize + 1) % View::ALL.len()],
             UiAction::Sheet(Sheet::Share) => self.publish(ctx, After::Copy),

@@ -149,6 +149,7 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
                     { card("#/multi-raft".to_string(), SQUARES, "Multi-Raft", "Thousands of real Raft groups, as in CockroachDB and TiKV.") }
                     { card("#/compare".to_string(), COLUMNS, "Compare", "One script and one seed, run by several protocols on one clock.") }
                     { card("#/speed".to_string(), PLOT, "Speed", "Where 3 ms go: dots from real runs, beside the formula.") }
+                    { card("#/find".to_string(), icon::SEARCH, "Find a bug", "Switch one rule off, and see the shortest way to harm.") }
                 </ul>
             </section>
             <ul class="quarter" aria-label="Only here">

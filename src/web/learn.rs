@@ -165,7 +165,7 @@ impl Learn {
         if !name.is_empty() || !query.is_empty() {
             let known = self.lesson.clone();
             ctx.link().send_future(async move {
-                let needed = needed(&name, &query, known).await;
+                let needed = needed(&name, &query, known, true).await;
                 Message::Came((name, query), needed)
             });
         }
@@ -196,6 +196,7 @@ async fn needed(
     name: &str,
     query: &str,
     known: Option<(LessonSource, Rc<Lesson>)>,
+    is_shown: bool,
 ) -> Result<Needed, String> {
     if let Some(folder) = LessonSource::course(query).filter(|_| name.is_empty()) {
         let outline = postcard::from_bytes(&bytes(&format!("{folder}/{}", Outline::FILE)).await?);
@@ -205,7 +206,7 @@ async fn needed(
     let (source, part) = LessonSource::parse(name, query)?;
     let lesson = match known.filter(|(known, _)| *known == source) {
         Some((_, lesson)) => lesson,
-        None => Rc::new(fetch(&source).await?),
+        None => Rc::new(fetch(&source, is_shown).await?),
     };
     let part = part.unwrap_or_else(|| order(&lesson).first().copied().unwrap_or_default());
     let code = code(&lesson, part).await?;
@@ -218,14 +219,14 @@ async fn bytes(address: &str) -> Result<Vec<u8>, String> {
         .map_err(|why| format!("{} could not be fetched: {why}.", quotable(address)))
 }
 
-/// A lesson in the language of the page, if it has that one. Where the reader has chosen none, the page takes the lesson's.
-async fn fetch(source: &LessonSource) -> Result<Lesson, String> {
+/// A lesson in the language of the page, if it has that one. Where the reader has chosen none, a page that shows it takes the lesson's.
+async fn fetch(source: &LessonSource, is_shown: bool) -> Result<Lesson, String> {
     let read = async |address: &str| {
         Lesson::from_bytes(&bytes(address).await?).map_err(|it| it.to_string())
     };
     let (file, wanted) = (source.file(), language::present());
     let lesson = read(&file).await?;
-    if language::chosen().is_none() {
+    if is_shown && language::chosen().is_none() {
         language::speak(&lesson.lang).await;
     }
     if !lesson.translations.contains(&wanted) {
@@ -259,7 +260,7 @@ async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
 
 /// The stills of a part as it begins, by the name and the query of its address.
 pub async fn stills(name: &str, query: &str) -> Option<Stills> {
-    match needed(name, query, None).await.ok()? {
+    match needed(name, query, None, false).await.ok()? {
         Needed::Part((lesson, _, part), Code::Fleet(pages, _)) => (pages.stills)(lesson, part),
         Needed::Part((lesson, _, part), _) => {
             Some(Stills::of(&Player::enter(lesson, part).ok()?.1))

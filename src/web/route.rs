@@ -29,6 +29,13 @@ pub enum Route {
         /// The part after the `?`.
         query: String,
     },
+    /// The search for a bug in a protocol, or the adversary.
+    Find {
+        /// The protocol's name, or `adversary`; empty for the first protocol.
+        name: String,
+        /// The part after the `?`.
+        query: String,
+    },
     /// A fleet.
     Fleet {
         /// The part after the `?`.
@@ -86,6 +93,9 @@ impl Route {
             }
             ["speed"] | ["speed", _] => {
                 Route::Speed { name: parts[1..].join("/"), query: query.to_string() }
+            }
+            ["find"] | ["find", _] => {
+                Route::Find { name: parts[1..].join("/"), query: query.to_string() }
             }
             ["studio", ..] => {
                 Route::Studio { name: parts[1..].join("/"), query: query.to_string() }

@@ -1,8 +1,8 @@
 //! The page of experiments: one write as a strip and the plots of `experiments/`, or one experiment beside its text.
 
 mod figure;
+mod job;
 mod strip;
-mod worker;
 
 use super::link::{LINK_MAX, Link, Source, TEXT_MAX, quotable};
 use super::widgets::header::brand;
@@ -33,7 +33,7 @@ pub const SPEED: Speed = Speed {
         html! { <Experiments key={format!("{name}?{query}")} name={name.to_string()} query={query.to_string()} /> }
     },
     figure: |text| html! { <Figure key={&*text} text={text.clone()} room={Room::Prose} /> },
-    work: || yew::platform::spawn_local(worker::work()),
+    work: super::worker::work::<job::Job>,
 };
 
 /// The address of a place with a text in it, at a step; none if it does not fit into a link.

@@ -24,6 +24,7 @@ mod embed;
 mod etcd;
 mod fault_table;
 mod faults;
+mod find;
 mod fleet;
 mod gestures;
 mod hostile;

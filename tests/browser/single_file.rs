@@ -50,6 +50,9 @@ fn one_file_is_the_whole_page() {
         page.open("#/speed").await?;
         page.until("the runs", "document.body.textContent.includes('32,000')").await?;
         page.is_on_its_own().await?;
+        page.open("#/find/raft?rule=raft.majority").await?;
+        page.query(By::Css(".choice")).first().await?.click().await?;
+        page.sees(".status", "No shorter way exists.").await?;
         page.open("#/compare/one-command").await?;
         page.query(By::Css(".run")).first().await?;
         page.is_on_its_own().await

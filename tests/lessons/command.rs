@@ -31,11 +31,12 @@ pub fn written(folder: &Path, path: &str, text: &str) -> String {
 fn check_counts_what_holds() {
     let (code, printed, complaints) = quorarium(&["check", "lessons"]);
     assert_eq!((code, complaints.as_str()), (Some(0), ""));
-    let parts: usize = COURSE.all().map(|(_, it)| it.lines.len()).sum();
+    let parts: usize =
+        COURSE.lessons.iter().chain(&COURSE.recall).map(|(_, it)| it.lines.len()).sum();
     let begins = format!("{} lessons, {parts} parts, ", COURSE.lessons.len());
     let lines: Vec<&str> = printed.lines().collect();
     assert!(lines[0].starts_with(&begins) && lines[0].ends_with(" deeds: all hold"), "{printed}");
-    assert!(lines[1].starts_with("right is the first choice in "), "{printed}");
+    assert!(lines.iter().any(|it| it.starts_with("right is the first choice in ")), "{printed}");
 }
 
 #[test]

@@ -235,7 +235,7 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
 }
 
 /// A witness with the protocol's types.
-struct Typed<'a, P> {
+pub(super) struct Typed<'a, P> {
     witness: &'a dyn Witness,
     cluster: &'a Cluster,
     changed: NodeId,
@@ -244,7 +244,7 @@ struct Typed<'a, P> {
 }
 
 impl<'a, P: Protocol> Typed<'a, P> {
-    fn new(witness: &'a dyn Witness) -> Self {
+    pub(super) fn new(witness: &'a dyn Witness) -> Self {
         let changed = witness.changed();
         let node = witness.node(changed).map(|node| node.process_as::<P>());
         Typed { witness, cluster: witness.cluster(), changed, node }

@@ -1,8 +1,10 @@
 //! Disks: writes, syncs, and the loss of unsynced writes in a crash.
 
+use crate::protocol::digest::Digest;
 use crate::protocol::erased::AnyStable;
 use crate::protocol::outbox::WriteId;
 use crate::protocol::time::Micros;
+use std::hash::Hash;
 
 /// One node's disk. At most one sync is in progress; later writes go into the next one.
 #[derive(Clone, Debug)]
@@ -35,6 +37,19 @@ pub struct PendingSync {
 }
 
 impl Disk {
+    /// Feeds a digest with what it holds and what it is writing.
+    pub fn feed(&self, digest: &mut Digest) {
+        let states = [
+            Some(&self.durable),
+            self.syncing.as_ref().map(|it| &it.saved),
+            self.waiting.as_ref().map(|it| &it.1),
+        ];
+        for state in states {
+            state.is_some().hash(digest);
+            state.into_iter().for_each(|state| state.feed(digest));
+        }
+    }
+
     /// A disk with this durable state.
     pub fn new(durable: AnyStable) -> Self {
         Disk { durable, synced: WriteId(0), syncing: None, waiting: None, last_write: WriteId(0) }

@@ -15,7 +15,10 @@ pub mod trial;
 use super::linearize::{self, Verdict};
 use super::world::{Setup, World};
 use super::zookeeper_guarantees;
-use crate::protocol::erased::AnyProtocol;
+use crate::protocol::cluster::Cluster;
+use crate::protocol::command::{Operation, Reply, written};
+use crate::protocol::digest::Digest;
+use crate::protocol::erased::{AnyNode, AnyProtocol};
 use crate::protocol::profile::Guarantee;
 use crate::protocol::rule::{Rule, Switch};
 use fault_injector::FaultInjector;
@@ -42,6 +45,19 @@ pub struct SwarmOptions {
     pub rule_off: Option<&'static Rule>,
     /// Options that are the same in every run, whatever its run config would have drawn.
     pub set: Vec<(String, String)>,
+    /// The failure that is waited for: a run goes on past all others. Without it the first ends the run.
+    pub awaits: Option<Failure>,
+    /// The cluster has no clock: each step is drawn from those that are possible.
+    pub by_hand: Option<ByHand>,
+}
+
+/// The cluster of runs without a clock.
+#[derive(Clone, Copy, Debug)]
+pub struct ByHand {
+    /// The number of its nodes.
+    pub size: u8,
+    /// An operator changes its members, and has snapshots taken.
+    pub has_operator: bool,
 }
 
 impl SwarmOptions {
@@ -77,14 +93,108 @@ pub enum Failure {
     Invariant(&'static str),
     /// A guarantee to clients broke.
     Guarantee(&'static str),
+    /// A node leads without a write whose client was answered: the worst way in which Leader Completeness breaks.
+    LostWrite,
     /// The cluster healed and does not work again.
     Recovery(Missing),
+}
+
+/// The invariant of which a lost write is a case.
+pub const LEADER_COMPLETENESS: &str = "Leader Completeness";
+
+impl Failure {
+    /// The failure of which a rule speaks by this name.
+    pub fn named(protocol: &dyn AnyProtocol, theorem: &'static str) -> Failure {
+        match protocol.invariants().iter().any(|it| it.name == theorem) {
+            true => Failure::Invariant(theorem),
+            false => Failure::Guarantee(theorem),
+        }
+    }
+
+    /// The name of what breaks; empty if nothing does.
+    pub fn theorem(self) -> &'static str {
+        match self {
+            Failure::Invariant(name) | Failure::Guarantee(name) => name,
+            Failure::LostWrite => LEADER_COMPLETENESS,
+            Failure::Recovery(_) => "",
+        }
+    }
+
+    /// True if it can be seen in the nodes of a world. What clients were promised is judged apart, since that takes long.
+    pub fn is_in(self, world: &World) -> bool {
+        let is_broken = world.breaches().iter().any(|it| it.invariant == self.theorem());
+        let leader = || world.host(world.leader()?).process.as_deref();
+        match self {
+            Failure::Invariant(_) => is_broken,
+            Failure::LostWrite => {
+                is_broken
+                    && leader()
+                        .is_some_and(|it| lacks(it, world.cluster(), &answered_writes(world)))
+            }
+            Failure::Guarantee(_) | Failure::Recovery(_) => false,
+        }
+    }
+
+    /// True if it is there at the end of a run, whatever else is.
+    pub fn has_happened(self, world: &World) -> bool {
+        let Failure::Guarantee(promise) = self else { return self.is_in(world) };
+        match zookeeper_guarantees::holds(
+            promise,
+            &world.clients().calls(),
+            world.observer().committed(),
+        ) {
+            Some(holds) => !holds,
+            None => broken_guarantee(world).0.is_some_and(|(broken, _)| broken == promise),
+        }
+    }
+
+    /// What was seen of it, as a sentence.
+    pub fn observation(self, world: &World) -> Option<String> {
+        if self == Failure::LostWrite {
+            let leader = world.leader()?;
+            let is_lost = |write: &Operation| {
+                world
+                    .host(leader)
+                    .process
+                    .as_deref()
+                    .is_some_and(|it| lacks(it, world.cluster(), std::slice::from_ref(write)))
+            };
+            let lost = answered_writes(world).into_iter().find(is_lost)?;
+            return Some(format!(
+                "{} leads without {}, and its client was told: done.",
+                world.cluster().name(leader),
+                written(&lost.brief())
+            ));
+        }
+        let breach = world.breaches().iter().find(|it| it.invariant == self.theorem());
+        breach.map(|it| it.because.clone()).or_else(|| Some(broken_guarantee(world).0?.1))
+    }
+}
+
+/// The writes whose clients have heard that they are done, in an order that does not depend on when.
+pub fn answered_writes(world: &World) -> Vec<Operation> {
+    let done = world
+        .clients()
+        .calls()
+        .into_iter()
+        .filter(|call| matches!(call.answered, Some((_, Reply::Done))));
+    let mut writes: Vec<Operation> = done.map(|call| call.operation).collect();
+    writes.sort_by_key(Digest::of);
+    writes
+}
+
+/// True if a node leads, has its whole log, and lacks one of these writes.
+pub fn lacks(node: &dyn AnyNode, cluster: &Cluster, writes: &[Operation]) -> bool {
+    let view = node.view(cluster);
+    let is_there = |write: &Operation| view.log.iter().any(|cell| cell.label == write.brief());
+    view.leads && view.covered == 0 && !writes.iter().all(is_there)
 }
 
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Failure::Invariant(name) | Failure::Guarantee(name) => write!(f, "{name} broke"),
+            Failure::LostWrite => f.write_str("a write that was answered is gone"),
             Failure::Recovery(lack) => write!(f, "the cluster healed, and {lack}"),
         }
     }
@@ -110,8 +220,13 @@ fn begin(
     options: &SwarmOptions,
 ) -> (Setup, World, FaultInjector) {
     let mut rng = ChaCha8Rng::seed_from_u64(u64::from(seed));
-    let config = RunConfig::draw(protocol, &options.set, &mut rng);
+    let config = match options.by_hand {
+        Some(cluster) => RunConfig::by_hand(protocol, cluster, &options.set, &mut rng),
+        None => RunConfig::draw(protocol, &options.set, &mut rng),
+    };
     let mut setup = Setup::new(protocol, config.cluster.clone());
+    (setup.timers_manual, setup.network_manual) =
+        (options.by_hand.is_some(), options.by_hand.is_some());
     setup.seed = seed;
     setup.components = config.components.clone();
     setup.options = config.options.clone();
@@ -127,10 +242,15 @@ pub fn run(protocol: &'static dyn AnyProtocol, seed: u32, options: &SwarmOptions
     let (_, world, mut injector) = begin(protocol, seed, options);
     let witness = &mut |_: &World, _: Change<'_>| {};
     let mut trial = Trial::new(world, witness);
-    play(&mut trial, &mut injector, options.events);
+    play(&mut trial, &mut injector, options);
     let lack = options.ask_for_recovery(protocol).then(|| recover(&mut trial).missing).flatten();
     let world = trial.world;
-    let (found, undecided) = judge(&world, lack);
+    let (found, undecided) = match options.awaits {
+        Some(failure) => {
+            (failure.has_happened(&world).then(|| (failure, world.steps(), String::new())), false)
+        }
+        None => judge(&world, lack),
+    };
     let finding =
         |(failure, step, because)| Finding { failure, step, because, config: injector.config() };
     Report {
@@ -154,7 +274,7 @@ pub fn record(
     let mut recorder = Recorder::new(setup, &world);
     let witness = &mut |world: &World, seen: Change<'_>| recorder.see(world, seen);
     let mut trial = Trial::new(world, witness);
-    play(&mut trial, &mut injector, options.events);
+    play(&mut trial, &mut injector, options);
     if options.ask_for_recovery(protocol) && !matches!(failure, Failure::Recovery(_)) {
         recover(&mut trial);
     }
@@ -165,13 +285,15 @@ pub fn record(
 const PATIENCE: u32 = 1_000;
 
 /// Lets the world and the fault injector take turns.
-fn play(trial: &mut Trial<'_>, injector: &mut FaultInjector, events: u64) {
+fn play(trial: &mut Trial<'_>, injector: &mut FaultInjector, options: &SwarmOptions) {
+    let has_failed =
+        |world: &World| options.awaits.map_or(!world.breaches().is_empty(), |it| it.is_in(world));
     let mut idle = 0;
-    while trial.world.steps() < events && trial.world.breaches().is_empty() && idle < PATIENCE {
+    while trial.world.steps() < options.events && !has_failed(&trial.world) && idle < PATIENCE {
         let before = trial.world.steps();
         if injector.has_the_turn() {
             for action in injector.choose(&trial.world) {
-                if trial.world.breaches().is_empty() {
+                if !has_failed(&trial.world) {
                     trial.perform(&action);
                 }
             }

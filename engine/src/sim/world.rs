@@ -9,6 +9,7 @@ mod preconditions;
 pub mod queries;
 mod requests;
 mod scheduler;
+pub mod situation;
 
 pub use connections::check_setting;
 

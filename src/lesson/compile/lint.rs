@@ -23,11 +23,15 @@ impl Reader<'_> {
                         let at = self.line_of(&format!("lesson:{id}"), line);
                         self.refers.push((at, target.clone()));
                     }
+                    LinkTarget::Find(name) if !crate::find::is_known(name) => {
+                        let at = self.line_of(&format!("find:{name}"), line);
+                        self.complain(at, "find: needs a safety rule of a protocol, such as find:raft.refuse-log, or find:adversary");
+                    }
                     LinkTarget::Look(name) if name.is_empty() => {
                         let at = self.line_of("(look:)", line);
                         self.complain(at, "look: needs what is to be looked at, such as look:A");
                     }
-                    LinkTarget::Look(_) | LinkTarget::Web(_) => {}
+                    LinkTarget::Look(_) | LinkTarget::Web(_) | LinkTarget::Find(_) => {}
                 }
             }
             self.typed(text, line);

@@ -118,8 +118,12 @@ impl Simulation for FleetSession {
         Ok(())
     }
 
-    fn solution(&self, _: &BranchPoint, name: String) -> Option<String> {
-        Some(self.with_line_at_goals(&Statement::Annotation(AnnotationKind::Lesson, name)))
+    fn solution(&self, BranchPoint { at, .. }: &BranchPoint, name: String) -> Option<String> {
+        self.with_line(
+            &Statement::Annotation(AnnotationKind::Lesson, name),
+            Micros(at.step),
+            at.actions as usize,
+        )
     }
     fn fingerprint(&self) -> u64 {
         self.fingerprint()

@@ -241,6 +241,7 @@ impl LessonPart {
                     LinkTarget::Term(name)
                     | LinkTarget::Look(name)
                     | LinkTarget::Lesson(name)
+                    | LinkTarget::Find(name)
                     | LinkTarget::Web(name) => ("term", "term", name),
                 };
                 let is_open = self.now.try_borrow().is_ok_and(|now| {
@@ -255,6 +256,10 @@ impl LessonPart {
             }
             Inline::Link(text, LinkTarget::Lesson(id)) => {
                 html! { <a class="web" href={self.source.in_course(Some(id))}>{ inside(text) }</a> }
+            }
+            // A tab of its own, so that the lesson stays where it is.
+            Inline::Link(text, LinkTarget::Find(name)) => {
+                html! { <a class="btn finds" href={crate::find::address(name)} target="_blank">{ icon(icon::SEARCH) }{ inside(text) }</a> }
             }
             Inline::Link(text, LinkTarget::Web(address)) if address.starts_with("https://") => {
                 html! { <a class="web" href={address.clone()} rel="noopener" target="_blank">{ inside(text) }</a> }

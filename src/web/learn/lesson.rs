@@ -179,7 +179,14 @@ impl LessonPart {
             .and_then(|it| (self.grade)(&it, self.lesson.clone()))
         {
             Ok(reached) if reached.contains(&true) => {
-                return files::save(&format!("{}-{}.scenario", self.lesson.id, self.at + 1), &text);
+                files::save(&format!("{}-{}.scenario", self.lesson.id, self.at + 1), &text);
+                match reached.iter().filter(|it| **it).count() {
+                    counted if counted >= now.solution.0 => return,
+                    counted => format!(
+                        "The file counts for {counted} of {} goals: the others were reached on another branch. Reach them in one run, and save again",
+                        reached.len()
+                    ),
+                }
             }
             Ok(_) => {
                 "This run does not count: it left the story before the goal was set".to_string()

@@ -74,7 +74,15 @@ fn found(state: &LabState) -> Html {
     });
     let speed = finds(&query, "speed performance latency throughput benchmark experiment regions");
     let speed = speed.then(|| way("#/speed".to_string(), "Speed", "Experiments"));
-    let places: Vec<Html> = labs.chain(speed).chain(presets).collect();
+    let find = finds(&query, "find a bug rule off model checker explore adversary flp");
+    let find = find.then(|| {
+        way(
+            "#/find".to_string(),
+            "Find a bug",
+            "Switch one rule off, and see the shortest way to harm.",
+        )
+    });
+    let places: Vec<Html> = labs.chain(speed).chain(find).chain(presets).collect();
     let terms: Vec<_> = TERMS.iter().filter(|(name, _)| finds(&query, name)).collect();
     let index = &state.sharing.search;
     let events: Vec<_> = index.lines.iter().filter(|(_, says)| has(says)).collect();

@@ -1,8 +1,8 @@
 //! One experiment in the page: its runs under way, its plot or its table, and the way from a dot to the lab.
 
 use super::address;
+use super::job::{self, Job, Report};
 use super::strip::Playing;
-use super::worker::{self, Job, Report, Running};
 use crate::experiment::measurement::{Point, Results};
 use crate::experiment::plot::Plot;
 use crate::experiment::strip::Strip;
@@ -13,6 +13,7 @@ use crate::web::browser::{is_low, listen};
 use crate::web::language::translated;
 use crate::web::memo::memo;
 use crate::web::svg::Picture;
+use crate::web::worker::Running;
 use crate::web::{dom_events, files, location};
 use gloo_events::EventListener;
 use std::rc::Rc;
@@ -44,7 +45,7 @@ enum State {
     #[default]
     Opening,
     Running {
-        _job: Running,
+        _job: Running<Job>,
         has_begun: bool,
     },
     /// The runs wait to be started, for this reason.
@@ -119,7 +120,7 @@ impl Component for Figure {
         let text = ctx.props().text.clone();
         ctx.link().send_future(async move {
             Message::Opened(
-                worker::open(&text).await.map(Rc::new),
+                job::open(&text).await.map(Rc::new),
                 address("speed", &text, None).await,
             )
         });
@@ -249,13 +250,12 @@ impl Figure {
 
     fn start(&mut self, ctx: &Context<Self>, tries_worker: bool) {
         let job = Job { text: ctx.props().text.to_string(), may_take_long: self.may_take_long };
-        let hear = ctx.link().callback(Message::Report);
-        let worker = tries_worker.then(|| Running::in_worker(&job, hear.clone())).flatten();
+        let hear = ctx
+            .link()
+            .callback(|report: Option<Report>| Message::Report(report.unwrap_or(Report::Lost)));
         self.results = Results::default();
-        self.state = State::Running {
-            has_begun: false,
-            _job: worker.unwrap_or_else(|| Running::in_page(job, hear)),
-        };
+        self.state =
+            State::Running { has_begun: false, _job: Running::start(job, hear, tries_worker) };
     }
 
     fn hear(&mut self, ctx: &Context<Self>, report: Report) {

@@ -3,7 +3,9 @@
 use super::node::MultiPaxos;
 use super::slots::{Decree, Slots, Vote};
 use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::digest::Digest;
 use crate::protocol::invariant::{Witness, invariants};
+use crate::protocol::theory::Explorable;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::quorum::majority;
 use litemap::LiteMap;
@@ -22,7 +24,7 @@ pub struct Ghost {
     nodes: LiteMap<NodeId, Remembered>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 struct Cast {
     decree: Decree,
     voters: NodeSet,
@@ -344,4 +346,12 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
         decided: node.decided.clone(),
         executed: node.executed,
     };
+}
+
+impl Explorable for MultiPaxos {
+    const THEOREMS: &[&str] = &["Agreement", "Decided Is Chosen"];
+
+    fn past(ghost: &Ghost) -> u64 {
+        Digest::of(&(&ghost.votes, &ghost.chosen, &ghost.executed))
+    }
 }

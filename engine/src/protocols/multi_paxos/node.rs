@@ -19,7 +19,7 @@ use crate::protocol::{Message, NodeStatus, Protocol, Timer};
 use crate::protocols::ballot::Ballot;
 
 /// A Multi-Paxos node.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MultiPaxos {
     pub(super) me: NodeId,
     /// The acceptor.
@@ -48,7 +48,7 @@ pub struct Persistent {
 }
 
 /// A node's role as a proposer, with the state that only this role has.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Role {
     Follower,
     /// Phase 1 has begun: the nodes that have promised, and the vote reported for each slot that binds.
@@ -70,7 +70,7 @@ impl Role {
 }
 
 /// A leader's state.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Leading {
     /// The first slot that is free; PMMC's slot_in.
     pub next_slot: u64,
@@ -84,14 +84,14 @@ pub(super) struct Leading {
 }
 
 /// A value proposed in a slot, and the acceptors that have accepted it under this ballot.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Proposal {
     pub decree: Decree,
     pub accepted_by: NodeSet,
 }
 
 /// The acceptor's answers to its own proposer, which wait for the disk.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct OwnDisk {
     /// The last write that is not complete.
     writing: Option<WriteId>,

@@ -10,7 +10,7 @@ use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocols::quorum::majority;
 
 /// A learner's state; none of it is on disk, for the acceptors can be asked again.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Learner {
     /// Each proposal of which it has heard, with the acceptors that have accepted it, in order of number.
     pub accepts: Vec<(Vote, NodeSet)>,

@@ -51,7 +51,7 @@ pub const LEARNERS: MemberRole = MemberRole {
 };
 
 /// A node of Basic Paxos: a proposer, an acceptor or a learner.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Paxos {
     pub(super) stable: Persistent,
     pub(super) volatile: Volatile,
@@ -73,7 +73,7 @@ pub enum Persistent {
 }
 
 /// The state that a crash takes.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Volatile {
     Proposer(Proposer),
     /// All of an acceptor is in stable storage.

@@ -6,7 +6,7 @@ use crate::protocol::command::Command;
 use litemap::LiteMap;
 
 /// The phase of the present proposal, with the state that only this phase needs.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Phase {
     /// There is none: not begun yet, or abandoned.
     #[default]
@@ -20,7 +20,7 @@ pub(super) enum Phase {
 }
 
 /// The acceptors that have promised, and the proposals that they report.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Promises {
     pub reports: LiteMap<NodeId, Option<Vote>>,
     /// The number of these messages, copies included.

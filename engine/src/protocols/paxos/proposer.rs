@@ -16,7 +16,7 @@ use crate::protocols::quorum::majority;
 use std::ops::RangeInclusive;
 
 /// A proposer. Only the highest number that it has used is on disk.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Proposer {
     me: NodeId,
     /// The number of its present proposal, or of its last one.

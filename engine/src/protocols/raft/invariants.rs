@@ -3,9 +3,11 @@
 use super::log::Log;
 use super::node::{Raft, Role};
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
+use crate::protocol::digest::Digest;
 use crate::protocol::invariant::{Witness, invariants};
 use crate::protocol::membership::Configuration;
 use crate::protocol::shared_vec::SharedVec;
+use crate::protocol::theory::Explorable;
 use litemap::LiteMap;
 
 /// The ghost. No server reads it.
@@ -28,7 +30,7 @@ pub struct Ghost {
     wiped: NodeSet,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 struct Elected {
     node: NodeId,
     log: Log,
@@ -444,5 +446,17 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
         }
         ghost.committed.push(entry.clone());
         ghost.committed_in.push(term);
+    }
+}
+
+impl Explorable for Raft {
+    const THEOREMS: &[&str] = &["Election Safety", "Leader Completeness", "State Machine Safety"];
+
+    fn past(ghost: &Ghost) -> u64 {
+        Digest::of(&(&ghost.leaders, &ghost.committed, &ghost.committed_in))
+    }
+
+    fn interchangeable(cluster: &Cluster) -> NodeSet {
+        cluster.founders()
     }
 }

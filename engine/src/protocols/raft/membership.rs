@@ -22,7 +22,7 @@ const ROUNDS: u64 = 10;
 
 /// Learners that are to vote as soon as they have caught up. In each round they get what the log had when it began; once
 /// a round is shorter than an election timeout, what is still missing is little.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct CatchUp {
     /// All voters afterwards.
     voters: NodeSet,

@@ -26,7 +26,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 /// A Raft server.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Raft {
     pub(super) me: NodeId,
     /// Persistent state on all servers.
@@ -73,7 +73,7 @@ impl Hash for Persistent {
 }
 
 /// A server's role, with the state that only this role has.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Role {
     Follower,
     /// With pre-vote: asks whether it would be elected.
@@ -100,7 +100,7 @@ impl Role {
 }
 
 /// Volatile state on leaders, by node; the leader's own match index is the last entry on its disk.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Progress {
     pub next_index: Vec<u64>,
     pub match_index: Vec<u64>,
@@ -128,7 +128,7 @@ pub(super) struct Progress {
 }
 
 /// The part of the log that is on the server's own disk.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct OnDisk {
     pub index: u64,
     /// Unfinished writes, each with the last index that it covers.

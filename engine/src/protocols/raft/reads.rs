@@ -12,7 +12,7 @@ use crate::protocol::time::Micros;
 
 /// A leader's reads that wait, and its rounds of AppendEntries. Every message of a round has its number, and so does the
 /// answer to it.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Reads {
     /// The number of the last round; 0 as long as nobody needed one.
     pub round: u64,
@@ -26,7 +26,7 @@ pub(super) struct Reads {
 }
 
 /// A read that waits for a round; for none yet if the leader has committed nothing in its term.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct WaitingRead {
     request: Request,
     round: Option<u64>,

@@ -48,7 +48,7 @@ pub struct Piece {
 }
 
 /// The part of a snapshot that has arrived.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Received {
     last: Position,
     records: Vec<Record>,

@@ -3,8 +3,10 @@
 use super::message::Stamp;
 use super::node::Register;
 use crate::protocol::cluster::NodeId;
+use crate::protocol::digest::Digest;
 use crate::protocol::inspect::Variable;
 use crate::protocol::invariant::{Witness, invariants};
+use crate::protocol::theory::Explorable;
 use litemap::LiteMap;
 
 /// The newest stamp that each disk has held, by node and key.
@@ -47,5 +49,13 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Register>) {
         }
     } else {
         forget(ghost, node);
+    }
+}
+
+impl Explorable for Register {
+    const THEOREMS: &[&str] = &["Newest Write Kept"];
+
+    fn past(ghost: &Ghost) -> u64 {
+        Digest::of(&ghost.newest)
     }
 }

@@ -18,7 +18,7 @@ use crate::protocol::{NodeStatus, Protocol, Timer};
 use litemap::LiteMap;
 
 /// A node of the register.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Register {
     pub(super) me: NodeId,
     pub(super) stable: Persistent,

@@ -10,7 +10,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Outbox, When};
 
 /// The state that a follower of mode zookeeper is sent before it is up to date.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Incoming {
     /// The history that it will have when NEWLEADER comes.
     pub history: History,

@@ -21,7 +21,7 @@ use crate::protocol::{LinkState, NodeStatus, Protocol, Timer};
 use crate::protocols::quorum::majority;
 
 /// A ZAB server.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Zab {
     pub(super) me: NodeId,
     pub(super) stable: Persistent,

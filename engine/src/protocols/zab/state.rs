@@ -7,7 +7,7 @@ use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::outbox::Request;
 
 /// A server's role, with the state that only this role has.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Role {
     Looking(Looking),
     Following(Following),
@@ -15,7 +15,7 @@ pub(super) enum Role {
 }
 
 /// The state of a server without a leader.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Looking {
     /// recvset: the last vote of each server in this round.
     pub votes: Vec<Option<Notification>>,
@@ -28,7 +28,7 @@ pub(super) struct Looking {
 }
 
 /// A follower's state.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Following {
     pub leader: NodeId,
     pub phase: Phase,
@@ -43,7 +43,7 @@ pub(super) struct Following {
 }
 
 /// A leader's state, by node, itself included.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Leading {
     pub phase: Phase,
     /// e', once it is chosen.
@@ -75,7 +75,7 @@ pub(super) struct Leading {
 }
 
 /// A server's history as ACK-E reports it: compared as step l.1.2 compares them.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Summary {
     pub current_epoch: u64,
     pub last: Zxid,
@@ -84,7 +84,7 @@ pub(super) struct Summary {
 }
 
 /// The phases of an epoch.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Phase {
     Discovery,
     Synchronization,
@@ -102,7 +102,7 @@ impl Phase {
 }
 
 /// The work of a server once a write is on its disk.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum OnSynced {
     /// The leader has promised its own epoch.
     CountPromise(u64),

@@ -3,6 +3,7 @@
 //! Every seed leaves out a good part of the menu. Runs that have every fault at once hide what only a few of them
 //! together would show: Groce and others, "Swarm testing" (ISSTA 2012).
 
+use super::ByHand;
 use crate::protocol::cluster::{Cluster, MemberRole};
 use crate::protocol::erased;
 use crate::protocol::options::{OptionKind, OptionSpec};
@@ -115,6 +116,47 @@ pub struct RunConfig {
 }
 
 impl RunConfig {
+    /// Draws a run in which the injector takes every step, and all other options are as usual. Such runs
+    /// are short, since no time passes in which nothing goes wrong.
+    pub fn by_hand(
+        protocol: &dyn erased::AnyProtocol,
+        cluster: ByHand,
+        fixed: &[(String, String)],
+        rng: &mut ChaCha8Rng,
+    ) -> Self {
+        let options = fixed.to_vec();
+        let is_set = |name: &str| fixed.iter().any(|(it, _)| it == name);
+        let mut weight = |choices: &[u32]| choices.choose(rng).copied().unwrap_or_default();
+        let (crash, cut, has_oracle) =
+            (weight(&[0, 0, 3, 10, 25]), weight(&[0, 3, 8]), has_oracle(protocol, &options));
+        let menu = vec![
+            (Fault::Hurry, weight(&[100, 200, 400])),
+            (Fault::Timeout, weight(&[10, 20, 40])),
+            (Fault::Ask, weight(&[10, 20, 40])),
+            (Fault::Drop, weight(&[0, 20, 60, 100])),
+            (Fault::Duplicate, weight(&[0, 0, 0, 10])),
+            (Fault::Crash, crash),
+            (Fault::Restart, 8 * crash),
+            (Fault::Partition, cut),
+            (Fault::HealAll, cut),
+            (Fault::Sync, if is_set("disk") { weight(&[30, 100]) } else { 0 }),
+            (Fault::Admin, if cluster.has_operator { weight(&[10, 30]) } else { 0 }),
+            (Fault::Snapshot, if cluster.has_operator { weight(&[0, 15]) } else { 0 }),
+            (Fault::Elect, if has_oracle { weight(&[3, 10]) } else { 0 }),
+        ];
+        RunConfig {
+            cluster: protocol.cluster(cluster.size),
+            components: Vec::new(),
+            workload: None,
+            clients: 2,
+            keys: 1,
+            pace: 1000,
+            longest_delay: Micros::from_millis(30),
+            menu,
+            options,
+        }
+    }
+
     /// Draws the run config of a seed; some options may be fixed.
     pub fn draw(
         protocol: &dyn erased::AnyProtocol,

@@ -200,6 +200,22 @@ impl Recorder {
     }
 }
 
+/// The lines without one that copies a message, and with the message itself in the place of its copy; none for another line.
+pub fn without_copy(lines: &[Line], place: usize) -> Option<Vec<Line>> {
+    let (number, RecordedAction::Duplicate(first)) = *lines.get(place)? else { return None };
+    let is_copy = |it: &MessageName| {
+        let is_later = it.made_in == number || (it.made_in == first.made_in && it.nth > first.nth);
+        is_later && (it.from, it.to, it.kind) == (first.from, first.to, first.kind)
+    };
+    let later = lines[place + 1..].iter().map(|line| match line {
+        (number, RecordedAction::Deliver(name)) if is_copy(name) => {
+            (*number, RecordedAction::Deliver(first))
+        }
+        other => other.clone(),
+    });
+    Some(lines[..place].iter().cloned().chain(later).collect())
+}
+
 /// The outcome of a replayed schedule.
 pub struct Replay {
     /// The world at its end.

@@ -5,13 +5,12 @@
 //! input" (2002). No line of the result can be left out, unless that would have taken too long to see.
 
 use super::recovery::{Recovery, recover};
-use super::schedule::{Line, Replay, Schedule, replay};
+use super::schedule::{Line, Replay, Schedule, replay, without_copy};
 use super::trial::{Change, Trial};
-use super::{Failure, SwarmOptions, broken_guarantee, record, run};
+use super::{Failure, SwarmOptions, record, run};
 use crate::protocol::erased::AnyProtocol;
 use crate::sim::action::Action;
 use crate::sim::world::{Setup, World};
-use crate::sim::zookeeper_guarantees;
 
 /// The seeds with which a schedule is tried that may lead to a cluster which does not recover.
 const SEEDS: u32 = 8;
@@ -22,6 +21,9 @@ const ENOUGH: usize = 8;
 
 /// The number of events that may be replayed for one seed. After that the run is reported as it is.
 const WORK_MAX: u64 = 3_000_000;
+
+/// Copies of messages are tried one by one among so many lines.
+const SHORT: usize = 100;
 
 /// The shortest run to a failure that was found.
 pub struct ShrunkRun {
@@ -52,36 +54,85 @@ pub fn shortest(
 
 /// Removes all that a failure does not need. None if the schedule does not lead to it.
 fn shrink(schedule: &Schedule, failure: Failure) -> Option<ShrunkRun> {
-    let mut setup = schedule.setup.clone();
-    (setup.timers_manual, setup.network_manual) = (true, true);
-    let mut shrinker = Shrinker { failure, setup, lines: Vec::new(), work: 0 };
-    let setup = shrinker.setup.clone();
-    if !shrinker.try_out(setup, &schedule.lines) {
-        return None;
-    }
-    loop {
-        let before = (shrinker.lines.len(), shrinker.setup.options.len());
-        shrinker.leave_out_options();
-        shrinker.leave_out_lines();
-        if (shrinker.lines.len(), shrinker.setup.options.len()) == before {
-            break;
-        }
-    }
-    let replay = replay(&shrinker.setup, &shrinker.lines, |world| has_broken(world, failure))?;
-    let recovery = matches!(failure, Failure::Recovery(_)).then(|| recovered(replay.world).0);
-    Some(ShrunkRun { setup: shrinker.setup, acts: replay.acts, recovery })
+    let mut shrinker = Shrinker::new(schedule, failure)?;
+    while shrinker.step() {}
+    shrinker.run()
 }
 
-struct Shrinker {
+/// Shrinks a schedule a little at a time.
+pub struct Shrinker {
     failure: Failure,
     setup: Setup,
     /// The shortest schedule so far that ends in the failure.
     lines: Vec<Line>,
     /// The number of events replayed.
     work: u64,
+    /// The size of the blocks that are left out in this round, and the end of the next one.
+    block: (usize, usize),
+    /// The numbers of lines and options when the round began.
+    before: (usize, usize),
 }
 
 impl Shrinker {
+    /// None if the schedule does not lead to the failure.
+    pub fn new(schedule: &Schedule, failure: Failure) -> Option<Shrinker> {
+        let setup = Setup { timers_manual: true, network_manual: true, ..schedule.setup.clone() };
+        let mut shrinker = Shrinker {
+            failure,
+            setup: setup.clone(),
+            lines: Vec::new(),
+            work: 0,
+            block: (0, 0),
+            before: (0, 0),
+        };
+        shrinker.try_out(setup, &schedule.lines).then_some(shrinker)
+    }
+
+    /// The numbers of lines and of options so far.
+    pub fn weight(&self) -> (usize, usize) {
+        (self.lines.len(), self.setup.options.len())
+    }
+
+    /// The number of events that were replayed.
+    pub fn work(&self) -> u64 {
+        self.work
+    }
+
+    /// Tries to leave out one more block: from the end to the start, half of all lines first, and single lines in the end. False
+    /// once a whole round has left nothing out.
+    pub fn step(&mut self) -> bool {
+        match self.block {
+            (0, _) => {
+                let now = self.weight();
+                if std::mem::replace(&mut self.before, now) == now {
+                    return false;
+                }
+                self.leave_out_options();
+                self.leave_out_copies();
+                self.block = (self.lines.len().div_ceil(2), self.lines.len());
+            }
+            (size, 0) => self.block = (size / 2, self.lines.len()),
+            (size, end) => {
+                let start = end.saturating_sub(size);
+                self.try_out(
+                    self.setup.clone(),
+                    &[&self.lines[..start], &self.lines[end..]].concat(),
+                );
+                // Lines that were no longer possible have gone too.
+                self.block.1 = start.min(self.lines.len());
+            }
+        }
+        true
+    }
+
+    /// The shortest run so far.
+    pub fn run(&self) -> Option<ShrunkRun> {
+        let replay = replay(&self.setup, &self.lines, |world| self.failure.is_in(world))?;
+        let recovery =
+            matches!(self.failure, Failure::Recovery(_)).then(|| recovered(replay.world).0);
+        Some(ShrunkRun { setup: self.setup.clone(), acts: replay.acts, recovery })
+    }
+
     /// Takes a schedule over if it still ends in the failure.
     fn try_out(&mut self, setup: Setup, lines: &[Line]) -> bool {
         // Until all is healed nothing depends on the seed; the recovery may, and any seed will do.
@@ -94,7 +145,7 @@ impl Shrinker {
         if self.work > WORK_MAX {
             return false;
         }
-        let replay = replay(&setup, lines, |world| has_broken(world, self.failure));
+        let replay = replay(&setup, lines, |world| self.failure.is_in(world));
         let Some(Replay { world, lines, .. }) = replay else { return false };
         let (fails, events) = fails(world, self.failure);
         self.work += events;
@@ -102,6 +153,15 @@ impl Shrinker {
             (self.setup, self.lines) = (setup, lines);
         }
         fails
+    }
+
+    /// A copy that arrives where its message does not is one line too many, which no block would leave out.
+    fn leave_out_copies(&mut self) {
+        for place in (0..self.lines.len().min(SHORT)).rev() {
+            if let Some(lines) = without_copy(&self.lines, place) {
+                self.try_out(self.setup.clone(), &lines);
+            }
+        }
     }
 
     /// Leaves out options: one at its default is one line less, and often several syncs.
@@ -115,47 +175,17 @@ impl Shrinker {
             self.try_out(setup, &lines);
         }
     }
-
-    /// Leaves out blocks from the end to the start, half of all lines first, and single lines in the end.
-    fn leave_out_lines(&mut self) {
-        let mut size = self.lines.len().div_ceil(2);
-        while size > 0 {
-            let mut end = self.lines.len();
-            while end > 0 {
-                let start = end.saturating_sub(size);
-                let rest = [&self.lines[..start], &self.lines[end..]].concat();
-                self.try_out(self.setup.clone(), &rest);
-                // Lines that were no longer possible have gone too.
-                end = start.min(self.lines.len());
-            }
-            size /= 2;
-        }
-    }
-}
-
-fn has_broken(world: &World, failure: Failure) -> bool {
-    matches!(failure, Failure::Invariant(name) if world.breaches().iter().any(|it| it.invariant == name))
 }
 
 /// True if the run ends in this failure; and the number of events that it took to see that.
 fn fails(world: World, failure: Failure) -> (bool, u64) {
     let steps = world.steps();
     match failure {
-        Failure::Invariant(_) => (has_broken(&world, failure), steps),
-        Failure::Guarantee(name) => (is_unkept(&world, name), steps),
         Failure::Recovery(lack) => {
             let (recovery, steps) = recovered(world);
             (recovery.missing == Some(lack), steps)
         }
-    }
-}
-
-/// True if this guarantee broke, whatever else did.
-fn is_unkept(world: &World, promise: &str) -> bool {
-    let (calls, committed) = (world.clients().calls(), world.observer().committed());
-    match zookeeper_guarantees::holds(promise, &calls, committed) {
-        Some(holds) => !holds,
-        None => broken_guarantee(world).0.is_some_and(|(broken, _)| broken == promise),
+        _ => (failure.has_happened(&world), steps),
     }
 }
 

@@ -9,7 +9,7 @@ use crate::protocol::profile::Profile;
 
 impl World {
     /// True if members talk over connections.
-    fn has_connections(&self) -> bool {
+    pub(super) fn has_connections(&self) -> bool {
         self.protocol.profile().transport == Transport::Connection
     }
 

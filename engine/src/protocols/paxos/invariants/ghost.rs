@@ -2,12 +2,15 @@
 
 use super::requests::Requests;
 use super::{Seen, acceptors, proposal};
-use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Command;
+use crate::protocol::digest::Digest;
 use crate::protocol::inspect::RequestStatus;
+use crate::protocol::theory::Explorable;
 use crate::protocol::value::Value;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::paxos::message::{PaxosMessage, Vote};
+use crate::protocols::paxos::node::{ACCEPTORS, Paxos};
 use crate::protocols::paxos::node::{Persistent, RoleRef};
 use crate::protocols::quorum::majority;
 use litemap::LiteMap;
@@ -32,7 +35,7 @@ pub struct Ghost {
 }
 
 /// An acceptor's past.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Past {
     /// The highest number that it has promised, as far as that binds it.
     pub promised: Option<Ballot>,
@@ -218,5 +221,20 @@ fn observe_acceptor(ghost: &mut Ghost, witness: Seen) {
             }
             past.pending.clear();
         }
+    }
+}
+
+impl Explorable for Paxos {
+    const THEOREMS: &[&str] = &["Agreement", "Validity", "Learned Is Chosen"];
+
+    fn past(ghost: &Ghost) -> u64 {
+        let Ghost { proposed, proposals, old_proposals, acceptors, chosen, known, requests: _ } =
+            ghost;
+        Digest::of(&(proposed, proposals, old_proposals, acceptors, chosen, known))
+    }
+
+    /// Ballots compare the names of proposers.
+    fn interchangeable(cluster: &Cluster) -> NodeSet {
+        cluster.with_role(&ACCEPTORS).collect()
     }
 }

@@ -5,8 +5,10 @@ use super::super::node::Zab;
 use super::super::state::{Leading, Phase, Role};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::Command;
+use crate::protocol::digest::Digest;
 use crate::protocol::invariant::Witness;
 use crate::protocol::shared_vec::SharedVec;
+use crate::protocol::theory::Explorable;
 use litemap::LiteMap;
 
 /// The ghost. No server reads it.
@@ -157,4 +159,19 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Zab>) {
     seen.accepted_epoch = disk.accepted_epoch;
     seen.current_epoch = disk.current_epoch;
     seen.delivered = server.delivered;
+}
+
+impl Explorable for Zab {
+    const THEOREMS: &[&str] = &["Agreement", "Total Order", "Primary Integrity"];
+
+    fn past(ghost: &Ghost) -> u64 {
+        Digest::of(&(
+            &ghost.broadcast,
+            &ghost.delivered,
+            &ghost.delivered_in,
+            &ghost.leaders,
+            &ghost.established,
+            &ghost.begun,
+        ))
+    }
 }

@@ -1,0 +1,314 @@
+//! The model in which a situation is a row of numbers. Its digest is the sum of those of its parts, so that of a successor
+//! costs a few additions; with symmetry it is the least of the sums under all renamings.
+
+use super::locals::{Digests, Parts, RENAMINGS};
+use super::table::{Table, key};
+use super::{
+    Bounded, Bounds, Model, Move, Question, Spent, Trail, first_request, is_asked, kind_of_timer,
+};
+use crate::protocol::cluster::NodeId;
+use crate::protocol::theory::Theory;
+use crate::sim::swarm::Failure;
+use crate::sim::world::World;
+use std::collections::VecDeque;
+
+/// The words of a row before its parts: its length, its memory, and two for what is spent.
+const HEAD: usize = 4;
+
+/// The numbers of steps from here on mean a copy of a message, and from twice this a message with its answer.
+const KIND: u32 = 1 << 30;
+
+#[derive(Default)]
+struct Row {
+    memory: u32,
+    spent: Spent,
+    /// The nodes in their order, and then the messages in none.
+    parts: Vec<u32>,
+    sums: Digests,
+}
+
+impl Row {
+    fn add(&mut self, digests: &Digests) {
+        (0..RENAMINGS).for_each(|at| self.sums[at] = self.sums[at].wrapping_add(digests[at]));
+    }
+
+    fn subtract(&mut self, digests: &Digests) {
+        (0..RENAMINGS).for_each(|at| self.sums[at] = self.sums[at].wrapping_sub(digests[at]));
+    }
+
+    fn copy(&mut self, other: &Row, spent: Spent) {
+        (self.memory, self.spent, self.sums) = (other.memory, spent, other.sums);
+        self.parts.clone_from(&other.parts);
+    }
+}
+
+pub struct Rows {
+    parts: Parts,
+    bounds: Bounds,
+    is_coarse: bool,
+    size: usize,
+    first_request: u8,
+    timers: Vec<Bounded>,
+    /// For each node, whether it is asked while it does not lead and while it does.
+    is_asked: Vec<[bool; 2]>,
+    /// The rows that wait, one behind the other, in pieces so that those which were read can be freed.
+    queue: VecDeque<Vec<u32>>,
+    read: usize,
+    /// The coarse steps: each is two transitions.
+    pairs: (Vec<[u32; 2]>, Table<u32>),
+    /// The row that is expanded, and its successor.
+    rows: (Row, Row),
+}
+
+/// The words in a piece of the queue.
+const PIECE: usize = 1 << 16;
+
+impl Rows {
+    pub fn new(world: &World, theory: Theory, question: &Question, trail: &mut Trail) -> Rows {
+        let (parts, memory, nodes, letters) =
+            Parts::new(world, theory, &question.harms, !question.ignores_symmetry);
+        let mut rows = Rows {
+            parts,
+            bounds: question.bounds,
+            is_coarse: question.is_coarse,
+            size: nodes.len(),
+            first_request: first_request(world),
+            timers: (0..world.protocol().timer_count())
+                .map(|timer| kind_of_timer(world, timer))
+                .collect(),
+            is_asked: world
+                .cluster()
+                .nodes()
+                .map(|node| [false, true].map(|leads| is_asked(world, node, leads)))
+                .collect(),
+            queue: VecDeque::new(),
+            read: 0,
+            pairs: Default::default(),
+            rows: Default::default(),
+        };
+        let mut first = Row { memory, parts: [nodes, letters].concat(), ..Row::default() };
+        rows.sum(&mut first);
+        rows.offer(&first, 0, 0, trail);
+        rows
+    }
+
+    fn sum(&self, row: &mut Row) {
+        row.sums = self.parts.memories[row.memory as usize].digests;
+        for at in 0..row.parts.len() {
+            let part = row.parts[at] as usize;
+            row.add(if at < self.size {
+                &self.parts.locals[part].digests
+            } else {
+                &self.parts.letters[part].digests
+            });
+        }
+    }
+
+    /// Queues a row if it is new.
+    fn offer(&mut self, row: &Row, parent: u32, step: u32, trail: &mut Trail) {
+        let least = row.sums.iter().fold(u64::MAX, |least, sum| least.min(*sum));
+        // The least of several sums is small more often than not, so it is mixed once more.
+        let digest =
+            (least ^ least >> 32).wrapping_add(row.spent.0).wrapping_mul(0x9E37_79B9_7F4A_7C15);
+        if !trail.add(digest, parent, step) {
+            return;
+        }
+        if self.queue.back().is_none_or(|piece| piece.len() + HEAD + row.parts.len() > PIECE) {
+            self.queue.push_back(Vec::with_capacity(PIECE));
+        }
+        if let Some(piece) = self.queue.back_mut() {
+            piece.extend_from_slice(&[
+                row.parts.len() as u32,
+                row.memory,
+                row.spent.0 as u32,
+                (row.spent.0 >> 32) as u32,
+            ]);
+            piece.extend_from_slice(&row.parts);
+        }
+    }
+
+    fn pop(&mut self, row: &mut Row) {
+        if self.read == self.queue[0].len() {
+            self.queue.pop_front();
+            self.read = 0;
+        }
+        let words = &self.queue[0][self.read..];
+        (row.memory, row.spent) =
+            (words[1], Spent(u64::from(words[2]) | u64::from(words[3]) << 32));
+        row.parts.clear();
+        row.parts.extend_from_slice(&words[HEAD..HEAD + words[0] as usize]);
+        self.read += HEAD + row.parts.len();
+        self.sum(row);
+    }
+
+    /// Lets a node of a row make a transition; the harm that it does.
+    fn apply(&mut self, row: &mut Row, node: NodeId, number: u32) -> Option<Failure> {
+        let transition = &self.parts.transitions[number as usize];
+        let before = std::mem::replace(&mut row.parts[node.index()], transition.after);
+        row.subtract(&self.parts.locals[before as usize].digests);
+        row.add(&self.parts.locals[transition.after as usize].digests);
+        for letter in &transition.sent {
+            row.add(&self.parts.letters[*letter as usize].digests);
+            row.parts.push(*letter);
+        }
+        let verdict = self.parts.verdict(row.memory, number, &row.parts[..self.size]);
+        if verdict.memory != row.memory {
+            row.subtract(&self.parts.memories[row.memory as usize].digests);
+            row.add(&self.parts.memories[verdict.memory as usize].digests);
+            row.memory = verdict.memory;
+        }
+        self.parts.harm(verdict)
+    }
+
+    /// The transition in which the message at a place of a row arrives; none if it changes nothing and sends nothing.
+    fn arrival(&mut self, row: &Row, at: usize) -> Option<u32> {
+        let letter = &self.parts.letters[row.parts[at] as usize];
+        let before = row.parts[letter.to.index()];
+        let number =
+            self.parts.transition(before, Move::Deliver(letter.digests[0]), Some(row.parts[at]));
+        let transition = &self.parts.transitions[number as usize];
+        (transition.after != before || !transition.sent.is_empty()).then_some(number)
+    }
+
+    fn deliver(&mut self, row: &mut Row, at: usize, transition: u32) -> Option<Failure> {
+        let letter = &self.parts.letters[row.parts.swap_remove(at) as usize];
+        row.subtract(&letter.digests);
+        self.apply(row, letter.to, transition)
+    }
+
+    /// The successors in which a message arrives, or is copied.
+    fn messages(
+        &mut self,
+        now: &Row,
+        next: &mut Row,
+        number: u32,
+        trail: &mut Trail,
+    ) -> Option<(Failure, u32)> {
+        for at in self.size..now.parts.len() {
+            if let Some(spent) = now.spent.after(Bounded::Duplicate, &self.bounds) {
+                next.copy(now, spent);
+                next.add(&self.parts.letters[now.parts[at] as usize].digests);
+                next.parts.push(now.parts[at]);
+                self.offer(next, number, KIND + now.parts[at], trail);
+            }
+            let Some(mut step) = self.arrival(now, at) else { continue };
+            next.copy(now, now.spent);
+            let mut harm = self.deliver(next, at, step);
+            let sender = self.parts.letters[now.parts[at] as usize].from;
+            let is_answer = |letter: &u32| {
+                self.parts.letters[*letter as usize].is_reply
+                    && self.parts.letters[*letter as usize].to == sender
+            };
+            let new = if self.is_coarse && harm.is_none() {
+                now.parts.len() - 1
+            } else {
+                next.parts.len()
+            };
+            if let Some(answer) = next.parts[new..].iter().position(is_answer).map(|at| new + at) {
+                match self.arrival(next, answer) {
+                    Some(second) => {
+                        harm = self.deliver(next, answer, second);
+                        step = self.pair([step, second]);
+                    }
+                    // An answer that changes nothing now is lost.
+                    None => {
+                        let lost = next.parts.swap_remove(answer);
+                        next.subtract(&self.parts.letters[lost as usize].digests);
+                    }
+                }
+            }
+            match harm {
+                Some(harm) => return Some((harm, step)),
+                None => self.offer(next, number, step, trail),
+            }
+        }
+        None
+    }
+
+    fn pair(&mut self, pair: [u32; 2]) -> u32 {
+        let (list, numbers) = &mut self.pairs;
+        if numbers.put(key(pair[0], pair[1]), list.len() as u32) {
+            list.push(pair);
+        }
+        2 * KIND + numbers.get(key(pair[0], pair[1])).unwrap_or_default()
+    }
+
+    /// The successors in which a node is asked, crashes or restarts, or one of its timers fires.
+    fn nodes(
+        &mut self,
+        now: &Row,
+        next: &mut Row,
+        number: u32,
+        trail: &mut Trail,
+    ) -> Option<(Failure, u32)> {
+        for node in (0..self.size as u8).map(NodeId) {
+            let before = now.parts[node.index()];
+            let local = &self.parts.locals[before as usize];
+            let (is_up, timers) = (local.is_up, local.timers);
+            let is_asked = is_up && self.is_asked[node.index()][usize::from(local.leads)];
+            let after = |kind| now.spent.after(kind, &self.bounds);
+            let request = self.first_request.saturating_add(now.spent.of(Bounded::Request));
+            let others = [
+                is_asked
+                    .then(|| after(Bounded::Request))
+                    .flatten()
+                    .map(|spent| (Move::Ask(node, request), spent)),
+                if is_up {
+                    after(Bounded::Crash).map(|spent| (Move::Crash(node), spent))
+                } else {
+                    Some((Move::Restart(node), now.spent))
+                },
+            ];
+            for place in 0..self.timers.len() + others.len() {
+                let step = match self.timers.get(place) {
+                    Some(_) if timers >> place & 1 == 0 => None,
+                    Some(kind) => now
+                        .spent
+                        .after(*kind, &self.bounds)
+                        .map(|spent| (Move::Fire(node, place as u8), spent)),
+                    None => others[place - self.timers.len()],
+                };
+                let Some((step, spent)) = step else { continue };
+                let transition = self.parts.transition(before, step, None);
+                next.copy(now, spent);
+                match self.apply(next, node, transition) {
+                    Some(harm) => return Some((harm, transition)),
+                    None => self.offer(next, number, transition, trail),
+                }
+            }
+        }
+        None
+    }
+}
+
+impl Model for Rows {
+    fn expand(&mut self, number: u32, trail: &mut Trail) -> Option<(Failure, u32)> {
+        let (mut now, mut next) = std::mem::take(&mut self.rows);
+        self.pop(&mut now);
+        let harm = self
+            .messages(&now, &mut next, number, trail)
+            .or_else(|| self.nodes(&now, &mut next, number, trail));
+        self.rows = (now, next);
+        harm
+    }
+
+    fn moves(&self, step: u32) -> Vec<Move> {
+        let (of, number) = (
+            |transition: u32| self.parts.transitions[transition as usize].step,
+            (step % KIND) as usize,
+        );
+        match step / KIND {
+            0 => vec![of(step)],
+            1 => vec![Move::Duplicate(self.parts.letters[number].digests[0])],
+            _ => self.pairs.0[number].map(of).into(),
+        }
+    }
+
+    fn bytes(&self) -> usize {
+        4 * PIECE * self.queue.len() + self.parts.bytes()
+    }
+
+    fn renamings(&self) -> usize {
+        self.parts.renamings.len()
+    }
+}

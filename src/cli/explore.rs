@@ -1,0 +1,175 @@
+//! `quorarium explore`: every schedule from the end of a scenario, breadth first.
+
+use quorarium::protocol::value::grouped;
+use quorarium::protocols::theory;
+use quorarium::session::open::open_scenario;
+use quorarium::session::swarm_export;
+use quorarium::sim::explore::{Bounds, End, Limits, Question, Search};
+use quorarium::sim::swarm::Failure;
+use quorarium::sim::world::World;
+use std::fs;
+use std::path::PathBuf;
+// The time that a search takes is the machine's own; nothing of it reaches a simulation.
+#[expect(clippy::disallowed_types)]
+use std::time::Instant;
+
+/// The arguments of `explore`.
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// The scenario at whose end the search begins.
+    file: PathBuf,
+    /// The most steps of a schedule.
+    #[arg(long)]
+    depth: Option<usize>,
+    /// The most situations.
+    #[arg(long, default_value_t = 20_000_000)]
+    states: usize,
+    /// The most memory, in megabytes.
+    #[arg(long, default_value_t = 2_000)]
+    memory: usize,
+    /// The file for the shortest schedule; without it that is printed.
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    #[command(flatten)]
+    most: Most,
+    /// The end of a sync is a step of its own.
+    #[arg(long)]
+    syncs: bool,
+    /// A message and its answer are one step: that reaches deeper, and leaves schedules out.
+    #[arg(long)]
+    coarse: bool,
+    /// Counts situations that differ in names alone one by one.
+    #[arg(long)]
+    no_symmetry: bool,
+    /// Looks only for a breach of this invariant; may be given again for another one.
+    #[arg(long, value_name = "NAME")]
+    invariant: Vec<String>,
+}
+
+/// The bounds of the schedules.
+#[derive(Clone, Copy, clap::Args)]
+struct Most {
+    /// The most timers that fire, but for heartbeats.
+    #[arg(long)]
+    timeouts: Option<u8>,
+    /// The most writes of clients, or values that are proposed.
+    #[arg(long)]
+    requests: Option<u8>,
+    /// The most heartbeats.
+    #[arg(long)]
+    heartbeats: Option<u8>,
+    /// The most crashes.
+    #[arg(long, default_value_t = 0)]
+    crashes: u8,
+    /// The most copies of messages.
+    #[arg(long, default_value_t = 0)]
+    duplicates: u8,
+}
+
+impl Arguments {
+    fn question(&self, world: &World) -> Result<Question, String> {
+        let all: Vec<&str> = world.protocol().invariants().iter().map(|it| it.name).collect();
+        if let Some(unknown) = self.invariant.iter().find(|name| !all.contains(&name.as_str())) {
+            return Err(format!(
+                "there is no invariant \"{unknown}\" here; there are: {}",
+                all.join(", ")
+            ));
+        }
+        let asked = all
+            .into_iter()
+            .filter(|name| self.invariant.is_empty() || self.invariant.iter().any(|it| it == name));
+        let harms: Vec<Failure> = asked.map(Failure::Invariant).collect();
+        if let Some(broken) = harms.iter().find(|harm| harm.is_in(world)) {
+            return Err(format!(
+                "{broken} in the scenario already; end it earlier, or name another with --invariant"
+            ));
+        }
+        let Most { timeouts, heartbeats, requests, crashes, duplicates } = self.most;
+        Ok(Question {
+            harms,
+            bounds: Bounds { timeouts, heartbeats, requests, crashes: Some(crashes), duplicates },
+            has_syncs: self.syncs,
+            is_coarse: self.coarse,
+            ignores_symmetry: self.no_symmetry,
+            copies_worlds: false,
+        })
+    }
+}
+
+/// Searches; the exit code.
+pub fn run(arguments: &Arguments) -> Result<u8, String> {
+    let name = arguments.file.display().to_string();
+    let text = fs::read_to_string(&arguments.file).map_err(|error| format!("{name}: {error}"))?;
+    let opened = open_scenario(&text).map_err(|error| format!("{name}: {}", error.sentence()))?;
+    if let Some(problem) = opened.problems.first() {
+        return Err(format!("{name}: {}", problem.sentence()));
+    }
+    let (session, world) = (&opened.session, opened.session.world());
+    let no_theory = || {
+        format!(
+            "{name}: {} has clients with clocks of their own, and cannot be explored; try quorarium swarm",
+            session.protocol_title()
+        )
+    };
+    let (theory, question) =
+        (theory(session.protocol()).ok_or_else(no_theory)?, arguments.question(world)?);
+    let limits = Limits {
+        depth: arguments.depth.unwrap_or(usize::MAX),
+        situations: arguments.states,
+        bytes: arguments.memory.saturating_mul(1 << 20),
+    };
+    #[expect(clippy::disallowed_types)]
+    let start = Instant::now();
+    let mut search = Search::new(world, theory, &question);
+    if question.is_coarse && !search.is_fast() {
+        return Err("--coarse needs whole links, disks that are done at once, and messages that may overtake each other".to_string());
+    }
+    let Some(end) = search.advance(usize::MAX, &limits) else {
+        unreachable!("a search has fewer situations than that")
+    };
+    let (situations, seconds) = (search.situations(), start.elapsed().as_secs_f64());
+    println!("{}", question.scope(world));
+    println!(
+        "{} unique states, depth {}, {seconds:.2} s, {} states/s; {} as one; checksum {:016x}",
+        grouped(situations as u64),
+        search.depth(),
+        grouped((situations as f64 / seconds) as u64),
+        if search.renamings() > 1 {
+            format!("{} renamings count", search.renamings())
+        } else {
+            "no renamings count".to_string()
+        },
+        search.checksum()
+    );
+    let (code, verdict) = match end {
+        End::Found(harm, actions) => {
+            let scenario = session.to_scenario() + &swarm_export::way(world, &actions, harm);
+            let kind = if question.is_coarse { "coarse steps" } else { "steps" };
+            println!(
+                "{harm} after {} {kind}; within these bounds no way is shorter",
+                search.depth() + 1
+            );
+            match &arguments.out {
+                Some(out) => fs::write(out, scenario)
+                    .map(|()| (1, format!("replay it: quorarium run {}", out.display())))
+                    .map_err(|error| format!("{}: {error}", out.display()))?,
+                None => (1, format!("\n{}", scenario.trim_end())),
+            }
+        }
+        End::Exhausted => {
+            (0, "nothing found: every schedule within these bounds was tried".to_string())
+        }
+        End::Depth => (3, not_finished("--depth", &search)),
+        End::Situations => (3, not_finished("--states", &search)),
+        End::Memory => (3, not_finished("--memory", &search)),
+    };
+    println!("{verdict}");
+    Ok(code)
+}
+
+fn not_finished(limit: &str, search: &Search) -> String {
+    format!(
+        "nothing found so far: {limit} was reached. Every schedule of at most {} steps was tried, and not all longer ones",
+        search.depth()
+    )
+}

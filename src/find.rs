@@ -1,0 +1,155 @@
+//! Find a bug: one rule is off, and the shortest way to harm is searched for.
+//!
+//! A [`Case`] is the rule with its harm in plain words, from the texts of `find/`. A [`hunt`] has three stages: the swarm finds
+//! the harm, the shrinker makes it short, and a search breadth first finds the shortest way or proves that there is no shorter
+//! one. Its result is an ordinary scenario. A [`road`] is that scenario beside the same steps with the rule on.
+//! [`undecided`] is the other side of the coin: no rule is off, nothing breaks, and nothing is ever decided.
+
+pub mod hunt;
+pub mod road;
+pub mod undecided;
+
+use crate::catalog::{find_protocol, own_rules};
+use crate::protocol::erased::AnyProtocol;
+use crate::protocol::rule::{Rule, Switch};
+use crate::sim::swarm::{ByHand, Failure};
+
+const RULES: &str = include_str!("../find/rules.txt");
+const HARMS: &str = include_str!("../find/harms.txt");
+const STORED: &str = include_str!("../find/stored.txt");
+
+/// The rule whose harm is told at its worst: not only a committed entry is gone, but one whose client was answered.
+const LOSES_A_WRITE: &str = "raft.refuse-log";
+
+/// The name of the adversary's page, in the place of a protocol's.
+pub const ADVERSARY: &str = "adversary";
+
+/// The address of the search for the harm of a rule of one of the protocols, or that of the adversary.
+pub fn address(name: &str) -> String {
+    match name.split_once('.') {
+        Some((protocol, _)) => format!("#/find/{protocol}?rule={name}"),
+        None => format!("#/find/{name}"),
+    }
+}
+
+/// True if that address leads somewhere.
+pub fn is_known(name: &str) -> bool {
+    let protocol =
+        name.split_once('.').and_then(|(protocol, _)| find_protocol(protocol)?.protocol());
+    name == ADVERSARY || protocol.is_some_and(|it| Case::named(it, name).is_some())
+}
+
+/// The rows of a text, in their cells.
+fn rows(text: &'static str) -> impl Iterator<Item = Vec<&'static str>> {
+    let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    lines.map(|line| line.split(" | ").collect())
+}
+
+/// What it means when a theorem of a protocol breaks.
+pub fn harm(protocol: &str, theorem: &str) -> Option<&'static str> {
+    let row = |key: &str| rows(HARMS).find(|row| row[0] == key).map(|row| row[1]);
+    row(&format!("{protocol} {theorem}")).or_else(|| row(theorem))
+}
+
+/// A safety rule that is off.
+#[derive(Clone)]
+pub struct Case {
+    /// The protocol, or the service.
+    pub protocol: &'static dyn AnyProtocol,
+    /// The rule.
+    pub rule: &'static Rule,
+    /// The rule in a few words.
+    pub title: &'static str,
+    /// What breaks without it.
+    pub failure: Failure,
+    /// The options that every run has.
+    pub set: Vec<(String, String)>,
+    /// The cluster of the runs without a clock.
+    pub cluster: ByHand,
+}
+
+impl PartialEq for Case {
+    fn eq(&self, other: &Case) -> bool {
+        (self.rule, self.protocol.profile().name) == (other.rule, other.protocol.profile().name)
+    }
+}
+
+impl Case {
+    /// Those of a protocol, the most telling first.
+    pub fn all(protocol: &'static dyn AnyProtocol) -> Vec<Case> {
+        let rules = own_rules(protocol);
+        let case = |row: Vec<&'static str>| {
+            let rule = *rules.iter().find(|rule| rule.id == row[0])?;
+            let Switch::Safety { breaks, .. } = rule.switch else { return None };
+            let failure = if rule.id == LOSES_A_WRITE {
+                Failure::LostWrite
+            } else {
+                Failure::named(protocol, breaks)
+            };
+            let mut case = Case {
+                protocol,
+                rule,
+                title: row[1],
+                failure,
+                set: Vec::new(),
+                cluster: ByHand { size: 3, has_operator: false },
+            };
+            for need in row.get(2).into_iter().flat_map(|all| all.split(", ")) {
+                match need.split_once(' ')? {
+                    ("an", "operator") => case.cluster.has_operator = true,
+                    (size, "nodes") => case.cluster.size = size.parse().ok()?,
+                    (name, value) => case.set.push((name.into(), value.into())),
+                }
+            }
+            Some(case)
+        };
+        rows(RULES).filter_map(case).collect()
+    }
+
+    /// That of a rule, by any of its names.
+    pub fn named(protocol: &'static dyn AnyProtocol, rule: &str) -> Option<Case> {
+        Case::all(protocol).into_iter().find(|case| case.rule.is_named(rule))
+    }
+
+    /// The harm in plain words.
+    pub fn harm(&self) -> &'static str {
+        match self.failure {
+            Failure::LostWrite => "An answered write is gone",
+            failure => {
+                harm(self.protocol.profile().name, failure.theorem()).unwrap_or(failure.theorem())
+            }
+        }
+    }
+
+    /// What a reader may guess: the harm, and those of two other theorems of the protocol. Its place depends on the rule alone.
+    pub fn guesses(&self) -> Vec<&'static str> {
+        let others = Case::all(self.protocol)
+            .into_iter()
+            .filter(|it| it.failure.theorem() != self.failure.theorem());
+        let others: Vec<&str> = others.map(|it| it.harm()).collect();
+        // The first and the last of the list are far apart.
+        let mut all: Vec<&str> = others
+            .first()
+            .into_iter()
+            .chain(others.iter().rfind(|it| **it != others[0]))
+            .copied()
+            .collect();
+        if all.is_empty() {
+            all.push("Nothing: the rule only saves work");
+        }
+        all.insert(self.title.len() % (all.len() + 1), self.harm());
+        all
+    }
+
+    /// A schedule that was found earlier, for a harm that takes too long to find.
+    pub fn stored(&self) -> Option<&'static str> {
+        let lines = [
+            format!("# {}\n", self.protocol.profile().name),
+            format!("rule off {}\n", self.rule.id),
+        ];
+        STORED
+            .split_inclusive("\n\n")
+            .find(|block| lines.iter().all(|line| block.contains(line)))
+            .map(str::trim_end)
+    }
+}

@@ -1,0 +1,388 @@
+//! The search for the harm of a case, a slice at a time. It counts work and never time, so it ends the same on every machine.
+
+use super::Case;
+use super::road::harm_step;
+use crate::protocol::command::Operation;
+use crate::protocol::erased::AnyProtocol;
+use crate::protocols::theory;
+use crate::session::open::open_scenario;
+use crate::session::swarm_export;
+use crate::sim::action::Action;
+use crate::sim::explore::{self, Bounds, End, Limits, Question, Search, VALUES};
+use crate::sim::swarm::shrink::{Shrinker, ShrunkRun};
+use crate::sim::swarm::{self, Failure, SwarmOptions};
+use crate::sim::world::World;
+use serde::{Deserialize, Serialize};
+
+/// The events of random runs after which the swarm gives up, and those that it goes on for once it has found the harm: seeds
+/// differ more than shrinking can make good.
+pub const EVENTS_MAX: u64 = 450_000;
+const EVENTS_MORE: u64 = 100_000;
+
+/// The number of runs with the harm that are enough to choose from.
+const ENOUGH: u32 = 8;
+
+/// An event of a service takes as long as so many of a protocol.
+const SERVICE_COST: u64 = 3;
+
+/// The events of runs that are taken by hand, in turn, and of one that runs by its clock.
+const BY_HAND: [u64; 3] = [50, 100, 200];
+const BY_CLOCK: u64 = 1_500;
+
+/// If so many runs by hand find nothing, some go by their clocks, on any cluster and with any fault: one in so many.
+const BY_HAND_FIRST: u32 = 600;
+const TURNS: u32 = 50;
+
+/// Where a search in a tab gives up. A search that copies worlds is slower, and gets a part of it.
+pub const LIMITS: Limits = Limits { depth: usize::MAX, situations: 3_000_000, bytes: 256 << 20 };
+const SLOWER: usize = 60;
+
+/// The longest schedule for which a proof is tried.
+const PROVABLE: u64 = 15;
+
+/// The situations that are expanded in a slice.
+const SLICE: usize = 256;
+
+/// The most situations that are tried to see whether the harm can still be avoided after a step.
+const AVOIDING_MAX: usize = 2_000;
+
+/// How far a hunt has come.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct Progress {
+    /// The number of random runs.
+    pub runs: u32,
+    /// The steps of each schedule that was the shortest when it was found.
+    pub lengths: Vec<u64>,
+    /// The last of them.
+    pub scenario: Option<String>,
+    /// That scenario was stored: the swarm found none, or none as short.
+    pub is_stored: bool,
+    /// The search breadth first, once it has begun.
+    pub searched: Option<Searched>,
+    /// The step from which on every order of the messages ends in the harm, if it is not the last.
+    pub no_return: Option<u64>,
+    /// Nothing more will come.
+    pub is_done: bool,
+}
+
+/// How far a search breadth first has come.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct Searched {
+    /// The situations that it has seen.
+    pub situations: u64,
+    /// No schedule of at most so many steps does the harm.
+    pub depth: u64,
+    /// The sum of the digests of the situations.
+    pub checksum: u64,
+    /// Every situation within its bounds was seen.
+    pub is_exhausted: bool,
+    /// It stopped before the memory ran out.
+    pub is_out_of_memory: bool,
+    /// Its cluster and its kinds of step, in words.
+    pub scope: String,
+}
+
+impl Searched {
+    fn note(&mut self, search: &Search, end: Option<&End>) {
+        (self.situations, self.depth, self.checksum) =
+            (search.situations() as u64, search.depth() as u64, search.checksum());
+        (self.is_exhausted, self.is_out_of_memory) =
+            (matches!(end, Some(End::Exhausted)), matches!(end, Some(End::Memory)));
+    }
+}
+
+/// Of falling lengths a few that are far apart: the first, at most two more, and the last.
+pub fn milestones(lengths: &[u64]) -> Vec<u64> {
+    let Some((last, earlier)) = lengths.split_last() else { return Vec::new() };
+    let mut kept: Vec<u64> = Vec::new();
+    for &steps in earlier {
+        if kept.len() < 3 && kept.last().is_none_or(|before| 5 * steps <= 3 * before) {
+            kept.push(steps);
+        }
+    }
+    kept.into_iter().chain([*last]).collect()
+}
+
+impl Progress {
+    /// Before the first slice.
+    pub const NOT_BEGUN: Progress = Progress {
+        runs: 0,
+        lengths: Vec::new(),
+        scenario: None,
+        is_stored: false,
+        searched: None,
+        no_return: None,
+        is_done: false,
+    };
+
+    /// True if it is proved that no schedule is shorter than the last.
+    pub fn is_shortest(&self) -> bool {
+        self.searched
+            .as_ref()
+            .zip(self.lengths.last())
+            .is_some_and(|(searched, steps)| searched.depth + 1 >= *steps)
+    }
+}
+
+/// Random runs number their values as they come, and most of those were left out: the rest get the first names.
+fn rename_values(actions: &mut [Action]) {
+    let mut count = 0;
+    for action in actions {
+        match action {
+            Action::Propose { value, .. } => {
+                *value = Operation::Word(VALUES[count % VALUES.len()].to_string())
+            }
+            Action::Request { operation: Operation::Put { value, .. }, .. } => {
+                *value = (count + 1).to_string()
+            }
+            _ => continue,
+        }
+        count += 1;
+    }
+}
+
+enum Stage {
+    Swarm,
+    Shrink(Box<Shrinker>),
+    Prove(Box<Search>, Limits),
+    Done,
+}
+
+/// A search for the harm of a case.
+pub struct Hunt {
+    case: Case,
+    stage: Stage,
+    best: Option<ShrunkRun>,
+    /// The runs with the harm so far, the events so far, and those after which the swarm ends.
+    hits: u32,
+    events: u64,
+    events_max: u64,
+    /// How far it has come.
+    pub progress: Progress,
+}
+
+impl Hunt {
+    /// A hunt that has not begun.
+    pub fn new(case: Case) -> Hunt {
+        // Where a schedule is stored, nobody should wait long for another.
+        let events_max = EVENTS_MAX / if case.stored().is_some() { 2 } else { 1 };
+        Hunt {
+            case,
+            stage: Stage::Swarm,
+            best: None,
+            hits: 0,
+            events: 0,
+            events_max,
+            progress: Progress::NOT_BEGUN,
+        }
+    }
+
+    /// Does a few milliseconds of work.
+    pub fn step(&mut self) -> &Progress {
+        self.stage = match std::mem::replace(&mut self.stage, Stage::Done) {
+            Stage::Swarm if self.hits < ENOUGH && self.events < self.events_max => self.run(),
+            Stage::Swarm => self.prove().unwrap_or_else(|| self.finish()),
+            Stage::Shrink(shrinker) => self.shrink(shrinker),
+            Stage::Prove(search, limits) => self.search(search, limits),
+            Stage::Done => Stage::Done,
+        };
+        &self.progress
+    }
+
+    fn cost(&self, events: u64) -> u64 {
+        events * if self.case.protocol.service().is_some() { SERVICE_COST } else { 1 }
+    }
+
+    /// One random run.
+    fn run(&mut self) -> Stage {
+        self.progress.runs += 1;
+        let (Case { protocol, rule, failure, set, cluster, .. }, seed) =
+            (&self.case, self.progress.runs);
+        let is_timed = protocol.service().is_some()
+            || (self.hits == 0 && seed > BY_HAND_FIRST && seed % TURNS == 0);
+        let (events, by_hand) = if is_timed {
+            (BY_CLOCK, None)
+        } else {
+            (BY_HAND[seed as usize % BY_HAND.len()], Some(*cluster))
+        };
+        let options = SwarmOptions {
+            events,
+            rule_off: Some(rule),
+            set: set.clone(),
+            awaits: Some(*failure),
+            by_hand,
+        };
+        let report = swarm::run(*protocol, seed, &options);
+        self.events += self.cost(report.events.max(1));
+        let shrinker = report.found.and_then(|_| {
+            Shrinker::new(&swarm::record(*protocol, seed, &options, *failure), *failure)
+        });
+        shrinker.map_or(Stage::Swarm, |shrinker| {
+            self.hits += 1;
+            self.offer_shrunk(&shrinker);
+            Stage::Shrink(Box::new(shrinker))
+        })
+    }
+
+    fn shrink(&mut self, mut shrinker: Box<Shrinker>) -> Stage {
+        let before = shrinker.work();
+        let goes_on = shrinker.step();
+        self.events += self.cost(shrinker.work() - before);
+        self.offer_shrunk(&shrinker);
+        // The first may take longer: it could be the only one.
+        if goes_on && self.events < self.events_max * if self.hits == 1 { 2 } else { 1 } {
+            return Stage::Shrink(shrinker);
+        }
+        if self.hits == 1 {
+            self.events_max = self.events + EVENTS_MORE;
+        }
+        Stage::Swarm
+    }
+
+    fn offer_shrunk(&mut self, shrinker: &Shrinker) {
+        let weight = |run: &ShrunkRun| (run.acts.len(), run.setup.options.len());
+        if self.best.as_ref().is_none_or(|best| shrinker.weight() < weight(best)) {
+            shrinker.run().into_iter().for_each(|run| self.take(run));
+        }
+    }
+
+    fn take(&mut self, mut run: ShrunkRun) {
+        rename_values(&mut run.acts);
+        let steps = run.acts.len() as u64;
+        if self.progress.lengths.last() != Some(&steps) {
+            self.progress.lengths.push(steps);
+        }
+        self.progress.scenario = Some(format!(
+            "title {}\n{}",
+            self.case.harm(),
+            swarm_export::scenario(&run, self.case.failure)
+        ));
+        self.best = Some(run);
+    }
+
+    /// Begins the search for a shorter schedule on the same cluster; none if that could prove nothing.
+    fn prove(&mut self) -> Option<Stage> {
+        let (best, theory) = (self.best.as_ref()?, theory(self.case.protocol.profile().name)?);
+        let world = World::new(&best.setup).ok()?;
+        let steps = best.acts.len();
+        if matches!(self.case.failure, Failure::Guarantee(_))
+            || steps as u64 > PROVABLE
+            || !explore::can_take(&world, &best.acts)
+        {
+            return None;
+        }
+        let duplicates =
+            best.acts.iter().filter(|it| matches!(it, Action::Duplicate(_))).count() as u8;
+        let question = Question {
+            harms: vec![self.case.failure],
+            bounds: Bounds { duplicates, ..Bounds::default() },
+            has_syncs: explore::has_slow_disks(&world),
+            ..Question::default()
+        };
+        let search = Search::new(&world, theory, &question);
+        let situations = LIMITS.situations / if search.is_fast() { 1 } else { SLOWER };
+        self.progress.searched =
+            Some(Searched { scope: question.scope(&world), ..Searched::default() });
+        Some(Stage::Prove(Box::new(search), Limits { depth: steps - 1, situations, ..LIMITS }))
+    }
+
+    fn search(&mut self, mut search: Box<Search>, limits: Limits) -> Stage {
+        let end = search.advance(if search.is_fast() { SLICE } else { SLICE / SLOWER }, &limits);
+        self.progress.searched.iter_mut().for_each(|it| it.note(&search, end.as_ref()));
+        match (end, self.best.take()) {
+            (Some(End::Found(_, acts)), Some(best)) => self.take(ShrunkRun { acts, ..best }),
+            (end, best) => {
+                self.best = best;
+                if end.is_none() {
+                    return Stage::Prove(search, limits);
+                }
+            }
+        }
+        self.finish()
+    }
+
+    fn finish(&mut self) -> Stage {
+        let stored = self.case.stored().and_then(|text| {
+            Some((text, harm_step(&open_scenario(text).ok()?.session, self.case.failure)))
+        });
+        if let Some((text, steps)) = stored
+            .filter(|(_, steps)| self.progress.lengths.last().is_none_or(|found| steps < found))
+        {
+            self.progress.lengths.push(steps);
+            (self.progress.scenario, self.progress.is_stored) =
+                (Some(format!("title {}\n{text}\n", self.case.harm())), true);
+            (self.best, self.progress.searched) = (None, None);
+        }
+        (self.progress.no_return, self.progress.is_done) = (self.no_return(), true);
+        Stage::Done
+    }
+
+    /// Goes back from the end for as long as every order of the messages ends in the harm.
+    fn no_return(&self) -> Option<u64> {
+        let (best, theory) = (self.best.as_ref()?, theory(self.case.protocol.profile().name)?);
+        let mut worlds = vec![World::new(&best.setup).ok()?];
+        for action in &best.acts[..best.acts.len() - 1] {
+            let mut next = worlds.last()?.clone();
+            next.perform(action, false).ok()?;
+            worlds.push(next);
+        }
+        let is_bound =
+            |world: &&World| explore::is_bound_to(world, self.case.failure, &theory, AVOIDING_MAX);
+        worlds.iter().rev().take_while(is_bound).last().map(World::steps)
+    }
+}
+
+/// A search with all rules on, on the usual cluster of three.
+pub struct Census {
+    search: Search,
+    limits: Limits,
+    /// How far it has come; with a length if a theorem broke after all.
+    pub progress: Progress,
+}
+
+/// The bounds that a reader may choose from.
+pub const SIZES: [Bounds; 4] =
+    [size(1, 1, 0, 0), size(2, 1, 0, 0), size(2, 2, 0, 0), size(2, 1, 0, 1)];
+
+const fn size(timeouts: u8, requests: u8, heartbeats: u8, crashes: u8) -> Bounds {
+    Bounds {
+        timeouts: Some(timeouts),
+        requests: Some(requests),
+        heartbeats: Some(heartbeats),
+        crashes: Some(crashes),
+        duplicates: 0,
+    }
+}
+
+impl Census {
+    /// A search for a breach of the protocol's main theorems; none if the protocol cannot be searched.
+    pub fn new(protocol: &'static dyn AnyProtocol, bounds: Bounds) -> Option<Census> {
+        let world = World::new(&explore::usual(protocol)).ok()?;
+        let theory = theory(protocol.profile().name)?;
+        let question = Question {
+            harms: theory.theorems.iter().map(|it| Failure::Invariant(it)).collect(),
+            bounds,
+            ..Question::default()
+        };
+        let search = Search::new(&world, theory, &question);
+        let limits = Limits {
+            situations: LIMITS.situations / if search.is_fast() { 1 } else { SLOWER },
+            ..LIMITS
+        };
+        let searched = Some(Searched { scope: question.scope(&world), ..Searched::default() });
+        Some(Census { search, limits, progress: Progress { searched, ..Progress::NOT_BEGUN } })
+    }
+
+    /// Does a few milliseconds of work.
+    pub fn step(&mut self) -> &Progress {
+        let end = self
+            .search
+            .advance(if self.search.is_fast() { SLICE } else { SLICE / SLOWER }, &self.limits);
+        self.progress.searched.iter_mut().for_each(|it| it.note(&self.search, end.as_ref()));
+        if let Some(End::Found(_, acts)) = &end {
+            self.progress.lengths.push(acts.len() as u64);
+        }
+        self.progress.is_done = end.is_some();
+        &self.progress
+    }
+}

@@ -1,0 +1,143 @@
+//! With all rules on: every situation of a small cluster, counted, and what was not tried.
+
+use super::job::{Report, Search, Searching};
+use super::top;
+use crate::catalog::find_protocol;
+use crate::find::hunt::SIZES;
+use crate::protocol::value::grouped;
+use crate::protocols::theory;
+use crate::web::language::translated;
+use crate::web::widgets::icon::{self, icon};
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct Props {
+    pub name: &'static str,
+}
+
+pub struct AllRules {
+    size: usize,
+    searching: Searching,
+}
+
+pub enum Message {
+    Size(usize),
+    Report(Option<Report>),
+    Stop,
+}
+
+fn start(ctx: &Context<AllRules>, size: usize) -> AllRules {
+    let hear = ctx.link().callback(|report: Option<_>| Message::Report(report.flatten()));
+    AllRules {
+        size,
+        searching: Searching::start(Search::All(ctx.props().name.to_string(), size), hear),
+    }
+}
+
+impl Component for AllRules {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        start(ctx, 1)
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        match message {
+            Message::Size(size) => *self = start(ctx, size),
+            Message::Report(report) => self.searching.hear(report),
+            Message::Stop => self.searching.stop(),
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let (name, searching) = (ctx.props().name, &self.searching);
+        let size = |(place, bounds): (usize, &crate::sim::explore::Bounds)| {
+            html! {
+                <button type="button" class="choice" aria-pressed={(place == self.size).to_string()} onclick={ctx.link().callback(move |_| Message::Size(place))}>
+                    <span>{ bounds.briefly() }</span>
+                </button>
+            }
+        };
+        translated(html! {
+            <main class="find two">
+                { top(find_protocol(name).map(|it| (name, it.title))) }
+                <aside>
+                    <p class="switch on"><b>{ "All rules on" }</b></p>
+                    <h2>{ "How much may happen?" }</h2>
+                    <div class="choices">{ for SIZES.iter().enumerate().map(size) }</div>
+                    <a class="btn" href={format!("#/find/{name}")}>{ "Switch a rule off" }</a>
+                </aside>
+                <section class="result" aria-busy={searching.is_running().to_string()}>{ self.result(ctx) }</section>
+            </main>
+        })
+    }
+}
+
+impl AllRules {
+    fn result(&self, ctx: &Context<Self>) -> Html {
+        let (searching, progress) = (&self.searching, self.searching.progress());
+        let searched = progress.searched.clone().unwrap_or_default();
+        let (count, depth) = (grouped(searched.situations), searched.depth);
+        let (headline, says) = match progress.lengths.last() {
+            Some(steps) => (
+                "A theorem broke.".to_string(),
+                format!(
+                    "That took {steps} steps, and is a fault of ours. quorarium explore writes the schedule."
+                ),
+            ),
+            None if searched.is_exhausted => (
+                format!("All {count} situations, none broken."),
+                format!("The farthest is {depth} steps from the start."),
+            ),
+            None if searching.is_running() => (
+                format!("{count} situations so far."),
+                format!("Every schedule of up to {depth} steps was tried."),
+            ),
+            None => {
+                let why = match () {
+                    _ if searching.broke_down => "The search broke down.",
+                    _ if searched.is_out_of_memory => {
+                        "The search stopped before the memory ran out."
+                    }
+                    _ if progress.is_done => "That is as many as a tab tries.",
+                    _ => "You stopped the search.",
+                };
+                (
+                    "Nothing found so far.".to_string(),
+                    format!(
+                        "{count} situations: every schedule of up to {depth} steps, and not all longer ones. {why}"
+                    ),
+                )
+            }
+        };
+        let theorems = theory(ctx.props().name)
+            .map_or(&[][..], |it| it.theorems)
+            .iter()
+            .filter(|_| progress.lengths.is_empty());
+        let rate =
+            (searched.situations as f64 * 1_000.0 / searching.milliseconds().max(1.0)) as u64;
+        html! {
+            <>
+                <h1>{ headline }</h1>
+                <p class="status" role="status">
+                    <span>{ says }</span>
+                    if searching.is_running() {
+                        <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Stop)}>{ "Stop" }</button>
+                    }
+                </p>
+                <ul class="inv">{ for theorems.map(|it| html! { <li class="i">{ icon(icon::TICK) }{ *it }</li> }) }</ul>
+                <dl class="scope">
+                    <dt>{ "Tried" }</dt><dd>{ format!("{}.", searched.scope) }</dd>
+                    <dt>{ "Not tried" }</dt>
+                    <dd>{ "More nodes, more of each kind of step, reads, snapshots, changes of members, and a crash in the middle of a write. This is no proof that the protocol is safe." }</dd>
+                    <dt>{ "Counted" }</dt>
+                    <dd>{ "Where names make no difference, situations that differ in names alone count as one. Each is known by 64 bits: among two million, one search in ten million overlooks one." }</dd>
+                    <dt>{ "Speed" }</dt><dd class="pace">{ format!("{} situations a second", grouped(rate)) }</dd>
+                    <dt>{ "Checksum" }</dt><dd class="mono checksum">{ format!("{:016x}", searched.checksum) }</dd>
+                </dl>
+            </>
+        }
+    }
+}

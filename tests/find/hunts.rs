@@ -1,0 +1,113 @@
+//! The cases, and the hunts for their harms.
+
+use quorarium::catalog::{self, find_protocol};
+use quorarium::find::hunt::{Hunt, Progress};
+use quorarium::find::road::Road;
+use quorarium::find::{Case, harm};
+use quorarium::protocol::rule::Switch;
+use quorarium::session::open::open_scenario;
+
+fn cases() -> Vec<Case> {
+    catalog::loaded().flat_map(Case::all).collect()
+}
+
+fn hunt(case: &Case) -> Progress {
+    let mut hunt = Hunt::new(case.clone());
+    while !hunt.step().is_done {}
+    hunt.progress
+}
+
+fn case(rule: &str) -> Case {
+    Case::named(find_protocol(rule.split('.').next().unwrap()).unwrap().protocol().unwrap(), rule)
+        .unwrap()
+}
+
+/// The scenario does the harm, and the same steps with the rule on do none.
+fn road(case: &Case, text: &str) -> Road {
+    let (opened, id) = (open_scenario(text).unwrap(), case.rule.id);
+    assert!(
+        opened.problems.is_empty() && case.failure.has_happened(opened.session.world()),
+        "{id}:\n{text}"
+    );
+    let road = Road::new(case, text).unwrap();
+    assert!(road.is_safe_with_rule, "{id}:\n{text}");
+    assert!(!road.because.is_empty(), "{id}");
+    road
+}
+
+#[test]
+fn every_safety_rule_has_a_title_and_a_harm_in_plain_words() {
+    for protocol in catalog::loaded() {
+        for rule in catalog::own_rules(protocol) {
+            let Switch::Safety { breaks, .. } = rule.switch else { continue };
+            let case = Case::named(protocol, rule.id)
+                .unwrap_or_else(|| panic!("{} is not in find/rules.txt", rule.id));
+            assert!(
+                harm(protocol.profile().name, breaks).is_some(),
+                "{breaks} is not in find/harms.txt"
+            );
+            assert_eq!(
+                case.guesses().iter().filter(|it| **it == case.harm()).count(),
+                1,
+                "{}",
+                rule.id
+            );
+        }
+    }
+}
+
+#[test]
+fn stored_schedules_do_their_harm() {
+    let stored = cases().iter().filter_map(|case| Some(road(case, case.stored()?))).count();
+    assert_eq!(stored, include_str!("../../find/stored.txt").matches("\nrule off ").count());
+}
+
+#[test]
+fn an_answered_write_is_gone_after_eleven_steps_and_no_fewer() {
+    let case = case("raft.refuse-log");
+    let progress = hunt(&case);
+    assert!(progress.lengths.is_sorted_by(|one, other| one > other) && progress.lengths.len() > 3);
+    assert_eq!(
+        (progress.lengths.last(), progress.is_shortest(), progress.no_return),
+        (Some(&11), true, Some(9))
+    );
+    let road = road(&case, &progress.scenario.unwrap());
+    assert_eq!((road.parts, road.on.len()), (10, 11));
+    assert!(
+        road.at_parting(true).unwrap().what.contains("refuses") && road.because.contains("x←1")
+    );
+}
+
+/// "No shorter way exists" is not said while the search is under way, nor of a harm that it cannot look for.
+#[test]
+fn the_shortest_is_claimed_only_when_it_is_proved() {
+    let mut hunt = Hunt::new(case("raft.persist-vote"));
+    while !hunt.progress.is_done {
+        let progress = hunt.step();
+        assert!(!progress.is_shortest() || progress.lengths.last() == Some(&8));
+    }
+    assert!(hunt.progress.is_shortest());
+    let case = case("zab.refuse-behind");
+    let progress = self::hunt(&case);
+    assert!(!progress.is_shortest() && !progress.is_stored);
+    road(&case, &progress.scenario.unwrap());
+}
+
+#[test]
+#[ignore = "takes a minute if it is optimised"]
+fn every_harm_is_found_or_stored() {
+    let mut found = 0;
+    for case in cases() {
+        let progress = hunt(&case);
+        let road = road(
+            &case,
+            progress
+                .scenario
+                .as_ref()
+                .unwrap_or_else(|| panic!("{} needs a stored schedule", case.rule.id)),
+        );
+        assert_eq!(Some(&(road.off.len() as u64)), progress.lengths.last(), "{}", case.rule.id);
+        found += usize::from(!progress.is_stored || progress.lengths.len() > 1);
+    }
+    println!("{found} of {} harms were found", cases().len());
+}

@@ -1,0 +1,21 @@
+//! Find a bug: the search breadth first, the hunts for harm, and the adversary.
+//!
+//! What takes long is ignored here, and run by `cargo test --release --test find -- --ignored --nocapture`.
+#![cfg(not(target_arch = "wasm32"))]
+
+mod adversary;
+mod counts;
+mod hunts;
+mod stateright_paxos;
+
+use quorarium::sim::explore::{End, Limits, Search};
+
+/// Searches to the end.
+fn finish(search: &mut Search) -> End {
+    search
+        .advance(
+            usize::MAX,
+            &Limits { depth: usize::MAX, situations: usize::MAX, bytes: usize::MAX },
+        )
+        .unwrap()
+}
