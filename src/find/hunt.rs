@@ -4,6 +4,7 @@ use super::Case;
 use super::road::harm_step;
 use crate::protocol::command::Operation;
 use crate::protocol::erased::AnyProtocol;
+use crate::protocol::theory::Theory;
 use crate::protocols::theory;
 use crate::session::open::open_scenario;
 use crate::session::swarm_export;
@@ -36,6 +37,9 @@ const TURNS: u32 = 50;
 /// Where a search in a tab gives up. A search that copies worlds is slower, and gets a part of it.
 pub const LIMITS: Limits = Limits { depth: usize::MAX, situations: 3_000_000, bytes: 256 << 20 };
 const SLOWER: usize = 60;
+
+/// The most situations of a search within narrow bounds.
+const NARROW_MAX: usize = 400_000;
 
 /// The longest schedule for which a proof is tried.
 const PROVABLE: u64 = 15;
@@ -144,6 +148,8 @@ fn rename_values(actions: &mut [Action]) {
 enum Stage {
     Swarm,
     Shrink(Box<Shrinker>),
+    /// A search within narrow bounds, and the number of the next ones.
+    Narrow(Box<Search>, Limits, usize),
     Prove(Box<Search>, Limits),
     Done,
 }
@@ -181,9 +187,19 @@ impl Hunt {
     pub fn step(&mut self) -> &Progress {
         self.stage = match std::mem::replace(&mut self.stage, Stage::Done) {
             Stage::Swarm if self.hits < ENOUGH && self.events < self.events_max => self.run(),
-            Stage::Swarm => self.prove().unwrap_or_else(|| self.finish()),
+            Stage::Swarm => self.next_search(0),
             Stage::Shrink(shrinker) => self.shrink(shrinker),
-            Stage::Prove(search, limits) => self.search(search, limits),
+            Stage::Narrow(mut search, limits, next) => match self.search(&mut search, &limits) {
+                None => Stage::Narrow(search, limits, next),
+                Some(End::Exhausted | End::Depth) => self.next_search(next),
+                // Wider bounds have more situations still.
+                Some(_) => self.next_search(usize::MAX),
+            },
+            Stage::Prove(mut search, limits) => {
+                let end = self.search(&mut search, &limits);
+                self.progress.searched.iter_mut().for_each(|it| it.note(&search, end.as_ref()));
+                if end.is_none() { Stage::Prove(search, limits) } else { self.finish() }
+            }
             Stage::Done => Stage::Done,
         };
         &self.progress
@@ -260,45 +276,68 @@ impl Hunt {
         self.best = Some(run);
     }
 
-    /// Begins the search for a shorter schedule on the same cluster; none if that could prove nothing.
-    fn prove(&mut self) -> Option<Stage> {
+    /// The search within the narrow bounds of this number; after the last, the one that proves.
+    fn next_search(&mut self, number: usize) -> Stage {
+        self.narrow(number).or_else(|| self.prove()).unwrap_or_else(|| self.finish())
+    }
+
+    /// The cluster of the best schedule and that schedule, if a search could find it.
+    fn searchable(&self) -> Option<(World, &[Action], Theory)> {
         let (best, theory) = (self.best.as_ref()?, theory(self.case.protocol.profile().name)?);
         let world = World::new(&best.setup).ok()?;
-        let steps = best.acts.len();
-        if matches!(self.case.failure, Failure::Guarantee(_))
-            || steps as u64 > PROVABLE
-            || !explore::can_take(&world, &best.acts)
-        {
-            return None;
-        }
-        let duplicates =
-            best.acts.iter().filter(|it| matches!(it, Action::Duplicate(_))).count() as u8;
+        let is_judged_late = matches!(self.case.failure, Failure::Guarantee(_));
+        (!is_judged_late && explore::can_take(&world, &best.acts))
+            .then_some((world, &best.acts, theory))
+    }
+
+    /// Narrow bounds reach deeper than a proof: they widen to those of the best schedule, by timeouts, then requests, then
+    /// heartbeats.
+    fn narrow(&self, number: usize) -> Option<Stage> {
+        let (world, acts, theory) =
+            self.searchable().filter(|(world, ..)| !explore::has_slow_disks(world))?;
+        let all = Bounds::of(&world, acts);
+        let quiet = Bounds { heartbeats: Some(0), ..all };
+        let idle = |most| Bounds { timeouts: Some(most), requests: Some(0), ..quiet };
+        let mut bounds: Vec<Bounds> = (0..=all.timeouts?).map(idle).chain([quiet, all]).collect();
+        bounds.dedup();
         let question = Question {
             harms: vec![self.case.failure],
-            bounds: Bounds { duplicates, ..Bounds::default() },
+            bounds: *bounds.get(number)?,
+            is_coarse: acts.len() as u64 > PROVABLE,
+            ..Question::default()
+        };
+        let search = Box::new(Search::new(&world, theory, &question));
+        let limits = Limits { depth: acts.len() - 1, situations: NARROW_MAX, ..LIMITS };
+        search.is_fast().then(|| Stage::Narrow(search, limits, number + 1))
+    }
+
+    /// Begins the search for a shorter schedule with any number of steps of each kind; none if that could prove nothing.
+    fn prove(&mut self) -> Option<Stage> {
+        let (world, acts, theory) =
+            self.searchable().filter(|(_, acts, _)| acts.len() as u64 <= PROVABLE)?;
+        let question = Question {
+            harms: vec![self.case.failure],
+            bounds: Bounds { duplicates: Bounds::of(&world, acts).duplicates, ..Bounds::default() },
             has_syncs: explore::has_slow_disks(&world),
             ..Question::default()
         };
         let search = Search::new(&world, theory, &question);
         let situations = LIMITS.situations / if search.is_fast() { 1 } else { SLOWER };
+        let limits = Limits { depth: acts.len() - 1, situations, ..LIMITS };
         self.progress.searched =
             Some(Searched { scope: question.scope(&world), ..Searched::default() });
-        Some(Stage::Prove(Box::new(search), Limits { depth: steps - 1, situations, ..LIMITS }))
+        Some(Stage::Prove(Box::new(search), limits))
     }
 
-    fn search(&mut self, mut search: Box<Search>, limits: Limits) -> Stage {
-        let end = search.advance(if search.is_fast() { SLICE } else { SLICE / SLOWER }, &limits);
-        self.progress.searched.iter_mut().for_each(|it| it.note(&search, end.as_ref()));
-        match (end, self.best.take()) {
-            (Some(End::Found(_, acts)), Some(best)) => self.take(ShrunkRun { acts, ..best }),
-            (end, best) => {
-                self.best = best;
-                if end.is_none() {
-                    return Stage::Prove(search, limits);
-                }
-            }
+    /// A slice of a search. What it finds is taken if it is shorter.
+    fn search(&mut self, search: &mut Search, limits: &Limits) -> Option<End> {
+        let end = search.advance(if search.is_fast() { SLICE } else { SLICE / SLOWER }, limits)?;
+        if let End::Found(_, acts) = &end
+            && let Some(best) = self.best.take_if(|best| acts.len() < best.acts.len())
+        {
+            self.take(ShrunkRun { acts: acts.clone(), ..best });
         }
-        self.finish()
+        Some(end)
     }
 
     fn finish(&mut self) -> Stage {

@@ -53,13 +53,15 @@ fn one_by_one() -> Question {
 }
 
 /// With symmetry and without. Why these are not the counts of the trial is said in `benches/README.md`.
+pub const RAFT: [(Most, [usize; 2]); 3] = [
+    ([1, 1, 0, 0], [182, 1_069]),
+    ([1, 1, 1, 0], [3_480, 20_785]),
+    ([2, 1, 0, 0], [99_232, 595_309]),
+];
+
 #[test]
 fn raft_has_these_situations() {
-    for (most, counts) in [
-        ([1, 1, 0, 0], [182, 1_069]),
-        ([1, 1, 1, 0], [3_480, 20_785]),
-        ([2, 1, 0, 0], [99_232, 595_309]),
-    ] {
+    for (most, counts) in RAFT {
         assert_eq!([Question::default(), one_by_one()].map(|it| count("raft 3", most, it)), counts);
     }
 }

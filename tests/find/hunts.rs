@@ -1,7 +1,7 @@
 //! The cases, and the hunts for their harms.
 
 use quorarium::catalog::{self, find_protocol};
-use quorarium::find::hunt::{Hunt, Progress};
+use quorarium::find::hunt::{Hunt, Progress, milestones};
 use quorarium::find::road::Road;
 use quorarium::find::{Case, harm};
 use quorarium::protocol::rule::Switch;
@@ -107,7 +107,16 @@ fn every_harm_is_found_or_stored() {
                 .unwrap_or_else(|| panic!("{} needs a stored schedule", case.rule.id)),
         );
         assert_eq!(Some(&(road.off.len() as u64)), progress.lengths.last(), "{}", case.rule.id);
+        println!("{}: {:?}", case.rule.id, milestones(&progress.lengths));
         found += usize::from(!progress.is_stored || progress.lengths.len() > 1);
     }
     println!("{found} of {} harms were found", cases().len());
+}
+
+/// The swarm tells Figure 8 in more than thirty steps; a search within narrow bounds does better.
+#[test]
+#[ignore = "takes a minute unless it is optimised"]
+fn figure_8_takes_twenty_steps() {
+    let progress = hunt(&case("raft.commit-current-term"));
+    assert_eq!(progress.lengths.last(), Some(&20), "{}", progress.scenario.unwrap());
 }

@@ -4,6 +4,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod adversary;
+mod by_hand;
 mod counts;
 mod hunts;
 mod stateright_paxos;

@@ -106,6 +106,26 @@ fn counted(most: Option<u8>, one: &str, many: &str) -> String {
 }
 
 impl Bounds {
+    /// The narrowest bounds that have room for a schedule.
+    pub fn of(world: &World, actions: &[Action]) -> Bounds {
+        let kind = |action: &Action| match action {
+            Action::Fire(_, timer) => Some(kind_of_timer(world, *timer)),
+            Action::Elect { .. } => Some(Bounded::Timeout),
+            Action::Request { .. } | Action::Propose { .. } => Some(Bounded::Request),
+            Action::Crash(_) => Some(Bounded::Crash),
+            Action::Duplicate(_) => Some(Bounded::Duplicate),
+            _ => None,
+        };
+        let count = |wanted| actions.iter().filter(|it| kind(it) == Some(wanted)).count() as u8;
+        Bounds {
+            timeouts: Some(count(Bounded::Timeout)),
+            heartbeats: Some(count(Bounded::Heartbeat)),
+            requests: Some(count(Bounded::Request)),
+            crashes: Some(count(Bounded::Crash)),
+            duplicates: count(Bounded::Duplicate),
+        }
+    }
+
     /// Each kind in words, and whether it may happen at all.
     fn kinds(&self) -> [(String, bool); 5] {
         let Bounds { timeouts, heartbeats, requests, crashes, duplicates } = *self;
