@@ -170,7 +170,6 @@ impl FleetSession {
         if outcome.is_err() {
             self.stop();
         }
-        self.check_goals();
         outcome
     }
 
@@ -248,6 +247,7 @@ impl FleetSession {
     }
 
     fn watch(&mut self) -> Result<(), Diagnostic> {
+        self.check_goals();
         let outcome = self.watchers.iter().try_for_each(|(verb, condition)| {
             self.require(condition, *verb == CheckVerb::Always, verb.word())
         });
@@ -267,7 +267,8 @@ impl FleetSession {
         }
     }
 
-    /// Sets the goals. They are checked whenever work stops, and the session remembers which of them held once.
+    /// Sets the goals, and the session remembers which of them held once. They are checked after every event, so that it makes
+    /// no difference where a page stops to draw.
     pub fn set_goals(&mut self, conditions: Vec<Condition>) {
         self.goals = conditions.into_iter().map(|it| (it, false)).collect();
         self.fleet.forget_cited();

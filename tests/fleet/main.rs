@@ -11,6 +11,7 @@ use quorarium::render::fleet::{Moment, still};
 use quorarium::scenario::diagnostic::ErrorKind;
 use quorarium::scenario::evaluate::Facts;
 use quorarium::scenario::parse::{parse, parse_statement};
+use quorarium::scenario::statement::Statement;
 use quorarium::session::fleet::FleetSession;
 use quorarium::session::fleet::presets::PRESETS;
 use std::fs;
@@ -127,6 +128,17 @@ fn a_run_that_would_fill_the_memory_is_stopped_and_a_long_one_can_be_saved() {
     assert!(FleetSession::run(text, None).err().unwrap().message.contains("filled its memory"));
     let long = run("cluster multi-raft ranges=1\nset keepalive sleep\nrun 900000s\nrun 900000s");
     assert_eq!(run(&long.to_scenario(long.fleet().now())).fingerprint(), long.fingerprint());
+}
+
+#[test]
+fn a_goal_that_holds_only_in_the_middle_of_a_statement_is_reached() {
+    let mut session = run("cluster multi-raft stores=6 ranges=60 replicas=3\nrun 12s\ncrash s4");
+    let Ok(Statement::Check(_, goal)) = parse_statement("expect leaderless = 1") else { panic!() };
+    session.set_goals(vec![goal]);
+    assert_eq!(session.goals_reached(), [false]);
+    does(&mut session, "run 12s");
+    does(&mut session, "expect leaderless = 0");
+    assert_eq!(session.goals_reached(), [true]);
 }
 
 #[test]

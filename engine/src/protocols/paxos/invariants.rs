@@ -81,11 +81,11 @@ fn agreement(ghost: &Ghost, witness: Seen) -> Verdict {
     for vote in ghost.newly_chosen(witness) {
         let value = &vote.value;
         if let Some(other) = ghost.first_chosen().filter(|other| other.value != *value) {
-            return Err(format!("{value} is chosen, and {} was.", other.value));
+            return Err(format!("{value} is chosen, but {} was chosen before.", other.value));
         }
         if let Some((node, other)) = ghost.known().find(|(_, other)| **other != *value) {
             let name = witness.cluster().name(node);
-            return Err(format!("{value} is chosen, and {name} took {other} to be."));
+            return Err(format!("{value} is chosen, but {name} has learned {other}."));
         }
     }
     let Some(value) = known(witness) else { return Ok(()) };
