@@ -225,6 +225,45 @@ fn explore_says_what_it_has_exhausted_and_what_not() {
 }
 
 #[test]
+fn explore_claims_no_more_than_it_has_tried() {
+    let safety = "--invariant,Election Safety,--timeouts,2,--requests,0,--heartbeats,0";
+    let (voted, unsynced) = ("rule off raft.refuse-voted", "rule off raft.sync-before-reply");
+    for (set_up, options, code, says) in [
+        // One disk of its own neither hides the syncs of the others, nor has any that were not asked for.
+        (
+            format!("3\nset disk C 5ms\n{unsynced}\ncrash C"),
+            "--syncs,--timeouts,1,--requests,0,--heartbeats,0",
+            1,
+            "set disk 1ms",
+        ),
+        (
+            format!("3\nset disk B 5ms\n{unsynced}"),
+            &format!("{safety},--crashes,1"),
+            0,
+            "done at once",
+        ),
+        // A server whose timer is overdue no longer holds to its leader.
+        (format!("3\nset reads lease\ntimers manual\nrun 1s\n{voted}"), safety, 1, "after 6 steps"),
+        (format!("3\n{voted}\npause A\npause B"), safety, 0, "paused stays so"),
+        (
+            "3\nset order fifo\nrule off raft.commit-never-falls".into(),
+            "--timeouts,1,--requests,0,--heartbeats,2",
+            0,
+            "no link loses one",
+        ),
+        ("3".into(), &format!("{safety},--coarse"), 3, "and no other"),
+        ("1".into(), "--heartbeats,0", 3, "at most 150 steps"),
+        // A small budget finds what the search without bounds does not reach.
+        (format!("3\n{voted}"), "--invariant,Election Safety,--states,200", 1, "or fewer"),
+    ] {
+        let path = file("claims.scenario", &format!("cluster raft {set_up}\n"));
+        let words: Vec<&str> = [&*path].into_iter().chain(options.split(',')).collect();
+        let (ended, said, _) = quorarium("explore", &words);
+        assert!(ended == Some(code) && said.contains(says), "{set_up}: {said}");
+    }
+}
+
+#[test]
 fn explore_goes_on_from_the_end_of_a_scenario_and_writes_one_that_replays() {
     let begun = file(
         "begun.scenario",

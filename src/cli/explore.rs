@@ -1,5 +1,6 @@
 //! `quorarium explore`: every schedule from the end of a scenario, breadth first.
 
+use quorarium::protocol::theory::Theory;
 use quorarium::protocol::value::grouped;
 use quorarium::protocols::theory;
 use quorarium::session::open::open_scenario;
@@ -12,6 +13,10 @@ use std::path::PathBuf;
 // The time that a search takes is the machine's own; nothing of it reaches a simulation.
 #[expect(clippy::disallowed_types)]
 use std::time::Instant;
+
+/// The timeouts, requests and heartbeats that are tried first, and the most situations for each.
+const SMALL_BUDGETS: [[u8; 3]; 4] = [[2, 1, 0], [2, 2, 0], [3, 1, 0], [2, 1, 1]];
+const SMALL_MAX: usize = 700_000;
 
 /// The arguments of `explore`.
 #[derive(clap::Args)]
@@ -118,15 +123,15 @@ pub fn run(arguments: &Arguments) -> Result<u8, String> {
         situations: arguments.states,
         bytes: arguments.memory.saturating_mul(1 << 20),
     };
+    if question.is_coarse && !Search::new(world, theory, &question).is_fast() {
+        return Err("--coarse needs whole links, disks that are done at once, timers that are not overdue, and messages that may overtake each other".to_string());
+    }
+    let early = small_budgets(world, theory, &question, &limits);
+    let depth = early.as_ref().map_or(limits.depth, |(_, steps)| steps - 1);
     #[expect(clippy::disallowed_types)]
     let start = Instant::now();
     let mut search = Search::new(world, theory, &question);
-    if question.is_coarse && !search.is_fast() {
-        return Err("--coarse needs whole links, disks that are done at once, and messages that may overtake each other".to_string());
-    }
-    let Some(end) = search.advance(usize::MAX, &limits) else {
-        unreachable!("a search has fewer situations than that")
-    };
+    let end = finish(&mut search, &Limits { depth, ..limits });
     let (situations, seconds) = (search.situations(), start.elapsed().as_secs_f64());
     println!("{}", question.scope(world));
     println!(
@@ -141,14 +146,28 @@ pub fn run(arguments: &Arguments) -> Result<u8, String> {
         },
         search.checksum()
     );
+    let coarse = if question.is_coarse { "coarse " } else { "" };
+    let (end, steps) = match (end, early) {
+        (End::Situations | End::Memory | End::Depth, Some(found)) => found,
+        (end, _) => (end, search.depth() + 1),
+    };
+    let tried = search.depth();
+    let not_finished = |limit: &str| {
+        (
+            3,
+            format!(
+                "nothing found so far: {limit} was reached. Every {coarse}schedule of at most {tried} steps was tried, and not all longer ones"
+            ),
+        )
+    };
     let (code, verdict) = match end {
         End::Found(harm, actions) => {
             let scenario = session.to_scenario() + &swarm_export::way(world, &actions, harm);
-            let kind = if question.is_coarse { "coarse steps" } else { "steps" };
-            println!(
-                "{harm} after {} {kind}; within these bounds no way is shorter",
-                search.depth() + 1
-            );
+            let shorter = match tried + 1 == steps {
+                true => "is shorter".to_string(),
+                false => format!("has {tried} or fewer"),
+            };
+            println!("{harm} after {steps} {coarse}steps; within these bounds no {coarse}way {shorter}");
             match &arguments.out {
                 Some(out) => fs::write(out, scenario)
                     .map(|()| (1, format!("replay it: quorarium run {}", out.display())))
@@ -156,20 +175,61 @@ pub fn run(arguments: &Arguments) -> Result<u8, String> {
                 None => (1, format!("\n{}", scenario.trim_end())),
             }
         }
+        End::Exhausted if question.is_coarse => {
+            (3, "nothing found so far: every coarse schedule within these bounds was tried, and no other".to_string())
+        }
         End::Exhausted => {
             (0, "nothing found: every schedule within these bounds was tried".to_string())
         }
-        End::Depth => (3, not_finished("--depth", &search)),
-        End::Situations => (3, not_finished("--states", &search)),
-        End::Memory => (3, not_finished("--memory", &search)),
+        End::Depth => not_finished("--depth"),
+        End::Situations => not_finished("--states"),
+        End::Memory => not_finished("--memory"),
     };
     println!("{verdict}");
     Ok(code)
 }
 
-fn not_finished(limit: &str, search: &Search) -> String {
-    format!(
-        "nothing found so far: {limit} was reached. Every schedule of at most {} steps was tried, and not all longer ones",
-        search.depth()
-    )
+fn finish(search: &mut Search, limits: &Limits) -> End {
+    search.advance(usize::MAX, limits).unwrap_or(End::Situations)
+}
+
+/// Small budgets in the place of the bounds that were not given: they reach deeper, and prove less. The first harm that is
+/// found with one, and its steps.
+fn small_budgets(
+    world: &World,
+    theory: Theory,
+    question: &Question,
+    limits: &Limits,
+) -> Option<(End, usize)> {
+    let given = question.bounds;
+    let mut tried = vec![given];
+    for [timeouts, requests, heartbeats] in SMALL_BUDGETS {
+        let bounds = Bounds {
+            timeouts: given.timeouts.or(Some(timeouts)),
+            requests: given.requests.or(Some(requests)),
+            heartbeats: given.heartbeats.or(Some(heartbeats)),
+            ..given
+        };
+        if tried.contains(&bounds) {
+            continue;
+        }
+        tried.push(bounds);
+        let mut search = Search::new(world, theory, &Question { bounds, ..question.clone() });
+        let situations = limits.situations.min(SMALL_MAX / if search.is_fast() { 1 } else { 20 });
+        let end = finish(&mut search, &Limits { situations, ..*limits });
+        let outcome = match end {
+            End::Found(..) => "something breaks",
+            End::Exhausted => "nothing found in all of them",
+            _ => "nothing found so far",
+        };
+        println!(
+            "first with {}: {} states, {outcome}",
+            bounds.briefly(),
+            grouped(search.situations() as u64)
+        );
+        if matches!(end, End::Found(..)) {
+            return Some((end, search.depth() + 1));
+        }
+    }
+    None
 }

@@ -4,6 +4,7 @@ use super::Case;
 use super::road::harm_step;
 use crate::protocol::command::Operation;
 use crate::protocol::erased::AnyProtocol;
+use crate::protocol::profile::Workload;
 use crate::protocol::theory::Theory;
 use crate::protocols::theory;
 use crate::session::open::open_scenario;
@@ -379,9 +380,17 @@ pub struct Census {
     pub progress: Progress,
 }
 
-/// The bounds that a reader may choose from.
-pub const SIZES: [Bounds; 4] =
-    [size(1, 1, 0, 0), size(2, 1, 0, 0), size(2, 2, 0, 0), size(2, 1, 0, 1)];
+/// The bounds that a reader may choose from. Proposers need two values to disagree, and no timeout to begin.
+pub fn sizes(protocol: &dyn AnyProtocol) -> [Bounds; 4] {
+    match protocol.profile().workload {
+        Workload::Requests => {
+            [size(1, 1, 0, 0), size(2, 1, 0, 0), size(2, 2, 0, 0), size(2, 1, 0, 1)]
+        }
+        Workload::Proposals(_) => {
+            [size(0, 1, 0, 0), size(0, 2, 0, 0), size(1, 2, 0, 0), size(0, 2, 0, 1)]
+        }
+    }
+}
 
 const fn size(timeouts: u8, requests: u8, heartbeats: u8, crashes: u8) -> Bounds {
     Bounds {

@@ -1,7 +1,7 @@
 //! The pages of "Find a bug".
 
 use quorarium::catalog::find_protocol;
-use quorarium::find::hunt::{Census, SIZES};
+use quorarium::find::hunt::{Census, sizes};
 use quorarium::protocol::value::grouped;
 use thirtyfour::prelude::*;
 
@@ -72,8 +72,8 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         press(page, "A client gets a stale answer").await?;
         page.sees(".status", "A stored schedule").await?;
 
-        let mut census =
-            Census::new(find_protocol("raft").unwrap().protocol().unwrap(), SIZES[1]).unwrap();
+        let raft = find_protocol("raft").unwrap().protocol().unwrap();
+        let mut census = Census::new(raft, sizes(raft)[1]).unwrap();
         while !census.step().is_done {}
         let native = census.progress.searched.unwrap();
         page.open("#/find/raft?rule=none").await?;

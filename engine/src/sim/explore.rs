@@ -16,6 +16,7 @@ mod worlds;
 pub use worlds::is_bound_to;
 
 use super::action::Action;
+use super::local::Local;
 use super::swarm::Failure;
 use super::world::situation::content;
 use super::world::{Setup, World};
@@ -24,7 +25,11 @@ use crate::protocol::command::Operation;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::profile::Workload;
 use crate::protocol::theory::Theory;
+use crate::protocol::time::Micros;
 use table::Seen;
+
+/// The most steps of any schedule: requests are numbered in a byte, after those of a scenario.
+const DEPTH_MAX: usize = 150;
 
 /// The kinds of step that could go on for ever.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -160,10 +165,17 @@ impl Question {
             true => format!("any number of timers, writes and crashes, {}", kinds[4]),
             false => kinds.join(", "),
         };
-        let order = if self.is_coarse { "each with its answer at once" } else { "or never" };
+        let order = match () {
+            _ if self.is_coarse => "each with its answer at once",
+            _ if world.keeps_order() => "and no link loses one or breaks by itself",
+            _ => "or never",
+        };
+        let is_hindered = world.links().cuts().next().is_some()
+            || world.cluster().nodes().any(|node| world.host(node).paused);
+        let faults = if is_hindered { "; what is cut or paused stays so" } else { "" };
         let disks = if self.has_syncs { "syncs end at any time" } else { "disks are done at once" };
         format!(
-            "{} nodes; {kinds}; messages arrive in any order that the network allows, {order}; {disks}",
+            "{} nodes; {kinds}; messages arrive in any order that the network allows, {order}; {disks}{faults}",
             world.cluster().size()
         )
     }
@@ -395,13 +407,13 @@ impl Search {
                 }
                 (self.depth, self.layer_ends) = (self.depth + 1, self.situations());
             }
-            if self.depth >= limits.depth {
+            if self.depth >= limits.depth.min(DEPTH_MAX) {
                 return Some(End::Depth);
             }
             if self.situations() >= limits.situations.min(u32::MAX as usize / 2) {
                 return Some(End::Situations);
             }
-            if self.expanded.is_multiple_of(64) && self.bytes() > limits.bytes {
+            if self.bytes() > limits.bytes {
                 return Some(End::Memory);
             }
             if let Some((harm, step)) = self.model.expand(self.expanded as u32, &mut self.trail) {
@@ -437,22 +449,26 @@ fn prepared(mut world: World, has_syncs: bool) -> (World, Vec<Action>) {
         option: option.to_string(),
         value: value.to_string(),
     };
-    let is_slow = has_slow_disks(&world);
-    let wanted = [
-        (!world.timers_manual()).then_some(Action::TimersManual(true)),
-        (!world.network_manual()).then_some(Action::NetworkManual(true)),
-        world
-            .settings()
-            .is_on(&super::network::CLIENT_NETWORK)
-            .then(|| set("client-network", "off")),
-        (has_syncs != is_slow).then(|| set("disk", if has_syncs { "1ms" } else { "0ms" })),
-    ];
-    let syncs = world.cluster().nodes().filter(|_| !has_syncs).map(Action::Sync);
-    let actions = wanted
-        .into_iter()
-        .flatten()
-        .chain(syncs)
-        .filter(|it| world.perform(it, false).is_ok())
-        .collect();
+    let (mut actions, nodes) = (Vec::new(), world.cluster().nodes().collect::<Vec<_>>());
+    let mut take = |world: &mut World, is_needed: bool, action: Action| {
+        if is_needed && world.perform(&action, false).is_ok() {
+            actions.push(action);
+        }
+    };
+    let sync = Micros(if has_syncs { 1_000 } else { 0 });
+    let is_wrong = |world: &World, node: NodeId| (world.sync_time(node).0 > 0) != has_syncs;
+    for (is_needed, action) in [
+        (!world.timers_manual(), Action::TimersManual(true)),
+        (!world.network_manual(), Action::NetworkManual(true)),
+        (world.settings().is_on(&super::network::CLIENT_NETWORK), set("client-network", "off")),
+        (nodes.iter().any(|node| is_wrong(&world, *node)), set("disk", &sync.to_string())),
+    ] {
+        take(&mut world, is_needed, action);
+    }
+    for node in nodes {
+        let has_its_own = is_wrong(&world, node);
+        take(&mut world, has_its_own, Action::SetLocal(Local::Disk(node, sync)));
+        take(&mut world, !has_syncs, Action::Sync(node));
+    }
     (world, actions)
 }

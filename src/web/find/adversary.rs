@@ -274,7 +274,9 @@ impl Adversary {
                 epoch: view.epoch,
                 badge: None,
             };
-            html! { <li class={classes!((!is_acceptor).then_some("proposer"))}>{ figure(Some(&drawn)) }<p><span class="sr">{ &node.name }</span>{ for view.card.iter().map(|it| html! { <span>{ it }</span> }) }</p><div>{ own }</div></li> }
+            // Keys have to reach a row that scrolls, also when its buttons are disabled.
+            let tabindex = now.chosen().map(|_| "0");
+            html! { <li class={classes!((!is_acceptor).then_some("proposer"))}>{ figure(Some(&drawn)) }<p><span class="sr">{ &node.name }</span>{ for view.card.iter().map(|it| html! { <span>{ it }</span> }) }</p><div {tabindex}>{ own }</div></li> }
         };
         let title = match now.hand {
             Hand::Adversary => "The adversary drops no message. It picks the order.",

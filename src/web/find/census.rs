@@ -3,7 +3,7 @@
 use super::job::{Report, Search, Searching};
 use super::top;
 use crate::catalog::find_protocol;
-use crate::find::hunt::SIZES;
+use crate::find::hunt::sizes;
 use crate::protocol::value::grouped;
 use crate::protocols::theory;
 use crate::web::language::translated;
@@ -60,13 +60,14 @@ impl Component for AllRules {
                 </button>
             }
         };
+        let sizes = find_protocol(name).and_then(|it| it.protocol()).map(sizes);
         translated(html! {
             <main class="find two">
                 { top(find_protocol(name).map(|it| (name, it.title))) }
                 <aside>
                     <p class="switch on"><b>{ "All rules on" }</b></p>
                     <h2>{ "How much may happen?" }</h2>
-                    <div class="choices">{ for SIZES.iter().enumerate().map(size) }</div>
+                    <div class="choices">{ for sizes.iter().flatten().enumerate().map(size) }</div>
                     <a class="btn" href={format!("#/find/{name}")}>{ "Switch a rule off" }</a>
                 </aside>
                 <section class="result" aria-busy={searching.is_running().to_string()}>{ self.result(ctx) }</section>

@@ -2,7 +2,7 @@
 
 use super::fetch;
 use crate::find::Case;
-use crate::find::hunt::{Census, Hunt, Progress, SIZES};
+use crate::find::hunt::{Census, Hunt, Progress, sizes};
 use crate::web::worker::{Hear, Job, Running};
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Date;
@@ -17,7 +17,7 @@ const PAUSE_EVERY: f64 = 10.0;
 pub enum Search {
     /// The harm of a protocol without a rule.
     Without(String, String),
-    /// All situations of a protocol, within the bounds at this place of [`SIZES`].
+    /// All situations of a protocol, within the bounds at this place of [`sizes`].
     All(String, usize),
 }
 
@@ -33,7 +33,8 @@ impl Search {
                 Box::new(move || hunt.step().clone())
             }
             Search::All(protocol, size) => {
-                let mut census = Census::new(fetch(protocol).await.ok()?, *SIZES.get(*size)?)?;
+                let protocol = fetch(protocol).await.ok()?;
+                let mut census = Census::new(protocol, *sizes(protocol).get(*size)?)?;
                 Box::new(move || census.step().clone())
             }
         })

@@ -314,6 +314,11 @@ fn state(searching: &Searching) -> String {
         _ if progress.scenario.is_none() && searching.is_running() => {
             format!("{runs} random runs, nothing yet.")
         }
+        _ if progress.scenario.is_none() && progress.is_done => {
+            format!(
+                "{runs} random runs were tried, as many as a tab tries. That does not make it safe."
+            )
+        }
         _ if progress.scenario.is_none() => format!(
             "{runs} random runs were tried. That does not make it safe. Guess again to search again.{ended}"
         ),

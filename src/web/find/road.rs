@@ -132,6 +132,7 @@ impl Drawing<'_> {
 /// How the run with the rule on ends.
 fn ending(road: &Road) -> String {
     match road.on.len() {
+        _ if !road.is_safe_with_rule => "It breaks here too. That is a fault of ours.".to_string(),
         steps if steps == road.off.len() => "The same steps, and nothing breaks.".to_string(),
         steps => format!("Step {} cannot happen like this, and nothing has broken.", steps + 1),
     }
@@ -153,19 +154,21 @@ pub fn road(
             <li class={classes!("end", class)}><span class="sign">{ icon(sign) }</span><p><small>{ title }</small><b>{ says }</b></p></li>
         }
     };
+    let (class, sign) =
+        if road.is_safe_with_rule { ("safe", icon::TICK) } else { ("harm", icon::CROSS) };
     html! {
         <div class="road">
             <ol class="stops" aria-label="The first steps">{ drawing.stretch(far, false) }</ol>
             <div class="fork">
                 if let Some(from) = no_return {
-                    <p class="fate"><b>{ format!("From step {from} on it cannot be avoided.") }</b><span>{ "Every order of the messages ends there." }</span></p>
+                    <p class="fate"><b>{ format!("From step {from} on it cannot be avoided.") }</b><span>{ "Every order of the messages ends there, if none is lost." }</span></p>
                 }
                 <ol class="stops near" aria-label="The last steps before the rule acts">{ drawing.stretch(near, false) }</ol>
                 <span class="up" /><span class="down" />
                 <ol class="stops off" aria-label="With the rule off">{ drawing.stretch(off, false) }{ end("harm", icon::CROSS, "Rule off", &road.because) }</ol>
                 { drawing.difference() }
                 <ol class="stops on" aria-label="With the rule on">
-                    { drawing.stretch(&road.on[common.len()..], true) }{ end("safe", icon::TICK, "Rule on", &ending(road)) }
+                    { drawing.stretch(&road.on[common.len()..], true) }{ end(class, sign, "Rule on", &ending(road)) }
                 </ol>
             </div>
         </div>

@@ -12,8 +12,8 @@ use crate::sim::world::World;
 use crate::sim::world::situation::content;
 use std::collections::VecDeque;
 
-/// The memory of a small world, roughly.
-const WORLD_BYTES: usize = 6_000;
+/// The memory of a world for each of its nodes, roughly.
+const NODE_BYTES: usize = 4_000;
 
 pub struct Worlds {
     theory: Theory,
@@ -28,22 +28,25 @@ pub struct Worlds {
 fn pending(world: &World) -> impl Iterator<Item = Move> {
     let syncing = world.cluster().nodes().filter(|node| world.host(*node).disk.syncing.is_some());
     world
-        .in_flight()
-        .iter()
+        .foremost()
         .map(|it| Move::Deliver(content(it.from, it.to, &it.body)))
         .chain(syncing.map(Move::Sync))
 }
 
-/// The world after a move; none if that is impossible, or as good as leaving a message under way for ever.
-fn after(world: &World, step: Move, theory: &Theory) -> Option<World> {
+/// The world after a move; none if that is impossible.
+fn after(world: &World, step: Move) -> Option<World> {
     let action = step.action(world).filter(|action| world.check(action).is_ok())?;
     let mut next = world.clone();
     next.perform(&action, false).ok()?;
-    let is_idle = matches!(step, Move::Deliver(_))
-        && !world.keeps_order()
-        && next.in_flight().len() < world.in_flight().len()
-        && next.nodes_digest(theory) == world.nodes_digest(theory);
-    (!is_idle).then_some(next)
+    Some(next)
+}
+
+/// True if a move is as good as leaving a message under way for ever.
+fn is_idle(before: &World, step: Move, after: &World, theory: &Theory) -> bool {
+    matches!(step, Move::Deliver(_))
+        && !before.keeps_order()
+        && after.in_flight().len() < before.in_flight().len()
+        && after.nodes_digest(theory) == before.nodes_digest(theory)
 }
 
 impl Worlds {
@@ -113,7 +116,8 @@ impl Model for Worlds {
     fn expand(&mut self, number: u32, trail: &mut Trail) -> Option<(Failure, u32)> {
         let (world, spent) = self.queue.pop_front()?;
         for (step, spent) in Worlds::moves(self, &world, spent, &self.question.bounds) {
-            let Some(next) = after(&world, step, &self.theory) else { continue };
+            let next = after(&world, step).filter(|it| !is_idle(&world, step, it, &self.theory));
+            let Some(next) = next else { continue };
             let place = self.steps.len() as u32;
             let harm = self.question.harms.iter().find(|harm| harm.is_in(&next)).copied();
             if harm.is_some() || trail.add(self.digest(&next, spent), number, place) {
@@ -132,7 +136,8 @@ impl Model for Worlds {
     }
 
     fn bytes(&self) -> usize {
-        self.queue.len() * WORLD_BYTES + self.steps.capacity() * size_of::<Move>()
+        let nodes = self.queue.front().map_or(0, |(world, _)| world.cluster().size());
+        self.queue.len() * nodes * NODE_BYTES + self.steps.capacity() * size_of::<Move>()
     }
 
     fn renamings(&self) -> usize {
@@ -143,25 +148,29 @@ impl Model for Worlds {
 /// True if every order of the messages that are under way, and of those that they cause, ends in a harm. No timer fires, no
 /// client asks, and nothing crashes. False also if that is not known within so many situations.
 pub fn is_bound_to(world: &World, harm: Failure, theory: &Theory, most: usize) -> bool {
-    let (mut seen, mut stack) = (Seen::default(), vec![(world.clone(), Vec::new())]);
-    for _ in 0..most {
-        let Some((world, mut way)) = stack.pop() else { return true };
-        way.push(world.situation(theory));
-        let all: Vec<World> =
-            pending(&world).filter_map(|step| after(&world, step, theory)).collect();
-        if all.is_empty() {
+    let successors = |world: &World| -> Vec<World> {
+        pending(world).filter_map(|step| after(world, step)).collect()
+    };
+    // Depth first: each situation of the present way, with its successors that are still to be tried.
+    let (mut bound, mut way) = (Seen::default(), vec![(0, vec![world.clone()])]);
+    let mut tried = 0;
+    while let Some((digest, rest)) = way.last_mut() {
+        let Some(next) = rest.pop() else {
+            bound.insert(*digest);
+            way.pop();
+            continue;
+        };
+        let digest = next.situation(theory);
+        if harm.is_in(&next) || bound.get(digest).is_some() {
+            continue;
+        }
+        let all = successors(&next);
+        tried += 1;
+        // Messages that go round for ever avoid it too.
+        if all.is_empty() || way.iter().any(|(it, _)| *it == digest) || tried > most {
             return false;
         }
-        for next in all.into_iter().filter(|next| !harm.is_in(next)) {
-            let digest = next.situation(theory);
-            // Messages that go round for ever avoid it too.
-            if way.contains(&digest) {
-                return false;
-            }
-            if seen.insert(digest) {
-                stack.push((next, way.clone()));
-            }
-        }
+        way.push((digest, all));
     }
-    false
+    true
 }

@@ -4,7 +4,7 @@ use super::World;
 use crate::protocol::digest::Digest;
 use crate::protocol::erased::AnyGhost;
 use crate::protocol::theory::Theory;
-use crate::sim::network::{Body, Endpoint};
+use crate::sim::network::{Body, Endpoint, Packet};
 use std::hash::{Hash, Hasher};
 
 /// The digest of a message without its number.
@@ -29,7 +29,8 @@ impl World {
             (host.process.as_deref().map(theory.process), host.paused, &host.machine)
                 .hash(&mut digest);
             host.disk.feed(&mut digest);
-            host.timers.iter().for_each(|timer| timer.is_some().hash(&mut digest));
+            // A node can tell a timer that runs from one that should have fired.
+            host.timers.iter().for_each(|it| it.map(|it| it.due > self.now()).hash(&mut digest));
             for held in &host.held {
                 (
                     held.after <= host.disk.syncing.as_ref().map_or(held.after, |it| it.write),
@@ -41,14 +42,25 @@ impl World {
         digest.finish()
     }
 
+    /// For each message under way, the number of those that it cannot overtake.
+    fn queued(&self) -> impl Iterator<Item = (&Packet, usize)> {
+        self.in_flight.iter().enumerate().map(|(place, packet)| {
+            let earlier = if self.is_fifo(packet) { &self.in_flight[..place] } else { &[] };
+            let is_ahead = |it: &&Packet| (it.from, it.to) == (packet.from, packet.to);
+            (packet, earlier.iter().filter(is_ahead).count())
+        })
+    }
+
+    /// The messages that may arrive next.
+    pub fn foremost(&self) -> impl Iterator<Item = &Packet> {
+        self.queued().filter(|(_, ahead)| *ahead == 0).map(|(packet, _)| packet)
+    }
+
     /// The digest of the messages under way. Their order counts only where they cannot overtake each other.
     pub fn messages_digest(&self) -> u64 {
-        let digests = self.in_flight.iter().enumerate().map(|(place, packet)| {
-            let earlier = if self.is_fifo(packet) { &self.in_flight[..place] } else { &[] };
-            let ahead =
-                earlier.iter().filter(|it| (it.from, it.to) == (packet.from, packet.to)).count();
-            Digest::of(&(content(packet.from, packet.to, &packet.body), ahead))
-        });
+        let digests = self
+            .queued()
+            .map(|(it, ahead)| Digest::of(&(content(it.from, it.to, &it.body), ahead)));
         digests.fold(0, u64::wrapping_add)
     }
 
@@ -62,9 +74,12 @@ impl World {
         self.options.fifo || self.has_connections()
     }
 
-    /// True if every message can arrive at any time, and every step of a node depends on that node alone.
+    /// True if every message can arrive at any time, no timer is overdue, and every step of a node depends on that node alone.
     pub fn is_plain(&self) -> bool {
-        let is_plain = |host: &super::Host| !host.paused && host.disk.is_synced();
+        let is_plain = |host: &super::Host| {
+            let is_on_time = host.timers.iter().flatten().all(|it| it.due > self.now());
+            !host.paused && host.disk.is_synced() && is_on_time
+        };
         let syncs_at_once = self.cluster().nodes().all(|node| self.sync_time(node).0 == 0);
         let is_free = !self.keeps_order() && self.links.cuts().next().is_none();
         let are_letters = self.in_flight.iter().all(|it| matches!(it.body, Body::Protocol(_)));
