@@ -10,6 +10,7 @@ use crate::render::pen::Pen;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::{Frame, hue};
 use crate::sim::event::EventKind;
+use crate::web::browser::is_low;
 use crate::web::memo::memo;
 use crate::web::svg::Picture;
 use crate::web::widgets::icon::{self, icon};
@@ -181,11 +182,12 @@ pub fn stages(road: &Road, step: u64, open: &Callback<bool>) -> Html {
         narrow @ ..=900 => narrow - 32,
         wide => (wide - 420) / 2,
     };
+    let height = if is_low() { 240 } else { 380 };
     let column = |is_on: bool| {
         let (stops, title) = if is_on { (&road.on, "Rule on") } else { (&road.off, "Rule off") };
         let at = |step: u64| stops.get((step as usize).checked_sub(1)?);
         let picture = |stop: &Stop| {
-            let (scene, frame) = (&stop.scene, Frame { width: width.unsigned_abs(), height: 380 });
+            let (scene, frame) = (&stop.scene, Frame { width: width.unsigned_abs(), height });
             let params =
                 StageParams { frame, clock: scene.now, selected: None, beside: Beside::Logs };
             let shapes = stage::of(scene).picture(
