@@ -25,7 +25,8 @@ const HOST: &str = "<!doctype html><title>Host</title><link rel=icon href=data:,
     const report = () => heard.findLast(it => it.subject === 'SPLICE.reportScoreAndState');
     const show = address => { heard.length = 0; frame.src = address.replace('#', '?' + Math.random() + '#') };
     const yes = () => 'true';
-    window.API = { LMSInitialize: yes, LMSCommit: yes, LMSFinish: yes, LMSGetValue: name => cmi[name] ?? '', LMSSetValue: (name, value) => cmi[name] = value };
+    const finished = [], finish = () => { finished.push({ ...cmi }); return 'true' };
+    window.API = { LMSInitialize: yes, LMSCommit: yes, LMSFinish: finish, LMSGetValue: name => cmi[name] ?? '', LMSSetValue: (name, value) => cmi[name] = value };
 </script>";
 
 fn base() -> String {
@@ -162,6 +163,7 @@ fn a_package_of_scorm_keeps_its_score_and_its_place() {
             .unwrap()
             .contains("<title>Why nodes must agree</title>")
     );
+    assert!(folder.join("quorarium.html").is_file(), "Share links to the offline copy");
     browser.run(async |page| {
         host(page).await?;
         page.evaluate("cmi['cmi.core.lesson_location'] = 4; show('scorm/scorm.html#')").await?;
@@ -189,7 +191,32 @@ fn a_package_of_scorm_keeps_its_score_and_its_place() {
             "the same score",
             "cmi['cmi.core.score.raw'] === '50' && cmi['cmi.core.lesson_status'] === 'incomplete'",
         )
-        .await
+        .await?;
+        // The first visit reported its time before it finished. The pattern is Moodle's CMITimespan.
+        let first = page.evaluate("return finished[0]['cmi.core.session_time']").await?;
+        let time: String = first.convert()?;
+        let pattern = r"/^([0-9]{2,4}):([0-9]{2}):([0-9]{2})(\.[0-9]{1,2})?$/";
+        assert!(page.is_true(&format!("{pattern}.test({time:?})")).await?, "{time}");
+
+        // A visit whose first checkpoint comes from the next lesson leaves the bookmark alone.
+        page.evaluate("cmi['cmi.core.lesson_location'] = 6; show('scorm/scorm.html#')").await?;
+        page.until("the third visit", "finished.length === 2 && frame.contentDocument.querySelector('iframe[src$=\"/6\"]')").await?;
+        enter(page, "iframe[src]").await?;
+        page.evaluate("addEventListener('message', ({ data }) => { if (data.type === 'checkpoint') window.checkpoint = data })").await?;
+        assert!(page.is_true("document.querySelector('#other-lesson').hidden").await?);
+        enter(page, ".story").await?;
+        page.find(By::Css(".turn a:last-child")).await?.click().await?;
+        page.sees(".crumb", "Lesson 2 of").await?;
+        page.evaluate("parent.postMessage({ type: 'checkpoint', lesson: 'quorums', part: 1 }, '*')").await?;
+        page.enter_parent_frame().await?;
+        page.until("the checkpoint", "window.checkpoint?.lesson === 'quorums'").await?;
+        assert!(page.is_true("parent.API.LMSGetValue('cmi.core.lesson_location') == 6").await?);
+        page.until("the notice", "!document.querySelector('#other-lesson').hidden").await?;
+        page.screenshot("scorm-other-lesson").await?;
+        page.find(By::Css("#other-lesson button")).await?.click().await?;
+        page.until("no notice", "document.querySelector('#other-lesson').hidden").await?;
+        enter(page, ".story").await?;
+        page.sees(".ends .count", "Part 6 of").await
     });
 }
 

@@ -4,7 +4,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 
 use crate::archive::{self, Entry};
 use crate::project::{Project, run};
@@ -26,30 +26,38 @@ pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()
         run(project.quorarium().arg("compile").arg(&source).arg("--out").arg(&folder))?;
         files = archive::entries(&folder, "own/")?;
     }
-    let (id, title) = (front_matter(&text, "id")?, escaped(front_matter(&text, "title")?));
+    let front = FrontMatter::read(&text)?;
+    // The offline copy stays in: "Open" leads from the lesson to the full page, where Share links to it.
     files.extend(package::entries(project, "")?);
-    files.retain(|file| file.name != size::OFFLINE && !file.name.starts_with('.'));
+    files.retain(|file| !file.name.starts_with('.'));
+    add_scorm_files(&mut files, &front, is_own);
+    let out = out.unwrap_or_else(|| format!("{}-scorm.zip", front.id).into());
+    fs::write(&out, archive::zip(&files)?)
+        .with_context(|| format!("could not write {}", out.display()))?;
+    println!("{}: {} files; upload it as a SCORM package", out.display(), files.len());
+    Ok(())
+}
+
+/// Adds the page that the course system launches, its script, and the manifest that lists every file.
+fn add_scorm_files(files: &mut Vec<Entry>, front: &FrontMatter, is_own: bool) {
+    let (id, title) = (escaped(&front.id), escaped(&front.title));
     let address = if is_own {
         format!("learn?file=own/{id}.lesson&amp;part=")
     } else {
         format!("learn/{id}/")
     };
     let filled = |template: &str| {
-        template.replace("{{id}}", id).replace("{{address}}", &address).replace("{{title}}", &title)
+        template
+            .replace("{{id}}", &id)
+            .replace("{{address}}", &address)
+            .replace("{{title}}", &title)
     };
     files.push(Entry::new("scorm.html", filled(include_str!("scorm/scorm.html"))));
     files.push(Entry::new("scorm.js", include_str!("scorm/scorm.js")));
-    let listed: String =
-        files.iter().map(|it| format!("      <file href=\"{}\"/>\n", escaped(&it.name))).collect();
-    files.push(Entry::new(
-        "imsmanifest.xml",
-        filled(include_str!("scorm/imsmanifest.xml")).replace("{{files}}\n", &listed),
-    ));
-    let out = out.unwrap_or_else(|| format!("{id}-scorm.zip").into());
-    fs::write(&out, archive::zip(&files)?)
-        .with_context(|| format!("could not write {}", out.display()))?;
-    println!("{}: {} files; upload it as a SCORM package", out.display(), files.len());
-    Ok(())
+    let listed: Vec<String> =
+        files.iter().map(|it| format!("      <file href=\"{}\"/>", escaped(&it.name))).collect();
+    let manifest = include_str!("scorm/imsmanifest.xml").replace("{{files}}", &listed.join("\n"));
+    files.push(Entry::new("imsmanifest.xml", filled(&manifest)));
 }
 
 /// The text of one of our lessons.
@@ -70,12 +78,72 @@ fn ours(project: &Project, id: &str) -> Result<Vec<u8>> {
     Ok(all.swap_remove(place).bytes)
 }
 
-fn front_matter<'t>(text: &'t str, key: &str) -> Result<&'t str> {
-    let value =
-        text.lines().find_map(|line| line.strip_prefix(key)?.trim_start().strip_prefix('='));
-    Ok(value.with_context(|| format!("the lesson has no {key}"))?.trim().trim_matches(['"', '\'']))
+/// The fields of a lesson's front matter that go into the package.
+#[derive(Debug)]
+struct FrontMatter {
+    id: String,
+    title: String,
+}
+
+impl FrontMatter {
+    fn read(lesson: &str) -> Result<FrontMatter> {
+        let mut lines = lesson.trim_start_matches('\u{feff}').lines();
+        ensure!(
+            lines.next() == Some("+++"),
+            "the lesson has no front matter: begin it with a line `+++`"
+        );
+        let front: Vec<&str> = lines.take_while(|line| *line != "+++").collect();
+        let table: toml::Table = toml::from_str(&front.join("\n"))
+            .context("the lesson's front matter is not valid TOML")?;
+        let field = |key: &str| {
+            let value = table.get(key).and_then(toml::Value::as_str).map(str::to_owned);
+            value.with_context(|| format!("the lesson's front matter has no `{key}`"))
+        };
+        Ok(FrontMatter { id: field("id")?, title: field("title")? })
+    }
 }
 
 fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn front_matter_is_read_as_toml() {
+        let lesson =
+            "+++\nid = 'votes' # a comment\ntitle = \"A \\\"split\\\" vote\"\n+++\ntitle = prose\n";
+        for text in [lesson.to_owned(), format!("\u{feff}{}", lesson.replace('\n', "\r\n"))] {
+            let front = FrontMatter::read(&text).unwrap();
+            assert_eq!((&*front.id, &*front.title), ("votes", "A \"split\" vote"));
+        }
+    }
+
+    #[test]
+    fn faulty_front_matter_is_rejected() {
+        let error = |text| FrontMatter::read(text).unwrap_err().to_string();
+        assert!(error("id = 'a'\n").contains("no front matter"));
+        assert!(error("+++\nid = a\n+++\n").contains("not valid TOML"));
+        assert!(error("+++\nid = 'a'\n[terms]\ntitle = 'b'\n+++\n").contains("no `title`"));
+    }
+
+    #[test]
+    fn the_launch_page_and_the_manifest_name_the_lesson() {
+        let front = FrontMatter { id: "votes".into(), title: "\"Q&A\" <1".into() };
+        let mut files = vec![Entry::new("index.html", "")];
+        add_scorm_files(&mut files, &front, false);
+        let text = |name: &str| {
+            let file = files.iter().find(|file| file.name == name).unwrap();
+            String::from_utf8(file.bytes.clone()).unwrap()
+        };
+        let (page, manifest) = (text("scorm.html"), text("imsmanifest.xml"));
+        assert!(page.contains("data-lesson=\"votes\"") && page.contains("#/embed/learn/votes/\""));
+        assert!(manifest.contains("<title>&quot;Q&amp;A&quot; &lt;1</title>"));
+        for name in ["index.html", "scorm.html", "scorm.js"] {
+            assert!(manifest.contains(&format!("<file href=\"{name}\"/>")), "{name}");
+        }
+        assert!(!page.contains("{{") && !manifest.contains("{{"));
+    }
 }

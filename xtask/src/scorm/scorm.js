@@ -42,8 +42,6 @@ const keep = async ({ score, state }) => {
 
 // Packing takes time, and an older report must not overtake a newer one.
 let kept = Promise.resolve();
-// The lesson leads on to others, which are not this exercise.
-let first;
 addEventListener('message', async ({ source, data }) => {
   if (source !== frame.contentWindow) return;
   if (data?.subject === 'SPLICE.getState') {
@@ -51,12 +49,38 @@ addEventListener('message', async ({ source, data }) => {
     source.postMessage({ subject: 'SPLICE.getState.response', message_id: data.message_id, state }, location.origin);
   } else if (data?.subject === 'SPLICE.reportScoreAndState') {
     kept = kept.then(() => keep(data));
-  } else if (data?.type === 'checkpoint') {
-    first ??= data.lesson;
-    if (data.lesson === first) set({ 'core.lesson_location': data.part });
+  } else if (data?.type === 'checkpoint' && data.lesson === frame.dataset.lesson) {
+    set({ 'core.lesson_location': data.part });
   }
 });
 
-addEventListener('pagehide', () => api?.LMSFinish(''));
+const bookmark = () => frame.dataset.src + (Number(get('core.lesson_location')) || 1);
+
+// The lesson links to the next one, which is not scored, so the student is told and offered a way back.
+const notice = document.querySelector('#other-lesson');
+const updateNotice = () => {
+  const shown = frame.contentWindow.location.hash.match(/^#\/embed\/learn\/([^/?]+)/)?.[1];
+  notice.hidden = !shown || shown === frame.dataset.lesson;
+};
+frame.addEventListener('load', () => {
+  frame.contentWindow.addEventListener('hashchange', updateNotice);
+  updateNotice();
+});
+notice.querySelector('button').addEventListener('click', () => {
+  frame.contentWindow.location.hash = new URL(bookmark(), location.href).hash;
+  frame.focus();
+});
+
+// SCORM 1.2 writes a duration as HH:MM:SS, with two to four digits for the hours.
+const timespan = milliseconds => {
+  const seconds = Math.round(milliseconds / 1000);
+  const fields = [Math.min(seconds / 3600, 9999), seconds / 60 % 60, seconds % 60];
+  return fields.map(it => String(Math.floor(it)).padStart(2, '0')).join(':');
+};
+
+addEventListener('pagehide', () => {
+  api?.LMSSetValue('cmi.core.session_time', timespan(performance.now()));
+  api?.LMSFinish('');
+});
 set({ 'core.exit': 'suspend', ...(get('core.lesson_status') === 'not attempted' && { 'core.lesson_status': 'incomplete' }) });
-frame.src = frame.dataset.src + (Number(get('core.lesson_location')) || 1);
+frame.src = bookmark();
