@@ -56,6 +56,8 @@ fn programs(project: &Project, version: &str) -> Result<Entry> {
     let name = format!("quorarium-{version}-{OS}-{ARCH}");
     let example = project.root.join("mdbook-quorarium/examples/book");
     let mut files = archive::entries(&example.join("src"), &format!("{name}/example-book/src/"))?;
+    // A developer may have copied the page into the example. The release has it in the site zip.
+    files.retain(|file| !file.name.contains("/example-book/src/play/"));
     files.push(Entry::new(
         format!("{name}/example-book/book.toml"),
         build::read(&example.join("book.toml"))?,
