@@ -13,6 +13,7 @@ mod digest;
 mod files;
 mod install;
 mod join_scripts;
+mod licenses;
 mod links;
 mod npm;
 mod package;

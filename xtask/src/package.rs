@@ -14,6 +14,7 @@ use crate::archive::{self, Entry};
 use crate::base::{Base, addresses, file_of};
 use crate::build;
 use crate::digest::sha384;
+use crate::licenses;
 use crate::project::Project;
 use crate::tags::tags;
 
@@ -35,6 +36,9 @@ pub fn package(project: &Project, base: Option<&Base>, out: &Path) -> Result<()>
     }
     // Without it, GitHub Pages would look the files through for a site to generate.
     package.write(".nojekyll", b"")?;
+    for license in licenses::entries(project, "")? {
+        package.write(&license.name, &license.bytes)?;
+    }
     package.integrity()?;
     if let Some(base) = base {
         package.place(base)?;

@@ -12,7 +12,7 @@ use size::OFFLINE;
 use crate::archive::{self, Entry};
 use crate::build::{self, Profile};
 use crate::project::{Project, printed, public_url};
-use crate::{npm, package};
+use crate::{licenses, npm, package};
 
 /// The programs, each called like its package.
 const PROGRAMS: [&str; 2] = ["quorarium", "mdbook-quorarium"];
@@ -62,12 +62,7 @@ fn programs(project: &Project, version: &str) -> Result<Entry> {
         format!("{name}/example-book/book.toml"),
         build::read(&example.join("book.toml"))?,
     ));
-    for licence in ["LICENSE-APACHE", "LICENSE-MIT"] {
-        files.push(Entry::new(
-            format!("{name}/{licence}"),
-            build::read(&project.root.join(licence))?,
-        ));
-    }
+    files.extend(licenses::entries(project, &format!("{name}/"))?);
     for program in PROGRAMS {
         let mut cargo = project.cargo();
         cargo.args(["rustc", "--release", "-p", program, "--bin", program]);

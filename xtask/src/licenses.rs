@@ -1,0 +1,35 @@
+//! Our license texts, which go into everything that we distribute.
+
+use anyhow::Result;
+
+use crate::archive::Entry;
+use crate::build;
+use crate::project::Project;
+
+const FILES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
+
+/// The license files, each with a prefix before its name.
+pub fn entries(project: &Project, prefix: &str) -> Result<Vec<Entry>> {
+    let entry = |name: &&str| {
+        Ok(Entry::new(format!("{prefix}{name}"), build::read(&project.root.join(name))?))
+    };
+    FILES.iter().map(entry).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Cargo packs only the files in a crate's own folder. These are copies, because Git on Windows checks out a
+    /// symbolic link as a text file that holds the path.
+    #[test]
+    fn every_published_crate_has_a_copy() {
+        let project = Project::find().unwrap();
+        for license in entries(&project, "").unwrap() {
+            for folder in ["engine", "mdbook-quorarium"] {
+                let copy = build::read(&project.root.join(folder).join(&license.name)).unwrap();
+                assert!(copy == license.bytes, "copy {} into {folder}/", license.name);
+            }
+        }
+    }
+}
