@@ -14,10 +14,12 @@ mod files;
 mod install;
 mod join_scripts;
 mod licenses;
+mod link_crates;
 mod links;
 mod npm;
 mod package;
 mod project;
+mod project_urls;
 mod release;
 mod rule_source;
 mod scorm;
@@ -48,6 +50,7 @@ cargo xtask single-file [--out FILE]        the page as one file that opens with
 cargo xtask npm [--out npm]                 writes the npm package into a folder and prints its size
 cargo xtask release [--out release] [--programs]
                                             all of these as files to give away, with the programs for this machine
+cargo xtask link-crates                     writes the repository and the homepage into the crates' manifests, for publishing
 cargo xtask scorm LESSON [--out FILE]       a lesson, by its id or its Markdown file, as a package of SCORM 1.2
 cargo xtask data [--out FOLDER]             writes the lessons and the sources of rules into a page that trunk built
 cargo xtask test [--only STAGE]...          runs every stage of tests, or the named ones
@@ -102,6 +105,10 @@ fn run(arguments: &[String]) -> Result<()> {
             let options = Options::read(rest, &["--out", "--programs"])?;
             let out = options.out.unwrap_or_else(|| PathBuf::from("release"));
             release::release(&Project::find()?, &out, options.only_programs)
+        }
+        "link-crates" => {
+            Options::read(rest, &[])?;
+            link_crates::link_crates(&Project::find()?)
         }
         "scorm" => {
             let (lesson, rest) =

@@ -9,7 +9,8 @@ use wasm_bindgen_cli_support::Bindgen;
 
 use crate::build::{self, Profile};
 use crate::install;
-use crate::project::{Project, public_url};
+use crate::project::Project;
+use crate::project_urls::ProjectUrls;
 
 /// The binary, and the feature that it needs.
 const BIN: &str = "package";
@@ -68,7 +69,7 @@ pub fn build(project: &Project, folder: &Path) -> Result<()> {
         }
     }
     let has_element = folder.join("embed.js").exists();
-    let manifest = manifest(project, has_element)?;
+    let manifest = manifest(&project.manifest()?, &ProjectUrls::from_environment()?, has_element);
     write("package.json", format!("{manifest:#}\n").as_bytes())?;
     let weights = size::weigh(folder).context("could not weigh the package")?;
     print!("{}", size::table(&weights));
@@ -97,9 +98,8 @@ fn empty(folder: &Path) -> Result<()> {
     fs::create_dir_all(folder).with_context(|| format!("could not make the folder {here}"))
 }
 
-/// The package's manifest; version, description and licence are those of the crate.
-fn manifest(project: &Project, has_element: bool) -> Result<Value> {
-    let known = project.manifest()?;
+/// The package's manifest. Its version, description, license and keywords are those of the crate.
+fn manifest(known: &Value, urls: &ProjectUrls, has_element: bool) -> Value {
     let mut exports = json!({
         ".": {
             "types": "./quorarium.d.ts",
@@ -114,13 +114,12 @@ fn manifest(project: &Project, has_element: bool) -> Result<Value> {
         exports["./embed.js"] = json!({ "types": "./embed.d.ts", "default": "./embed.js" });
     }
     files.sort_unstable();
-    Ok(json!({
+    let mut manifest = json!({
         "name": NAME,
         "version": known["version"],
         "description": known["description"],
         "license": known["license"].as_str().map(|license| format!("({license})")),
-        "homepage": public_url()?.unwrap_or_default(),
-        "keywords": ["consensus", "raft", "paxos", "zab", "simulation"],
+        "keywords": known["keywords"],
         "type": "module",
         "main": "./quorarium.js",
         "types": "./quorarium.d.ts",
@@ -128,5 +127,31 @@ fn manifest(project: &Project, has_element: bool) -> Result<Value> {
         "files": files,
         "sideEffects": ["./node.js", "./embed.js"],
         "engines": { "node": ">=20" },
-    }))
+    });
+    if let Some(homepage) = &urls.homepage {
+        manifest["homepage"] = json!(homepage);
+    }
+    // Trusted publishing rejects a package unless this is the repository whose workflow publishes it.
+    if let Some(repository) = &urls.repository {
+        manifest["repository"] = json!({ "type": "git", "url": format!("git+{repository}.git") });
+    }
+    manifest
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_manifest_has_only_the_urls_that_are_known() {
+        let bare = manifest(&json!({}), &ProjectUrls::default(), true);
+        assert_eq!((bare.get("homepage"), bare.get("repository")), (None, None));
+        let urls = ProjectUrls {
+            repository: Some("https://example.org/source".into()),
+            homepage: Some("https://example.org/page/".into()),
+        };
+        let linked = manifest(&json!({}), &urls, true);
+        assert_eq!(linked["homepage"], "https://example.org/page/");
+        assert_eq!(linked["repository"]["url"], "git+https://example.org/source.git");
+    }
 }
