@@ -4,75 +4,153 @@ on:
     tags: ['v*']
 permissions:
   contents: read
+concurrency: release-${{ github.ref }}
 env:
   RUSTUP_TOOLCHAIN: '1.95'
 defaults:
   run:
     shell: bash
 jobs:
-  build:
-    strategy:
-      matrix:
-        include:
-          # An older Linux, so that its programs run on later ones. It also builds what is the same everywhere.
-          - { os: ubuntu-22.04, flags: '' }
-          - { os: macos-latest, flags: --programs }
-          - { os: windows-latest, flags: --programs }
-    runs-on: ${{ matrix.os }}
+  prepare:
+    runs-on: ubuntu-latest
     permissions:
       contents: read
       pages: read
+    outputs:
+      url: ${{ steps.pages.outputs.url }}
     steps:
-      # Scenarios and lessons are compiled in as they are.
-      - run: git config --global core.autocrlf false
-      - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0
-      - run: rustup toolchain install 1.95 --profile minimal
-      - name: The tag is the version
+      - uses: actions/checkout@v7
+      - name: Check that the tag matches the version
         run: grep -qxF "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
-      - name: The page is where GitHub Pages has it, if it is switched on
+      - name: Look up the GitHub Pages URL, if Pages is enabled
+        id: pages
         run: |
           if url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url); then
-            echo "QUORARIUM_URL=$url" >> "$GITHUB_ENV"
+            echo "url=$url" >> "$GITHUB_OUTPUT"
           fi
         env:
           GH_TOKEN: ${{ github.token }}
+
+  build:
+    needs: prepare
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          # The container's glibc is older than the runner's, so the programs run on more distributions.
+          # This job also builds the files that are the same on every system.
+          - { os: ubuntu-latest, container: 'rust:1.95-bookworm', flags: '' }
+          - { os: macos-latest, container: '', flags: --programs }
+          - { os: windows-latest, container: '', flags: --programs }
+    runs-on: ${{ matrix.os }}
+    container: ${{ matrix.container }}
+    steps:
+      # Scenarios and lessons are compiled in byte for byte, so their line endings must not change.
+      - run: git config --global core.autocrlf false
+      # The release notes need `git log`, and Git rejects a checkout that the container's user does not own.
+      - if: matrix.container != ''
+        run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
+      - run: rustup toolchain install 1.95 --profile minimal
       - run: cargo xtask release ${{ matrix.flags }}
-      - uses: actions/upload-artifact@v4
+        env:
+          QUORARIUM_URL: ${{ needs.prepare.outputs.url }}
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.os }}
           path: release
-  publish:
+          overwrite: true
+
+  # Each job below publishes to one place and skips what is already there, so it is safe to rerun.
+  github:
     needs: build
     runs-on: ubuntu-latest
     permissions:
       contents: write
-    env:
-      HAS_NPM_TOKEN: ${{ secrets.NPM_TOKEN != '' }}
-      HAS_CARGO_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN != '' }}
     steps:
-      - uses: actions/checkout@v4
-      - run: rustup toolchain install 1.95 --profile minimal
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
-          path: target/built
-      - name: One release, with the checksums of all machines
+          path: built
+      - name: Collect the files and checksums of all systems
         run: |
           mkdir release
-          find target/built -type f ! -name SHA256SUMS -exec cp {} release \;
-          cat target/built/*/SHA256SUMS > release/SHA256SUMS
-          (cd release && sha256sum --check SHA256SUMS)
-          gh release create "$GITHUB_REF_NAME" --notes-file release/RELEASE-NOTES.md release/*
+          find built -type f ! -name SHA256SUMS -exec cp {} release \;
+          cat built/*/SHA256SUMS > release/SHA256SUMS
+          cd release
+          sha256sum --check SHA256SUMS
+      - name: Publish the release
+        run: |
+          tag=$GITHUB_REF_NAME
+          case $(gh release view "$tag" --json isDraft --jq .isDraft) in
+            false) echo "$tag is already published." ;;
+            true)
+              # An interrupted upload leaves a draft behind.
+              gh release upload "$tag" --clobber release/*
+              gh release edit "$tag" --draft=false
+              ;;
+            *) gh release create "$tag" --verify-tag --notes-file release/RELEASE-NOTES.md release/* ;;
+          esac
         env:
           GH_TOKEN: ${{ github.token }}
-      - if: env.HAS_NPM_TOKEN == 'true'
+          GH_REPO: ${{ github.repository }}
+
+  npm:
+    if: vars.PUBLISH_NPM == 'true'
+    needs: build
+    runs-on: ubuntu-latest
+    permissions:
+      id-token: write
+    steps:
+      # Trusted publishing needs npm 11.5.1 or later, which comes with Node 24.
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '24'
+          registry-url: https://registry.npmjs.org
+          package-manager-cache: false
+      - uses: actions/download-artifact@v8
+        with:
+          name: ubuntu-latest
+      - name: Publish the package
         run: |
-          npm config set "//$(npm config get registry | cut -d/ -f3)/:_authToken" "$NPM_TOKEN"
-          npm publish ./release/quorarium-*.tgz
+          version=${GITHUB_REF_NAME#v}
+          if [[ $(npm view "quorarium@$version" version) == "$version" ]]; then
+            echo "quorarium $version is already published."
+          elif [[ $version == *-* ]]; then
+            npm publish "./quorarium-$version.tgz" --tag next
+          else
+            npm publish "./quorarium-$version.tgz"
+          fi
+
+  crates:
+    if: vars.PUBLISH_CRATES == 'true'
+    needs: [prepare, build]
+    runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      id-token: write
+    steps:
+      - uses: actions/checkout@v7
+      - run: rustup toolchain install 1.95 --profile minimal
+      - run: cargo xtask link-crates
         env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
-      - if: env.HAS_CARGO_TOKEN == 'true'
-        run: cargo publish -p quorarium-engine -p quorarium -p mdbook-quorarium
+          QUORARIUM_URL: ${{ needs.prepare.outputs.url }}
+      # The token expires after 30 minutes, so the crates are compiled before it is requested.
+      - name: Check that the packaged crates compile
+        run: cargo package --allow-dirty -p quorarium-engine -p quorarium -p mdbook-quorarium
+      - id: auth
+        uses: rust-lang/crates-io-auth-action@v1
+      - name: Publish the crates
+        run: |
+          for crate in quorarium-engine quorarium mdbook-quorarium; do
+            id=$(cargo pkgid -p "$crate")
+            version=${id##*[#@]}
+            if cargo info --registry crates-io "$crate@$version" > /dev/null; then
+              echo "$crate $version is already published."
+            else
+              cargo publish --allow-dirty --no-verify -p "$crate"
+            fi
+          done
         env:
-          CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
+          CARGO_REGISTRY_TOKEN: ${{ steps.auth.outputs.token }}

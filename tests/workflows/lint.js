@@ -2,8 +2,11 @@
 import { createLinter } from 'actionlint';
 import { readFileSync, readdirSync } from 'node:fs';
 
+// The npm build of actionlint is older than GitHub's `vars` context.
+const UNKNOWN_VARS = 'undefined variable "vars"';
+
 // A linter that has read one file may fail on the next.
-const lint = async (text, name) => (await createLinter())(text, name);
+const lint = async (text, name) => (await createLinter())(text, name).filter(it => !it.message.startsWith(UNKNOWN_VARS));
 
 const folder = new URL('../../.github/workflows/', import.meta.url);
 const names = readdirSync(folder);
