@@ -13,6 +13,7 @@ mod digest;
 mod files;
 mod install;
 mod join_scripts;
+mod keep_deployed;
 mod licenses;
 mod link_crates;
 mod links;
@@ -46,6 +47,7 @@ cargo xtask build [--debug]                 builds the page into dist/ and print
 cargo xtask serve [--port 8080] [--debug]   builds, serves on 127.0.0.1, rebuilds on change
 cargo xtask dist [--base /PATH/] [--out FOLDER]
                                             the page for a host, into site/ unless told otherwise
+cargo xtask keep-deployed [--out FOLDER]    adds the hashed files of the live site at QUORARIUM_URL to site/, for open tabs
 cargo xtask single-file [--out FILE]        the page as one file that opens without a network
 cargo xtask npm [--out npm]                 writes the npm package into a folder and prints its size
 cargo xtask release [--out release] [--programs]
@@ -95,6 +97,10 @@ fn run(arguments: &[String]) -> Result<()> {
             let options = Options::read(rest, &["--base", "--out"])?;
             let out = options.out.unwrap_or_else(|| PathBuf::from("site"));
             package::package(&Project::find()?, options.base.as_ref(), &out)
+        }
+        "keep-deployed" => {
+            let options = Options::read(rest, &["--out"])?;
+            keep_deployed::keep_deployed(&options.out.unwrap_or_else(|| PathBuf::from("site")))
         }
         "single-file" => {
             let options = Options::read(rest, &["--out"])?;
