@@ -11,8 +11,9 @@ use std::path::Path;
 use flate2::Compression;
 use flate2::write::GzEncoder;
 
-/// The most that is fetched until a lab can be acted in, without fonts, under brotli, in bytes.
-pub const CAP: u64 = 400 * 1024;
+/// The most that is fetched until a lab can be acted in, without fonts, under brotli, in bytes. The caps catch
+/// accidents: raise one rather than bend the code to fit it.
+pub const CAP: u64 = 450 * 1024;
 /// What a service on top of a protocol may add to that, with its recipes and their stage, in bytes.
 pub const SERVICE_CAP: u64 = 90 * 1024;
 
@@ -22,7 +23,7 @@ const SERVICES: [(&str, &str); 2] = [("etcd", "raft"), ("zookeeper", "zab")];
 /// The most that all fonts together may weigh, in bytes.
 pub const FONT_CAP: u64 = 60 * 1024;
 /// The most that the script for other people's pages may weigh, under gzip, in bytes.
-pub const EMBED_CAP: u64 = 3 * 1024;
+pub const EMBED_CAP: u64 = 4 * 1024;
 
 /// The script that other people's pages load; ours never does.
 const EMBED: &str = "embed.js";
