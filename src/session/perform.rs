@@ -10,7 +10,7 @@ use crate::protocol::membership::{AdminRequest, JoinAs};
 use crate::scenario::command::CommandText;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::phrase::{CheckVerb, Joins, MessageVerb, NODES_MAX, NodeVerb, Selector};
+use crate::scenario::phrase::{CheckVerb, Joins, Link, MessageVerb, NODES_MAX, NodeVerb, Selector};
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::word::{Mode, Switch, Word, unknown};
 use crate::sim::action::Action;
@@ -111,20 +111,7 @@ impl Session {
                 let directions = resolve::directions(self.world().cluster(), links)?;
                 self.cut(directions)
             }
-            Statement::Heal(links) => {
-                let mut directions: Vec<_> = self.world().links().cuts().collect();
-                if !links.is_empty() {
-                    let cluster = self.world().cluster();
-                    for link in links {
-                        let meant = resolve::of_link(cluster, link)?;
-                        if !meant.iter().any(|direction| directions.contains(direction)) {
-                            return Err(Diagnostic::impossible(format!("{link} is not cut")));
-                        }
-                    }
-                    directions = resolve::directions(cluster, links)?;
-                }
-                self.act(Action::Heal(directions))
-            }
+            Statement::Heal(links) => self.heal(links),
             Statement::Partition(groups) => {
                 let directions = resolve::between(self.world().cluster(), groups)?;
                 self.cut(directions)
@@ -355,6 +342,22 @@ impl Session {
             return Err(Diagnostic::impossible("there is no link between these groups to cut"));
         }
         self.act(Action::Cut(directions))
+    }
+
+    /// Heals the listed links, or all links. At least one must be cut, but not each: `heal B-*` is recorded as a list
+    /// of all of B's links, and has to replay.
+    fn heal(&mut self, links: &[Link]) -> Result<(), Diagnostic> {
+        let cuts: Vec<_> = self.world().links().cuts().collect();
+        if links.is_empty() {
+            return self.act(Action::Heal(cuts));
+        }
+        let directions = resolve::directions(self.world().cluster(), links)?;
+        match links {
+            [link] if !directions.iter().any(|it| cuts.contains(it)) => {
+                Err(Diagnostic::impossible(format!("{link} is not cut")))
+            }
+            _ => self.act(Action::Heal(directions)),
+        }
     }
 
     /// A client asks the named node, or the present leader.
