@@ -124,6 +124,8 @@ fn lines_are_named_deleted_brought_back_and_compared() {
     lab.run_task("compare 0 1");
     let found = lab.sharing.branches.compared(&lab.run).unwrap().found.clone().unwrap();
     assert_eq!((found.split, found.differs.unwrap().step), (57, 58));
+    does(&mut lab, &["press branch-0", "press branch-1"]);
+    assert_eq!(lab.run.shown.branch(), "The \"other\" one");
     does(&mut lab, &["do switch \"The \\\"other\\\" one\" at 60"]);
     assert_eq!(lab.run_task("delete 1"), BrowserEffect::Forget);
     assert_eq!((lab.run.step(), names(&lab).len()), (57, 1));

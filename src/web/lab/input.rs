@@ -3,6 +3,8 @@
 use super::run::LabRun;
 use super::state::LabState;
 use crate::render::target::Target;
+use crate::scenario::statement::Statement;
+use crate::scenario::word::Word;
 use crate::sim::history::Record;
 use crate::web::action::UiAction;
 
@@ -60,7 +62,8 @@ fn press(lab: &LabState, target: Target) -> Option<UiAction> {
 
 fn switch(run: &LabRun, place: usize) -> Option<UiAction> {
     let branch = run.shown.branches.get(place)?;
-    Some(UiAction::Statement(format!("switch \"{}\"", branch.name)))
+    let switch = Statement::Switch { name: Word::new(&branch.name), at: None };
+    Some(UiAction::Statement(switch.to_string()))
 }
 
 fn on_message(letter: char, number: u64) -> Option<UiAction> {
