@@ -181,6 +181,11 @@ pub trait Message: Clone + Debug + PartialEq + Eq + Hash + 'static {
     /// What it says, in a word that needs no paper: "vote?", "yes", "x←2". Empty if it only says that its sender is
     /// there.
     fn word(&self) -> String;
+    /// Hashes it for the original form of fingerprints. Only a message that gained a field without wrapping it in
+    /// [`digest::Extension`] needs to override this.
+    fn hash_original(&self, digest: &mut digest::Digest) {
+        self.hash(digest);
+    }
 }
 
 /// A timer, as everything outside the protocol sees it.

@@ -7,7 +7,10 @@ use std::hash::{Hash, Hasher};
 /// It mixes by folded multiplication (as wyhash does). Digests guard replay and compare logs; they are not
 /// cryptographic.
 #[derive(Clone, Debug)]
-pub struct Digest(u64);
+pub struct Digest {
+    state: u64,
+    is_original: bool,
+}
 
 const KEY: u64 = 0x9E37_79B9_7F4A_7C15;
 const MULTIPLIER: u64 = 0xD6E8_FEB8_6659_FD93;
@@ -15,7 +18,17 @@ const MULTIPLIER: u64 = 0xD6E8_FEB8_6659_FD93;
 impl Digest {
     /// A hasher that has seen nothing.
     pub fn new() -> Self {
-        Digest(KEY)
+        Digest { state: KEY, is_original: false }
+    }
+
+    /// A hasher for the original form of fingerprints, which links from release 97bc6ca carry.
+    pub(crate) fn original() -> Self {
+        Digest { state: KEY, is_original: true }
+    }
+
+    /// True if it computes the original form of a fingerprint.
+    pub(crate) fn is_original(&self) -> bool {
+        self.is_original
     }
 
     /// The digest of one value.
@@ -41,7 +54,7 @@ fn fold(a: u64, b: u64) -> u64 {
 
 impl Hasher for Digest {
     fn finish(&self) -> u64 {
-        fold(self.0 ^ KEY, MULTIPLIER)
+        fold(self.state ^ KEY, MULTIPLIER)
     }
     fn write(&mut self, bytes: &[u8]) {
         for chunk in bytes.chunks(8) {
@@ -52,7 +65,7 @@ impl Hasher for Digest {
         self.write_u64(bytes.len() as u64);
     }
     fn write_u64(&mut self, word: u64) {
-        self.0 = fold(self.0 ^ word, MULTIPLIER).wrapping_add(KEY);
+        self.state = fold(self.state ^ word, MULTIPLIER).wrapping_add(KEY);
     }
     fn write_u8(&mut self, word: u8) {
         self.write_u64(u64::from(word));

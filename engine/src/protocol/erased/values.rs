@@ -52,7 +52,7 @@ impl<M: Message> Content for M {
         Message::word(self)
     }
     fn feed(&self, digest: &mut Digest) {
-        self.hash(digest);
+        if digest.is_original() { self.hash_original(digest) } else { self.hash(digest) }
     }
 }
 

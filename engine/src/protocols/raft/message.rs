@@ -6,9 +6,10 @@ use super::log::{Entry, Position};
 use super::snapshot::Piece;
 use crate::protocol::Message;
 use crate::protocol::command::written;
-use crate::protocol::digest::Extension;
+use crate::protocol::digest::{Digest, Extension};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{DisplayList, Inspect};
+use std::hash::Hash;
 
 /// A message between two servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -140,6 +141,20 @@ impl Message for RaftMessage {
         "InstallSnapshotReply",
         "TimeoutNow",
     ];
+
+    /// The original form leaves out `request_term`.
+    fn hash_original(&self, digest: &mut Digest) {
+        let variant = std::mem::discriminant(self);
+        match self {
+            RaftMessage::RequestVoteReply { term, granted, .. } => {
+                (variant, term, granted).hash(digest)
+            }
+            RaftMessage::AppendEntriesReply { term, outcome, round, .. } => {
+                (variant, term, outcome, round).hash(digest);
+            }
+            _ => self.hash(digest),
+        }
+    }
 
     fn kind(&self) -> &'static str {
         match self {

@@ -379,7 +379,16 @@ impl World {
     ///
     /// It is made of the digests of variables, which every step updates, not of the nodes themselves.
     pub fn fingerprint(&self) -> u64 {
-        let mut digest = Digest::new();
+        self.fingerprint_with(Digest::new())
+    }
+
+    /// True if this release or an earlier one gives this state that fingerprint.
+    pub fn has_fingerprint(&self, fingerprint: u64) -> bool {
+        fingerprint == self.fingerprint()
+            || fingerprint == self.fingerprint_with(Digest::original())
+    }
+
+    fn fingerprint_with(&self, mut digest: Digest) -> u64 {
         (
             self.now,
             self.steps,
