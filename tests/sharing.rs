@@ -67,13 +67,29 @@ fn links_lead_to_the_same_moment() {
 }
 
 #[test]
-fn a_fingerprint_that_differs_opens_from_the_start() {
-    let mut lab = lab();
-    let link = Link { step: Some(9), fingerprint: Some(1), ..Link::default() };
-    lab.open_text(&preset("figure-8"), &link, Vec::new());
-    let says = "This link was made by another version. The scenario opens from its start.";
-    assert_eq!((&*lab.sharing.notice, lab.run.step()), (says, 0));
-    assert!(lab.run.shown.last_step > 9, "it is there all the same");
+fn a_link_whose_run_has_changed_opens_at_the_nearest_step_and_says_so() {
+    let opened = |text: &str, query: &str| {
+        let mut lab = lab();
+        let text = ScenarioText::Packed(format!("{SET_UP}{text}"));
+        lab.open_text(&text, &Link::parse(query).0, Vec::new());
+        (lab.run.step(), lab.sharing.notice)
+    };
+    let differs = "The state at this step differs from the one that was shared.";
+    let changed = "The scenario or the simulator has changed since the link was made.";
+    assert_eq!(opened("step 12", "k=9&f=0000000000000001"), (9, format!("{differs} {changed}")));
+    assert_eq!(
+        opened("step 12", "k=20&f=0000000000000001"),
+        (12, "This run has no step 20, so its last step, 12, is shown.".to_string())
+    );
+    assert_eq!(
+        opened("step 12", "k=9&b=gone"),
+        (9, "This run has no branch \"gone\", so \"main\" is shown.".to_string())
+    );
+    // A line that fails explains the difference, so the simulator is not blamed.
+    assert_eq!(
+        opened("heal A-B\nstep 12", "k=9&f=0000000000000001"),
+        (9, format!("{differs} Line 3: A-B is not cut."))
+    );
 }
 
 #[test]

@@ -121,6 +121,7 @@ fn a_link_that_is_broken_or_old_says_so_and_opens_what_it_can() {
         let rest = page.rest(&link).to_string();
         let f = rest.split("&f=").nth(1).expect("a fingerprint").to_string();
         let at = format!("#/lab/{}", lab.name);
+        let shared = page.step().await?;
         let names: Vec<&str> = presets::of(lab.name).map(|preset| preset.name).collect();
         let there = match names.is_empty() {
             true => "It has none.".to_owned(),
@@ -129,9 +130,10 @@ fn a_link_that_is_broken_or_old_says_so_and_opens_what_it_can() {
         let mut links = vec![
             (
                 rest.replace(&f, "0123456789abcdef"),
-                "made by another version. The scenario opens from its start.".to_owned(),
-                0,
+                "differs from the one that was shared".to_owned(),
+                shared,
             ),
+            (rest.replace(&format!("k={shared}"), "k=9999"), "no step 9999".to_owned(), shared),
             (rest.replace("?s=1", "?s=1A"), "damaged or incomplete".to_owned(), 0),
             (format!("{at}?s=2abc&k=4"), "was made by another version.".to_owned(), 0),
             (format!("{at}?scenario=none"), format!("has no scenario \"none\". {there}"), 0),
@@ -139,9 +141,8 @@ fn a_link_that_is_broken_or_old_says_so_and_opens_what_it_can() {
         if let Some(preset) = &lab.preset {
             let it = format!("{at}?scenario={}", preset.name);
             links.extend([
-                (format!("{it}&k=9999"), "There is no step 9999".to_owned(), 0),
                 (format!("{it}&k=3&v=wall"), "is not a way to look at it".to_owned(), 3),
-                (format!("{it}&b=nowhere"), "There is no branch".to_owned(), 0),
+                (format!("{it}&b=nowhere&k=3"), "has no branch".to_owned(), 3),
             ]);
         }
         for (address, says, step) in links {

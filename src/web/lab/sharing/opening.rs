@@ -71,9 +71,6 @@ impl Origin {
     }
 }
 
-/// The end of a notice about a link that leads nowhere.
-const FROM_THE_START: &str = "The scenario opens from its start.";
-
 impl LabState {
     /// The file of a preset; an error if there is no such preset.
     pub fn preset_file(protocol: &str, name: &str) -> Result<String, String> {
@@ -114,7 +111,7 @@ impl LabState {
             }
         };
         let origin = Origin::of(text, &opened.session).filter(|_| !opened.is_truncated);
-        let went = go_to(&mut opened.session, text, link);
+        let missed = go_to(&mut opened.session, text, link, opened.problems.is_empty());
         self.replace(opened.session);
         self.playback.narration = self.run.sentence();
         self.refusal.clear();
@@ -130,10 +127,7 @@ impl LabState {
             2 => problems.push("Another line failed too.".to_string()),
             many => problems.push(format!("{} other lines failed too.", many - 1)),
         }
-        if let Err(problem) = went {
-            problems.insert(0, problem);
-        }
-        self.sharing.notice = problems.join(" ");
+        self.sharing.notice = [missed, problems].concat().join(" ");
         // A file has no address yet: it gets an entry of its own in the browser's history.
         if !matches!(text, ScenarioText::File(..) | ScenarioText::Given(_)) {
             self.moment_is_addressed();
@@ -149,13 +143,19 @@ impl LabState {
     }
 }
 
-/// Goes to the moment of a link. If it is not there, or another one, the history stands at its start.
-fn go_to(session: &mut Session, text: &ScenarioText, link: &Link) -> Result<(), String> {
+/// Goes to the moment of a link, or to the nearest one that the history has, and returns sentences about any
+/// difference. `is_intact` is false if a line of the scenario failed, which then explains a different state.
+fn go_to(session: &mut Session, text: &ScenarioText, link: &Link, is_intact: bool) -> Vec<String> {
+    let mut missed = Vec::new();
     let branches = session.branches();
-    let line = match &link.branch {
-        Some(name) => branches.iter().find(|branch| branch.name == *name),
-        None => branches.iter().find(|branch| branch.is_current),
+    let named = link.branch.as_ref().and_then(|name| branches.iter().find(|it| it.name == *name));
+    let Some(branch) = named.or_else(|| branches.iter().find(|it| it.is_current)) else {
+        return missed;
     };
+    if let (Some(name), None) = (&link.branch, named) {
+        let (name, shown) = (quotable(name), quotable(&branch.name));
+        missed.push(format!("This run has no branch \"{name}\", so \"{shown}\" is shown."));
+    }
     let wanted = match (link.step, text) {
         (None, ScenarioText::Preset(..)) => (0..=session.last_step()).find(|step| {
             session.seek(*step);
@@ -167,33 +167,27 @@ fn go_to(session: &mut Session, text: &ScenarioText, link: &Link) -> Result<(), 
         {
             Some(0)
         }
-        (None, _) => link.branch.as_ref().and(line).map(|line| line.last_step),
+        (None, _) => named.map(|branch| branch.last_step),
         (step, _) => step,
     };
-    let found = match (line, wanted) {
-        (None, _) => Err(format!(
-            "There is no branch \"{}\" here.",
-            quotable(link.branch.as_deref().unwrap_or_default())
-        )),
-        (Some(line), Some(step)) if step > line.last_step => {
-            Err(format!("There is no step {step} here, but {}.", line.last_step))
+    if let Some(step) = wanted {
+        let last = branch.last_step;
+        if step > last {
+            missed
+                .push(format!("This run has no step {step}, so its last step, {last}, is shown."));
         }
-        (Some(line), Some(step)) => {
-            let went = session.perform(&line.switch_near(step));
-            went.map_err(|refusal| refusal.message)
-        }
-        (Some(_), None) => Ok(()),
-    };
-    let is_same = link.fingerprint.is_none_or(|known| known == session.fingerprint());
-    let problem = match found {
-        _ if !is_same => "This link was made by another version.".to_string(),
-        Err(problem) => problem,
-        Ok(()) => return Ok(()),
-    };
-    if let Some(first) = branches.first() {
-        let _ = session.perform(&first.switch_near(0));
+        missed.extend(session.perform(&branch.switch_near(step)).err().map(|error| error.message));
     }
-    Err(format!("{problem} {FROM_THE_START}"))
+    if missed.is_empty() && link.fingerprint.is_some_and(|it| !session.world().has_fingerprint(it))
+    {
+        missed.push("The state at this step differs from the one that was shared.".to_string());
+        if is_intact {
+            missed.push(
+                "The scenario or the simulator has changed since the link was made.".to_string(),
+            );
+        }
+    }
+    missed
 }
 
 fn too_long(text: &ScenarioText) -> String {
