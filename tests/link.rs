@@ -125,12 +125,14 @@ fn an_address_with_thousands_of_mistakes_tells_of_a_few() {
 
 #[test]
 fn what_a_comparison_cannot_show_is_said() {
-    for wrong in ["scenario=pause", "b=main", "f=0123456789abcdef", "v=space-time", "theme=dark"] {
+    for wrong in ["scenario=pause", "b=main", "f=0123456789abcdef", "theme=dark"] {
         let (link, problems) = Link::of_comparison(wrong);
         assert_eq!((link, problems.len()), (Link::default(), 1), "{wrong}");
     }
-    let right = Link { step: Some(7), view: Some(View::Tables), ..Link::default() };
-    assert_eq!(Link::of_comparison("k=7&v=tables"), (right, Vec::new()));
+    for &view in View::ALL {
+        let shared = Link { step: Some(7), view: Some(view), ..Link::default() };
+        assert_eq!(Link::of_comparison(&shared.print()), (shared, Vec::new()));
+    }
 }
 
 #[test]

@@ -78,12 +78,10 @@ impl Link {
     pub fn of_comparison(query: &str) -> (Link, Vec<String>) {
         let (mut link, mut problems) = Link::parse(query);
         let is_named = matches!(link.source, Some(Source::Named(_) | Source::File(_)));
-        let is_drawn = |view: View| matches!(view, View::Stage | View::Tables);
         let foreign = [
             ("scenario", is_named),
             ("b", link.branch.take().is_some()),
             ("f", link.fingerprint.take().is_some()),
-            ("v", link.view.take_if(|view| !is_drawn(*view)).is_some()),
             ("theme", link.is_dark.take().is_some()),
             ("present", std::mem::take(&mut link.is_presented)),
         ];
