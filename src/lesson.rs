@@ -15,6 +15,7 @@ pub mod collection;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod compile;
 pub mod course;
+mod format_1;
 #[cfg(not(target_arch = "wasm32"))]
 mod markdown;
 pub mod player;
@@ -246,7 +247,7 @@ impl std::fmt::Display for DecodeError {
             ),
             DecodeError::OtherVersion(version) => write!(
                 f,
-                "This lesson is compiled for format {version}, and this page reads format {COMPILED}. Compile it again."
+                "This lesson is compiled for format {version}, but this page reads formats 1 and {COMPILED}. Compile it again with the release that the page comes from."
             ),
         }
     }
@@ -262,17 +263,17 @@ impl Lesson {
         bytes
     }
 
-    /// A lesson from such bytes. They may come from anybody: nothing worse than an error comes of them.
+    /// Decodes a lesson that any release has compiled. Untrusted bytes cause nothing worse than an error.
     pub fn from_bytes(bytes: &[u8]) -> Result<Lesson, DecodeError> {
-        let data = match bytes.strip_prefix(MARK) {
-            Some([COMPILED, data @ ..]) => data,
+        let (lesson, rest) = match bytes.strip_prefix(MARK) {
+            Some([COMPILED, data @ ..]) => postcard::take_from_bytes::<Lesson>(data),
+            Some([1, data @ ..]) => postcard::take_from_bytes::<format_1::Lesson>(data)
+                .map(|(lesson, rest)| (lesson.into(), rest)),
             Some([other, ..]) => return Err(DecodeError::OtherVersion(*other)),
             _ => return Err(DecodeError::Foreign),
-        };
-        match postcard::take_from_bytes::<Lesson>(data) {
-            Ok((lesson, [])) if !lesson.parts.is_empty() => Ok(lesson),
-            _ => Err(DecodeError::Foreign),
         }
+        .map_err(|_| DecodeError::Foreign)?;
+        (rest.is_empty() && !lesson.parts.is_empty()).then_some(lesson).ok_or(DecodeError::Foreign)
     }
 
     /// The meaning of a glossary term of it.
