@@ -6,7 +6,9 @@
 
 pub mod ballots;
 pub mod count;
+mod css;
 pub mod etcd;
+mod flatten;
 pub mod fleet;
 pub mod layout;
 pub mod members;

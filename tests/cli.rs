@@ -75,27 +75,28 @@ fn json_is_one_object_a_step_and_a_last_one() {
 }
 
 #[test]
-fn a_still_is_a_picture_with_its_own_style_sheet() {
+fn a_still_is_a_picture_that_needs_no_style_sheet() {
     let (code, svg, complaint) = render(&["scenarios/raft/figure-7.scenario"]);
     assert_eq!((code, &complaint[..]), (Some(0), ""));
     assert!(svg.starts_with("<svg ") && svg.ends_with("</svg>\n"));
     assert_eq!(svg.matches("<svg").count(), 1);
     assert!(svg.contains("Figure 7: six ways in which a log can differ"));
-    // One rule of each part of each style sheet that a still embeds.
-    for rule in ["--paper:", ".t8{", ".node .body{", ".cell.ok", ".bdg rect{", ".axis{"] {
-        assert!(svg.contains(rule), "{rule} is missing");
-    }
-    assert!(!svg.contains("data-theme") && !svg.contains(".panel{"));
+    assert!(svg.contains("class=\"paper\"") && svg.contains(" fill=\"#FFFFFF\""));
+    assert!(!svg.contains("<style"));
 }
 
 #[test]
 fn a_still_has_the_colours_and_the_width_that_were_asked_for() {
     let figure = "scenarios/raft/figure-7.scenario";
     let (_, auto, _) = render(&[figure, "--theme", "auto", "--width", "750"]);
-    assert!(auto.contains("@media screen and (prefers-color-scheme:dark){:root{"));
+    assert!(
+        auto.contains(
+            "@media screen and (prefers-color-scheme:dark){.dark-fill-0E121A{fill:#0E121A}"
+        )
+    );
     assert!(auto.contains(" width=\"750\""));
     let (_, dark, _) = render(&[figure, "--theme", "dark"]);
-    assert!(dark.contains("--stage: #0E121A") && !dark.contains("@media"));
+    assert!(dark.contains(" fill=\"#0E121A\"") && !dark.contains("@media"));
     assert_eq!(render(&[figure, "--width", "20"]).0, Some(2));
 }
 

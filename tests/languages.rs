@@ -26,7 +26,12 @@ const ROOMS: [(&str, &[&str]); 7] = [
 ];
 
 /// What is written for files and other people's pages, and stays English.
-const NEVER_SHOWN: [&str; 11] = [
+const NEVER_SHOWN: &[&str] = &[
+    "css.rs",
+    "css/selector.rs",
+    "css/value.rs",
+    "flatten.rs",
+    "png.rs",
     "tests.rs",
     "test_support.rs",
     "reference.rs",

@@ -31,13 +31,15 @@ const COLUMNS: usize = 100;
 /// The words for step 0.
 const NOTHING_YET: &str = "Nothing has happened yet.";
 
-/// The styles of a still beyond those of the page.
-pub(super) const STYLE: &str = ".paper{fill:var(--stage)}\
+/// The styles of a still beyond those of the page. Its font lists leave out the keywords that only browsers know.
+pub(super) const STYLE: &str = ":root{--font-ui:Inter,Helvetica,Arial,sans-serif;--font-display:var(--font-ui);\
+--font-mono:'JetBrains Mono',Menlo,Consolas,monospace}\
+.paper{fill:var(--stage)}\
 .headline{font:650 28px/1 var(--font-display);letter-spacing:-.02em}\
 .says{font-size:15px}.why{font-size:15px;fill:var(--ink-2)!important}";
 
-/// The picture of the present step: the headline, the cluster, and then the words, with the style sheet that colours
-/// them.
+/// The picture of the present step: the headline, the cluster, and then the words. `style` is a sheet from
+/// [`stylesheet`], which [`svg::styled`] turns into literal colors and fonts.
 pub fn picture(session: &Session, width: u32, style: &str) -> String {
     let across = i32::try_from(width).unwrap_or_default();
     // A letter of the words is 8 pixels wide.

@@ -1,5 +1,7 @@
 //! The style sheet of a still: the parts of the page's that apply to it.
 
+use super::css::{DARK_QUERY, compact};
+
 const TOKENS: &str = include_str!("../../static/tokens.css");
 const SHARED: &str = include_str!("../../static/ui.css");
 const LAB: &str = include_str!("../../static/lab.css");
@@ -23,7 +25,7 @@ pub fn stylesheet(theme: Theme) -> String {
     let dark = match theme {
         Theme::Light => String::new(),
         Theme::Dark => dark,
-        Theme::Auto => format!("@media screen and (prefers-color-scheme:dark){{{dark}}}"),
+        Theme::Auto => format!("{DARK_QUERY}{{{dark}}}"),
     };
     let parts = [
         light,
@@ -40,20 +42,4 @@ fn between<'s>(sheet: &'s str, from: &str, to: &str) -> &'s str {
     let start = sheet.find(from).unwrap_or(sheet.len());
     let length = sheet[start..].find(to).unwrap_or_default();
     &sheet[start..start + length]
-}
-
-/// The same sheet in fewer letters.
-fn compact(sheet: &str) -> String {
-    let mut all = String::with_capacity(sheet.len());
-    for part in sheet.split("*/") {
-        let rules = part.split("/*").next().unwrap_or_default();
-        for word in rules.split_whitespace() {
-            let opens = all.is_empty() || all.ends_with(['{', '}', ';', ',']);
-            if !opens && !word.starts_with(['{', '}']) {
-                all.push(' ');
-            }
-            all.push_str(word);
-        }
-    }
-    all
 }

@@ -1,5 +1,7 @@
 //! Shapes as SVG: the element and the attributes of each, and a whole picture as text.
 
+use super::css::Attributes;
+use super::flatten::flatten;
 use super::{Anchor, Form, Frame, Point, Shape};
 use std::fmt::Write;
 
@@ -81,53 +83,93 @@ fn geometry(shape: &Shape, all: &mut Vec<(&'static str, String)>) {
     }
 }
 
-/// A whole picture as text. Its looks are in the style sheets; it refers to none.
+/// A whole picture as text, for a page whose own style sheets color it.
 pub fn document(shapes: &[Shape], frame: Frame, label: &str) -> String {
-    styled(shapes, frame, label, "")
+    Node::root(shapes, frame, label).document("")
 }
 
-/// The same with a style sheet in it, so that it looks right by itself.
+/// A whole picture that looks the same in a browser, in Inkscape and in librsvg, because the rules of `style` are
+/// written onto its elements as literal values.
+///
+/// The sheet may select by tag, class, ancestor, `:is()` and `:not()`, and may use custom properties.
 pub fn styled(shapes: &[Shape], frame: Frame, label: &str, style: &str) -> String {
-    let Frame { width, height } = frame;
-    let mut text = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" \
-         viewBox=\"0 0 {width} {height}\" role=\"group\" aria-label=\""
-    );
-    escape(label, &mut text);
-    text.push_str("\">\n");
-    if !style.is_empty() {
-        text.push_str("<style>");
-        escape(style, &mut text);
-        text.push_str("</style>\n");
-    }
-    for shape in shapes {
-        element(shape, &mut text);
-        text.push('\n');
-    }
-    text.push_str("</svg>\n");
-    text
+    let mut root = Node::root(shapes, frame, label);
+    let dark_colors = flatten(&mut root, style);
+    root.document(&dark_colors)
 }
 
-fn element(shape: &Shape, text: &mut String) {
-    let tag = tag(&shape.form);
-    let _ = write!(text, "<{tag}");
-    for (name, value) in attributes(shape) {
-        let _ = write!(text, " {name}=\"");
-        escape(&value, text);
-        text.push('"');
+/// An SVG element.
+#[derive(Clone)]
+pub(super) struct Node<'s> {
+    pub tag: &'static str,
+    pub attributes: Attributes,
+    text: &'s str,
+    pub children: Vec<Node<'s>>,
+}
+
+impl<'s> Node<'s> {
+    fn root(shapes: &'s [Shape], Frame { width, height }: Frame, label: &str) -> Node<'s> {
+        let attributes = vec![
+            ("xmlns", "http://www.w3.org/2000/svg".to_string()),
+            ("width", width.to_string()),
+            ("height", height.to_string()),
+            ("viewBox", format!("0 0 {width} {height}")),
+            ("role", "group".to_string()),
+            ("aria-label", label.to_string()),
+        ];
+        Node { tag: "svg", attributes, text: "", children: shapes.iter().map(Node::of).collect() }
     }
-    match &shape.form {
-        Form::Group { parts } => {
-            text.push('>');
-            parts.iter().for_each(|part| element(part, text));
-        }
-        Form::Text { text: words, .. } => {
-            text.push('>');
-            escape(words, text);
-        }
-        _ => return text.push_str("/>"),
+
+    fn of(shape: &'s Shape) -> Node<'s> {
+        let (text, children) = match &shape.form {
+            Form::Text { text, .. } => (text.as_str(), Vec::new()),
+            Form::Group { parts } => ("", parts.iter().map(Node::of).collect()),
+            _ => ("", Vec::new()),
+        };
+        Node { tag: tag(&shape.form), attributes: attributes(shape), text, children }
     }
-    let _ = write!(text, "</{tag}>");
+
+    /// The value of an attribute.
+    pub fn get(&self, name: &str) -> Option<&str> {
+        self.attributes.iter().find(|(known, _)| *known == name).map(|(_, value)| value.as_str())
+    }
+
+    /// Writes this node as the root of a file, with one child on each line.
+    fn document(&self, style: &str) -> String {
+        let mut text = String::new();
+        self.write_opening(&mut text);
+        text.push_str(">\n");
+        if !style.is_empty() {
+            text.push_str("<style>");
+            escape(style, &mut text);
+            text.push_str("</style>\n");
+        }
+        for child in &self.children {
+            child.write(&mut text);
+            text.push('\n');
+        }
+        text + "</svg>\n"
+    }
+
+    fn write_opening(&self, text: &mut String) {
+        let _ = write!(text, "<{}", self.tag);
+        for (name, value) in &self.attributes {
+            let _ = write!(text, " {name}=\"");
+            escape(value, text);
+            text.push('"');
+        }
+    }
+
+    fn write(&self, text: &mut String) {
+        self.write_opening(text);
+        if !matches!(self.tag, "g" | "text") {
+            return text.push_str("/>");
+        }
+        text.push('>');
+        escape(self.text, text);
+        self.children.iter().for_each(|child| child.write(text));
+        let _ = write!(text, "</{}>", self.tag);
+    }
 }
 
 fn escape(words: &str, text: &mut String) {
