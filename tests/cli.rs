@@ -101,6 +101,16 @@ fn a_still_has_the_colours_and_the_width_that_were_asked_for() {
 }
 
 #[test]
+fn a_diagram_too_long_for_mermaid_is_printed_with_a_warning() {
+    let long = file("long-diagram.scenario", "cluster raft 5\nrun 10s\n");
+    let (code, diagram, warning) = render(&[&long, "--format", "mermaid"]);
+    assert!(code == Some(0) && diagram.len() > 50_000);
+    let from =
+        warning.split_once("Use --from ").and_then(|it| it.1.split_once(',')).expect(&warning).0;
+    assert_eq!(render(&[&long, "--format", "mermaid", "--from", from]).2, "");
+}
+
+#[test]
 fn a_sequence_diagram_has_a_first_step_and_other_forms_have_none() {
     let figure = "scenarios/raft/figure-8.scenario";
     let mermaid = ["--format", "mermaid", "--at", "9"];

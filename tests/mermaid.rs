@@ -173,3 +173,23 @@ fn the_grammar_refuses_what_mermaid_would_misread() {
         assert_eq!(read(wrong), None, "{wrong}");
     }
 }
+
+#[test]
+fn nodes_named_like_keywords_get_an_alias() {
+    let diagram = mermaid::sequence(&session("cluster raft destroy details accTitle accDescr"), 1);
+    for name in ["destroy", "details", "accTitle", "accDescr"] {
+        assert!(diagram.contains(&format!("participant {name}_ as {name}\n")), "{diagram}");
+    }
+}
+
+#[test]
+fn a_diagram_too_long_for_mermaid_gets_a_warning_with_the_earliest_step_that_fits() {
+    let session = session("cluster raft 5\nrun 10s");
+    let length = |from| mermaid::sequence(&session, from).encode_utf16().count();
+    let warning =
+        |from| mermaid::size_warning(&session, &mermaid::sequence(&session, from), "from=");
+    let too_long = warning(1).unwrap();
+    let from: u64 = too_long.split(['=', ',']).nth(2).unwrap().parse().expect(&too_long);
+    assert!(length(from) <= 50_000 && length(from - 1) > 50_000, "{too_long}");
+    assert_eq!(warning(from), None);
+}

@@ -35,13 +35,17 @@ struct Fence {
 }
 
 impl Reader<'_> {
-    /// The chapter with its blocks in place, or all that is wrong with them. The path is that of the chapter in the book.
-    pub fn read(self, text: &str, path: &Path) -> Result<String, Vec<Problem>> {
-        let (mut read, mut problems) = (String::with_capacity(text.len()), Vec::new());
+    /// The chapter with its blocks in place and any warnings about them, or all errors. The path is that of the
+    /// chapter in the book.
+    pub fn read(self, text: &str, path: &Path) -> Result<(String, Vec<Problem>), Vec<Problem>> {
+        let mut read = String::with_capacity(text.len());
+        let (mut problems, mut warnings) = (Vec::new(), Vec::new());
         let (mut done, mut is_live) = (0, false);
         for fence in fences(text) {
             match self.written(&fence, path) {
-                Ok(lines) => {
+                Ok((lines, warning)) => {
+                    warnings
+                        .extend(warning.map(|it| problem(text, &fence, &format!("warning: {it}"))));
                     let start = text[..fence.range.start].rfind('\n').map_or(0, |at| at + 1);
                     let margin = margin(&text[start..fence.range.start]);
                     read.push_str(&text[done..fence.range.start]);
@@ -59,23 +63,24 @@ impl Reader<'_> {
         if let Some(page) = self.config.page.as_ref().filter(|_| is_live) {
             read.push_str(&format!("\n\n{}\n", element::script(&page.seen_from(path))));
         }
-        if problems.is_empty() { Ok(read) } else { Err(problems) }
+        if problems.is_empty() { Ok((read, warnings)) } else { Err(problems) }
     }
 
-    fn written(self, fence: &Fence, path: &Path) -> Result<Vec<String>, String> {
+    /// The lines that replace a fence, and a warning about them.
+    fn written(self, fence: &Fence, path: &Path) -> Result<(Vec<String>, Option<String>), String> {
         let block = Block::read(&fence.info, &fence.body, &self.config.defaults)?;
         let moment = moment::open(&block)?;
         let page = self.config.page.as_ref();
         if !self.is_html {
             // A relative page is part of the book in HTML, and of no other.
             let page = page.filter(|page| page.is_absolute()).map(|page| page.seen_from(path));
-            return Ok(element::markdown(&moment, page.as_deref()));
+            return Ok((element::markdown(&moment, page.as_deref()), moment.warning));
         }
         let page = page.ok_or(
             "book.toml does not say where the page of Quorarium is: under [preprocessor.quorarium], \
              write page = \"https://…/\"",
         )?;
-        Ok(vec![element::html(&moment, &block, &page.seen_from(path))])
+        Ok((vec![element::html(&moment, &block, &page.seen_from(path))], moment.warning))
     }
 }
 

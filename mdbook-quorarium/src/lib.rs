@@ -44,7 +44,12 @@ impl Preprocessor for Quorarium {
         book.for_each_chapter_mut(|chapter| {
             let path = chapter.path.clone().unwrap_or_default();
             match reader.read(&chapter.content, &path) {
-                Ok(text) => chapter.content = text,
+                Ok((text, warnings)) => {
+                    for warning in warnings.iter().flat_map(|it| placed(context, chapter, it)) {
+                        eprintln!("{warning}");
+                    }
+                    chapter.content = text;
+                }
                 Err(wrong) => {
                     problems.extend(wrong.iter().flat_map(|it| placed(context, chapter, it)));
                 }

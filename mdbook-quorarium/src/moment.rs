@@ -31,6 +31,8 @@ pub struct Moment {
     pub address: String,
     /// What stands where the live cluster does not.
     pub twin: Twin,
+    /// A problem that does not stop the build.
+    pub warning: Option<String>,
 }
 
 /// A still of the step.
@@ -101,12 +103,18 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
     let protocol = session.protocol();
     // A packed text does not say which protocol's laboratory opens it.
     let named = if named.starts_with('?') { format!("{protocol}{named}") } else { named };
+    let twin = twin(&session, &block.settings, from);
+    let warning = match &twin {
+        Twin::Diagram(diagram) => mermaid::size_warning(&session, diagram, "from="),
+        _ => None,
+    };
     Ok(Moment {
         attribute: ("scenario", named),
         step: Some(step),
         title: still::heading(&session).to_string(),
         address: format!("#/lab/{protocol}?{query}"),
-        twin: twin(&session, &block.settings, from),
+        twin,
+        warning,
     })
 }
 
@@ -137,5 +145,6 @@ fn lesson(name: &str) -> Result<Moment, String> {
         title: entry.title.to_string(),
         address: format!("#/learn/{name}"),
         twin: Twin::Nothing,
+        warning: None,
     })
 }

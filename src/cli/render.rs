@@ -91,7 +91,13 @@ fn still(arguments: &Arguments, name: &str) -> Result<String, (u8, String)> {
         Format::Svg => {
             still::picture(&session, arguments.width, &stylesheet(arguments.theme.into()))
         }
-        Format::Mermaid => mermaid::sequence(&session, from),
+        Format::Mermaid => {
+            let diagram = mermaid::sequence(&session, from);
+            if let Some(warning) = mermaid::size_warning(&session, &diagram, "--from ") {
+                eprintln!("{name}: warning: {warning}");
+            }
+            diagram
+        }
         Format::Text => still::text(&session),
     })
 }

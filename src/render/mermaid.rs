@@ -9,34 +9,9 @@ use crate::session::space_time::{Delivery, LaneEvent, MessagePath, SpaceTime};
 use crate::sim::event::EventKind;
 use std::fmt::Write;
 
-/// Words of Mermaid's own that a node's name could be; such a node gets another name.
-const RESERVED: &[&str] = &[
-    "activate",
-    "actor",
-    "alt",
-    "and",
-    "as",
-    "autonumber",
-    "box",
-    "break",
-    "create",
-    "critical",
-    "else",
-    "end",
-    "left",
-    "link",
-    "links",
-    "loop",
-    "note",
-    "off",
-    "opt",
-    "option",
-    "over",
-    "par",
-    "rect",
-    "right",
-    "title",
-];
+/// The keywords of Mermaid's sequence diagrams, in lower case. A node with one of these names gets an alias.
+const RESERVED: &str = "accdescr acctitle activate actor alt and as autonumber box break create critical deactivate \
+    destroy details else end left link links loop note off opt option over par participant properties rect right title";
 
 /// The steps from this one to the present: an arrow a message, a note where a node took another role, where a command
 /// was committed, and where a person intervened. Messages in flight at present come last.
@@ -133,7 +108,7 @@ fn note(event: &LaneEvent) -> Option<&str> {
 
 /// The name by which a diagram knows a node or a client.
 fn known_as(name: &str) -> String {
-    let is_reserved = RESERVED.contains(&&*name.to_ascii_lowercase());
+    let is_reserved = RESERVED.split(' ').any(|keyword| keyword.eq_ignore_ascii_case(name));
     if is_reserved { format!("{name}_") } else { name.to_string() }
 }
 
@@ -159,4 +134,32 @@ const RECENT: u64 = 30;
 /// The last steps up to the present one, as a fenced block of Markdown.
 pub fn block(session: &Session) -> String {
     format!("```mermaid\n{}```\n", sequence(session, session.position().saturating_sub(RECENT) + 1))
+}
+
+/// Mermaid's default `maxTextSize`, in UTF-16 code units. It refuses to draw a longer diagram.
+const TEXT_MAX: usize = 50_000;
+
+/// A warning if a diagram of this session is too long for Mermaid. It names the earliest first step that fits, after
+/// `option`, which is how the user sets that step.
+pub fn size_warning(session: &Session, diagram: &str, option: &str) -> Option<String> {
+    let length = |diagram: &str| diagram.encode_utf16().count();
+    let (actual, to) = (length(diagram), session.position());
+    if actual <= TEXT_MAX {
+        return None;
+    }
+    // The search grows from the last step, so that it never writes a diagram much longer than the limit.
+    let fits = |steps: u64| steps <= to && length(&sequence(session, to + 1 - steps)) <= TEXT_MAX;
+    let (mut steps, mut stride) = (1, 1);
+    while fits(steps + stride) {
+        (steps, stride) = (steps + stride, stride * 2);
+    }
+    while stride > 1 {
+        stride /= 2;
+        steps += if fits(steps + stride) { stride } else { 0 };
+    }
+    Some(format!(
+        "this diagram has {actual} characters, and Mermaid draws at most {TEXT_MAX} by default. \
+         Use {option}{}, or raise Mermaid's maxTextSize.",
+        to + 1 - steps
+    ))
 }
