@@ -7,6 +7,7 @@ mod grade;
 mod languages;
 mod lessons;
 mod measure;
+mod png;
 mod render;
 mod swarm;
 
@@ -123,11 +124,11 @@ fn first_picture() -> u8 {
 }
 
 /// Prints what was made, or the complaint; returns the exit code.
-fn print(made: Result<String, (u8, String)>) -> u8 {
+fn print(made: Result<impl AsRef<[u8]>, (u8, String)>) -> u8 {
     match made {
-        Ok(text) => {
+        Ok(output) => {
             // A reader that has seen enough closes the pipe: that is no failure.
-            let _ = io::stdout().write_all(text.as_bytes());
+            let _ = io::stdout().write_all(output.as_ref());
             0
         }
         Err((code, complaint)) => {

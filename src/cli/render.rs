@@ -8,7 +8,7 @@ use quorarium::render::{mermaid, still};
 use quorarium::session::fleet::FleetSession;
 use quorarium::session::runner;
 use std::fs;
-
+use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
@@ -18,24 +18,28 @@ pub struct Arguments {
     /// The step that is shown, of the branch on which the scenario ends; without it, the end.
     #[arg(long, value_name = "STEP")]
     at: Option<u64>,
-    /// A picture, a sequence diagram of the steps up to this one in Mermaid's words, or plain text.
+    /// A picture as SVG or PNG, a Mermaid sequence diagram of the steps up to this one, or plain text.
     #[arg(long, value_enum, default_value_t = Format::Svg)]
     format: Format,
     /// The first step of a sequence diagram.
     #[arg(long, value_name = "STEP")]
     from: Option<u64>,
-    /// The colours of a picture; `auto` are those that its surroundings ask for.
+    /// The colors of a picture. With `auto`, an SVG follows the page that shows it, and a PNG is light.
     #[arg(long, value_enum, default_value_t = Colours::Light)]
     theme: Colours,
     /// The width of a picture, in pixels.
     #[arg(long, value_name = "PIXELS", default_value_t = still::WIDTH,
         value_parser = clap::value_parser!(u32).range(still::WIDTHS))]
     width: u32,
+    /// Multiplies the resolution of a PNG without changing its layout. Use 2 or more for slides and print.
+    #[arg(long, value_name = "FACTOR", value_parser = clap::value_parser!(u8).range(1..=4))]
+    scale: Option<u8>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Format {
     Svg,
+    Png,
     Mermaid,
     Text,
 }
@@ -60,9 +64,19 @@ impl From<Colours> for Theme {
 /// Prints the still. A scenario that fails gets no picture, and the exit code that `run` gives it.
 pub fn run(arguments: &Arguments) -> u8 {
     let name = arguments.file.display().to_string();
-    super::print(still(arguments, &name))
+    match (arguments.format, arguments.scale) {
+        (Format::Png, _) if io::stdout().is_terminal() => super::bad_input(
+            "a PNG cannot be printed to a terminal: add `> picture.png` to save it".to_string(),
+        ),
+        (Format::Png, scale) => super::print(still(arguments, &name).and_then(|svg| {
+            super::png::encode(&svg, scale.unwrap_or(1)).map_err(|error| (2, error))
+        })),
+        (_, Some(_)) => super::bad_input("--scale applies only to --format png".to_string()),
+        (_, None) => super::print(still(arguments, &name)),
+    }
 }
 
+/// The still as text. For a PNG, this is the SVG to rasterize.
 fn still(arguments: &Arguments, name: &str) -> Result<String, (u8, String)> {
     let text =
         fs::read_to_string(&arguments.file).map_err(|error| (2, format!("{name}: {error}")))?;
@@ -88,7 +102,7 @@ fn still(arguments: &Arguments, name: &str) -> Result<String, (u8, String)> {
         (from, _) => from.unwrap_or(1),
     };
     Ok(match arguments.format {
-        Format::Svg => {
+        Format::Svg | Format::Png => {
             still::picture(&session, arguments.width, &stylesheet(arguments.theme.into()))
         }
         Format::Mermaid => {
@@ -105,13 +119,13 @@ fn still(arguments: &Arguments, name: &str) -> Result<String, (u8, String)> {
 fn of_fleet(arguments: &Arguments, session: &FleetSession) -> Result<String, (u8, String)> {
     let moment = Moment::new(session, session.fleet().now());
     match (arguments.format, arguments.at.or(arguments.from)) {
-        (Format::Svg, None) => {
+        (Format::Svg | Format::Png, None) => {
             Ok(fleet::still::picture(&moment, arguments.width, &stylesheet(arguments.theme.into())))
         }
         (Format::Text, None) => Ok(fleet::still::text(&moment)),
         _ => {
             let hint = "for steps and diagrams, render what `quorarium range FILE r1` prints";
-            Err((2, format!("a fleet is drawn at its end, as svg or text: {hint}")))
+            Err((2, format!("a fleet is drawn at its end, as svg, png or text: {hint}")))
         }
     }
 }
