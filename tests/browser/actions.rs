@@ -49,7 +49,8 @@ impl Page {
         self.evaluate(&format!("return {DRAWN}.then(() => {value})")).await
     }
 
-    /// Does an action by pressing a button for it, put into the lab for the moment.
+    /// Sends an action to the lab directly, to set a test up. It does not show that any control works: use
+    /// [`Page::press`] for that.
     pub async fn act(&self, action: &str) -> WebDriverResult<()> {
         let script = "const [deed] = arguments;
             const button = document.createElement('button');
@@ -149,7 +150,7 @@ impl Page {
             field.value = arguments[0];
             field.dispatchEvent(new InputEvent('input', { bubbles: true }))";
         self.execute(script, vec![json!(text)]).await?;
-        self.find(By::Css(".editor .btn")).await?.click().await?;
+        self.press(".editor .btn").await?;
         self.settle().await
     }
 

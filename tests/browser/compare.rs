@@ -84,9 +84,9 @@ impl Page {
     async fn run_script(&self, text: &str) -> WebDriverResult<()> {
         let script = "const field = document.querySelector('.script-text textarea');
             field.value = arguments[0];
-            field.dispatchEvent(new Event('input', { bubbles: true }));
-            document.querySelector('.script-text button[type=submit]').click()";
+            field.dispatchEvent(new Event('input', { bubbles: true }))";
         self.execute(script, vec![json!(text)]).await?;
+        self.press(".script-text button[type=submit]").await?;
         self.settle().await
     }
 }

@@ -119,8 +119,7 @@ impl Page {
         let (x, y) = self.middle(&format!(".stage [data-key='{key}']{part}")).await?;
         self.pointer().move_to(x, y).click().perform().await?;
         let button = format!(".target [data-do=\"{action}\"]");
-        self.until("a panel", &format!("document.querySelector('{button}')")).await?;
-        self.find(By::Css(button)).await?.click().await
+        self.press(&button).await
     }
 
     /// Opens the panel of a target with Enter, and goes to a button in it.

@@ -8,14 +8,6 @@ use thirtyfour::prelude::*;
 use crate::harness::Browser;
 use crate::page::Page;
 
-async fn press(page: &Page, words: &str) -> WebDriverResult<()> {
-    let button = format!(
-        "[...document.querySelectorAll('main :is(a, button)')].find(it => it.textContent.includes({words:?}))"
-    );
-    page.until(words, &button).await?;
-    page.evaluate(&format!("{button}.click()")).await.map(drop)
-}
-
 async fn fits(page: &Page, name: &str) -> WebDriverResult<()> {
     for (width, height) in [(390, 844), (1440, 900)] {
         page.viewport(width, height).await?;
@@ -41,10 +33,10 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         page.open("#/find/raft?rule=raft.no-such").await?;
         page.sees("[role=alert]", "Raft has no safety rule").await?;
         fits(page, "find-rules").await?;
-        press(page, "Vote only for up-to-date logs").await?;
+        page.press_button("Vote only for up-to-date logs").await?;
         page.sees("h2", "What can happen without it?").await?;
         assert_eq!(page.count(".result").await?, 0);
-        press(page, "Two leaders in one term").await?;
+        page.press_button("Two leaders in one term").await?;
         page.sees(".fate", "From step 9 on it cannot be avoided.").await?;
         for (place, says) in [
             ("h1", "An answered write is gone."),
@@ -55,21 +47,21 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
             page.sees(place, says).await?;
         }
         fits(page, "find-road").await?;
-        press(page, "Side by side").await?;
+        page.press_button("Side by side").await?;
         page.sees(".stages .off", "grants its vote").await?;
         page.keys(".").await?;
         page.sees(".stages .off", "becomes leader").await?;
         fits(page, "find-stages").await?;
-        press(page, "Open in the lab").await?;
+        page.press_button("Open in the lab").await?;
         page.sees(".inv", "Leader Completeness broke in step 11").await?;
         page.evaluate("history.back()").await?;
         page.sees(".fate", "From step 9").await?;
 
         page.open("#/find/raft?rule=raft.lease-outlives-restart").await?;
-        press(page, "A client gets a stale answer").await?;
-        press(page, "Stop").await?;
+        page.press_button("A client gets a stale answer").await?;
+        page.press_button("Stop").await?;
         page.sees("h1", "Nothing found so far.").await?;
-        press(page, "A client gets a stale answer").await?;
+        page.press_button("A client gets a stale answer").await?;
         page.sees(".status", "A stored schedule").await?;
 
         let raft = find_protocol("raft").unwrap().protocol().unwrap();
@@ -83,14 +75,14 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         fits(page, "find-all-on").await?;
 
         page.open("#/find/adversary").await?;
-        press(page, "Fast").await?;
+        page.press_button("Fast").await?;
         page.until("ten ballots", "parseInt(document.querySelector('h1').textContent) >= 10")
             .await?;
-        press(page, "coffee, in").await?;
+        page.press_button("coffee, in").await?;
         page.sees("h1", "Chosen: coffee").await?;
-        press(page, "hold on").await?;
+        page.press_button("hold on").await?;
         page.sees("h1", "nothing is decided").await?;
-        press(page, "Let go").await?;
+        page.press_button("Let go").await?;
         page.sees("figcaption", "1,000 of 1,000 tries").await?;
         page.sees("h1", "Chosen").await?;
         fits(page, "find-adversary").await

@@ -13,7 +13,7 @@ const YELLOW: &str = "[...document.querySelectorAll('canvas')].filter(it =>
     new Uint32Array(it.getContext('2d').getImageData(0, 0, it.width, it.height).data.buffer).includes(0xff8ae5ff)).length";
 
 async fn press(page: &Page, selector: &str) -> WebDriverResult<()> {
-    page.find(By::Css(selector)).await?.click().await?;
+    page.press(selector).await?;
     page.settle().await
 }
 

@@ -9,25 +9,15 @@ use crate::lab_table::{LEADER, Lab, in_every_lab, in_labs};
 use crate::page::Page;
 
 impl Page {
-    async fn press(&self, name: &'static str) -> WebDriverResult<()> {
-        let buttons = self.query(By::Css("button")).with_attribute("aria-label", name);
-        buttons.first().await?.click().await
-    }
-
     /// Sends the request that the sheet suggests, which closes the sheet.
     async fn request(&self) -> WebDriverResult<()> {
         self.act("sheet request").await?;
-        self.query(By::Css(".sheet.request [type=submit]")).first().await?.click().await?;
+        self.press(".sheet.request [type=submit]").await?;
         self.until("the sheet is closed", "!document.querySelector('.sheet')").await
     }
 
-    async fn press_node(&self, key: &str) -> WebDriverResult<()> {
-        let (x, y) = self.middle(&format!(".stage [data-key={key}] .body")).await?;
-        self.pointer().move_to(x, y).click().perform().await
-    }
-
     async fn toggle_play(&self) -> WebDriverResult<()> {
-        self.find(By::Css("button.play")).await?.click().await
+        self.press("button.play").await
     }
 
     async fn choose(&self, selector: &str, text: &str) -> WebDriverResult<()> {
@@ -66,20 +56,20 @@ fn back_and_forward_reach_the_same_states() {
         let start = page.step().await?;
         let mut seen = vec![page.fingerprint().await?];
         for _ in 0..4 {
-            page.press("Step forward (.)").await?;
+            page.press_button("Step forward (.)").await?;
             seen.push(page.fingerprint().await?);
         }
         assert_eq!(page.step().await?, start + 4, "{}", lab.name);
-        page.press("Step back (,)").await?;
+        page.press_button("Step back (,)").await?;
         assert_eq!(page.fingerprint().await?, seen[3], "{}", lab.name);
-        page.press("To the start (Home)").await?;
+        page.press_button("To the start (Home)").await?;
         assert_eq!(page.step().await?, 0);
         for _ in 0..start {
-            page.press("Step forward (.)").await?;
+            page.press_button("Step forward (.)").await?;
         }
         for (step, state) in seen.iter().enumerate() {
             assert_eq!(page.fingerprint().await?, *state, "{}, step {step}", lab.name);
-            page.press("Step forward (.)").await?;
+            page.press_button("Step forward (.)").await?;
         }
         Ok(())
     });
@@ -118,8 +108,8 @@ fn a_crashed_leader_is_followed_by_another() {
         page.play_until("a leader", LEADER).await?;
         let leader = page.find(By::Css(".stage .node.leader")).await?;
         let key = leader.attr("data-key").await?.unwrap_or_default();
-        page.press_node(&key).await?;
-        page.query(By::Css(".target .act")).first().await?.click().await?;
+        page.press(&format!(".stage [data-key={key}] .body")).await?;
+        page.press(".target .act").await?;
         let crashed = format!("document.querySelector('.node.down[data-key={key}]')");
         page.until("the node is down", &crashed).await?;
         page.play_until("another leader", LEADER).await?;

@@ -5,6 +5,7 @@
 #![allow(clippy::disallowed_types)]
 
 mod actions;
+mod controls;
 mod driver;
 mod harness;
 mod page;

@@ -13,21 +13,17 @@ use crate::lab_table::{LABS, Lab, in_every_lab, in_labs};
 use crate::page::Page;
 
 impl Page {
-    async fn click(&self, selector: &str) -> WebDriverResult<()> {
-        self.query(By::Css(selector)).first().await?.click().await
-    }
-
     async fn text_of(&self, selector: &str) -> WebDriverResult<String> {
         self.query(By::Css(selector)).first().await?.text().await
     }
 
     /// Opens the sheet and reads the link.
     async fn link(&self) -> WebDriverResult<String> {
-        self.click("[data-do='sheet share']").await?;
+        self.press("[data-do='sheet share']").await?;
         self.until("a link", "document.querySelector('.sheet .linkrow input')?.value").await?;
         let field = self.find(By::Css(".sheet .linkrow input")).await?;
         let link = field.prop("value").await?.unwrap_or_default();
-        self.click("[data-do=close]").await?;
+        self.press("[data-do=close]").await?;
         Ok(link)
     }
 
@@ -43,7 +39,7 @@ impl Page {
     /// Gives a file to the page as if the reader had chosen it.
     async fn open_file(&self, name: &str, text: &str) -> WebDriverResult<()> {
         if self.find(By::Css(".sheet.share")).await.is_err() {
-            self.click("[data-do='sheet share']").await?;
+            self.press("[data-do='sheet share']").await?;
         }
         let path = folder().join(name);
         fs::write(&path, text)?;
@@ -53,7 +49,7 @@ impl Page {
 
     /// Opens the sheet with the file, and returns the page's own text of the whole history.
     async fn whole(&self) -> WebDriverResult<String> {
-        self.click("[data-do='sheet share']").await?;
+        self.press("[data-do='sheet share']").await?;
         // The file is caught on its way, since a browser without a window may not download.
         self.evaluate(
             "window.saved = null;
@@ -61,12 +57,12 @@ impl Page {
             HTMLAnchorElement.prototype.click = function () { window.savedAs = this.download };",
         )
         .await?;
-        self.click("[data-do='task save']").await?;
+        self.press("[data-do='task save']").await?;
         self.until("the saved file", "window.saved").await?;
         let saved = self.evaluate("return [window.savedAs, window.saved]").await?;
         let [name, text]: [String; 2] = saved.convert()?;
         assert!(name.ends_with(".scenario"), "{name}");
-        self.click("[data-do=close]").await?;
+        self.press("[data-do=close]").await?;
         Ok(text)
     }
 }
@@ -86,7 +82,7 @@ fn a_link_leads_a_fresh_browser_to_the_same_moment() {
         here.run(async |page| {
             lab.open(page).await?;
             page.keys("....,,").await?;
-            page.click(".acts-now [data-do^='do crash']").await?;
+            page.press(".acts-now [data-do^='do crash']").await?;
             // The language comes first.
             page.settle().await?;
             page.keys("..v").await?;
@@ -153,7 +149,7 @@ fn a_link_that_is_broken_or_old_says_so_and_opens_what_it_can() {
             page.query(By::Css(".stage .node")).first().await?;
         }
         page.screenshot("link-notice").await?;
-        page.click(".notice button").await?;
+        page.press(".notice button").await?;
         page.until("no notice", "!document.querySelector('.notice')").await
     });
 }
@@ -165,11 +161,11 @@ fn presets_open_and_the_browser_goes_back_over_no_single_step() {
         lab.open(page).await?;
         page.keys("......").await?;
         let before = (page.fingerprint().await?, page.step().await?);
-        page.click("[data-do='sheet presets']").await?;
+        page.press("[data-do='sheet presets']").await?;
         let address = format!("location.hash.includes('k={}')", before.1);
         page.until("an address", &address).await?;
         page.screenshot("presets").await?;
-        page.click(&format!(".presets a[href$='{}']", preset.name)).await?;
+        page.press(&format!(".presets a[href$='{}']", preset.name)).await?;
         page.until("the preset", &preset.is_open()).await?;
         assert_eq!(page.step().await?, 0);
         let remark = page.text_of(".remark").await?;
@@ -223,7 +219,7 @@ fn files_are_saved_and_opened() {
             let notice = page.notice().await?;
             assert!(notice.contains(says), "{notice}");
             assert_eq!(page.fingerprint().await?, seen, "nothing is lost");
-            page.click(".notice button").await?;
+            page.press(".notice button").await?;
         }
         Ok(())
     });
@@ -277,9 +273,9 @@ fn branches_are_named_deleted_brought_back_and_compared() {
         page.act(&format!("do crash {}", page.names().await?[1])).await?;
         page.until("two lines", "document.querySelector('.top .branch')").await?;
         let there = (page.step().await?, page.fingerprint().await?);
-        page.click("[data-do='sheet branches']").await?;
+        page.press("[data-do='sheet branches']").await?;
         page.query(By::Css(".sheet .lines li")).first().await?;
-        page.click("[data-do='task renaming 1']").await?;
+        page.press("[data-do='task renaming 1']").await?;
         let field = page.query(By::Css(".lines input")).first().await?;
         field.clear().await?;
         field.send_keys("The \"other\" one" + Key::Enter).await?;
@@ -288,29 +284,29 @@ fn branches_are_named_deleted_brought_back_and_compared() {
             "document.querySelectorAll('.lines b')[1]?.textContent === 'The \"other\" one'",
         )
         .await?;
-        page.click(".lines li:first-child .go").await?;
+        page.press(".lines li:first-child .go").await?;
         let on = "document.querySelector('.lines .on b').textContent";
         page.until("the first line", &format!("{on} === 'main'")).await?;
         assert_eq!(page.step().await?, there.0);
-        page.click(".sheet form.two button").await?;
+        page.press(".sheet form.two button").await?;
         page.until("a comparison", "document.querySelector('.sides')").await?;
         page.screenshot(&format!("branches-{}", lab.name)).await?;
-        page.click(".sides div:last-child button").await?;
+        page.press(".sides div:last-child button").await?;
         page.until(
             "its line",
             "document.querySelector('.top .branch span').textContent.includes('other')",
         )
         .await?;
         assert_eq!((page.step().await?, page.fingerprint().await?), there);
-        page.click("[data-do='task delete 1']").await?;
+        page.press("[data-do='task delete 1']").await?;
         page.until("one line", "document.querySelectorAll('.lines li').length === 1").await?;
         assert_eq!(page.step().await?, there.0 - 1);
-        page.click("[data-do='task undo']").await?;
+        page.press("[data-do='task undo']").await?;
         page.until("both lines", "document.querySelectorAll('.lines li').length === 2").await?;
         assert_eq!((page.step().await?, page.fingerprint().await?), there);
-        page.click(".sheet form.one:last-of-type button, .sheet > .body > form.one button").await?;
+        page.press(".sheet form.one:last-of-type button, .sheet > .body > form.one button").await?;
         page.until("a new line", "document.querySelectorAll('.lines li').length === 3").await?;
-        page.click(".lines li:first-child .go").await?;
+        page.press(".lines li:first-child .go").await?;
         page.until("the first line", &format!("{on} === 'main'")).await?;
         assert_eq!(page.step().await?, there.0);
         Ok(())
@@ -331,14 +327,14 @@ fn labs_accidents_and_events_are_found() {
         page.until("events", "document.querySelector('.found button')").await?;
         let step = page.text_of(".found .no").await?;
         page.screenshot("search").await?;
-        page.click(".found button").await?;
+        page.press(".found button").await?;
         let is_there = format!("document.querySelector('.steps b').textContent === 'Step {step}'");
         page.until("the step", &is_there).await?;
         assert!(page.told().await?.contains(&words.join(" ")));
         if let Some(preset) = &lab.preset {
             field.clear().await?;
             field.send_keys(preset.title).await?;
-            page.click(&format!(".sheet .presets a[href*='scenario={}']", preset.name)).await?;
+            page.press(&format!(".sheet .presets a[href*='scenario={}']", preset.name)).await?;
             page.until("the preset", &preset.is_open()).await?;
         }
         Ok(())
@@ -356,7 +352,7 @@ fn a_comparison_of_lines_is_accessible_light_and_dark_wide_and_narrow() {
             page.act(action).await?;
         }
         page.act("sheet branches").await?;
-        page.click(".sheet form.two button").await?;
+        page.press(".sheet form.two button").await?;
         page.until("a comparison", "document.querySelector('.sides')").await?;
         for (scheme, width, height) in
             [("light", 1440, 900), ("dark", 1440, 900), ("light", 390, 844)]

@@ -1,0 +1,100 @@
+//! Uses controls as a person does: with real pointer and key events, and only if they can be seen and reached.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::json;
+use thirtyfour::prelude::*;
+
+use crate::actions::{PATIENCE, PAUSE};
+use crate::page::Page;
+
+/// Finds the first control with a selector and a label, and scrolls to it. Returns the control if a person could press
+/// its middle, and otherwise the reason why not.
+const REACH: &str = "const [selector, label] = arguments;
+    const names = it => [it.getAttribute('aria-label') ?? '', it.textContent.trim()];
+    const control = [...document.querySelectorAll(selector)].find(it => names(it).some(name => name.includes(label)));
+    if (!control) return 'it does not exist';
+    if (control.disabled) return 'it is disabled';
+    if (control.checkVisibility?.({ opacityProperty: true, visibilityProperty: true }) === false) return 'it is invisible';
+    // A script can scroll a box that hides its overflow, but a person cannot.
+    const locked = [];
+    for (let box = control.parentElement; box; box = box.parentElement) {
+        const { overflowX, overflowY } = getComputedStyle(box);
+        if (overflowX === 'hidden') locked.push([box, 'scrollLeft', box.scrollLeft]);
+        if (overflowY === 'hidden') locked.push([box, 'scrollTop', box.scrollTop]);
+    }
+    control.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' });
+    for (const [box, axis, offset] of locked) box[axis] = offset;
+    const { x, y, width, height } = control.getClientRects()[0] ?? {};
+    if (!width && !height) return 'it has no size';
+    const hit = document.elementFromPoint(x + width / 2, y + height / 2);
+    if (!hit) return 'it is outside the window';
+    const whole = control.closest('[data-key]') ?? control;
+    return whole.contains(hit) ? control : `it is covered by <${hit.tagName} class='${hit.getAttribute('class')}'>`;";
+
+impl Page {
+    /// Waits until a control is visible and not covered, and returns it.
+    async fn reach_control(&self, selector: &str, label: &str) -> WebDriverResult<WebElement> {
+        let mut obstacle = String::new();
+        for _ in 0..PATIENCE.as_millis() / PAUSE.as_millis() {
+            let found = self.execute(REACH, vec![json!(selector), json!(label)]).await?;
+            match found.json().as_str() {
+                Some(reason) => obstacle = reason.to_owned(),
+                None => return found.element(),
+            }
+            tokio::time::sleep(PAUSE).await;
+        }
+        self.screenshot("out-of-reach").await?;
+        panic!("cannot press {selector} {label:?}: {obstacle}")
+    }
+
+    /// Clicks the first control that has this selector and whose text or accessible name contains `label`.
+    pub async fn press_labeled(&self, selector: &str, label: &str) -> WebDriverResult<()> {
+        let control = self.reach_control(selector, label).await?;
+        self.pointer().move_to_element_center(&control).click().perform().await
+    }
+
+    /// Clicks the first control that has this selector.
+    pub async fn press(&self, selector: &str) -> WebDriverResult<()> {
+        self.press_labeled(selector, "").await
+    }
+
+    /// Clicks a button or a link by its label.
+    pub async fn press_button(&self, label: &str) -> WebDriverResult<()> {
+        self.press_labeled("button, a", label).await
+    }
+
+    /// Clicks a node on the stage by its place.
+    pub async fn press_node(&self, place: usize) -> WebDriverResult<()> {
+        self.press(&format!(".stage [data-key=node-{place}] .body")).await
+    }
+
+    /// Makes the browser save its downloads into a new, empty folder.
+    pub async fn downloads(&self, name: &str) -> WebDriverResult<Downloads> {
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("downloads").join(name);
+        let _ = fs::remove_dir_all(&folder);
+        fs::create_dir_all(&folder)?;
+        let behavior = json!({ "behavior": "allow", "downloadPath": folder });
+        self.devtools("Browser.setDownloadBehavior", behavior).await?;
+        Ok(Downloads(folder))
+    }
+}
+
+/// The folder that the browser downloads into.
+pub struct Downloads(PathBuf);
+
+impl Downloads {
+    /// Waits until a download is complete, and returns its path.
+    pub async fn file(&self, name: &str) -> PathBuf {
+        let path = self.0.join(name);
+        for _ in 0..PATIENCE.as_millis() / PAUSE.as_millis() {
+            if fs::metadata(&path).is_ok_and(|file| file.len() > 0) {
+                return path;
+            }
+            tokio::time::sleep(PAUSE).await;
+        }
+        let saved: Vec<_> = fs::read_dir(&self.0).into_iter().flatten().flatten().collect();
+        panic!("{name} was not downloaded; the folder has {saved:?}")
+    }
+}
