@@ -109,7 +109,7 @@
       // Files have no origin that could be compared.
       this.#origin = home.protocol === 'file:' ? 'null' : home.origin;
       if (this.#origin !== self.origin) {
-        frame.sandbox = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox';
+        frame.sandbox = 'allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox';
       }
       frame.allow = 'fullscreen; clipboard-write';
       frame.loading = 'lazy';

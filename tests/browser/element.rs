@@ -62,7 +62,7 @@ fn an_address_is_made_of_the_attributes_and_every_call_is_a_message() {
         let ready = json!({ "type": "ready", "protocol": "raft", "title": "Stub of raft/figure-8", "step": 0, "last": 99 });
         assert_eq!(value(page, "events").await?, json!([ready]));
         assert_eq!(value(page, "frame().title").await?, "Quorarium: Stub of raft/figure-8");
-        let sandbox = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox";
+        let sandbox = "allow-scripts allow-same-origin allow-forms allow-downloads allow-popups allow-popups-to-escape-sandbox";
         assert_eq!(value(page, "frame().sandbox.value").await?, sandbox);
         let calls = "{
             await stage.next();
