@@ -132,6 +132,8 @@ impl Presenter {
         match word {
             "next" | "previous" => {
                 let stride = if rest == "page" { Stride::Page } else { Stride::Arrow };
+                // The lecturer has moved on, and a panel or sheet would cover the next stop.
+                (state.view_options.panel, state.view_options.sheet) = (None, None);
                 return self.turn(state, word == "next", stride);
             }
             "address" => now().shows_address ^= true,
@@ -192,8 +194,9 @@ impl LabHost for Presenter {
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
         let now = self.now.borrow();
-        // An open panel or sheet has the keys to itself.
-        if now.is_open || (key.on_button && matches!(key.name, "Enter" | " ")) {
+        // An open panel or sheet has the keys to itself, except the two that a clicker sends.
+        let is_clicker = matches!(key.name, "PageDown" | "PageUp");
+        if (now.is_open && !is_clicker) || (key.on_button && matches!(key.name, "Enter" | " ")) {
             return None;
         }
         if let Some(digit) = key.digit.filter(|digit| key.shift && *digit > 0) {
