@@ -226,8 +226,14 @@ fn document_title(route: &Route) -> String {
     let place = match route {
         Route::Home | Route::Unknown(_) => return "Quorarium: watch machines agree".to_string(),
         Route::Learn { lesson, .. } => {
-            let known = lessons().find(|entry| *lesson == entry.id);
-            known.map_or("Lessons", |entry| entry.title)
+            let (id, part) = lesson.split_once('/').unwrap_or((lesson, ""));
+            match (lessons().find(|entry| entry.id == id), part.parse::<u32>()) {
+                (Some(entry), Ok(part)) => {
+                    return format!("{}, part {part} | Quorarium", entry.title);
+                }
+                (Some(entry), Err(_)) => entry.title,
+                (None, _) => "Lessons",
+            }
         }
         Route::Studio { .. } => "Embed",
         Route::Notes => "Notes",
