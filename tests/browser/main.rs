@@ -47,4 +47,5 @@ mod start_page;
 mod studio;
 mod style_leaks;
 mod touch;
+mod uses;
 mod zookeeper;

@@ -1,0 +1,188 @@
+//! The main job of each of the four uses: a lecture, a lesson, a lab, and embeds on another origin.
+//!
+//! These tests act only through real pointer and key events. Scripts read the page, but never change it.
+
+use std::path::Path;
+
+use thirtyfour::prelude::*;
+
+use crate::harness::Browser;
+use crate::page::Page;
+use crate::site;
+
+/// Runs a job in a laptop's window.
+fn on_a_laptop(job: impl AsyncFnOnce(&Page) -> WebDriverResult<()>) {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.viewport(1366, 768).await?;
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        job(page).await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+impl Page {
+    /// Clicks "Step forward" until a condition holds.
+    async fn step_until(&self, condition: &str) -> WebDriverResult<()> {
+        for _ in 0..200 {
+            if self.is_true(condition).await? {
+                return Ok(());
+            }
+            self.press("[data-do=step]").await?;
+            self.settle().await?;
+        }
+        panic!("after 200 steps, still not {condition}")
+    }
+
+    async fn crash_node(&self, place: usize) -> WebDriverResult<()> {
+        self.press_node(place).await?;
+        self.press_labeled(".target button", "Crash").await?;
+        let is_down = format!("document.querySelector('[data-key=node-{place}].down')");
+        self.until("the crash", &is_down).await?;
+        self.press(".panel [data-do=close]").await
+    }
+
+    /// Reaches the first goal of `quorums/5`: a write commits while two of five nodes are down.
+    async fn commit_with_two_nodes_down(&self) -> WebDriverResult<()> {
+        self.crash_node(3).await?;
+        self.crash_node(4).await?;
+        self.press_labeled(".acts-now button", "Write").await?;
+        self.step_until("document.querySelector('.goals li.done')").await
+    }
+
+    /// Scrolls to an embed of the host page, and enters its frame once it is live. Go down the page in order, because
+    /// an embed that loads above this one would move it.
+    async fn enter_embed(&self, id: &str) -> WebDriverResult<()> {
+        self.enter_default_frame().await?;
+        let element = self.find(By::Id(id)).await?;
+        element.scroll_into_view().await?;
+        let is_live = format!("{id}.shadowRoot.querySelector('.live iframe')?.height > 420");
+        self.until(id, &is_live).await?;
+        element.scroll_into_view().await?;
+        element.get_shadow_root().await?.find(By::Css("iframe")).await?.enter_frame().await?;
+        self.until("a column of text", "innerWidth === 688").await?;
+        self.settle().await
+    }
+}
+
+/// Fails unless the command line grades a saved solution of `quorums/5` with its first goal reached.
+fn assert_first_goal_counts(solution: &Path) {
+    let output = std::process::Command::new(env!("CARGO_BIN_EXE_quorarium"))
+        .args(["grade", "--csv"])
+        .arg(solution)
+        .current_dir(site::root())
+        .output()
+        .unwrap();
+    let table = String::from_utf8_lossy(&output.stdout).replace('"', "");
+    assert!(table.contains(",quorums,5,1,2,"), "{table}");
+}
+
+#[test]
+fn a_lecturer_presents_a_story_and_answers_a_question_on_a_detour() {
+    on_a_laptop(async |page| {
+        page.open("#/lab/raft").await?;
+        page.press("[data-do='sheet presets']").await?;
+        page.press(".presets a[href$=isolated-leader]").await?;
+        page.sees(".crumb", "cut off").await?;
+        page.press_button("Present (P)").await?;
+        page.query(By::Css(".presenting .big")).first().await?;
+        page.keys(Key::PageDown).await?;
+        page.sees("h1.big", "A leads term 1").await?;
+        let stop = page.fingerprint().await?;
+
+        page.press_node(0).await?;
+        page.press_labeled(".target button", "Crash").await?;
+        page.query(By::Css("[data-key=node-0].down")).first().await?;
+        page.screenshot("use-lecture").await?;
+        page.keys(Key::PageUp).await?;
+        page.sees("h1.big", "A leads term 1").await?;
+        assert_eq!((page.fingerprint().await?, page.count(".panel").await?), (stop, 0));
+
+        page.keys(Key::PageDown).await?;
+        page.sees("h1.big", "All links of A are cut").await?;
+        page.keys(Key::Escape).await?;
+        page.until("the lab", "!document.querySelector('.presenting')").await
+    });
+}
+
+#[test]
+fn a_student_predicts_solves_a_goal_and_hands_it_in() {
+    on_a_laptop(async |page| {
+        let downloads = page.downloads("lesson").await?;
+        page.open("#/learn").await?;
+        page.press("a.name[href='#/learn/quorums']").await?;
+        page.press(".ask .opt").await?;
+        page.press(".ask [data-do='guide on']").await?;
+        page.query(By::Css(".ask .opt.right")).first().await?;
+
+        page.press_labeled(".prog a", "Part 5").await?;
+        page.query(By::Css(".goals")).first().await?;
+        let title = page.title().await?;
+        let lesson = page.text(".crumb b").await?;
+        assert_eq!(title, format!("{lesson}, part 5 | Quorarium"));
+        page.commit_with_two_nodes_down().await?;
+        page.press_button("Save solution").await?;
+        page.screenshot("use-lesson").await?;
+        assert_first_goal_counts(&downloads.file("quorums-5.scenario").await);
+        Ok(())
+    });
+}
+
+#[test]
+fn a_learner_cuts_and_heals_a_link_and_shares_the_run() {
+    on_a_laptop(async |page| {
+        page.open("#/lab/raft").await?;
+        page.step_until("document.querySelector('[data-key=node-1].leader')").await?;
+        page.press_labeled(".acts-now button", "Write").await?;
+        page.press(".stage [data-key=link-1-3]").await?;
+        page.press_labeled(".target button", "Cut both ways").await?;
+        page.keys(".....").await?;
+        page.press_node(1).await?;
+        page.press_labeled(".target button", "Heal its links").await?;
+        page.keys(".....").await?;
+        let (step, state) = (page.step().await?, page.fingerprint().await?);
+
+        page.press_button("Share").await?;
+        page.until("a link", "document.querySelector('.linkrow input')?.value").await?;
+        page.screenshot("use-lab").await?;
+        let link = page.find(By::Css(".linkrow input")).await?.value().await?.unwrap_or_default();
+        page.open(link.strip_prefix(page.base()).expect("a link to this page")).await?;
+        assert_eq!(page.text(".notice").await?, "");
+        assert_eq!((page.step().await?, page.fingerprint().await?), (step, state));
+        Ok(())
+    });
+}
+
+#[test]
+fn a_reader_of_another_site_crashes_proposes_deploys_and_saves_a_solution() {
+    on_a_laptop(async |page| {
+        let downloads = page.downloads("embed").await?;
+        page.elsewhere("column.html").await?;
+        page.enter_embed("raft").await?;
+        page.crash_node(1).await?;
+        page.press_node(1).await?;
+        page.press_labeled(".target button", "Restart").await?;
+        page.until("the restart", "!document.querySelector('.node.down')").await?;
+        page.screenshot("use-embed-raft").await?;
+
+        page.enter_embed("paxos").await?;
+        page.press_node(0).await?;
+        page.press_labeled(".target button", "Propose a value").await?;
+        page.press(".sheet [type=submit]").await?;
+        page.sees(".brief", "P1").await?;
+        page.screenshot("use-embed-paxos").await?;
+
+        page.enter_embed("kubernetes").await?;
+        page.press(".stage .terminal").await?;
+        page.press(".sheet [type=submit]").await?;
+        page.sees(".stage .terminal", "apply web replicas=3").await?;
+        page.screenshot("use-embed-kubectl").await?;
+
+        page.enter_embed("lesson").await?;
+        page.commit_with_two_nodes_down().await?;
+        page.press_button("Save solution").await?;
+        page.screenshot("use-embed-lesson").await?;
+        assert_first_goal_counts(&downloads.file("quorums-5.scenario").await);
+        Ok(())
+    });
+}
