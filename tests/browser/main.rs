@@ -39,6 +39,7 @@ mod lessons;
 mod loading;
 mod present;
 mod recall;
+mod replay;
 mod sharing;
 mod single_file;
 mod sites;

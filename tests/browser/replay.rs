@@ -1,0 +1,100 @@
+//! After random presses of the controls that a lab offers, its link opens the same state.
+//!
+//! The presses are made by a script in the page, so that there can be many. `tests/replay.rs` makes far more actions
+//! without a browser. Set `REPLAY_SEEDS` to try more seeds.
+
+use quorarium::catalog;
+use quorarium::web::link::Link;
+use serde_json::json;
+use thirtyfour::prelude::*;
+
+use crate::harness::Browser;
+use crate::page::Page;
+
+const SEEDS: u32 = 2;
+const PRESSES: u32 = 120;
+
+/// Presses random controls, and returns their actions. It picks a part of the page first, so that a panel's few
+/// buttons are as likely as the many shapes on the stage. Controls that leave the run or the lab are left out.
+const PRESS_AT_RANDOM: &str = "let [seed, presses, done] = arguments;
+    const pick = list => list[(seed = (seed * 48271) % 2147483647) % list.length];
+    const leaves = /^(play|reset|set-up|theme|present|keys|view|task (copy|save|file|open|run|preset)|sheet (share|presets|keys|about|search))/;
+    const parts = ['.stage', '.stage', '.panel', '.panel', '.panel', '.sheet', '.sheet', '.dock', '.acts-now', '.top', '.floor'];
+    const action = it => it.dataset.do ?? 'press ' + it.dataset.key;
+    const pressed = [];
+    (async () => {
+        while (pressed.length < presses) {
+            const offered = document.querySelectorAll(`${pick(parts)} :is([data-do], [data-key][role=button]):not(a, :disabled)`);
+            const control = pick([...offered].filter(it => !leaves.test(action(it))));
+            if (!control) continue;
+            if (control.tagName === 'FORM') control.requestSubmit();
+            else if (control.matches('select, input:not([type=checkbox], [type=radio])')) {
+                if (control.options) control.value = pick([...control.options]).value;
+                if (control.type === 'range') control.value = +control.min + (control.max - control.min) * pick([.1, .5, .9]);
+                for (const type of ['input', 'change']) control.dispatchEvent(new Event(type, { bubbles: true }));
+            } else control.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+            pressed.push(`${action(control)} ${control.value ?? ''}`.trim());
+            do await new Promise(go => setTimeout(go));
+            while (document.querySelector('[aria-busy=true]'));
+        }
+        done(pressed);
+    })().catch(error => done([String(error)]));";
+
+/// The position of the timeline, the branch, the state, and any notice about a link.
+async fn moment(page: &Page) -> WebDriverResult<[String; 4]> {
+    let fingerprint = page.fingerprint().await?;
+    let slider =
+        "return [...document.querySelectorAll('input[type=range][aria-valuetext]')].at(-1).value";
+    let position = page.evaluate(slider).await?.convert()?;
+    Ok([position, page.text(".top .branch").await?, fingerprint, page.text(".notice").await?])
+}
+
+/// Makes random presses at an address for each seed. `share` returns the link to the result.
+fn assert_links_replay(
+    addresses: &[String],
+    share: impl AsyncFn(&Page) -> WebDriverResult<String>,
+) {
+    let Some(browser) = Browser::open() else { return };
+    let seeds = std::env::var("REPLAY_SEEDS").map_or(SEEDS, |it| it.parse().unwrap());
+    for (address, seed) in addresses.iter().flat_map(|it| (1..=seeds).map(move |seed| (it, seed))) {
+        browser.run(async |page| {
+            page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+            page.open(address).await?;
+            let start = page.fingerprint().await?;
+            let arguments = vec![json!(seed * 7_919), json!(PRESSES)];
+            let pressed: Vec<String> =
+                page.execute_async(PRESS_AT_RANDOM, arguments).await?.convert()?;
+            let context = format!("{address}, seed {seed}: {pressed:?}");
+            assert_eq!(pressed.len(), PRESSES as usize, "{context}");
+            page.act("end").await?;
+            let link = share(page).await?;
+            let shared = moment(page).await?;
+            assert_ne!(shared[2], start, "the presses changed nothing: {context}");
+            page.open(link.strip_prefix(page.base()).expect(&link)).await?;
+            assert_eq!(moment(page).await?, shared, "{link}\n{context}");
+            assert_eq!(page.text(".toast").await?, "", "{link}\n{context}");
+            page.assert_no_console_errors().await
+        });
+    }
+}
+
+#[test]
+fn links_replay_random_presses_in_every_lab() {
+    let labs = catalog::entries().map(|entry| format!("#/lab/{}", entry.name));
+    let kubernetes = "#/lab/etcd?scenario=kubectl-apply&k=150".to_string();
+    assert_links_replay(&labs.chain([kubernetes]).collect::<Vec<_>>(), async |page| {
+        page.act("sheet share").await?;
+        page.until("a link", "document.querySelector('.linkrow input')?.value").await?;
+        Ok(page.find(By::Css(".linkrow input")).await?.value().await?.unwrap_or_default())
+    });
+}
+
+#[test]
+fn links_replay_random_presses_in_multi_raft() {
+    let small = Link::packed("cluster multi-raft ranges=24\nrun 5s\n").print();
+    assert_links_replay(&[format!("#/multi-raft?{small}")], async |page| {
+        page.act("sheet share").await?;
+        page.sees(".toast", "link to this moment").await?;
+        Ok(page.current_url().await?.to_string())
+    });
+}
