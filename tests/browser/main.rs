@@ -27,6 +27,7 @@ mod fault_table;
 mod faults;
 mod find;
 mod fleet;
+mod frozen;
 mod gestures;
 mod hostile;
 mod hosting;

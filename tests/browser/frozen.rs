@@ -1,0 +1,193 @@
+//! The links, progress and compiled lessons of earlier releases still open in the page. The samples are in
+//! `tests/frozen/`.
+
+use std::fs;
+
+use serde_json::{Value, json};
+use thirtyfour::prelude::*;
+
+use crate::harness::Browser;
+use crate::page::Page;
+use crate::site;
+
+/// A link that no longer shows exactly what it showed.
+struct Correction {
+    release: &'static str,
+    link: &'static str,
+    /// The fields that differ, with their values now. All other fields must be as they were.
+    now: fn() -> Value,
+    reason: &'static str,
+}
+
+const SPACE_TIME: &str = "A comparison whose address names no view opens in space-time. 8f70330 made the same address \
+    mean that view, and links from Share always name their view.";
+
+const ONE_AT_A_TIME: &str = "A Raft leader sends a follower that is behind one AppendEntries at a time, so the follower \
+    takes two more steps to catch up.";
+
+const CORRECTIONS: &[Correction] = &[
+    Correction {
+        release: "97bc6ca",
+        link: "raft, a follower catches up",
+        now: || {
+            json!({ "notice": "The state at this step differs from the one that was shared. \
+                The scenario or the simulator has changed since the link was made." })
+        },
+        reason: ONE_AT_A_TIME,
+    },
+    Correction {
+        release: "97bc6ca",
+        link: "raft, isolated leader, in tables",
+        now: || json!({ "last": 78 }),
+        reason: ONE_AT_A_TIME,
+    },
+    Correction {
+        release: "97bc6ca",
+        link: "comparison, one command",
+        now: || json!({ "view": "space-time" }),
+        reason: SPACE_TIME,
+    },
+    Correction {
+        release: "97bc6ca",
+        link: "comparison, a lost leader",
+        now: || json!({ "view": "space-time" }),
+        reason: SPACE_TIME,
+    },
+];
+
+/// Reads what the page shows of its moment. Sentences and fingerprints are left out, because they may change while the
+/// moment stays the same.
+const MOMENT: &str = "const all = selector => [...document.querySelectorAll(selector)];
+    const slider = all('input[type=range][aria-valuetext]').at(-1);
+    const states = ['candidate', 'down', 'follower', 'leader', 'paused'];
+    const node = it => [it.getAttribute('aria-label').split(/[,:]/)[0], ...states.filter(state => it.classList.contains(state))];
+    const store = it => [it.getAttribute('aria-label'), ...(it.querySelector('.gone') ? ['down'] : [])];
+    return {
+        step: Number(slider?.value),
+        last: Number(slider?.max),
+        branch: all('.top .branch span')[0]?.textContent ?? 'main',
+        view: all('[data-do*=\"view \"][aria-pressed=true]')[0]?.dataset.do.split(' ').at(-1),
+        nodes: [...all('g.node[data-key^=node-][aria-label]').map(node), ...all('.store').map(store)].map(it => it.join(' ')),
+        text: all('.editor textarea')[0]?.value,
+        runs: all('.figure .run').length,
+        notice: all('.toast, [role=alert]:not(.sr)').map(it => it.textContent).join(' ').trim(),
+    }";
+
+/// The fields of a sample that are compared.
+const COMPARED: [&str; 7] = ["step", "last", "branch", "view", "nodes", "text", "runs"];
+
+fn sample(name: &str) -> Value {
+    let text = fs::read_to_string(site::root().join("tests/frozen").join(name)).expect(name);
+    serde_json::from_str(&text).expect(name)
+}
+
+/// Opens a link, and lists how its moment differs from the expected one.
+async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResult<Vec<String>> {
+    page.open(link["fragment"].as_str().expect("a fragment")).await?;
+    let is_open = "document.querySelector('input[type=range][aria-valuetext], .figure .run, .shell [role=alert]')
+        && !document.querySelector('[aria-busy=true], .running')";
+    page.until("the moment", is_open).await?;
+    page.settle().await?;
+    let seen: Value = page.evaluate(MOMENT).await?.convert()?;
+    let correction = CORRECTIONS.iter().find(|it| it.release == release && link["name"] == it.link);
+    let corrected = correction.map_or(json!({}), |it| (it.now)());
+    if let Some(Correction { link, reason, .. }) = correction {
+        println!("corrected: {link}: {reason}");
+    }
+    let mut expected = json!({ "notice": "" });
+    for field in COMPARED.into_iter().chain(["notice"]) {
+        if let Some(value) = corrected.get(field).or(link["showed"].get(field)) {
+            expected[field] = value.clone();
+        }
+    }
+    let fields = expected.as_object().expect("an object").iter();
+    let differing = fields.filter(|(field, value)| seen[field] != **value);
+    let name = &link["name"];
+    Ok(differing
+        .map(|(field, value)| format!("{name}: {field} is {}, not {value}", seen[field]))
+        .collect())
+}
+
+fn assert_links_open(file: &str, count: usize) {
+    let Some(browser) = Browser::open() else { return };
+    let (sample, mut wrong) = (sample(file), Vec::new());
+    let links = sample["links"].as_array().expect("a list of links");
+    assert_eq!(links.len(), count);
+    for link in links {
+        browser.run(async |page| {
+            page.viewport(1400, 900).await?;
+            page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+            wrong.extend(differences(page, sample["release"].as_str().unwrap(), link).await?);
+            page.assert_no_console_errors().await
+        });
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+fn links_of_97bc6ca_open_at_their_moment() {
+    assert_links_open("links-97bc6ca.json", 31);
+}
+
+#[test]
+fn links_of_8f70330_open_at_their_moment() {
+    assert_links_open("links-8f70330.json", 38);
+}
+
+#[test]
+fn links_of_8f70330_to_an_embed_multi_raft_and_an_experiment_open() {
+    assert_links_open("more-links-8f70330.json", 4);
+}
+
+#[test]
+fn stored_progress_is_counted() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        for file in ["progress-97bc6ca.json", "progress-8f70330.json"] {
+            let sample = sample(file);
+            page.open("#/learn").await?;
+            let store = "localStorage.clear(); Object.assign(localStorage, arguments[0])";
+            page.execute(store, vec![sample["localStorage"].clone()]).await?;
+            page.open("#/learn").await?;
+            // A lesson's row has three numbers in every language: its minutes, the parts done, and all parts.
+            let done = "return Object.fromEntries([...document.querySelectorAll('.lessons li')]
+                .map(row => [row.querySelector('.name').hash.split('/')[2], +row.querySelector('.dim').textContent.match(/\\d+/g)[1]])
+                .filter(([, done]) => done))";
+            assert_eq!(page.evaluate(done).await?.json(), &sample["partsDone"], "{file}");
+            let settings = "return [document.documentElement.dataset.theme, document.documentElement.lang]";
+            let [theme, language]: [String; 2] = page.evaluate(settings).await?.convert()?;
+            for (key, value) in [("quorarium-theme", theme), ("quorarium-lang", language)] {
+                let stored = sample["localStorage"].get(key);
+                assert!(stored.is_none_or(|it| *it == value), "{file}: {key} is {value}");
+            }
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn compiled_lessons_of_both_formats_are_played() {
+    const FILES: [&str; 2] = ["old-own-97bc6ca.lesson", "old-own-8f70330.lesson"];
+    let with_lessons = || {
+        site::with_files("frozen", |folder| {
+            for file in FILES {
+                fs::copy(site::root().join("tests/frozen").join(file), folder.join(file))
+                    .expect(file);
+            }
+        })
+    };
+    let Some(browser) = Browser::open_at(with_lessons, &[]) else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        for file in FILES {
+            page.open(&format!("#/learn?file={file}")).await?;
+            page.press(".ask .opt").await?;
+            page.press(".ask [data-do='guide on']").await?;
+            page.sees(".opt.right", "The candidate becomes leader").await?;
+            page.press_labeled(".turn a", "Something to do").await?;
+            page.press("[data-do^='guide show']").await?;
+            page.query(By::Css(".goals li.done")).first().await?;
+        }
+        page.assert_no_console_errors().await
+    });
+}
