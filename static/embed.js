@@ -3,8 +3,8 @@
 // embed.d.ts what each member means.
 (() => {
   const NAME = 'quorarium-stage';
-  // A second copy of this script finds its work done.
-  if (customElements.get(NAME)) return;
+  // A server that renders a site has no elements to define, and a second copy of this script finds its work done.
+  if (!globalThis.customElements || customElements.get(NAME)) return;
 
   // A module does not know its own script, but it is in the document.
   const own = document.currentScript?.src || document.querySelector('script[src*="embed.js"]')?.src;

@@ -32,7 +32,11 @@ pub fn check(project: &Project) -> Result<()> {
     uses_every_call(&package, &from)?;
     let compiler = from.join("node_modules/typescript/bin/tsc");
     run(Command::new(&node).arg(compiler).args(["--strict", "-p", "."]).current_dir(&here))?;
-    run(Command::new(&node).arg("example.js").current_dir(&here))
+    run(Command::new(&node).arg("example.js").current_dir(&here))?;
+    // A site that is rendered on a server imports the element where there is no document.
+    run(Command::new(&node)
+        .args(["--input-type=module", "-e", "import 'quorarium/embed.js'"])
+        .current_dir(&here))
 }
 
 /// Checks that every class, function, method and property of the types stands in the example, and in the package's
