@@ -221,6 +221,21 @@ fn a_package_of_scorm_keeps_its_score_and_its_place() {
 }
 
 #[test]
+fn a_lesson_tells_a_splice_host_its_size() {
+    let Some(browser) = Browser::open_at(base, &[]) else { return };
+    browser.run(async |page| {
+        host(page).await?;
+        page.evaluate("show('./#/embed/learn/quorums/1?fit=content')").await?;
+        let resize = "heard.findLast(it => it.subject === 'lti.frameResize')";
+        page.until("the size", resize).await?;
+        let message: Value = page.evaluate(&format!("return {resize}")).await?.convert()?;
+        assert_eq!((&message["width"], &message["height"]), (&json!(1200), &json!(620)));
+        assert!(message["message_id"].is_string(), "{message}");
+        Ok(())
+    });
+}
+
+#[test]
 fn keys_go_back_to_the_page_around_an_embed() {
     let Some(browser) = Browser::open_at(base, &[]) else { return };
     browser.run(async |page| {

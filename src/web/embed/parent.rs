@@ -148,13 +148,29 @@ pub fn get(object: &JsValue, name: &str) -> JsValue {
     js_sys::Reflect::get(object, &name.into()).unwrap_or_default()
 }
 
+/// The message of SPLICE and LTI that asks the parent to resize the frame.
+#[derive(Serialize)]
+struct FrameResize {
+    subject: &'static str,
+    message_id: String,
+    height: u32,
+    width: u32,
+}
+
+/// A new id for a SPLICE message.
+pub(crate) fn message_id() -> String {
+    format!("quorarium-{}", js_sys::Math::random())
+}
+
 /// Tells the parent how high an element is, now and whenever that changes.
 pub fn report_height(selector: &'static str) {
     let Some(element) = browser::find(selector) else { return };
     let measured = element.clone();
     let report = Closure::<dyn FnMut()>::new(move || {
-        let height = measured.get_bounding_client_rect().height().ceil() as u32;
+        let size = measured.get_bounding_client_rect();
+        let (width, height) = (size.width().ceil() as u32, size.height().ceil() as u32);
         post(&Event::Resize { height });
+        send(&FrameResize { subject: "lti.frameResize", message_id: message_id(), height, width });
     });
     if let Ok(observer) = ResizeObserver::new(report.as_ref().unchecked_ref()) {
         observer.observe(&element);

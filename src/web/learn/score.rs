@@ -1,4 +1,4 @@
-//! The score of an embedded lesson, told to a course system in the two messages of SPLICE.
+//! The score of an embedded lesson, reported to a course system with SPLICE messages.
 //!
 //! The score is the share of the goals that solutions reach. The system keeps these as the state, and what it hands back
 //! is graded anew. A frame is one exercise, so only its first lesson is scored.
@@ -8,7 +8,7 @@ use crate::lesson::Lesson;
 use crate::lesson::progress::Progress;
 use crate::lesson::solution::{Grade, Solution};
 use crate::session::Session;
-use crate::web::embed::parent::{get, overhear, send};
+use crate::web::embed::parent::{get, message_id, overhear, send};
 use crate::web::location;
 use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
@@ -47,12 +47,7 @@ thread_local! {
 }
 
 fn message(subject: &'static str) -> Message {
-    Message {
-        subject,
-        message_id: format!("quorarium-{}", js_sys::Math::random()),
-        score: None,
-        state: None,
-    }
+    Message { subject, message_id: message_id(), score: None, state: None }
 }
 
 /// A lesson was opened: asks for its state, if it is the first of an embed.
