@@ -57,6 +57,8 @@ mod page;
 #[cfg(target_arch = "wasm32")]
 mod panels;
 #[cfg(target_arch = "wasm32")]
+mod png;
+#[cfg(target_arch = "wasm32")]
 mod rule_source;
 #[cfg(target_arch = "wasm32")]
 mod sheets;

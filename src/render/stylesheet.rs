@@ -37,6 +37,13 @@ pub fn stylesheet(theme: Theme) -> String {
     compact(&parts.concat())
 }
 
+/// Makes a still that was drawn with [`Theme::Auto`] light or dark, whatever its surroundings are.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn with_fixed_theme(still: &str, is_dark: bool) -> String {
+    let query = if is_dark { "@media all" } else { "@media not all" };
+    still.replacen(&format!("<style>{DARK_QUERY}"), &format!("<style>{query}"), 1)
+}
+
 /// The part of a style sheet from one mark to the next; a test checks that the marks are there.
 fn between<'s>(sheet: &'s str, from: &str, to: &str) -> &'s str {
     let start = sheet.find(from).unwrap_or(sheet.len());

@@ -181,10 +181,14 @@ pub fn set_theme(is_dark: Option<bool>) {
     };
 }
 
+/// True if the page is dark now.
+pub fn is_dark() -> bool {
+    root().and_then(|root| root.get_attribute("data-theme")).as_deref() == Some("dark")
+}
+
 /// Shows a dark page light, and a light one dark.
 pub fn toggle_theme() {
-    let is_dark =
-        root().and_then(|root| root.get_attribute("data-theme")).as_deref() != Some("dark");
+    let is_dark = !is_dark();
     set_theme(Some(is_dark));
     files::store("quorarium-theme", if is_dark { "dark" } else { "light" });
 }

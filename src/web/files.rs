@@ -76,7 +76,11 @@ pub enum Unreadable {
 
 /// Saves a text as a file of this name.
 pub fn save(name: &str, text: &str) {
-    let blob = Blob::new_with_options(text, Some("application/octet-stream"));
+    save_blob(name, Blob::new_with_options(text, Some("application/octet-stream")));
+}
+
+/// Saves a blob as a file of this name.
+pub fn save_blob(name: &str, blob: Blob) {
     let link = document().create_element("a").ok().and_then(|it| it.dyn_into::<HtmlElement>().ok());
     let Some(link) = link else { return };
     let url = ObjectUrl::from(blob);

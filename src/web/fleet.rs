@@ -28,8 +28,7 @@ use crate::fleet::descriptor::RangeId;
 use crate::fleet::history::{Overview, Standing};
 use crate::fleet::record::Unrecorded;
 use crate::protocol::time::Micros;
-use crate::render::fleet::{Moment, still};
-use crate::render::stylesheet::{Theme, stylesheet};
+use crate::render::fleet::Moment;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::Statement;
@@ -379,6 +378,9 @@ impl FleetPage {
             UiAction::Sheet(Sheet::Share) => self.publish(ctx, After::Copy),
             UiAction::Sheet(sheet) => {
                 self.sheet = Some(sheet).filter(|it| self.sheet != Some(*it));
+                if self.sheet == Some(Sheet::Presets) {
+                    self.clock.pause();
+                }
                 if let Some(text) = self.moment().map(|it| it.session.to_scenario(it.at)) {
                     self.draft = text.into();
                 }
@@ -478,10 +480,6 @@ impl FleetPage {
             ("save", _) if let Some(it) = self.moment() => {
                 files::save("multi-raft.scenario", &it.session.to_scenario(it.at))
             }
-            ("picture", _) if let Some(it) = self.moment() => files::save(
-                "multi-raft.svg",
-                &still::picture(&it, crate::render::still::WIDTH, &stylesheet(Theme::Light)),
-            ),
             _ => {}
         }
     }

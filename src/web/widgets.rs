@@ -6,4 +6,5 @@ pub mod field;
 pub mod header;
 pub mod icon;
 pub mod invariants;
+pub mod still_buttons;
 pub mod timeline;

@@ -37,8 +37,8 @@ pub const NOTHING_ELSE: &str = "default-src 'none'; base-uri 'none'; form-action
 const OWN_FILES: &str =
     "script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; frame-src 'self'";
 
-/// What a page of ours needs to look like one.
-pub const STYLED: &str = "style-src 'self'; font-src 'self'; img-src 'self'";
+/// What a page of ours needs to look like one. A still becomes a PNG by way of a `data:` image.
+pub const STYLED: &str = "style-src 'self'; font-src 'self'; img-src 'self' data:";
 
 /// Where index.html keeps room for the picture that is seen before the program is there.
 const FIRST_PICTURE: &str = "<!-- the first picture -->";

@@ -130,10 +130,10 @@ fn data_url(dist: &Path, name: &str) -> Result<String> {
     Ok(format!("data:{};base64,{}", files::mime(&path), base64(&bytes)))
 }
 
-/// The files that the scripts fetch, in one piece: the program, and everything that comes later.
+/// The files that the scripts fetch, in one piece: the program, the fonts for PNGs, and everything that comes later.
 fn packed(dist: &Path) -> Result<Vec<u8>> {
     let mut found = Vec::new();
-    for folder in [""].into_iter().chain(LATER) {
+    for folder in ["", "fonts/"].into_iter().chain(LATER) {
         let entries = fs::read_dir(dist.join(folder));
         for entry in entries.with_context(|| format!("could not list dist/{folder}"))? {
             let path = entry?.path();
@@ -189,6 +189,7 @@ mod tests {
             ("a.js", "import { b } from './b.js'\nb();"),
             ("b.js", "export const b = () => 0;"),
             ("p.wasm", "program"),
+            ("fonts/f.woff2", "font"),
             ("later/l.bin", "later"),
             ("sources/s.json", "{}"),
             ("lessons/l.lesson", "lesson"),

@@ -3,7 +3,11 @@
 use super::frame::{button, tool};
 use super::*;
 use crate::fleet::Fleet;
+use crate::render::fleet::still;
+use crate::render::still::WIDTH;
+use crate::render::stylesheet::{Theme, stylesheet};
 use crate::web::widgets::icon;
+use crate::web::widgets::still_buttons::StillButtons;
 
 const HELP: [(&str, &str); 5] = [
     (
@@ -50,6 +54,12 @@ impl FleetPage {
         })
     }
 
+    /// The still of the moment shown. There is none while the clock runs, because it would be redrawn in every frame.
+    fn picture(&self) -> Option<String> {
+        let moment = self.moment().filter(|_| !self.clock.is_running() && !self.is_busy())?;
+        Some(still::picture(&moment, WIDTH, &stylesheet(Theme::Auto)))
+    }
+
     fn scenarios(&self) -> Html {
         html! {
             <>
@@ -61,9 +71,9 @@ impl FleetPage {
                     <div class="orders">
                         <button class="btn pri">{ "Run" }</button>
                         { button("btn", "Save the run", "task save".to_string()) }
-                        { button("btn", "Picture (SVG)", "task picture".to_string()) }
                     </div>
                 </form>
+                <StillButtons stem="multi-raft" picture={self.picture()} />
                 <label><b>{ "Open a file" }</b><input type="file" accept=".scenario,.txt" data-do="task file" /></label>
             </>
         }

@@ -2,7 +2,8 @@
 
 use crate::render::{mermaid, still};
 use crate::web::lab::state::LabState;
-use crate::web::{files, location};
+use crate::web::location;
+use crate::web::widgets::still_buttons::StillButtons;
 use yew::prelude::*;
 
 /// The link, the text and the file.
@@ -52,15 +53,7 @@ fn stills(state: &LabState) -> Html {
     let session = state.run.session();
     let name = state.file_name();
     let stem = format!("{}-{}", name.trim_end_matches(".scenario"), state.run.step());
-    let button = |says: &'static str, name: String, text: String| {
-        html! { <button type="button" class="btn" onclick={move |_| files::save(&name, &text)}>{ says }</button> }
-    };
-    html! {
-        <div class="ways">
-            { button("Picture (SVG)", format!("{stem}.svg"), still::figure(session)) }
-            { button("Diagram (Mermaid)", format!("{stem}.md"), mermaid::block(session)) }
-        </div>
-    }
+    html! { <StillButtons {stem} picture={still::figure(session)} diagram={mermaid::block(session)} /> }
 }
 
 /// The files that lie beside the page, unless it is one file itself.

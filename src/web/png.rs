@@ -1,0 +1,81 @@
+//! Turns a still into a PNG with the browser's own SVG renderer, to save or to copy.
+
+use super::files;
+use super::link::to_base64url;
+use gloo_utils::{document, window};
+use js_sys::futures::{JsFuture, future_to_promise};
+use js_sys::{Array, Object, Promise, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{CanvasRenderingContext2d, ClipboardItem, HtmlCanvasElement, HtmlImageElement};
+
+/// A PNG has twice the resolution of its still, so that it stays sharp on a slide.
+const SCALE: u32 = 2;
+
+/// The font families of a still, and their files.
+const FONTS: [(&str, &str); 2] =
+    [("Inter", "fonts/inter.woff2"), ("JetBrains Mono", "fonts/jetbrains-mono.woff2")];
+
+/// An address from which an `<img>` shows an SVG.
+pub fn data_url(svg: &str) -> String {
+    format!("data:image/svg+xml,{}", String::from(js_sys::encode_uri_component(svg)))
+}
+
+/// Saves a still as a PNG file. Returns false if the browser cannot draw it.
+pub async fn save(name: String, svg: String) -> bool {
+    let blob = draw(svg).await.and_then(|blob| blob.dyn_into::<web_sys::Blob>());
+    blob.map(|blob| files::save_blob(&name, blob.into())).is_ok()
+}
+
+/// Copies a still to the clipboard as a PNG. The result is false if the browser does not allow that.
+///
+/// The clipboard gets a promise at once, because Safari allows a write only while the click is being handled.
+pub fn copy(svg: String) -> impl Future<Output = bool> {
+    let clipboard = window().navigator().clipboard();
+    let written = (!clipboard.is_undefined()).then(|| {
+        let formats = Object::new();
+        Reflect::set(&formats, &"image/png".into(), &future_to_promise(draw(svg))).ok()?;
+        let item = ClipboardItem::new_with_record_from_str_to_blob_promise(&formats).ok()?;
+        Some(clipboard.write(&Array::of1(&item)))
+    });
+    async move {
+        match written.flatten() {
+            Some(written) => JsFuture::from(written).await.is_ok(),
+            None => false,
+        }
+    }
+}
+
+/// Draws a still, and returns the PNG as a blob.
+async fn draw(svg: String) -> Result<JsValue, JsValue> {
+    let image = HtmlImageElement::new()?;
+    image.set_src(&data_url(&with_fonts(&svg).await));
+    JsFuture::from(image.decode()).await?;
+    let canvas: HtmlCanvasElement = document().create_element("canvas")?.dyn_into()?;
+    let (width, height) = (image.natural_width() * SCALE, image.natural_height() * SCALE);
+    canvas.set_width(width);
+    canvas.set_height(height);
+    let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
+    let context: CanvasRenderingContext2d = context.dyn_into()?;
+    let (width, height) = (width.into(), height.into());
+    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
+    let encoded = Promise::new(&mut |resolve, reject| {
+        if let Err(error) = canvas.to_blob(&resolve) {
+            let _ = reject.call1(&JsValue::NULL, &error);
+        }
+    });
+    JsFuture::from(encoded).await
+}
+
+/// Embeds the page's fonts, because an image may load nothing. If a font cannot be fetched, a system font replaces it.
+async fn with_fonts(svg: &str) -> String {
+    let mut faces = String::new();
+    for (family, file) in FONTS {
+        if let Ok(bytes) = files::fetch(file).await {
+            let base64 = to_base64url(&bytes).replace('-', "+").replace('_', "/");
+            faces += &format!(
+                "@font-face{{font-family:'{family}';font-weight:400 700;src:url(data:font/woff2;base64,{base64})}}"
+            );
+        }
+    }
+    svg.replacen("</svg>", &format!("<style>{faces}</style></svg>"), 1)
+}

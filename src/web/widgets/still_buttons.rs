@@ -1,0 +1,96 @@
+//! The buttons that save or copy a still. Share, the studio and Multi-Raft all show them.
+
+use crate::render::stylesheet::with_fixed_theme;
+use crate::web::language::translated;
+use crate::web::{browser, files, png};
+use yew::prelude::*;
+
+#[derive(Clone, PartialEq, Properties)]
+pub struct Props {
+    /// The name of the files, without an extension.
+    pub stem: AttrValue,
+    /// The still as an SVG that follows the color scheme. The buttons are disabled until it is there.
+    pub picture: Option<AttrValue>,
+    /// The last steps as a Mermaid block, if the run has steps.
+    #[prop_or_default]
+    pub diagram: Option<AttrValue>,
+    /// Whether a PNG is dark. By default it looks like the page.
+    #[prop_or_default]
+    pub is_dark: Option<bool>,
+}
+
+#[derive(Clone, Copy)]
+pub enum Message {
+    SavePng,
+    SaveSvg,
+    SaveDiagram,
+    Copy,
+    /// The browser has finished, with this outcome.
+    Done(&'static str),
+}
+
+pub struct StillButtons {
+    outcome: &'static str,
+}
+
+impl Component for StillButtons {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Self {
+        StillButtons { outcome: "" }
+    }
+
+    fn changed(&mut self, _: &Context<Self>, _: &Props) -> bool {
+        self.outcome = "";
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        let Props { stem, picture, diagram, is_dark } = ctx.props();
+        let picture = picture.as_deref().unwrap_or_default();
+        let fixed = || with_fixed_theme(picture, is_dark.unwrap_or_else(browser::is_dark));
+        self.outcome = "";
+        match message {
+            Message::SavePng => {
+                let saved = png::save(format!("{stem}.png"), fixed());
+                ctx.link().send_future(async {
+                    let failed = "This browser could not draw the PNG. Save the SVG instead.";
+                    Message::Done(if saved.await { "" } else { failed })
+                });
+            }
+            Message::SaveSvg => files::save(&format!("{stem}.svg"), picture),
+            Message::SaveDiagram => {
+                files::save(&format!("{stem}.md"), diagram.as_deref().unwrap_or_default());
+            }
+            Message::Copy => {
+                let copied = png::copy(fixed());
+                ctx.link().send_future(async {
+                    let failed =
+                        "This browser did not allow copying the image. Save the PNG instead.";
+                    Message::Done(if copied.await { "Image copied." } else { failed })
+                });
+            }
+            Message::Done(outcome) => self.outcome = outcome,
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let button = |label: &'static str, message: Message| {
+            html! {
+                <button type="button" class="btn" disabled={ctx.props().picture.is_none()}
+                    onclick={ctx.link().callback(move |_| message)}>{ label }</button>
+            }
+        };
+        translated(html! {
+            <div class="still-buttons">
+                { button("Copy as image", Message::Copy) }
+                { button("Picture (PNG)", Message::SavePng) }
+                { button("Picture (SVG)", Message::SaveSvg) }
+                if ctx.props().diagram.is_some() { { button("Diagram (Mermaid)", Message::SaveDiagram) } }
+                <span role="status">{ self.outcome }</span>
+            </div>
+        })
+    }
+}
