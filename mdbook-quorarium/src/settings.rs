@@ -1,5 +1,6 @@
 //! What a block may say, and what `book.toml` may say for all blocks: names, values, and what is wrong with them.
 
+use quorarium::language::LANGUAGES;
 use quorarium::render::still;
 use quorarium::render::stylesheet::Theme;
 use quorarium::scenario::word::unknown;
@@ -29,13 +30,14 @@ pub enum Still {
 }
 
 /// The attributes of the element that are handed on, and which values each has.
-const ATTRIBUTES: [(&str, Values); 6] = [
+const ATTRIBUTES: [(&str, Values); 7] = [
     ("theme", Values::Word(&["auto", "light", "dark"])),
     ("controls", Values::Word(&["full", "step", "none"])),
     ("faults", Values::Word(&["on", "off"])),
     ("panels", Values::List(&["logs", "caption", "timeline"])),
     ("view", Values::View),
     ("height", Values::Pixels),
+    ("lang", Values::Language),
 ];
 
 const STILLS: [(&str, Still); 3] =
@@ -51,6 +53,8 @@ enum Values {
     View,
     /// So many pixels.
     Pixels,
+    /// The tag of one of the page's languages.
+    Language,
 }
 
 impl Settings {
@@ -123,6 +127,10 @@ impl Values {
             Values::View => {
                 let names: Vec<&str> = View::ALL.iter().map(|view| view.name()).collect();
                 Err(unknown(&format!("value of {name}"), value, &names))
+            }
+            Values::Language => {
+                let tags: Vec<&str> = LANGUAGES.iter().map(|(tag, _)| *tag).collect();
+                if tags.contains(&value) { Ok(()) } else { Err(unknown("language", value, &tags)) }
             }
             Values::Pixels => match value.parse::<u32>() {
                 Ok(120..=4_000) => Ok(()),

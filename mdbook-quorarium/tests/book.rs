@@ -4,10 +4,12 @@
 mod building;
 
 use mdbook_driver::MDBook;
+use mdbook_preprocessor::PreprocessorContext;
 use mdbook_quorarium::Quorarium;
 use quorarium::web::link::{Link, Source};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 /// The example book for the tests in a browser goes elsewhere: each test has a folder of its own.
 fn folder(name: &str) -> PathBuf {
@@ -202,4 +204,23 @@ fn the_program_speaks_with_mdbook() {
     let html = fs::read_to_string(folder.join("book/one.html")).unwrap();
     assert_eq!(attribute(&html, "height"), Some("420"));
     assert!(chapter("scenario=raft/figure-8 step=5000").is_err());
+}
+
+#[test]
+fn a_diagram_too_long_for_mermaid_builds_with_a_warning() {
+    let chapter = "# One\n\n```quorarium still=mermaid lang=de\ncluster raft 5\nrun 10s\n```\n";
+    let html = built("long", PAGE, chapter).unwrap();
+    assert!(html.contains("<pre class=\"mermaid\">") && html.contains(" lang=\"de\""));
+
+    // mdBook passes the book to the program as JSON, and shows what the program writes to standard error.
+    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join("long");
+    let book = MDBook::load(&root).unwrap();
+    let context = PreprocessorContext::new(root.clone(), book.config.clone(), "html".to_string());
+    fs::write(root.join("input.json"), serde_json::to_vec(&(context, &book.book)).unwrap())
+        .unwrap();
+    let mut program = Command::new(env!("CARGO_BIN_EXE_mdbook-quorarium"));
+    let output = program.stdin(fs::File::open(root.join("input.json")).unwrap()).output().unwrap();
+    let warning = String::from_utf8(output.stderr).unwrap();
+    assert!(output.status.success(), "{warning}");
+    assert!(warning.contains("one.md:3: warning: ") && warning.contains("Use from="), "{warning}");
 }

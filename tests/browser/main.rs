@@ -46,6 +46,7 @@ mod single_file;
 mod sites;
 mod speed;
 mod start_page;
+mod stills;
 mod studio;
 mod style_leaks;
 mod touch;

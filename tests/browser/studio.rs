@@ -25,8 +25,7 @@ impl Page {
 
     /// Presses a button that copies, and returns the copied text.
     async fn copied(&self, button: &str) -> WebDriverResult<String> {
-        self.evaluate(&format!("document.querySelector('[aria-label=\"{button}\"]').click()"))
-            .await?;
+        self.press_button(button).await?;
         self.until("what was copied", "window.copied").await?;
         self.evaluate("const text = window.copied; window.copied = ''; return text")
             .await?
@@ -53,7 +52,7 @@ fn what_is_chosen_is_seen_and_copied() {
         page.set("Width", "480").await?;
         let says = "#/embed/raft/figure-8?k=20&theme=dark&controls=step&faults=off";
         page.until("the frame's address", &format!("({FRAME}).src.endsWith('{says}')")).await?;
-        let address = "#/studio/raft/figure-8?k=20&theme=dark&controls=step&faults=off&size=480x420";
+        let address = "#/studio/raft/figure-8?k=20&theme=dark&controls=step&faults=off&size=480x420&lang=en";
         page.until("the address", &format!("location.hash === '{address}'")).await?;
         // A step in the preview is offered, and taken.
         page.until("the preview", "document.body.textContent.includes('shows step 20 of 125')").await?;
@@ -70,16 +69,15 @@ fn what_is_chosen_is_seen_and_copied() {
             .await?
             .convert()?;
         assert_eq!(tabs.len(), 11);
-        for (at, tab) in tabs.iter().enumerate() {
-            let press = format!("document.querySelectorAll('.snippets .seg button')[{at}].click()");
-            page.evaluate(&press).await?;
+        for tab in &tabs {
+            page.press_labeled(".snippets .seg button", tab).await?;
             let lines = page.copied("Copy the lines").await?;
             assert!(lines.contains("figure-8") && lines.contains("21"), "{tab}: {lines}");
             page.until("the word", "document.querySelector('.snippets .done').textContent === 'Copied.'")
                 .await?;
         }
         // The link of a plain iframe leads to the moment.
-        page.evaluate("document.querySelectorAll('.snippets .seg button')[1].click()").await?;
+        page.press_labeled(".snippets .seg button", "iframe").await?;
         let frame = page.copied("Copy the lines").await?;
         let address = frame.split('\"').nth(1).unwrap_or_default().replace("&amp;", "&");
         assert!(address.starts_with(page.base()), "{address}");
@@ -87,6 +85,22 @@ fn what_is_chosen_is_seen_and_copied() {
         page.until("the moment", "document.querySelector('.count')?.textContent.trim() === '21 / 125'")
             .await?;
         page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn snippets_are_in_the_language_of_the_studio_unless_another_is_chosen() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("?lang=de#/studio/raft/figure-8").await?;
+        page.sees(".lines pre", "lang=\"de\"").await?;
+        page.set("Sprache", "es").await?;
+        page.sees(".lines pre", "lang=\"es\"").await?;
+        page.until(
+            "the preview",
+            &format!("({FRAME}).contentDocument.documentElement.lang === 'es'"),
+        )
+        .await
     });
 }
 

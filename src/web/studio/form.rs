@@ -1,7 +1,8 @@
 //! The form of the studio.
 
-use super::spec::{HEIGHTS, SIZES, Size, Spec, WIDTHS};
+use super::spec::{HEIGHTS, SIZES, Size, Spec, WIDTHS, language};
 use crate::catalog;
+use crate::language::LANGUAGES;
 use crate::lesson::course::lessons;
 use crate::presets::PRESETS;
 use crate::web::dom_events;
@@ -69,6 +70,14 @@ pub fn form(spec: &Spec, seen: Option<(u64, u64)>, chosen: &Callback<Spec>) -> H
                 { choice("Theme", &Theme::ALL, spec.options.theme, change(|spec, name| {
                     spec.options.theme = found(&Theme::ALL, name);
                 })) }
+                <label class="wide">
+                    <span>{ "Language" }</span>
+                    <select class="field" onchange={change(|spec, tag| spec.language = language(tag))}>
+                        { for LANGUAGES.iter().map(|(tag, name)| html! {
+                            <option value={*tag} lang={*tag} selected={spec.language == Some(tag)}>{ *name }</option>
+                        }) }
+                    </select>
+                </label>
                 { tick("Logs beside the stage", spec.options.has(Panel::Logs), change(|spec, on| spec.options.put(Panel::Logs, on == "on"))) }
                 { tick("What happened, and why", spec.options.has(Panel::Caption), change(|spec, on| spec.options.put(Panel::Caption, on == "on"))) }
                 { tick("Timeline", spec.options.has(Panel::Timeline), change(|spec, on| spec.options.put(Panel::Timeline, on == "on"))) }

@@ -2,14 +2,17 @@
 
 use super::form::form;
 use super::snippets::{Tool, snippet};
-use super::spec::{HEIGHTS, Spec};
+use super::spec::{HEIGHTS, Spec, language};
 use super::stills::{Stills, stills};
-use crate::web::browser::{is_from, on};
-use crate::web::language::translated;
+use crate::language::ENGLISH;
+use crate::render::stylesheet::with_fixed_theme;
+use crate::web::browser::{is_dark, is_from, on};
+use crate::web::language::{present, translated};
 use crate::web::page::Page;
 use crate::web::widgets::header::brand;
 use crate::web::widgets::icon::{self, icon};
-use crate::web::{files, location};
+use crate::web::widgets::still_buttons::StillButtons;
+use crate::web::{files, location, png};
 use gloo_events::EventListener;
 use gloo_utils::window;
 use serde::Deserialize;
@@ -30,6 +33,14 @@ pub fn page(_page: &Page, name: &str, query: &str) -> Html {
 pub struct StudioProps {
     name: AttrValue,
     query: AttrValue,
+}
+
+impl StudioProps {
+    /// The choice that the address makes, and its problems.
+    fn read(&self) -> (Spec, Vec<String>) {
+        let (spec, problems) = Spec::parse(&self.name, &self.query);
+        (Spec { language: spec.language.or_else(|| language(&present())), ..spec }, problems)
+    }
 }
 
 /// News from outside.
@@ -77,7 +88,7 @@ impl Component for Studio {
                 link.send_message(message);
             }
         });
-        let (spec, problems) = Spec::parse(&ctx.props().name, &ctx.props().query);
+        let (spec, problems) = ctx.props().read();
         Studio {
             spec,
             problems,
@@ -92,7 +103,7 @@ impl Component for Studio {
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &StudioProps) -> bool {
-        let (spec, problems) = Spec::parse(&ctx.props().name, &ctx.props().query);
+        let (spec, problems) = ctx.props().read();
         let is_other = spec != self.spec || problems != self.problems;
         (self.spec, self.problems) = (spec, problems);
         is_other
@@ -177,28 +188,39 @@ impl Studio {
 
     /// The embed. Its address differs from that of the page around it, since browsers refuse a page inside itself.
     fn preview(&self) -> Html {
-        let page = location::page();
-        let address = format!(
-            "{page}{}studio{}",
-            if page.contains('?') { '&' } else { '?' },
-            self.spec.frame()
-        );
+        if !location::has_folder() {
+            return self.still_preview();
+        }
+        let language = self.spec.language.unwrap_or(ENGLISH);
+        let address = format!("{}?studio&lang={language}{}", public_page(), self.spec.frame());
         html! {
             <iframe ref={self.frame.clone()} src={address} title="The frame as your readers see it"></iframe>
         }
     }
 
+    /// The single-file page may not load a frame, so it previews the still instead.
+    fn still_preview(&self) -> Html {
+        let is_dark = self.spec.options.theme.is_dark().unwrap_or_else(is_dark);
+        html! {
+            <figure>
+                if let Some(Stills { picture, caption, .. }) = self.stills() {
+                    <img src={png::data_url(&with_fixed_theme(picture, is_dark))} alt={caption.clone()}
+                        width={self.spec.size.width.to_string()} />
+                }
+                <figcaption class="mid">{ "This offline copy previews a still picture. On your page, the embed is live." }</figcaption>
+            </figure>
+        }
+    }
+
+    /// The stills of the present choice, once they are drawn.
+    fn stills(&self) -> Option<&Stills> {
+        self.stills.1.as_ref().filter(|_| self.stills.0 == self.spec.outside())
+    }
+
     fn lines(&self, link: &yew::html::Scope<Self>) -> Html {
-        let stills = self.stills.1.as_ref().filter(|_| self.stills.0 == self.spec.outside());
+        let stills = self.stills();
         let caption = stills.map_or(&self.spec.name, |it| &it.caption);
         let made = snippet(self.tool, &self.spec, &public_page(), caption);
-        let save = |says: &'static str, name: String, text: Option<String>| {
-            let is_missing = text.is_none();
-            html! {
-                <button type="button" class="btn" disabled={is_missing}
-                    onclick={move |_| text.iter().for_each(|text| files::save(&name, text))}>{ says }</button>
-            }
-        };
         let file = self.spec.still();
         let tab = |(tool, name): &(Tool, &'static str)| {
             let (tool, is_on) = (*tool, *tool == self.tool);
@@ -230,13 +252,15 @@ impl Studio {
                 <h2>{ "Copy it" }</h2>
                 <div class="seg" role="group" aria-label="Tool">{ for Tool::ALL.iter().map(tab) }</div>
                 { block(made.place, &made.lines, "Copy the lines") }
-                <p class="stills">
-                    { save("Picture (SVG)", file.clone(), stills.map(|it| it.picture.clone())) }
-                    { save("Diagram (Mermaid)", file.replace(".svg", ".md"), stills.and_then(|it| it.diagram.clone())) }
-                    if made.lines.contains(&file) {
-                        <span class="mid">{ format!("Put {file} beside your page: it is seen without scripts, while the frame loads, and on paper.") }</span>
-                    }
-                </p>
+                <StillButtons
+                    stem={file.trim_end_matches(".svg").to_string()}
+                    picture={stills.map(|it| it.picture.clone())}
+                    diagram={stills.and_then(|it| it.diagram.clone())}
+                    is_dark={self.spec.options.theme.is_dark()}
+                />
+                if made.lines.contains(&file) {
+                    <p class="mid">{ format!("Put {file} beside your page: it is seen without scripts, while the frame loads, and on paper.") }</p>
+                }
                 if let Some((says, lines)) = &made.once { { block(says, lines, "Copy what is done once") } }
                 <p class="done" role="status">{ self.done }</p>
             </section>

@@ -70,7 +70,7 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
     let script = format!("{folder}/embed.js");
     let tag = format!("<script src=\"{script}\" defer></script>");
     let still = Still::new(spec, page, caption);
-    let open = format!("<quorarium-stage{}>", written(spec));
+    let open = format!("<quorarium-stage{}>", written(spec, escaped));
     let element = |inside: String| format!("{open}{inside}</quorarium-stage>");
     let (place, lines, once) = match tool {
         Tool::Html => (
@@ -135,7 +135,8 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
             "In a page of Markdown, with the picture in its bundle.",
             format!(
                 "{{{{< quorarium{} still=\"{}\" alt=\"{}\" >}}}}",
-                written(spec),
+                // A shortcode's parameter is a plain string. Hugo escapes it for HTML when it fills in the layout.
+                written(spec, |value| value.replace('"', "%22")),
                 still.file,
                 still.caption
             ),
@@ -171,7 +172,7 @@ impl Still {
         Still {
             file: spec.still(),
             caption: caption.chars().filter(is_plain).take(160).collect(),
-            link: Some(format!("{page}{}", spec.outside())).filter(|it| it.len() <= LINKED_MAX),
+            link: Some(spec.localized(page) + &spec.outside()).filter(|it| it.len() <= LINKED_MAX),
         }
     }
 
@@ -220,12 +221,14 @@ fn attributes(spec: &Spec) -> Vec<(&'static str, String)> {
     };
     all.insert(0, subject);
     all.extend(spec.size.height.map(|height| ("height", height.to_string())));
+    all.extend(spec.foreign_language().map(|tag| ("lang", tag.to_string())));
     all
 }
 
-fn written(spec: &Spec) -> String {
+/// The attributes as text, each value escaped for the language that it is written in.
+fn written(spec: &Spec, escape: fn(&str) -> String) -> String {
     let pairs = attributes(spec).into_iter();
-    pairs.map(|(name, value)| format!(" {name}=\"{}\"", escaped(&value))).collect()
+    pairs.map(|(name, value)| format!(" {name}=\"{}\"", escape(&value))).collect()
 }
 
 /// The file with which Hugo makes an element from a shortcode, with every attribute that is given.
@@ -238,8 +241,9 @@ fn layout(tag: &str) -> String {
 }
 
 /// The attributes of the element.
-const NAMES: &[&str] =
-    &["scenario", "lesson", "step", "view", "theme", "controls", "faults", "panels", "height"];
+const NAMES: &[&str] = &[
+    "scenario", "lesson", "step", "view", "theme", "controls", "faults", "panels", "height", "lang",
+];
 
 fn block(spec: &Spec) -> String {
     let mut spec = spec.clone();
@@ -256,7 +260,7 @@ fn iframe(spec: &Spec, page: &str) -> String {
     let Size { width, height } = spec.size;
     // Without the element nothing follows the height.
     let height = height.unwrap_or(TALL);
-    let address = format!("{page}{}", without_fit(spec).frame());
+    let address = spec.localized(page) + &without_fit(spec).frame();
     format!(
         "<iframe src=\"{}\" width=\"{width}\" height=\"{height}\" title=\"Quorarium: {}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\"></iframe>",
         escaped(&address),
@@ -340,6 +344,26 @@ mod tests {
         }
         let once = snippet(Tool::Hugo, &Spec::parse("raft", "").0, PAGE, "").once.unwrap().1;
         assert!(once.contains("{{ with .Get \"step\" }} step=\"{{ . }}\"{{ end }}"), "{once}");
+    }
+
+    #[test]
+    fn a_hugo_shortcode_is_not_escaped_for_html() {
+        let shortcode = lines(Tool::Hugo, "raft", "s=1abc&k=3&f=d5a43fcceef36e17");
+        let expected = "{{< quorarium scenario=\"raft?s=1abc&f=d5a43fcceef36e17\" step=\"3\" ";
+        assert!(shortcode.starts_with(expected), "{shortcode}");
+    }
+
+    #[test]
+    fn every_snippet_asks_for_the_chosen_language() {
+        for (tool, name) in Tool::ALL {
+            let german = lines(tool, "raft/figure-8", "lang=de");
+            assert!(
+                german.contains("lang=\"de\"") || german.contains("lang=de"),
+                "{name}: {german}"
+            );
+            assert_eq!(lines(tool, "raft/figure-8", "lang=en"), lines(tool, "raft/figure-8", ""));
+        }
+        assert!(lines(Tool::Iframe, "raft", "lang=es").contains("/q/?lang=es#/embed/raft"));
     }
 
     #[test]

@@ -1,7 +1,9 @@
 //! The choice made in the studio, and its addresses.
 
+use crate::language::{ENGLISH, LANGUAGES};
 use crate::protocol::digest::Digest;
 use crate::web::embed::options::{Options, Subject, is_lesson};
+use crate::web::link::quotable;
 
 /// The size of an embed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,6 +38,8 @@ pub struct Spec {
     pub options: Options,
     /// The size.
     pub size: Size,
+    /// The tag of the embed's language. Without one, the studio uses its own.
+    pub language: Option<&'static str>,
 }
 
 impl Spec {
@@ -50,6 +54,7 @@ impl Spec {
             moment: Vec::new(),
             options,
             size: Size { width: 720, height: None },
+            language: None,
         };
         for pair in query.split('&').filter(|pair| !pair.is_empty()) {
             let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
@@ -60,6 +65,10 @@ impl Spec {
                         "size is to be given as {}x{} to {}x{}, or with auto for the height.",
                         WIDTHS.0, HEIGHTS.0, WIDTHS.1, HEIGHTS.1
                     )),
+                },
+                "lang" => match language(value) {
+                    Some(tag) => spec.language = Some(tag),
+                    None => problems.push(format!("There is no language \"{}\".", quotable(value))),
                 },
                 key if is_own(key) => {}
                 key => spec.moment.push((key.to_string(), value.to_string())),
@@ -144,8 +153,24 @@ impl Spec {
         let height = height.map_or_else(|| "auto".to_string(), |height| height.to_string());
         let frame = self.frame().replacen("#/embed/", "#/studio/", 1);
         let joint = if frame.contains('?') { '&' } else { '?' };
-        format!("{frame}{joint}size={width}x{height}")
+        let language = self.language.map(|tag| format!("&lang={tag}")).unwrap_or_default();
+        format!("{frame}{joint}size={width}x{height}{language}")
     }
+
+    /// The language that a snippet has to ask for. An embed is English by default.
+    pub(super) fn foreign_language(&self) -> Option<&'static str> {
+        self.language.filter(|tag| *tag != ENGLISH)
+    }
+
+    /// The address of a page, up to its `#`, in the chosen language.
+    pub(super) fn localized(&self, page: &str) -> String {
+        self.foreign_language().map_or(page.to_string(), |tag| format!("{page}?lang={tag}"))
+    }
+}
+
+/// The tag of one of the page's languages.
+pub(super) fn language(tag: &str) -> Option<&'static str> {
+    LANGUAGES.iter().map(|(known, _)| *known).find(|known| *known == tag)
 }
 
 fn size(text: &str) -> Option<Size> {
@@ -169,7 +194,7 @@ mod tests {
         for (name, query) in [
             ("raft/figure-8", "k=20&controls=step&size=480x420"),
             ("zab", "theme=dark&faults=off&panels=logs&size=1200xauto"),
-            ("learn/raft-roles/2", "size=720x420"),
+            ("learn/raft-roles/2", "size=720x420&lang=de"),
             ("raft", "s=1abc&k=3&b=what%20if&size=320x360"),
         ] {
             let (spec, problems) = Spec::parse(name, query);
