@@ -45,3 +45,39 @@ fn a_package_runs_in_its_folder() {
         page.stays_in_its_folder().await
     });
 }
+
+#[test]
+fn the_policy_in_the_docs_is_enough_for_the_studio() {
+    let docs = include_str!("../../docs/hosting.md");
+    let allowed = docs.lines().map(str::trim).find(|it| it.starts_with("script-src")).unwrap();
+    let header = format!("Content-Security-Policy: default-src 'none'; {allowed}\r\n");
+    let host = || site::served_with(site::built_page(), "/", header);
+    let Some(browser) = Browser::open_at(host, &[]) else { return };
+    browser.run(async |page| {
+        let downloads = page.downloads("policy").await?;
+        page.open("#/studio/raft/figure-8?k=20").await?;
+        page.sees(".seen", "shows step 20 of 125").await?;
+        page.press_button("Picture (PNG)").await?;
+        downloads.file("raft-figure-8-20.png").await;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_frame_without_an_origin_runs_the_page_if_the_host_allows_all_origins() {
+    let host =
+        || site::served_with(site::built_page(), "/", "Access-Control-Allow-Origin: *\r\n".into());
+    let Some(browser) = Browser::open_at(host, &[]) else { return };
+    browser.run(async |page| {
+        let frame = format!(
+            "<iframe sandbox=allow-scripts width=1000 height=700 src='{}#/embed/learn/quorums/1'>",
+            page.base()
+        );
+        page.goto(format!("{}reference.css", page.base())).await?;
+        page.execute("document.body.innerHTML = arguments[0]", vec![json!(frame)]).await?;
+        page.enter_frame(0).await?;
+        page.press(".ask .opt").await?;
+        page.press(".ask [data-do='guide on']").await?;
+        page.query(By::Css(".ask .opt.right")).first().await.map(drop)
+    });
+}

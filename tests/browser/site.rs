@@ -128,16 +128,21 @@ pub fn quorarium(folder: &Path, arguments: &[&str]) {
 
 /// Serves a folder under a path, from this process until it ends; returns the address.
 pub fn served(folder: PathBuf, path: &'static str) -> String {
+    served_with(folder, path, String::new())
+}
+
+/// The same, by a host that sends these header lines with every file.
+pub fn served_with(folder: PathBuf, path: &'static str, headers: String) -> String {
     let server = Server::http("127.0.0.1:0").expect("a free port on 127.0.0.1");
     let address = server.server_addr().to_ip().expect("the server has an address");
     thread::spawn(move || {
         for request in server.incoming_requests() {
-            let folder = folder.clone();
+            let (folder, headers) = (folder.clone(), headers.clone());
             // Each by itself: a browser may let one answer wait until it has another.
             thread::spawn(move || {
                 // A browser that closes a connection early is no concern of ours.
                 let _ = match request.url().strip_prefix(path).map(str::to_owned) {
-                    Some(rest) => files::respond(request, &folder, &rest),
+                    Some(rest) => files::respond(request, &folder, &rest, &headers),
                     None => request.respond(Response::empty(404)),
                 };
             });

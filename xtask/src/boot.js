@@ -30,7 +30,8 @@
       ? "A part of the page did not come."
       : "Browsers run this page from a web server only, not from a disk. In its folder, python3 -m http.server starts one.";
     const [{ default: init }, program] = await Promise.all([
-      import("./{{js}}"),
+      // In a sandboxed frame without an origin, this script has no address that a relative one could be resolved against.
+      import(new URL("./{{js}}", document.baseURI)),
       fetch(new URL("./{{wasm}}", document.baseURI)),
       parsed,
     ]);

@@ -8,13 +8,14 @@ use std::path::{Path, PathBuf};
 
 use tiny_http::{Header, Method, Request};
 
-/// Answers a request for `path`, the part of its address after the folder's own.
-pub fn respond(request: Request, root: &Path, path: &str) -> io::Result<()> {
+/// Answers a request for `path`, the part of its address after the folder's own. A file is sent with `more` header
+/// lines.
+pub fn respond(request: Request, root: &Path, path: &str, more: &str) -> io::Result<()> {
     let found = locate(root, path);
     match found.and_then(|file| File::open(&file).ok().map(|open| (open, mime(&file)))) {
         Some((mut file, mime)) => {
             let length = file.metadata()?.len();
-            answer(request, "200 OK", mime, "", length, &mut file)
+            answer(request, "200 OK", mime, more, length, &mut file)
         }
         None => {
             let text = format!("there is no file {path} here\n");

@@ -54,11 +54,13 @@ impl<Read: Fn(&str) -> Result<String>> Joining<Read> {
         Ok(())
     }
 
-    /// A line that may load a module, as `import("./a.js")` does: here the module is there already.
+    /// A line that may load a module with `import(new URL("./a.js", document.baseURI))`. Here the module is there already.
     fn called(&mut self, path: &str, line: &str) -> Result<String> {
-        let Some((before, call)) = line.split_once("import(\"") else { return Ok(line.to_owned()) };
+        let Some((before, call)) = line.split_once("import(new URL(\"") else {
+            return Ok(line.to_owned());
+        };
         let unclear = || format!("{path} has a line that cannot be joined: {line}");
-        let (name, after) = call.split_once("\")").with_context(unclear)?;
+        let (name, after) = call.split_once("\", document.baseURI))").with_context(unclear)?;
         let from = beside(path, name);
         self.add(&from)?;
         Ok(format!("{before}modules[{from:?}]{after}"))
@@ -122,7 +124,7 @@ mod tests {
 
     #[test]
     fn modules_that_import_each_other_become_blocks_of_one_script() {
-        let main = "import start from \"./a/one.js\";\nstart(import(\"./two.js\"));";
+        let main = "import start from \"./a/one.js\";\nstart(import(new URL(\"./two.js\", document.baseURI)));";
         let one = "import { two as b } from '../two.js'\nfunction run() { return b(); }\n\
             export { run as default };";
         let two = "import * as one from \"./a/one.js\"\nexport const two = () => one;\n\

@@ -110,6 +110,6 @@ fn answer(project: &Project, request: Request) -> std::io::Result<()> {
             let build = BUILD.load(Ordering::Relaxed).to_string();
             request.respond(Response::from_string(build).with_header(no_cache))
         }
-        _ => files::respond(request, &project.dist(), &path),
+        _ => files::respond(request, &project.dist(), &path, ""),
     }
 }
