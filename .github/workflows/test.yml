@@ -11,3 +11,10 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: .ci/run
+  find:
+    runs-on: ubuntu-latest
+    container: rust:1.95-bookworm
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - run: cargo xtask test --only find

@@ -1,6 +1,6 @@
 //! Find a bug: the search breadth first, the hunts for harm, and the adversary.
 //!
-//! What takes long is ignored here, and run by `cargo test --release --test find -- --ignored --nocapture`.
+//! What takes long is ignored here, and run by `cargo xtask test --only find`.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod adversary;

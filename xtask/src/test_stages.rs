@@ -15,26 +15,30 @@ use crate::types;
 
 struct Stage {
     name: &'static str,
-    work: fn(&Project) -> Result<()>,
+    work: fn(&Project, &mut Remarks) -> Result<()>,
 }
 
+/// What the final table says below a stage, because passing or failing does not tell all of it.
+type Remarks = Vec<String>;
+
 /// Cheap and telling stages come first: a run stops at the first that fails.
-const STAGES: [Stage; 10] = [
-    Stage { name: "format", work: format },
-    Stage { name: "workflows", work: workflows },
-    Stage { name: "clippy", work: clippy },
-    Stage { name: "native", work: native },
+const STAGES: &[Stage] = &[
+    Stage { name: "format", work: |project, _| format(project) },
+    Stage { name: "workflows", work: |project, _| workflows(project) },
+    Stage { name: "clippy", work: |project, _| clippy(project) },
+    Stage { name: "native", work: |project, _| native(project) },
     Stage { name: "real", work: real },
-    Stage { name: "page", work: page },
-    Stage { name: "types", work: types::check },
-    Stage { name: "wasm", work: wasm },
+    Stage { name: "page", work: |project, _| build::build(project, Profile::Release) },
+    Stage { name: "types", work: |project, _| types::check(project) },
+    Stage { name: "wasm", work: |project, _| wasm(project) },
     Stage { name: "browser", work: browser },
-    Stage { name: "docs", work: docs },
+    Stage { name: "docs", work: |project, _| docs(project) },
 ];
 
-/// Stages that run when they are named: the shorter half of the browser tests in other browsers, and a figure in the sites
-/// of five tools, which fetch some hundred megabytes.
-const ON_DEMAND: [Stage; 3] = [
+/// Stages that run only when they are named, because of their time or their downloads: the long searches of the model
+/// checker, the shorter half of the browser tests in other browsers, and a figure in the sites of five tools.
+const ON_DEMAND: &[Stage] = &[
+    Stage { name: "find", work: |project, _| find(project) },
     Stage { name: "firefox", work: firefox },
     Stage { name: "webkit", work: webkit },
     Stage { name: "sites", work: sites },
@@ -62,38 +66,46 @@ const PACKAGES: [&str; 4] = ["quorarium", "quorarium-engine", "mdbook-quorarium"
 pub fn test(project: &Project, only: &[String]) -> Result<()> {
     let mut stages: Vec<&Stage> = STAGES.iter().collect();
     if !only.is_empty() {
-        stages.extend(&ON_DEMAND);
+        stages.extend(ON_DEMAND);
         if let Some(name) = only.iter().find(|name| stages.iter().all(|it| it.name != **name)) {
             let names: Vec<&str> = stages.iter().map(|stage| stage.name).collect();
             bail!("`{name}` is not a stage. The stages are {}", names.join(", "));
         }
         stages.retain(|stage| only.iter().any(|name| name == stage.name));
     }
-    let mut times = Vec::new();
+    let mut rows = Vec::new();
     let mut outcome = Ok(());
     for stage in stages {
         println!("\n==== {} ====", stage.name);
-        let start = Instant::now();
-        let result = (stage.work)(project);
-        times.push((stage.name, start.elapsed(), result.is_ok()));
+        let (start, mut remarks) = (Instant::now(), Remarks::new());
+        let result = (stage.work)(project, &mut remarks);
+        rows.push(Row { name: stage.name, time: start.elapsed(), passed: result.is_ok(), remarks });
         if let Err(error) = result {
             outcome = Err(anyhow!("stage {}: {error:#}", stage.name));
             break;
         }
     }
-    print_table(&times);
+    print!("\n{}", table(&rows));
     outcome
 }
 
-fn print_table(times: &[(&str, Duration, bool)]) {
+/// The result of a stage.
+struct Row {
+    name: &'static str,
+    time: Duration,
+    passed: bool,
+    remarks: Remarks,
+}
+
+fn table(rows: &[Row]) -> String {
     let minutes = |time: Duration| time.as_secs_f64() / 60.0;
-    println!("\n{:<10} {:>8}", "stage", "minutes");
-    for (name, time, passed) in times {
+    let mut text = format!("{:<10} {:>8}\n", "stage", "minutes");
+    for Row { name, time, passed, remarks } in rows {
         let mark = if *passed { "" } else { "  failed" };
-        println!("{name:<10} {:>8.1}{mark}", minutes(*time));
+        text += &format!("{name:<10} {:>8.1}{mark}\n", minutes(*time));
+        text.extend(remarks.iter().map(|remark| format!("  {remark}\n")));
     }
-    let total = times.iter().map(|(_, time, _)| *time).sum();
-    println!("{:<10} {:>8.1}", "all", minutes(total));
+    text + &format!("{:<10} {:>8.1}\n", "all", minutes(rows.iter().map(|row| row.time).sum()))
 }
 
 fn format(project: &Project) -> Result<()> {
@@ -154,9 +166,10 @@ fn native(project: &Project) -> Result<()> {
     Ok(())
 }
 
-/// Our machines beside the real programs. Not every system has these.
-fn real(project: &Project) -> Result<()> {
+/// Compares our etcd and ZooKeeper with the real programs, which not every system has packages for.
+fn real(project: &Project, remarks: &mut Remarks) -> Result<()> {
     use install::Tool::{Etcd, Kazoo, ZooKeeper};
+    let is_ci = env::var("CI").is_ok_and(|ci| ci == "true");
     for (name, tools) in [("etcd", &[Etcd][..]), ("zookeeper", &[ZooKeeper, Kazoo])] {
         match install::tools(tools) {
             Ok(()) => run(tests_of(project, "quorarium").args([
@@ -166,16 +179,29 @@ fn real(project: &Project) -> Result<()> {
                 "--nocapture",
                 name,
             ]))?,
+            Err(error) if is_ci => {
+                return Err(error.context(format!("CI must compare with the real {name}")));
+            }
             Err(error) => {
-                println!("SKIPPED: our {name} was NOT compared with the real one: {error:#}")
+                remarks.push(format!("skipped the comparison with the real {name}: {error:#}"))
             }
         }
     }
     Ok(())
 }
 
-fn page(project: &Project) -> Result<()> {
-    build::build(project, Profile::Release)
+/// The searches that take too long without optimization.
+fn find(project: &Project) -> Result<()> {
+    run(project.cargo().args([
+        "test",
+        "-p",
+        "quorarium",
+        "--release",
+        "--test",
+        "find",
+        "--",
+        "--ignored",
+    ]))
 }
 
 fn wasm(project: &Project) -> Result<()> {
@@ -189,32 +215,38 @@ fn wasm(project: &Project) -> Result<()> {
         .env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
 }
 
-fn browser(project: &Project) -> Result<()> {
+fn browser(project: &Project, remarks: &mut Remarks) -> Result<()> {
     install::tools(install::FOR_CHROMIUM)?;
-    test_in(project, &[], &[])
+    test_in(project, remarks, &[], &[])
 }
 
-fn sites(project: &Project) -> Result<()> {
+fn sites(project: &Project, remarks: &mut Remarks) -> Result<()> {
     install::tools(install::FOR_CHROMIUM)?;
     build::build_unless_fresh(project)?;
-    test_in(project, &["--ignored", "--nocapture", "sites::"], &[])
+    test_in(project, remarks, &["--ignored", "--nocapture", "sites::"], &[])
 }
 
-fn firefox(project: &Project) -> Result<()> {
+fn firefox(project: &Project, remarks: &mut Remarks) -> Result<()> {
     install::tools(install::FOR_FIREFOX)?;
     let driver = install::geckodriver(project)?;
     let variables = [("TEST_BROWSER", "firefox".as_ref()), ("GECKODRIVER", driver.as_os_str())];
-    test_in(project, &SHORTER_HALF, &variables)
+    test_in(project, remarks, &SHORTER_HALF, &variables)
 }
 
-fn webkit(project: &Project) -> Result<()> {
+fn webkit(project: &Project, remarks: &mut Remarks) -> Result<()> {
     install::tools(install::FOR_WEBKIT)?;
-    test_in(project, &SHORTER_HALF, &[("TEST_BROWSER", "webkit".as_ref())])
+    test_in(project, remarks, &SHORTER_HALF, &[("TEST_BROWSER", "webkit".as_ref())])
 }
 
-/// Runs the tests of the page whose names hold one of some words, or all. On a busy machine one in some hundred fails
-/// for reasons of the browser or of its driver: those that failed beside others are run once more, each alone.
-fn test_in(project: &Project, which: &[&str], variables: &[(&str, &OsStr)]) -> Result<()> {
+/// Runs the tests of the page whose names hold one of some words, or all. A test that fails beside others is run once
+/// more alone, because a browser or its driver can fail on a busy machine. If it passes then, the final table names it:
+/// find the cause, since it may be a race in the page.
+fn test_in(
+    project: &Project,
+    remarks: &mut Remarks,
+    which: &[&str],
+    variables: &[(&str, &OsStr)],
+) -> Result<()> {
     // The tools that the tests inject into the page come from npm.
     install::packages(&project.root.join("tests/browser"))?;
     let cores = thread::available_parallelism().map_or(1, usize::from);
@@ -239,8 +271,8 @@ fn test_in(project: &Project, which: &[&str], variables: &[(&str, &OsStr)]) -> R
     for name in &failed {
         run(tests().args(["--include-ignored", "--exact", name]))
             .with_context(|| format!("{name} failed beside others, and alone"))?;
+        remarks.push(format!("passed only on its rerun: {name}"));
     }
-    println!("failed beside others, passed alone: {}", failed.join(", "));
     Ok(())
 }
 
@@ -261,6 +293,20 @@ fn docs(project: &Project) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_table_names_a_test_that_passed_only_on_its_rerun() {
+        let remarks = vec!["passed only on its rerun: lab::it_plays".to_string()];
+        let row = Row { name: "browser", time: Duration::from_secs(90), passed: true, remarks };
+        let table = table(&[row]);
+        let lines: Vec<&str> = table.lines().skip(1).collect();
+        let expected = [
+            "browser         1.5",
+            "  passed only on its rerun: lab::it_plays",
+            "all             1.5",
+        ];
+        assert_eq!(lines, expected);
+    }
 
     #[test]
     fn a_failed_test_is_known_by_its_line() {
