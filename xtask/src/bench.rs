@@ -25,7 +25,7 @@ pub fn bench(project: &Project) -> Result<()> {
         project
             .cargo()
             .args(["test", "-p", "quorarium", "--profile", "page", "--target", WASM])
-            .args(["--test", "bench_wasm", "--", "--nocapture", "--test-threads=1"])
+            .args(["--test", "bench_wasm", "--", "--nocapture"])
             .env("WASM_BINDGEN_TEST_TIMEOUT", PATIENCE),
     )?;
     print!("{}", table(&native, &chromium));
