@@ -21,6 +21,7 @@ mod npm;
 mod package;
 mod project;
 mod project_urls;
+mod public_api;
 mod release;
 mod rule_source;
 mod scorm;
@@ -57,6 +58,7 @@ cargo xtask scorm LESSON [--out FILE]       a lesson, by its id or its Markdown 
 cargo xtask data [--out FOLDER]             writes the lessons and the sources of rules into a page that trunk built
 cargo xtask test [--only STAGE]...          runs every stage of tests, or the named ones
 cargo xtask test --browser firefox|webkit   the page, and the shorter half of its tests in another browser
+cargo xtask freeze-api                      records the public Rust API that later releases must keep
 cargo xtask bench                           prints the engine's figures here and in Chromium, and the page's size";
 
 fn main() -> ExitCode {
@@ -132,6 +134,10 @@ fn run(arguments: &[String]) -> Result<()> {
         "bench" => {
             Options::read(rest, &[])?;
             bench::bench(&Project::find()?)
+        }
+        "freeze-api" => {
+            Options::read(rest, &[])?;
+            public_api::freeze(&Project::find()?)
         }
         // Cargo calls this for tests compiled to wasm: see .cargo/config.toml.
         "test-runner" => wasm_bindgen_cli::wasm_bindgen_test_runner::run_cli_with_args(arguments),

@@ -11,6 +11,7 @@ use anyhow::{Context, Result, anyhow, bail};
 use crate::build::{self, Profile};
 use crate::install;
 use crate::project::{Project, WASM, run, run_watched};
+use crate::public_api;
 use crate::types;
 
 struct Stage {
@@ -26,6 +27,7 @@ const STAGES: &[Stage] = &[
     Stage { name: "format", work: |project, _| format(project) },
     Stage { name: "workflows", work: |project, _| workflows(project) },
     Stage { name: "clippy", work: |project, _| clippy(project) },
+    Stage { name: "api", work: |project, _| public_api::check(project) },
     Stage { name: "native", work: |project, _| native(project) },
     Stage { name: "real", work: real },
     Stage { name: "page", work: |project, _| build::build(project, Profile::Release) },
