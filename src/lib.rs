@@ -51,6 +51,7 @@
 //! | `web` | the page: what it decides, compiled natively too, and how it is drawn (Yew, wasm only) |
 //! | `cli` | the native command line `quorarium` |
 //! | [`api`] | the calls of the npm package; `npm` (wasm only, feature `api`) is what JavaScript sees of them |
+//! | `deprecated` | aliases at the paths that earlier releases used |
 //!
 //! ## Adding a protocol
 //!
@@ -83,6 +84,7 @@
 pub mod api;
 pub mod catalog;
 pub mod compare;
+mod deprecated;
 pub mod experiment;
 pub mod find;
 pub mod language;
@@ -95,6 +97,7 @@ pub mod services;
 pub mod session;
 pub mod web;
 
+pub use crate::deprecated::root::*;
 pub use quorarium_engine::{fleet, machine, protocol, protocols, sim};
 
 /// The folder that the page is published in, with a `/` at its end: `QUORARIUM_URL` when this was built.

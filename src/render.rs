@@ -31,6 +31,8 @@ mod test_support;
 pub mod timeline;
 pub mod undecided;
 
+pub use crate::deprecated::render::*;
+
 use crate::protocol::epoch::Epoch;
 use std::fmt;
 

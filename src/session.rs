@@ -22,6 +22,7 @@ pub mod swarm_export;
 pub mod watching;
 pub mod why;
 
+pub use crate::deprecated::session::*;
 use crate::protocol::command::Operation;
 use crate::protocol::fact::fill;
 use crate::protocol::inspect::Vocabulary;

@@ -24,6 +24,8 @@ pub mod reference;
 pub mod route;
 pub mod studio;
 
+pub use crate::deprecated::web::root::*;
+
 #[cfg(target_arch = "wasm32")]
 mod app;
 #[cfg(target_arch = "wasm32")]

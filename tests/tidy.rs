@@ -23,7 +23,7 @@ const FLOORS: &[&[&str]] = &[
     &["render"],
     &["compare", "experiment", "find"],
     &["lesson"],
-    &["web", "cli", "api", "npm", "main.rs", "lib.rs"],
+    &["web", "cli", "api", "npm", "deprecated", "main.rs", "lib.rs"],
 ];
 
 /// The engine, and what is above it.
@@ -149,7 +149,9 @@ fn dependencies_point_one_way() {
     for source in sources() {
         for (room, line) in rooms_named(&source) {
             let used = Source { path: room.clone(), text: String::new() };
-            if is_file(&room) && used.floor() > source.floor() {
+            // A module may re-export its old names, but may not use them.
+            let is_alias = line.starts_with("pub use crate::deprecated::");
+            if !is_alias && is_file(&room) && used.floor() > source.floor() {
                 wrong.push(format!("src/{} uses {room}: {}", source.path, line.trim()));
             }
         }

@@ -4,6 +4,7 @@
 //! built for speed, where the page is built for size. The essay on all rooms is that of the package `quorarium`.
 #![forbid(unsafe_code)]
 
+mod deprecated;
 pub mod fleet;
 pub mod machine;
 #[warn(missing_docs)]

@@ -29,6 +29,8 @@ pub mod theory;
 pub mod time;
 pub mod value;
 
+pub use crate::deprecated::protocol::*;
+
 use cluster::{Cluster, NodeId, NodeSet};
 use epoch::Epoch;
 use headline::Headline;
@@ -56,6 +58,12 @@ pub enum LinkState {
 pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     /// Names, rules and options: all that is known without running it.
     const PROFILE: Profile;
+    /// The old name of [`Profile::member_roles`]. Overriding it has no effect.
+    #[deprecated(note = "use `PROFILE.member_roles`")]
+    const PARTS: &'static [cluster::MemberRole] = Self::PROFILE.member_roles;
+    /// The old name of [`Profile::workload`]. Overriding it has no effect.
+    #[deprecated(note = "use `PROFILE.workload`")]
+    const WORKLOAD: profile::Workload = Self::PROFILE.workload;
 
     /// The messages, by the paper's names.
     type Message: Message;

@@ -11,6 +11,8 @@ pub mod raft;
 pub mod register;
 pub mod zab;
 
+pub use crate::deprecated::protocols::*;
+
 use crate::protocol::Protocol;
 use crate::protocol::erased::{AnyProtocol, Erased};
 use crate::protocol::theory::Theory;

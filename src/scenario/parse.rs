@@ -1,5 +1,7 @@
 //! Parses a scenario line by line, and reports every bad line with its place.
 
+pub use crate::deprecated::scenario::parse::*;
+
 use super::grammar;
 use super::phrase::MULTI_RAFT;
 use super::statement::{AnnotationKind, Line, Place, Scenario, Statement};

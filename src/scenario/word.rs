@@ -1,5 +1,7 @@
 //! Words: names that remember their column, what may be a name, and what a mistyped word probably meant.
 
+pub use crate::deprecated::scenario::word::*;
+
 use super::statement::LEADER;
 use super::token;
 use crate::scenario::diagnostic::Diagnostic;

@@ -4,6 +4,7 @@
 //! and unpacks with the browser's own CompressionStream; here the packed bytes are only carried.
 
 use super::lab::view_options::View;
+pub use crate::deprecated::web::link::*;
 
 /// The most characters of a link. Browsers take far more, but mail programs, chats and proxies cut or refuse addresses
 /// from about 8,000; a longer history is better sent as a file.

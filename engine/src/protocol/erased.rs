@@ -7,6 +7,7 @@
 mod node;
 mod values;
 
+pub use crate::deprecated::erased::*;
 pub use node::{AnyNode, Input, Step};
 pub use values::{AnyGhost, AnyMessage, AnyStable};
 

@@ -1,0 +1,75 @@
+//! The names that release 97bc6ca had for items that have since moved, kept as deprecated aliases.
+//!
+//! Each module here holds the aliases of one public module, which re-exports it with a glob.
+
+use crate::protocol::erased::AnyProtocol;
+use crate::protocols::{PROTOCOLS, ProtocolEntry};
+
+pub mod protocol {
+    /// The old name of [`crate::protocol::invariant`].
+    #[deprecated(note = "use `protocol::invariant`")]
+    pub mod safety {
+        use crate::protocol::invariant;
+
+        pub use invariant::Witness;
+
+        /// The old path of [`invariant::Invariant`], whose field `says` is now `description`.
+        pub type Invariant = invariant::Invariant;
+
+        /// The old path of [`invariant::Check`].
+        pub type Check<P> = invariant::Check<P>;
+    }
+}
+
+pub mod erased {
+    /// Deprecated: use [`AnyProtocol`](crate::protocol::erased::AnyProtocol). The compiler cannot warn about a trait's alias.
+    pub use crate::protocol::erased::AnyProtocol as Kind;
+}
+
+pub mod protocols {
+    use crate::protocols::PROTOCOLS;
+
+    #[deprecated(note = "use `protocols::ProtocolEntry`, where `says` is `description`")]
+    pub type House = super::House;
+
+    #[deprecated(note = "use `protocols::PROTOCOLS`, or `quorarium::catalog::entries`")]
+    pub static HOUSES: [super::House; PROTOCOLS.len()] = super::houses();
+
+    #[deprecated(note = "use `quorarium::catalog::find_protocol`")]
+    pub fn house(name: &str) -> Option<&'static super::House> {
+        static HOUSES: [super::House; PROTOCOLS.len()] = super::houses();
+        HOUSES.iter().find(|house| house.name == name)
+    }
+}
+
+/// A [`ProtocolEntry`] with its old field names.
+#[derive(Clone, Copy)]
+pub struct House {
+    pub name: &'static str,
+    pub title: &'static str,
+    pub says: &'static str,
+    pub leads: bool,
+    entry: &'static ProtocolEntry,
+}
+
+impl House {
+    const fn new(entry: &'static ProtocolEntry) -> House {
+        let ProtocolEntry { name, title, description: says, leads, .. } = *entry;
+        House { name, title, says, leads, entry }
+    }
+
+    /// The protocol, if its code is loaded.
+    pub fn kind(&self) -> Option<&'static dyn AnyProtocol> {
+        self.entry.protocol()
+    }
+}
+
+const fn houses() -> [House; PROTOCOLS.len()] {
+    let mut houses = [House::new(&PROTOCOLS[0]); PROTOCOLS.len()];
+    let mut index = 1;
+    while index < houses.len() {
+        houses[index] = House::new(&PROTOCOLS[index]);
+        index += 1;
+    }
+    houses
+}

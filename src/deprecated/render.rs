@@ -1,0 +1,14 @@
+//! The old names in `render`.
+
+/// The old name of [`crate::render::stylesheet`].
+#[deprecated(note = "use `quorarium::render::stylesheet`")]
+pub mod sheet {
+    use crate::render::stylesheet;
+
+    pub type Theme = stylesheet::Theme;
+
+    #[deprecated(note = "use `quorarium::render::stylesheet::stylesheet`")]
+    pub fn sheet(theme: stylesheet::Theme) -> String {
+        stylesheet::stylesheet(theme)
+    }
+}
