@@ -9,6 +9,9 @@
 #[path = "../tests/browser/actions.rs"]
 mod actions;
 #[allow(dead_code)]
+#[path = "../tests/browser/controls.rs"]
+mod controls;
+#[allow(dead_code)]
 #[path = "../tests/browser/driver.rs"]
 mod driver;
 #[allow(dead_code)]
