@@ -17,11 +17,9 @@ use crate::harness::skip;
 /// The number of times that a driver is started before a test gives up.
 const STARTS: usize = 5;
 
-/// The flags of Chromium: headless and without a sandbox, since tests run as root in containers; and without calls to
-/// anywhere.
-const FLAGS: [&str; 9] = [
+/// The flags of Chromium: headless, and without calls to anywhere.
+const FLAGS: [&str; 8] = [
     "--headless=new",
-    "--no-sandbox",
     "--disable-gpu",
     "--disable-quic",
     "--no-first-run",
@@ -81,7 +79,11 @@ impl Engine {
     pub fn capabilities(self, profile: &Path, flags: &[&str]) -> Value {
         let profile = format!("--user-data-dir={}", profile.display());
         let unused = format!("--disable-features={}", UNUSED.join(","));
-        let arguments = [&FLAGS, flags, &[&profile, &unused]].concat();
+        let mut arguments = [&FLAGS, flags, &[&profile, &unused]].concat();
+        // Chromium does not start as root with its sandbox, and containers run tests as root.
+        if Command::new("id").arg("-u").output().is_ok_and(|id| id.stdout == b"0\n") {
+            arguments.push("--no-sandbox");
+        }
         match self {
             Engine::Chromium => json!({
                 "browserName": "chrome",
