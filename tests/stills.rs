@@ -106,6 +106,19 @@ fn a_png_has_its_headline_in_both_themes() {
 }
 
 #[test]
+fn a_png_warns_about_a_character_that_no_font_has() {
+    let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("title.scenario");
+    // Unicode has not assigned U+0378, and XML forbids U+FFFE.
+    for (title, warns) in [("Größe ≥ x←1 \u{FFFE}", false), ("x \u{378}", true)] {
+        std::fs::write(&file, format!("title {title}\ncluster raft 3\n")).unwrap();
+        let output = render(&[file.to_str().unwrap(), "--format", "png"]);
+        let warning = String::from_utf8_lossy(&output.stderr);
+        assert!(output.status.success(), "{warning}");
+        assert_eq!(warning.contains("no installed font has"), warns, "{title}: {warning}");
+    }
+}
+
+#[test]
 fn scale_multiplies_the_pixels_of_a_png_and_applies_to_nothing_else() {
     let (one, two) =
         (png(&[FIGURE_8, "--width", "320"]), png(&[FIGURE_8, "--width", "320", "--scale", "2"]));

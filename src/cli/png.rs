@@ -1,11 +1,16 @@
 //! Rasterizes a still with resvg.
 
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::fontdb::Database;
-use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree};
+use resvg::usvg::fontdb::{Database, Stretch, Style, Weight};
+use resvg::usvg::{
+    Font, FontData, FontKey, FontResolver, FontdbResolver, Options, Resolvers, Tree,
+};
+use std::collections::BTreeSet;
+use std::fmt::Display;
+use std::sync::Mutex;
 
-/// The page's own fonts, so that a picture looks the same on every machine. A missing character comes from the first
-/// font that has it.
+/// The page's own fonts, so that Latin text needs no font from the system. A character that a font lacks comes from the
+/// first one that has it.
 const FONTS: [&[u8]; 4] = [
     include_bytes!("../../static/fonts/inter.woff2"),
     include_bytes!("../../static/fonts/jetbrains-mono.woff2"),
@@ -13,22 +18,67 @@ const FONTS: [&[u8]; 4] = [
     include_bytes!("inter-symbols.woff2"),
 ];
 
-/// Encodes an SVG as a PNG with `scale` pixels for each pixel of the SVG.
+/// Encodes an SVG as a PNG with `scale` pixels for each pixel of the SVG. Warns about characters that no font has.
 pub fn encode(svg: &str, scale: u8) -> Result<Vec<u8>, String> {
-    let failed = |error: &dyn std::fmt::Display| format!("could not draw the PNG: {error}");
-    let mut fonts = Database::new();
-    for font in FONTS {
-        fonts.load_font_data(wuff::decompress_woff2(font).map_err(|error| failed(&error))?);
-    }
-    // Our fonts cover only Latin. The system's fonts supply any other character.
-    fonts.load_system_fonts();
-    let fonts = FontdbResolver::new(|| fonts);
+    let fonts = Fonts::new()?;
     let resolvers = Resolvers { font: &fonts, ..Resolvers::default() };
-    let tree =
-        Tree::from_str(svg, &Options::default(), &resolvers).map_err(|error| failed(&error))?;
+    let tree = Tree::from_str(svg, &Options::default(), &resolvers).map_err(failed)?;
+    let missing: String = fonts.missing.lock().map_err(failed)?.iter().collect();
+    if !missing.is_empty() {
+        eprintln!(
+            "warning: no installed font has \"{missing}\", so the PNG lacks some text. Install one that does."
+        );
+    }
     let size = tree.size().to_int_size();
     let (width, height) = (size.width() * u32::from(scale), size.height() * u32::from(scale));
-    let mut pixels = Pixmap::new(width, height).ok_or_else(|| failed(&"it is too large"))?;
+    let mut pixels = Pixmap::new(width, height).ok_or_else(|| failed("it is too large"))?;
     resvg::render(&tree, Transform::from_scale(scale.into(), scale.into()), &mut pixels.as_mut());
-    pixels.encode_png().map_err(|error| failed(&error))
+    pixels.encode_png().map_err(failed)
+}
+
+fn failed(error: impl Display) -> String {
+    format!("could not draw the PNG: {error}")
+}
+
+/// Our fonts followed by the system's, and the characters that none of them has.
+struct Fonts {
+    resolver: FontdbResolver,
+    missing: Mutex<BTreeSet<char>>,
+}
+
+impl Fonts {
+    fn new() -> Result<Fonts, String> {
+        let (mut fonts, mut system) = (Database::new(), Database::new());
+        for font in FONTS {
+            fonts.load_font_data(wuff::decompress_woff2(font).map_err(failed)?);
+        }
+        system.load_system_fonts();
+        // resvg falls back to the first face that has a character, even if that face is italic or monospaced.
+        let regular = (Style::Normal, Weight::NORMAL, Stretch::Normal);
+        let mut faces: Vec<_> = system.faces().collect();
+        faces.sort_by_key(|face| {
+            let is_sans = face.post_script_name.contains("Sans") && !face.monospaced;
+            ((face.style, face.weight, face.stretch) != regular, !is_sans, &face.post_script_name)
+        });
+        faces.into_iter().for_each(|face| _ = fonts.push_face_info(face.clone()));
+        Ok(Fonts { resolver: FontdbResolver::new(|| fonts), missing: Mutex::default() })
+    }
+}
+
+impl FontResolver for Fonts {
+    fn select_font(&self, font: &Font) -> Option<FontKey> {
+        self.resolver.select_font(font)
+    }
+
+    fn select_fallback(&self, character: char, font: &Font, used: &[FontKey]) -> Option<FontKey> {
+        let found = self.resolver.select_fallback(character, font, used);
+        if let (None, Ok(mut missing)) = (found, self.missing.lock()) {
+            missing.insert(character);
+        }
+        found
+    }
+
+    fn load(&self, key: FontKey) -> Option<FontData> {
+        self.resolver.load(key)
+    }
 }

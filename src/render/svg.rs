@@ -179,8 +179,8 @@ fn escape(words: &str, text: &mut String) {
             '>' => text.push_str("&gt;"),
             '&' => text.push_str("&amp;"),
             '"' => text.push_str("&quot;"),
-            // XML has no way to write other control characters.
-            _ if letter.is_control() => text.push(' '),
+            // XML has no way to write other control characters, or these two.
+            _ if letter.is_control() || matches!(letter, '\u{FFFE}' | '\u{FFFF}') => text.push(' '),
             _ => text.push(letter),
         }
     }

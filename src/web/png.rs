@@ -1,7 +1,6 @@
 //! Turns a still into a PNG with the browser's own SVG renderer, to save or to copy.
 
 use super::files;
-use super::link::to_base64url;
 use gloo_utils::{document, window};
 use js_sys::futures::{JsFuture, future_to_promise};
 use js_sys::{Array, Object, Promise, Reflect};
@@ -11,9 +10,12 @@ use web_sys::{CanvasRenderingContext2d, ClipboardItem, HtmlCanvasElement, HtmlIm
 /// A PNG has twice the resolution of its still, so that it stays sharp on a slide.
 const SCALE: u32 = 2;
 
-/// The font families of a still, and their files.
-const FONTS: [(&str, &str); 2] =
-    [("Inter", "fonts/inter.woff2"), ("JetBrains Mono", "fonts/jetbrains-mono.woff2")];
+/// The font families of a still, and their files. Of two files for one family, a browser tries the later one first.
+const FONTS: [(&str, &str); 3] = [
+    ("Inter", "fonts/inter-extended.woff2"),
+    ("Inter", "fonts/inter.woff2"),
+    ("JetBrains Mono", "fonts/jetbrains-mono.woff2"),
+];
 
 /// An address from which an `<img>` shows an SVG.
 pub fn data_url(svg: &str) -> String {
@@ -71,7 +73,9 @@ async fn with_fonts(svg: &str) -> String {
     let mut faces = String::new();
     for (family, file) in FONTS {
         if let Ok(bytes) = files::fetch(file).await {
-            let base64 = to_base64url(&bytes).replace('-', "+").replace('_', "/");
+            let base64 = window()
+                .btoa(&bytes.into_iter().map(char::from).collect::<String>())
+                .unwrap_or_default();
             faces += &format!(
                 "@font-face{{font-family:'{family}';font-weight:400 700;src:url(data:font/woff2;base64,{base64})}}"
             );
