@@ -121,10 +121,13 @@ fn navigation(lab: &LabState, random: &mut ChaCha8Rng) -> Vec<String> {
     all
 }
 
-/// Picks a kind of action first, so that the hundreds of settings do not crowd out the rest.
-fn random_action(lab: &LabState, random: &mut ChaCha8Rng) -> String {
+/// The number of draws that [`random_action`] chooses from.
+const DRAWS: usize = 10;
+
+/// Picks from one kind of action, so that the hundreds of settings do not crowd out the rest.
+fn random_action(draw: usize, lab: &LabState, random: &mut ChaCha8Rng) -> Option<String> {
     let scene = &lab.run.shown.scene;
-    let actions = match random.random_range(0..10) {
+    let actions = match draw {
         0 | 1 => on_nodes(scene),
         2 => on_links(scene, random),
         3 => on_messages(scene),
@@ -133,7 +136,7 @@ fn random_action(lab: &LabState, random: &mut ChaCha8Rng) -> String {
         6 | 7 => navigation(lab, random),
         _ => ["step", "headline next", "play"].map(String::from).to_vec(),
     };
-    actions.choose(random).cloned().unwrap_or_else(|| "step".to_string())
+    actions.choose(random).cloned()
 }
 
 fn apply(lab: &mut LabState, action: &str) {
@@ -172,6 +175,7 @@ fn a_link_replays_random_actions_in_every_lab() {
     let seeds = std::env::var("REPLAY_SEEDS").map_or(SEEDS, |it| it.parse().unwrap());
     for entry in catalog::entries() {
         let presets: Vec<_> = presets::of(entry.name).collect();
+        let mut accepted = [0; DRAWS];
         for seed in 0..seeds {
             let (mut random, mut lab) = (ChaCha8Rng::seed_from_u64(seed), lab(entry.name));
             let preset = presets.choose(&mut random).filter(|_| seed % 2 == 1);
@@ -182,14 +186,20 @@ fn a_link_replays_random_actions_in_every_lab() {
             }
             let mut done = Vec::new();
             for count in 1..=ACTIONS {
-                done.push(random_action(&lab, &mut random));
-                apply(&mut lab, &done[count - 1]);
+                let draw = random.random_range(0..DRAWS);
+                if let Some(action) = random_action(draw, &lab, &mut random) {
+                    apply(&mut lab, &action);
+                    accepted[draw] += usize::from(lab.refusal.is_empty());
+                    done.push(action);
+                }
                 if count % SHARE_EVERY == 0 {
                     let context = format!("{}, seed {seed}: {done:?}", entry.name);
                     assert_link_replays(&lab, preset.as_ref(), &context);
                 }
             }
         }
+        // Many actions are impossible when they are drawn, but a kind that is always rejected tests nothing.
+        assert!(!accepted.contains(&0), "{}: {accepted:?}", entry.name);
     }
 }
 

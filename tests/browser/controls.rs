@@ -35,7 +35,7 @@ const REACH: &str = "const [selector, label] = arguments;
 
 impl Page {
     /// Waits until a control is visible and not covered, and returns it.
-    async fn reach_control(&self, selector: &str, label: &str) -> WebDriverResult<WebElement> {
+    pub async fn reach_control(&self, selector: &str, label: &str) -> WebDriverResult<WebElement> {
         let mut obstacle = String::new();
         for _ in 0..PATIENCE.as_millis() / PAUSE.as_millis() {
             let found = self.execute(REACH, vec![json!(selector), json!(label)]).await?;

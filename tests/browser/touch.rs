@@ -21,6 +21,7 @@ impl Page {
         self.execute(scroll, vec![json!(on)]).await?;
         for _ in 0..count {
             // What a tap does may move what is tapped.
+            self.reach_control(on, "").await?;
             let (x, y) = self.middle(on).await?;
             self.touch(vec![to(x, y), down(), wait(), up()]).await?;
         }

@@ -53,7 +53,6 @@ fn an_experiment_still_measures_the_same() {
     assert_eq!(measured, include_str!("experiment-8f70330.csv"));
 }
 
-/// Language files are keyed by English sentences, so this fails if a sentence is reworded without a migration.
 #[test]
 fn a_language_file_still_translates_what_a_run_says() {
     let table = Table::new(File::read(include_str!("de-8f70330.toml")).unwrap().rows());
@@ -65,4 +64,22 @@ fn a_language_file_still_translates_what_a_run_says() {
             assert!(!piece.is_english, "not translated: {}", piece.text);
         }
     }
+}
+
+/// Sentences that the page no longer says in any wording, because a link now opens at the nearest step.
+const RETIRED: [&str; 4] = [
+    "The scenario opens from its start.",
+    "There is no branch \"{1}\" here.",
+    "There is no step {step} here, but {1}.",
+    "This link was made by another version.",
+];
+
+/// Language files are keyed by English sentences, so rewording one without a migration would lose its translation.
+#[test]
+fn every_key_of_a_language_file_is_still_in_use() {
+    let keys = |text| File::read(text).unwrap().rows().into_iter().map(|(key, _)| key);
+    let in_use: Vec<String> = keys(include_str!("../../languages/de.toml")).collect();
+    let mut lost: Vec<String> = keys(include_str!("de-8f70330.toml")).collect();
+    lost.retain(|key| !in_use.contains(key) && !RETIRED.contains(&key.as_str()));
+    assert_eq!(lost, [""; 0]);
 }
