@@ -189,7 +189,7 @@ pub trait Message: Clone + Debug + PartialEq + Eq + Hash + 'static {
     /// What it says, in a word that needs no paper: "vote?", "yes", "x←2". Empty if it only says that its sender is
     /// there.
     fn word(&self) -> String;
-    /// Hashes it for the original form of fingerprints. Only a message that gained a field without wrapping it in
+    /// Hashes the message as release 97bc6ca did, to check its links. Only a message that gained a field without wrapping it in
     /// [`digest::Extension`] needs to override this.
     fn hash_original(&self, digest: &mut digest::Digest) {
         self.hash(digest);

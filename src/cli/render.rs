@@ -125,7 +125,12 @@ fn of_fleet(arguments: &Arguments, session: &FleetSession) -> Result<String, (u8
         (Format::Text, None) => Ok(fleet::still::text(&moment)),
         _ => {
             let hint = "for steps and diagrams, render what `quorarium range FILE r1` prints";
-            Err((2, format!("a fleet is drawn at its end, as svg, png or text: {hint}")))
+            Err((
+                2,
+                format!(
+                    "a Multi-Raft cluster is drawn only at the end of its run, as svg, png or text: {hint}"
+                ),
+            ))
         }
     }
 }

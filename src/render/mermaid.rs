@@ -10,8 +10,12 @@ use crate::sim::event::EventKind;
 use std::fmt::Write;
 
 /// The keywords of Mermaid's sequence diagrams, in lower case. A node with one of these names gets an alias.
-const RESERVED: &str = "accdescr acctitle activate actor alt and as autonumber box break create critical deactivate \
-    destroy details else end left link links loop note off opt option over par participant properties rect right title";
+#[rustfmt::skip]
+const RESERVED: &[&str] = &[
+    "accdescr", "acctitle", "activate", "actor", "alt", "and", "as", "autonumber", "box", "break", "create", "critical",
+    "deactivate", "destroy", "details", "else", "end", "left", "link", "links", "loop", "note", "off", "opt", "option",
+    "over", "par", "participant", "properties", "rect", "right", "title",
+];
 
 /// The steps from this one to the present: an arrow a message, a note where a node took another role, where a command
 /// was committed, and where a person intervened. Messages in flight at present come last.
@@ -108,7 +112,7 @@ fn note(event: &LaneEvent) -> Option<&str> {
 
 /// The name by which a diagram knows a node or a client.
 fn known_as(name: &str) -> String {
-    let is_reserved = RESERVED.split(' ').any(|keyword| keyword.eq_ignore_ascii_case(name));
+    let is_reserved = RESERVED.contains(&&*name.to_ascii_lowercase());
     if is_reserved { format!("{name}_") } else { name.to_string() }
 }
 

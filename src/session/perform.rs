@@ -344,8 +344,8 @@ impl Session {
         self.act(Action::Cut(directions))
     }
 
-    /// Heals the listed links, or all links. At least one must be cut, but not each: `heal B-*` is recorded as a list
-    /// of all of B's links, and has to replay.
+    /// Heals the listed links, or all links. The list may include links that are not cut, because `heal B-*` is
+    /// recorded as a list of all of B's links.
     fn heal(&mut self, links: &[Link]) -> Result<(), Diagnostic> {
         let cuts: Vec<_> = self.world().links().cuts().collect();
         if links.is_empty() {

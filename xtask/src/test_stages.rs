@@ -19,7 +19,7 @@ struct Stage {
     work: fn(&Project, &mut Remarks) -> Result<()>,
 }
 
-/// What the final table says below a stage, because passing or failing does not tell all of it.
+/// Notes that the final table prints below a stage.
 type Remarks = Vec<String>;
 
 /// Cheap and telling stages come first: a run stops at the first that fails.
@@ -240,9 +240,9 @@ fn webkit(project: &Project, remarks: &mut Remarks) -> Result<()> {
     test_in(project, remarks, &SHORTER_HALF, &[("TEST_BROWSER", "webkit".as_ref())])
 }
 
-/// Runs the tests of the page whose names hold one of some words, or all. A test that fails beside others is run once
-/// more alone, because a browser or its driver can fail on a busy machine. If it passes then, the final table names it:
-/// find the cause, since it may be a race in the page.
+/// Runs the browser tests that match the filters, or all of them. A test that fails in the parallel run is rerun alone,
+/// because a browser or its driver can fail on a busy machine. If it passes then, the final table names it, since the
+/// cause may be a race in the page.
 fn test_in(
     project: &Project,
     remarks: &mut Remarks,

@@ -161,7 +161,7 @@ pub const FORMS: &[&[Form]] = &[
             "Cuts the links between groups. Nodes that are not named are one further group.",
             "timers manual\ntimeout A\nsettle\npartition leader | B C\ntimeout B\nsettle\nexpect leader = B"),
         form("heal, heal A-B, heal A->B or heal A-B C->D", |words| Ok(Statement::Heal(if words.is_empty() { Vec::new() } else { links(words)? })),
-            "Heals the listed links, or all links. At least one of them must be cut.",
+            "Heals the listed links, or all links if none is listed. It is an error if there is nothing to heal.",
             "isolate A\nheal\ntimeout A\nsettle\nexpect leader = A"),
     ],
     &[
