@@ -104,6 +104,10 @@ impl Libraries {
     }
 
     fn find(&self, krate: &Crate, id: Id) -> Option<Key> {
+        // Rustdoc lists no path for a private module, although a glob may re-export its items.
+        if krate.index.get(&id).is_some_and(|item| item.crate_id == 0) {
+            return Some((self.crates.iter().position(|ours| std::ptr::eq(ours, krate))?, id));
+        }
         let summary = krate.paths.get(&id)?;
         let key = *self.definitions.get(&(summary.path.clone(), summary.kind))?;
         self.crates[key.0].index.contains_key(&key.1).then_some(key)
