@@ -117,7 +117,7 @@ equal(Session.open(whole).branches().length, 2, "all branches again");
 
 // Stills.
 const svg: string = session.svg({ step: 1 });
-holds(svg.startsWith("<svg ") && svg.includes("<style>"), "a picture with its own style sheet");
+holds(svg.startsWith("<svg ") && svg.includes(' fill="#') && !svg.includes("var("), "a picture with literal colors");
 holds(svg !== session.svg(), "pictures of two steps");
 holds(session.text().startsWith("A day\n") && session.text({ step: 1 }) !== session.text(), "text");
 equal(session.position, elected, "a still moves nothing");
