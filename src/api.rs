@@ -148,7 +148,7 @@ fn round(value: &mut Json) {
 /// The forms of a still.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Still {
-    /// A picture with its own style sheet.
+    /// An SVG picture that needs no style sheet.
     Svg,
     /// Plain text.
     Text,

@@ -239,7 +239,7 @@ impl Session {
         self.session.to_whole_scenario()
     }
 
-    /// A picture of a step with its words, as SVG that brings its own style sheet. Without a step, of the present one.
+    /// A picture of a step with its words, as SVG that needs no style sheet. Without a step, of the present one.
     ///
     /// @throws {QuorariumError} `text` where the branch has no such step.
     pub fn svg(
