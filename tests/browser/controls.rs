@@ -16,7 +16,10 @@ const REACH: &str = "const [selector, label] = arguments;
     const control = [...document.querySelectorAll(selector)].find(it => names(it).some(name => name.includes(label)));
     if (!control) return 'it does not exist';
     if (control.disabled) return 'it is disabled';
-    if (control.checkVisibility?.({ opacityProperty: true, visibilityProperty: true }) === false) return 'it is invisible';
+    // A shape's hit area is transparent by design, so the shape that it belongs to must be visible instead.
+    const whole = control.closest('[data-key]') ?? control;
+    const drawn = control.matches('.hit') ? whole : control;
+    if (drawn.checkVisibility?.({ opacityProperty: true, visibilityProperty: true }) === false) return 'it is invisible';
     // A script can scroll a box that hides its overflow, but a person cannot.
     const locked = [];
     for (let box = control.parentElement; box; box = box.parentElement) {
@@ -30,7 +33,6 @@ const REACH: &str = "const [selector, label] = arguments;
     if (!width && !height) return 'it has no size';
     const hit = document.elementFromPoint(x + width / 2, y + height / 2);
     if (!hit) return 'it is outside the window';
-    const whole = control.closest('[data-key]') ?? control;
     return whole.contains(hit) ? control : `it is covered by <${hit.tagName} class='${hit.getAttribute('class')}'>`;";
 
 impl Page {
