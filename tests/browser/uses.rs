@@ -50,15 +50,13 @@ impl Page {
         self.step_until("document.querySelector('.goals li.done')").await
     }
 
-    /// Scrolls to an embed of the host page, and enters its frame once it is live. Go down the page in order, because
-    /// an embed that loads above this one would move it.
+    /// Enters the frame of an embed once it is live. Go down the page in order, because an embed that loads above this
+    /// one would move it.
     async fn enter_embed(&self, id: &str) -> WebDriverResult<()> {
         self.enter_default_frame().await?;
         let element = self.find(By::Id(id)).await?;
-        element.scroll_into_view().await?;
         let is_live = format!("{id}.shadowRoot.querySelector('.live iframe')?.height > 420");
         self.until(id, &is_live).await?;
-        element.scroll_into_view().await?;
         element.get_shadow_root().await?.find(By::Css("iframe")).await?.enter_frame().await?;
         self.until("a column of text", "innerWidth === 688").await?;
         self.settle().await
@@ -134,7 +132,7 @@ fn a_learner_cuts_and_heals_a_link_and_shares_the_run() {
         page.open("#/lab/raft").await?;
         page.step_until("document.querySelector('[data-key=node-1].leader')").await?;
         page.press_labeled(".acts-now button", "Write").await?;
-        page.press(".stage [data-key=link-1-3]").await?;
+        page.press(".stage [data-key=link-1-4]").await?;
         page.press_labeled(".target button", "Cut both ways").await?;
         page.keys(".....").await?;
         page.press_node(1).await?;
@@ -157,31 +155,30 @@ fn a_learner_cuts_and_heals_a_link_and_shares_the_run() {
 fn a_reader_of_another_site_crashes_proposes_deploys_and_saves_a_solution() {
     on_a_laptop(async |page| {
         let downloads = page.downloads("embed").await?;
+        // ChromeDriver misplaces the pointer when it has to scroll a frame of another origin, so the whole page must fit.
+        page.viewport(900, 2800).await?;
         page.elsewhere("column.html").await?;
         page.enter_embed("raft").await?;
         page.crash_node(1).await?;
         page.press_node(1).await?;
         page.press_labeled(".target button", "Restart").await?;
         page.until("the restart", "!document.querySelector('.node.down')").await?;
-        page.screenshot("use-embed-raft").await?;
 
         page.enter_embed("paxos").await?;
         page.press_node(0).await?;
         page.press_labeled(".target button", "Propose a value").await?;
         page.press(".sheet [type=submit]").await?;
         page.sees(".brief", "P1").await?;
-        page.screenshot("use-embed-paxos").await?;
 
         page.enter_embed("kubernetes").await?;
         page.press(".stage .terminal").await?;
         page.press(".sheet [type=submit]").await?;
         page.sees(".stage .terminal", "apply web replicas=3").await?;
-        page.screenshot("use-embed-kubectl").await?;
 
         page.enter_embed("lesson").await?;
         page.commit_with_two_nodes_down().await?;
         page.press_button("Save solution").await?;
-        page.screenshot("use-embed-lesson").await?;
+        page.screenshot("use-embed").await?;
         assert_first_goal_counts(&downloads.file("quorums-5.scenario").await);
         Ok(())
     });
