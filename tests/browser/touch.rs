@@ -19,9 +19,9 @@ impl Page {
         let scroll = "document.querySelector(arguments[0])
             .scrollIntoView({ block: 'center', behavior: 'instant' })";
         self.execute(scroll, vec![json!(on)]).await?;
+        self.reach_control(on, "").await?;
         for _ in 0..count {
             // What a tap does may move what is tapped.
-            self.reach_control(on, "").await?;
             let (x, y) = self.middle(on).await?;
             self.touch(vec![to(x, y), down(), wait(), up()]).await?;
         }
