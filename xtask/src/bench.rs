@@ -31,6 +31,8 @@ pub fn bench(project: &Project) -> Result<()> {
     print!("{}", table(&native, &chromium));
     let mut page = project.cargo();
     page.args(["test", "-p", "quorarium", "--test", "bench_page", "--", "--nocapture"]);
+    // Measurements that run at the same time would slow each other down.
+    page.arg("--test-threads=1");
     println!("\n> {}", describe(&page));
     if !page.status().context("could not start the figures of the page")?.success() {
         bail!("the figures of the page could not be taken: see above");
