@@ -1,4 +1,6 @@
-//! Our license texts, which go into everything that we distribute.
+//! The license texts that go into what we distribute.
+
+use std::path::Path;
 
 use anyhow::Result;
 
@@ -8,12 +10,22 @@ use crate::project::Project;
 
 const FILES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 
-/// The license files, each with a prefix before its name.
+const FONT_FILES: [&str; 2] = ["inter-LICENSE.txt", "jetbrains-mono-LICENSE.txt"];
+
+/// Our license files, each with a prefix before its name.
 pub fn entries(project: &Project, prefix: &str) -> Result<Vec<Entry>> {
-    let entry = |name: &&str| {
-        Ok(Entry::new(format!("{prefix}{name}"), build::read(&project.root.join(name))?))
-    };
-    FILES.iter().map(entry).collect()
+    read(&project.root, &FILES, prefix)
+}
+
+/// The licenses of the fonts that the command line embeds to draw PNG stills.
+pub fn of_fonts(project: &Project, prefix: &str) -> Result<Vec<Entry>> {
+    read(&project.root.join("static/fonts"), &FONT_FILES, prefix)
+}
+
+fn read(folder: &Path, names: &[&str], prefix: &str) -> Result<Vec<Entry>> {
+    let entry =
+        |name: &&str| Ok(Entry::new(format!("{prefix}{name}"), build::read(&folder.join(name))?));
+    names.iter().map(entry).collect()
 }
 
 #[cfg(test)]

@@ -63,6 +63,7 @@ fn programs(project: &Project, version: &str) -> Result<Entry> {
         build::read(&example.join("book.toml"))?,
     ));
     files.extend(licenses::entries(project, &format!("{name}/"))?);
+    files.extend(licenses::of_fonts(project, &format!("{name}/"))?);
     for program in PROGRAMS {
         let mut cargo = project.cargo();
         cargo.args(["rustc", "--release", "-p", program, "--bin", program]);
