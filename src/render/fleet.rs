@@ -350,7 +350,7 @@ impl<'a> Moment<'a> {
             "" if self.at == fleet.now() => (
                 headline,
                 format!(
-                    "In the last second, the cluster sent {packets} packets and processed {steps} steps."
+                    "In the last second, the cluster sent {packets} packets and took {steps} simulation steps."
                 ),
             ),
             note => (headline, note.to_string()),

@@ -15,7 +15,7 @@ pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
     let base = document().base_uri().ok().flatten().unwrap_or_default();
     let url = Url::new_with_base(address, &base).map_err(|error| message(&error))?;
     if url.origin() != window().location().origin().unwrap_or_default() {
-        return Err("it is on a different host".to_string());
+        return Err("it is on a different host than this page".to_string());
     }
     let answer = JsFuture::from(scripts::fetch(&url.href())).await;
     let answer = answer.and_then(|answer| answer.dyn_into::<Response>());

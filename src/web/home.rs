@@ -155,12 +155,12 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
             <ul class="quarter" aria-label="Featured scenarios">
                 { way("#/lab/zookeeper?scenario=paused-holder", "Two clients believe they hold the same lock.", "ZooKeeper") }
                 { way("#/lab/raft?scenario=figure-8", "An entry stored on a majority can still be overwritten.", "Raft, Figure 8") }
-                { way("#/lab/etcd?scenario=kubectl-apply", "Follow kubectl apply into the Raft log.", "Kubernetes and etcd") }
+                { way("#/lab/etcd?scenario=kubectl-apply", "Follow a kubectl apply command into the Raft log.", "Kubernetes and etcd") }
                 { way("#/compare/half-finished-write", "Three protocols recover from the same crash.", "Raft, Multi-Paxos and ZAB side by side") }
             </ul>
             <ul class="quarter tools" aria-label="Tools">
                 { way("#/studio", "Embed a cluster in your docs", "One line of HTML") }
-                { way("#/learn", "Teach a class", &format!("Press P to present any of the {} lessons", lessons().count())) }
+                { way("#/learn", "Teach a class", &format!("Open any of the {} lessons and press P to present it", lessons().count())) }
                 if location::has_folder() { { way("./reference.html", "Write your own scenario", "Scenario language reference") } }
             </ul>
             <p class="languages">{ language::others() }</p>

@@ -23,7 +23,7 @@ pub const KEYS: &[(&str, &str)] = &[
     ),
     ("D X L U", "on a message: deliver, drop, delay, duplicate"),
     ("L", "on a node: select one of its links"),
-    ("B Shift+B", "create a branch here, or switch to the next branch"),
+    ("B Shift+B", "create a branch at this step, or switch to the next branch"),
     ("V", "switch between the Cluster, Space-time and Tables views"),
     ("1 … 4", "in a lesson: choose an answer to a question"),
     ("N H R", "in a lesson: go to the next part, show a hint, restart the part"),

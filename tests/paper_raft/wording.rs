@@ -29,7 +29,7 @@ fn a_refusal_is_named_as_plainly() {
     let step = server.hears(B, request_vote(3, (2, 1)));
     assert_eq!(
         step.because(&REFUSE_LOG),
-        "B reports that its log ends at index 1 (term 2), but A's more up-to-date log ends at index 2 (term 2)."
+        "B says its log ends at index 1 (term 2), but A's log ends at index 2 (term 2) and is more up to date."
     );
     let step = server.hears(B, append(3, (2, 7), &[3], 0));
     assert_eq!(
@@ -40,7 +40,7 @@ fn a_refusal_is_named_as_plainly() {
     let step = by_length.hears(B, request_vote(2, (2, 1)));
     assert_eq!(
         step.because(&REFUSE_LOG),
-        "B reports that its log ends at index 1 (term 2), but A's more up-to-date log ends at index 2 (term 1)."
+        "B says its log ends at index 1 (term 2), but A's log ends at index 2 (term 1) and is more up to date."
     );
 }
 

@@ -52,14 +52,14 @@ pub static CLIENT_NETWORK: OptionSpec = OptionSpec {
     name: "client-network",
     kind: OptionKind::Switch,
     default: "off",
-    description: "Whether client requests and replies cross the network like other messages. If this option is off, client requests and replies arrive instantly.",
+    description: "Whether client requests and replies cross the network like other messages. If this option is off, they arrive instantly.",
 };
 /// The time after which a client retries by itself.
 pub static CLIENT_RETRY: OptionSpec = OptionSpec {
     name: "client-retry",
     kind: OptionKind::LengthOrOff { least: MIN_TIMER },
     default: "off",
-    description: "How long a client waits for a reply before it resends its command to the node that the client believes is the leader.",
+    description: "How long a client waits for a reply before it resends its command to the node that it believes is the leader.",
 };
 
 /// The world's own options, in the order in which they are shown.

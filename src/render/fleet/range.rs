@@ -90,7 +90,7 @@ pub fn sentence(range: &Standing) -> String {
         Some(leader) => format!("{leader} is the leader."),
     };
     format!(
-        "This range holds the keys {} and is in epoch {}. {how}",
+        "This range holds the keys {}. Its epoch, which tracks splits, merges and membership changes, is {}. {how}",
         descriptor.span(),
         descriptor.epoch
     )

@@ -25,7 +25,7 @@ invariants! {
     SAME_MACHINE "Same Machine", "Our own rule, after etcd, corrupt.go",
         "Members that have applied the log up to the same index have the same keys, leases and compaction revision.";
     KEY_FIELDS "Key Fields", "etcd, data model",
-        "A key's create revision is the revision of the put that created it. A key's version is the number of puts to the key, counting from the put that created it.";
+        "A key's create revision is the revision of the put request that created it. A key's version is the number of put requests for that key, counting from the one that created it.";
     LEASES_AGREE "Leases and Keys Agree", "etcd, lessor.go",
         "A key refers to a lease if and only if that lease exists and lists the key.";
     WATCH_COMPLETE "Watch Complete", "etcd, API guarantees",

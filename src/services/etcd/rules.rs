@@ -52,13 +52,13 @@ rules! {
         why "The command changes no keys, so the revision stays at {revision}.";
 
     KEEP_CREATE = "keep-create", "etcd, kvstore_txn.go", safety(&[], "Key Fields"),
-        "A put increments the key's version. The key keeps its create revision until it is deleted.",
+        "A put increments the key's version. The key's create revision (the revision at which it was created) stays the same until the key is deleted.",
         ["version ← version + 1", "if the key is new: create ← revision"];
 
     LEAVE_LEASE = "leave-lease", "etcd, kvstore_txn.go", safety(&[], "Leases and Keys Agree"),
         "A put that specifies no lease detaches the key from its previous lease.",
         ["detach the key from its lease"],
-        why "The put specifies no lease, so {key} is detached from lease {lease}.";
+        why "The put request specifies no lease, so {key} is detached from lease {lease}.";
 
     ANSWER = "answer", "etcd, v3_server.go", Switch::Fixed,
         "A client gets its reply from the member that received its request. For a write, that member replies once it has applied the write's log entry.",
@@ -95,7 +95,7 @@ rules! {
         what "{me} starts a watch for {client} from revision {from}.";
 
     SEND_EVENT = "send-event", "etcd, watchable_store.go", Switch::Fixed,
-        "A member sends a watching client the changes that the member has applied. It sends the changes in order and without gaps, one whole revision at a time.",
+        "Once a member has applied a change, it sends that change to the clients that are watching for it. The member sends changes in order and without gaps, one whole revision at a time.",
         ["for each revision ≥ next: send its changes"],
         what "{me} sends {client} the events of revision {revision}.";
 
@@ -112,7 +112,7 @@ rules! {
         why "The watch requires a leader, but {me} has none.";
 
     RENEW = "renew", "etcd, v3_server.go and lessor.go", Switch::Fixed,
-        "A lease renewal does not go through the log. The leader extends the lease in memory. The leader checks with a quorum before renewing only if its Raft loop has stalled for three clock ticks. A partitioned leader therefore keeps renewing leases until it steps down.",
+        "A lease renewal does not go through the log. The leader extends the lease in memory. It does not ask a quorum to confirm its leadership first, unless its Raft event loop has stalled for three clock ticks. A partitioned leader therefore keeps renewing leases until it steps down.",
         ["if I have not ticked recently: confirm that I am still leader", "expires ← now + ttl"],
         what "{me} renews lease {lease} for {ttl}.",
         why "The renewal is kept only in {me}'s memory, not in the log.";
@@ -130,7 +130,7 @@ rules! {
         why "The lease has expired, but its revocation is not committed yet.";
 
     EXPIRE_THROUGH_LOG = "expire-through-log", "etcd, server.go", safety(&[], "Same Machine"),
-        "Only the leader's clock determines when a lease expires. The leader then revokes the lease by appending an entry to the log.",
+        "Only the leader's clock determines when a lease expires. Once a lease has expired, the leader revokes it by appending an entry to the log.",
         ["on the leader, if expires ≤ now: propose revoke"],
         what "Lease {lease} has expired according to {me}'s clock.";
 

@@ -15,7 +15,7 @@ invariants! {
     ONE_HOLDER "One Holder", "Our own rule, after ZooKeeper, Recipes: Locks",
         "No two clients believe that they hold the same lock, unless both are readers. This guarantee does not apply if a znode or key is deleted manually. On ZooKeeper, the guarantee does not apply if a client is paused, a clock is inaccurate or a reply is late. A reply counts as late if more than a third of the session timeout has passed since the leader last heard from the client. On etcd, the guarantee does not apply if the holder's lease expires before the client library detects the expiration.";
     TOKENS_RISE "Tokens Rise", "Chubby §2.4",
-        "If fencing is on, the shared resource never accepts a fencing token that is lower than a token it has already accepted since the resource last started.";
+        "If fencing is on, the shared resource never accepts a fencing token that is lower than one it has accepted since it last started.";
 }
 
 /// A client that believes that it holds a lock.

@@ -9,19 +9,19 @@ rules! {
         "After a client joins the queue for a lock, it lists the entries in the queue without setting a watch.",
         ["create my own node", "list all nodes of the lock"], line 1,
         what "{me} has created {node} and now lists the queue.",
-        why "The sequence number alone does not show which clients are still ahead in the queue.";
+        why "The new entry's sequence number alone does not show which clients are still ahead of it.";
 
     HOLD = "hold", "Our own rule, after ZooKeeper, Recipes: Locks", Switch::Fixed,
         "A client holds the lock once it no longer has to wait for any client ahead of it in the queue. The new holder's fencing token is higher than the token of every client that held the write lock earlier.",
         ["if there is no client to wait for: I hold the lock"],
         what "{me} believes it holds the lock, and its fencing token is {token}.",
-        why "The queue shows that the client does not have to wait for any others.";
+        why "The queue shows that there is no other client to wait for.";
 
     WATCH_NEXT_LOWER = "watch-next-lower", "ZooKeeper, Recipes: Locks", Switch::Efficiency { costs: "each release wakes every waiting client (the herd effect)" },
         "A client that is waiting for a lock watches only the client directly ahead of it in the queue. Releasing the lock therefore wakes just one client, so there is no herd effect.",
         ["watch the next lower node"],
         what "{me} requests a watch on {node}.",
-        why "Of the clients that {me} must wait for, the one that created this queue entry is the nearest.";
+        why "That queue entry belongs to the nearest client that {me} must wait for.";
 
     LOOK_BEFORE_TAKING = "look-before-taking", "ZooKeeper, Recipes: Locks", safety(&[], "One Holder"),
         "When a waiting client receives a watch event, it cannot assume that it now holds the lock. The client that it was watching may have left the queue without ever getting the lock.",
@@ -75,7 +75,7 @@ rules! {
         why "{reason}.";
 
     FENCE = "fence", "Chubby §2.4", safety(&[], "Tokens Rise"),
-        "If fencing is on, the resource rejects a write whose fencing token is lower than the highest token that the resource has accepted so far. The resource compares tokens across all clients, not separately for each client.",
+        "If fencing is on, the resource rejects a write whose fencing token is lower than the highest token that it has accepted so far. The resource compares tokens across all clients, not separately for each client.",
         ["if token < highest token accepted from any client: reject"],
         what "The resource rejects {client}'s write.",
         why "The resource has already accepted fencing token {highest}, so token {token} is stale.";

@@ -24,7 +24,7 @@ rules! {
     SEND = "send", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "A client sends its requests in order, and can send the next request without waiting for a reply.",
         ["send the request"],
-        also "{me} sends {request} to {server}.";
+        also "{me} sends a request ({request}) to {server}.";
 
     FORWARD = "forward", "ZooKeeper, FollowerRequestProcessor.java", Switch::Fixed,
         "A follower forwards its clients' write and sync requests to the leader.",
@@ -32,21 +32,21 @@ rules! {
         what "{me} forwards {client}'s request ({request}) to {leader}.";
 
     PREPARE_ON_PROPOSED = "prepare-on-proposed", "ZooKeeper, PrepRequestProcessor.java", safety(&[], "Versions"),
-        "Only the leader computes the result of a write. To do so, the leader runs the write on a copy of the znode tree that includes all the changes that the leader has already proposed. The log stores the result, even if it is an error.",
+        "Only the leader computes the result of a write. To do so, the leader runs the write on a copy of the znode tree that includes all the changes it has already proposed. The log stores the result, even if it is an error.",
         ["result ← run the request on the tree with all proposals applied", "propose the result"],
-        what "{me} proposes {result} with zxid {zxid}.",
-        why "{me} computed this result by applying {client}'s write to the state as of zxid {last}.";
+        what "{me} proposes a transaction ({result}) with zxid {zxid}.",
+        why "{me} got this result by applying {client}'s write to the state as of zxid {last}.";
 
     PROPOSE_RESULT = "propose-result", "ZooKeeper, ProposalRequestProcessor.java", Switch::Fixed,
         "Every change to the znode tree or to the sessions is a transaction with a zxid.",
         ["propose the result"],
-        what "{me} proposes {result} with zxid {zxid}.",
+        what "{me} proposes a transaction ({result}) with zxid {zxid}.",
         why "Every server must apply this transaction.";
 
     REFUSE_MOVED = "refuse-moved", "ZooKeeper, SessionTrackerImpl.java", Switch::Fixed,
         "If a client has moved to a new server, the leader rejects any write from that client that arrives through the old server. Otherwise, that write could be applied after the client's later writes.",
         ["if another server owns the session: SessionMoved"],
-        what "{me} proposes {result} with zxid {zxid}.",
+        what "{me} proposes a transaction ({result}) with zxid {zxid}.",
         why "As far as {me} knows, {client} has moved to server {owner}.";
 
     ANSWER = "answer", "ZooKeeper, FinalRequestProcessor.java", Switch::Fixed,
@@ -104,7 +104,7 @@ rules! {
         what "{me} pings {server}.";
 
     ANSWER_PING = "answer-ping", "ZooKeeper, Sessions", Switch::Fixed,
-        "Every request or ping from a client keeps that client's session alive. The server that the client is connected to replies to pings directly.",
+        "Every request or ping from a client keeps that client's session alive. The client's own server replies to pings, without forwarding them to the leader.",
         ["mark the session as active", "reply"],
         what "{me} replies to {client}'s ping.";
 
@@ -184,12 +184,12 @@ rules! {
         also "{me} finds that {client}'s session is {state}.";
 
     TELL_EXPIRED = "tell-expired", "ZooKeeper, ZooKeeperServer.java", Switch::Fixed,
-        "If a client reconnects after its session has expired, the server notifies it of the expiration.",
+        "If a client reconnects after its session has expired, the server tells it that the session has expired.",
         ["reply to Connect without a timeout"],
-        what "{me} tells {client} that the client's session has expired.";
+        what "{me} tells {client} that its session has expired.";
 
     LEARN_EXPIRED = "learn-expired", "ZooKeeper, Sessions", Switch::Fixed,
         "A client does not learn that its session has expired until it reconnects to a server.",
         ["state ← expired", "drop all watches and requests"],
-        what "{me} learns from {server} that {me}'s session has expired.";
+        what "{me} learns from {server} that its session has expired.";
 }

@@ -31,8 +31,8 @@ pub fn numbers(comparison: &Comparison) -> Html {
             </table>
             <p class="dim">
                 { "For each command, the table counts the messages that the nodes exchanged before the client got its reply. The count includes \
-                   late acknowledgments from slower nodes. Messages that a node sends after replying to the client are counted separately. Every two consecutive messages \
-                   that the command had to wait for count as one round trip. \"Shared\" means that the command was sent together with other commands, so its messages cannot be counted separately." }
+                   late acknowledgments from slower nodes. Messages that a node sends after replying to the client are counted separately. Round trips are counted along the chain of messages \
+                   that the command had to wait for, and two messages make one round trip. \"Shared\" means that the command was sent together with other commands, so its messages cannot be counted separately." }
             </p>
         </div>
     }

@@ -286,7 +286,7 @@ impl Adversary {
         html! {
             <>
                 <h2>{ title }</h2>
-                <p class="dim">{ "The message closest to a node arrives first. Click a message to deliver it now." }</p>
+                <p class="dim">{ "In each row, the message closest to the node arrives first. Click a message to deliver it now." }</p>
                 <ul>{ for scene.nodes.iter().enumerate().map(row) }</ul>
             </>
         }

@@ -103,7 +103,7 @@ impl AllRules {
                         "The search stopped because it reached its memory limit."
                     }
                     _ if progress.is_done => {
-                        "The search stopped because it reached the maximum number of states for a search in the browser."
+                        "The search stopped because it reached the maximum number of states allowed in the browser."
                     }
                     _ => "You stopped the search.",
                 };

@@ -244,7 +244,7 @@ impl OneRule {
                 <h2>{ "What can go wrong without this rule?" }</h2>
                 <div class="choices">{ for case.guesses().into_iter().map(choice) }</div>
                 if self.road.is_some() {
-                    <p class="says">{ "The search looks for only one kind of violation. Other kinds of violation may follow from that violation, or may occur in other runs." }</p>
+                    <p class="says">{ "The search looks for only one kind of violation. Other kinds may follow from that one, or may occur in other runs." }</p>
                 }
                 <a class="btn" href={format!("#/find/{}", case.protocol.profile().name)}>{ "Try another rule" }</a>
             </aside>

@@ -81,7 +81,7 @@ pub(super) async fn open_beside(text: String) -> Message {
         .map(|bytes| Link { source: Some(Source::Packed(bytes)), ..Link::default() }.print());
     let Some(query) = query.filter(|it| it.len() <= LINK_MAX) else {
         return Message::Notice(
-            "This range's history is too long to fit in a link. Click Open full page, and then open the range from there.".to_string(),
+            "This range's history is too long to fit in a link. Click the Open full page button, and then open the range from that page.".to_string(),
         );
     };
     location::open_beside(&format!("#/lab/raft?{query}"));

@@ -24,11 +24,11 @@ const HELP: [(&str, &str); 5] = [
     ),
     (
         "The Heartbeats panel",
-        "Packet and step rates are calculated from the number of ranges and stores. The page measures how many steps it can simulate per second (at 6 ms of work per frame). Dividing that measured rate by a heartbeat strategy's step rate gives an estimate of the top simulation speed.",
+        "Packet and step rates are calculated from the number of ranges and stores. The page measures how many steps it can simulate per second if it spends 6 ms of each frame simulating. Dividing that measured rate by a heartbeat strategy's step rate gives an estimate of the top simulation speed.",
     ),
     (
         "Simplifications",
-        "The simulation does not model cross-range transactions, leases, clock skew, admission control, witnesses or promises between stores to withhold votes. Reads go through the Raft log, as writes do. The simulation tracks the size of the data, but does not store the bytes themselves. Client requests arrive instantly, and so do reports to the allocator. Ranges quiesce as they did in CockroachDB before version 25.2.",
+        "The simulation does not model cross-range transactions, leases, clock skew, admission control, witnesses or a store's promise not to vote against a leader on another store. Reads go through the Raft log, as writes do. The simulation tracks the size of the data, but does not store the bytes themselves. Client requests arrive instantly, and so do reports to the allocator. Ranges quiesce as they did in CockroachDB before version 25.2.",
     ),
 ];
 

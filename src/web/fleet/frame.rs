@@ -118,7 +118,7 @@ impl FleetPage {
                 <div class="ends">
                     { tool(icon::SCREEN, "Present (P)", "present".to_string()) }
                     { tool(icon::THEME, "Toggle dark mode", "theme".to_string()) }
-                    { tool(icon::HELP, "Glossary, shortcuts and simplifications (?)", "sheet keys".to_string()) }
+                    { tool(icon::HELP, "Glossary, shortcuts and simplifications (press ?)", "sheet keys".to_string()) }
                     <button type="button" class="btn" data-do="sheet presets">{ icon(icon::BOLT) }<span>{ "Scenarios" }</span></button>
                     <button type="button" class="btn pri" data-do="sheet share">{ icon(icon::SHARE) }<span>{ "Copy link" }</span></button>
                 </div>

@@ -205,7 +205,7 @@ impl FleetPage {
         html! {
             <>
                 <form class="legend" data-do="task range {name}">
-                    <input class="field" name="name" aria-label="Key or range to find" placeholder="Key, or range (r7)" required=true />
+                    <input class="field" name="name" aria-label="Key or range to find" placeholder="Key or range, e.g. r7" required=true />
                     <button class="btn">{ "Find" }</button>
                     <span class="grow" />
                     { format!("{} to {} of {}", first + 1, all.len().min(first + ROWS), grouped(all.len() as u64)) }

@@ -350,7 +350,7 @@ impl LessonPart {
                         <button type="button" class="btn pri lg" data-do="guide on" disabled={is_moving}>
                             { icon(icon::FORWARD) }{ "Run and see" }<kbd>{ "." }</kbd>
                         </button>
-                        <span class="dim">{ "You can change your answer until you click Run and see." }</span>
+                        <span class="dim">{ "You can change your answer until you click \"Run and see\"." }</span>
                     </div>
                 } else if question.outcome == Some(Outcome::Astray) {
                     <p class="astray">

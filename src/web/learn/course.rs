@@ -41,7 +41,7 @@ pub fn course_overview() -> Html {
     html! {
         <section class="course" aria-labelledby="lessons">
             <h2 id="lessons">{ "Take the course" }</h2>
-            <p class="mid">{ says }{ " " }<a class="web" href="#/learn">{ "See descriptions and the glossary" }</a></p>
+            <p class="mid">{ says }{ " " }<a class="web" href="#/learn">{ "See the lesson descriptions and the glossary" }</a></p>
             <div class="path">{ for COURSE.iter().map(|part| leg(part, &progress, present)) }</div>
         </section>
     }
@@ -170,7 +170,7 @@ pub fn List() -> Html {
             </section>
             <section aria-labelledby="progress">
                 <h2 id="progress">{ "Your progress" }</h2>
-                <p class="mid">{ "Your progress is stored only in this browser. To move your progress to another browser, copy this code." }</p>
+                <p class="mid">{ "Your progress is stored only in this browser. To continue in another browser, copy this code." }</p>
                 <label class="coderow">
                     <span>{ "Your progress code" }</span>
                     <input class="field mono" readonly=true value={progress.to_string()} />

@@ -88,7 +88,7 @@ fn timers(timers: &[TimerScene]) -> Html {
         html! {
             <div>
                 <dt>{ timer.name }</dt>
-                <dd>{ format!("fires at {}, duration {}", timer.due, timer.length) }</dd>
+                <dd>{ format!("fires at {} (total duration: {})", timer.due, timer.length) }</dd>
             </div>
         }
     };

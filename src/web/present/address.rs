@@ -45,7 +45,7 @@ pub fn large(state: &LabState) -> Html {
             } else if address.len() <= SHORT {
                 { letters(&address) }{ memo(Code(address)) }
             } else {
-                <p>{ "For a shorter link, put the scenario file next to this page and open it with ?file=NAME." }</p>
+                <p>{ "For a shorter link, put the scenario file next to this page and open it with ?file=NAME, where NAME is the file's name." }</p>
                 { memo(Code(address)) }
             }
         </div>

@@ -139,7 +139,7 @@ fn ahead(state: &LabState, lecture: Option<&Lecture>, now: &PresenterState) -> S
         };
     };
     if !trail.is_last() {
-        return "You have already shown the next slide.".to_string();
+        return "The next click goes to a slide that you have already shown.".to_string();
     }
     let asked = |block: usize| lecture.questions.iter().find(|asked| asked.block == block);
     match lecture.stop {

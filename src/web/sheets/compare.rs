@@ -112,7 +112,8 @@ fn strip(comparison: &Comparison) -> Html {
     let pieces: Vec<bool> =
         same.chunks(a_piece).map(|steps| steps.iter().all(|same| *same)).collect();
     let alike = same.iter().filter(|same| **same).count();
-    let label = format!("The two branches' states match at {alike} of {} steps.", same.len());
+    let label =
+        format!("The two branches are in the same state at {alike} of {} steps.", same.len());
     // Neighbours that are alike are drawn as one.
     let mut columns = Vec::new();
     let mut from = 0;

@@ -27,7 +27,7 @@ pub fn settings(state: &LabState) -> Html {
             { for session.options().iter().map(|(choice, setting)| option(choice, setting, session.default_of(choice))) }
             { locals(state) }
             <h3>{ "Rules" }</h3>
-            <p class="dim">{ "If you turn a rule off, no node follows that rule. Each rule has a note on what can go wrong when the rule is off." }</p>
+            <p class="dim">{ "If you turn a rule off, no node follows it. Each rule has a note on what can go wrong without it." }</p>
             { for session.rules().iter().filter(|(rule, _)| rule.can_be_off()).map(|(it, on)| rule(it, *on)) }
         </>
     }
@@ -74,7 +74,7 @@ fn locals(state: &LabState) -> Html {
     html! {
         <>
             <h3>{ "Per-link and per-node settings" }</h3>
-            <p class="dim">{ "For example: latency A-B 46ms, disk B 5ms, or region B east-us." }</p>
+            <p class="dim">{ "For example, type \"latency A-B 46ms\", \"disk B 5ms\" or \"region B east-us\"." }</p>
             <div class="locals">
                 { field("set".to_string(), "do set {}".to_string(), String::new()) }
                 { for known.map(|(option, value)| field(option.to_string(), format!("do set {option} {{}}"), value)) }

@@ -33,7 +33,7 @@ pub fn share(state: &LabState) -> Html {
                 <button type="button" class="btn" data-do="task copy block">{ "Copy as scenario block" }</button>
                 <button type="button" class="btn" data-do="task copy solution">{ "Copy as solution" }</button>
             </div>
-            <p class="dim">{ "A solution contains only the actions, without the cluster setup." }</p>
+            <p class="dim">{ "\"Copy as solution\" copies only the actions, without the cluster setup." }</p>
             <h3>{ "As a file" }</h3>
             <div class="ways">
                 { save() }

@@ -93,7 +93,7 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
             "Paste this into a chapter.",
             block(spec),
             Some((
-                "Download mdbook-quorarium from the release, put it on your PATH, and add this once to book.toml:",
+                "Download mdbook-quorarium from a Quorarium release, put it on your PATH, and add this once to book.toml:",
                 format!("[preprocessor.quorarium]\npage = \"{folder}/\""),
             )),
         ),

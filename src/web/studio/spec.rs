@@ -62,7 +62,7 @@ impl Spec {
                 "size" => match size(value) {
                     Some(size) => spec.size = size,
                     None => problems.push(format!(
-                        "size must be between {}x{} and {}x{}. The height can also be auto.",
+                        "The size must be between {}x{} and {}x{}. The height can also be \"auto\".",
                         WIDTHS.0, HEIGHTS.0, WIDTHS.1, HEIGHTS.1
                     )),
                 },

@@ -9,7 +9,7 @@ rules! {
     "multi-paxos";
 
     RESTART = "restart", "PMS §2.5", Switch::Fixed,
-        "A node starts as a follower. The node recovers its promise and its accepted values from disk, but it does not know which values are chosen.",
+        "A node starts as a follower. It recovers its promise and its accepted values from disk, but does not know which values are chosen.",
         ["on start:", "  read promised, log", "  decided := empty; executed := 0", "  become follower"],
         what "{me} starts as a follower.",
         why "The node does not yet know which values are chosen. The next slot to execute is {next}.";
@@ -115,7 +115,7 @@ rules! {
         also "{me} counts {whose} Accepted for slot {slot}.",
         why "That brings the count to {count}, and a quorum is {needed}.";
     VOTES_OF_THIS_BALLOT = "votes-of-this-ballot", "PMS §2.2", safety(&["keep_old_ballot_on_repropose"], "Decided Is Chosen"),
-        "If a leader proposes a value again in a new ballot, a majority must accept the value again. Accepted replies from an older ballot do not count toward the new ballot.",
+        "If a leader proposes a value again in a new ballot, a majority must accept the value again. The leader does not count Accepted messages from an older ballot toward the new one.",
         ["on Accepted(b, slot) with b < ballot:", "  ignore it"], line 1,
         what "{me} ignores {whose} Accepted for slot {slot}.",
         why "The reply is for ballot {ballot}, but {me}'s ballot is {current|none}.";
@@ -162,14 +162,14 @@ rules! {
         "Each HeartbeatReply tells the leader which slot the follower executed last.",
         ["leader, on HeartbeatReply(ballot, e):", "  the sender has executed slots up to e"],
         what "{me} receives {follower}'s HeartbeatReply.",
-        why "{follower} tells {me} that the follower's next slot to execute is {next}.";
+        why "{follower} reports to {me} that its next slot to execute is {next}.";
     REFUSE_HEARTBEAT = "refuse-heartbeat", "Our own rule, after PMS §2.2", Switch::Fixed,
         "If a node has promised a higher ballot than the one in a Heartbeat, it rejects the Heartbeat and sends a Nack to the stale leader.",
         ["on Heartbeat(b) with b < promised:", "  send Nack(b, promised)"],
         what "{me} rejects {proposer}'s Heartbeat.",
         why "The message is for ballot {ballot}, but {me} has already promised {promised}.";
     SEND_AGAIN = "send-again", "PMS §3; DSLabs, lab 3", Switch::Liveness { flags: &["no_retransmit"] },
-        "If a follower still needs to accept or execute a slot's value after a full heartbeat interval, the leader resends the value.",
+        "If a full heartbeat interval passes and a follower has still not accepted a slot's value, or has not executed a chosen value, the leader resends that value.",
         ["leader, on HeartbeatReply(ballot, e):", "  for each slot older than one heartbeat interval:", "    not decided, not accepted by sender: send Accept", "    decided, and above e: send Accept and Commit"],
         what "{me} retransmits {slots} to {follower}.",
         why "As far as {me} knows, {follower} still needs to accept or execute {slots}.";
@@ -178,7 +178,7 @@ rules! {
         "If a node is not the leader, it rejects a client's request and redirects the client to the last leader that it heard from.",
         ["not leader, on a command:", "  reply with the leader, if known"],
         what "{me} rejects {client}'s request.",
-        why "{me} is not the leader (its known leader is {leader|none}).";
+        why "{me} is not the leader, and its reply names {leader|no node} as the leader.";
     SESSIONS = "sessions", "Raft §8; PMMC, Replica", safety(&["no_dedup"], "Linearizability"),
         "If a command is chosen in two slots, it is executed only once. When a node reaches the duplicate command, it returns the stored result of the first execution.",
         ["on executing (client, number):", "  if number <= last number of client:", "    return the stored result"];

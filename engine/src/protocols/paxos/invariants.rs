@@ -35,7 +35,7 @@ invariants! {
         "A node never learns a value unless that value has actually been chosen.",
         learned_is_chosen;
     "Promise Monotonic", "PMS §2.2; Paxos.tla, Phase2b",
-        "The proposal number that an acceptor has promised never decreases, even across restarts. The promised number is never lower than the number of the acceptor's accepted proposal.",
+        "The proposal number that an acceptor has promised never decreases, even across restarts. It is also never lower than the number of the last proposal that the acceptor accepted.",
         promise_monotonic;
     "One Value a Ballot", "PMS §2.2",
         "No two proposals have the same number but different values.",
@@ -44,7 +44,7 @@ invariants! {
         "If a proposal is chosen, every higher-numbered proposal has the same value.",
         p2b;
     "P2c", "PMS §2.2, P2c",
-        "For every proposal n, some majority has promised not to accept proposals below n. If that majority has accepted any proposals below n, proposal n has the same value as the highest-numbered of those proposals.",
+        "For every proposal n, some majority has promised not to accept proposals below n. If any acceptors in that majority have accepted proposals below n, then proposal n has the same value as the highest-numbered of those proposals.",
         p2c;
     "Votes Safe", "Voting.tla, VotesSafe",
         "If an acceptor accepts a value in proposal n, then some proposer has proposed that value, and no proposal numbered below n can ever cause a different value to be chosen.",

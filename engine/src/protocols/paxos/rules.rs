@@ -94,7 +94,7 @@ rules! {
         ["promised := n"],
         what "{me} will no longer accept proposals below {n}.";
     NACK = "nack", "PMS §2.2, end", Switch::Fixed,
-        "If an acceptor has promised a higher number than the one in a request, the acceptor rejects the request with a Nack. The Nack is only an optimization, so Paxos is safe without it.",
+        "If an acceptor has promised a higher number than the one in a request, it rejects the request with a Nack. The Nack is only an optimization, so Paxos is safe without it.",
         ["on rejecting n:", "  reply Nack(n, promised)"], line 1,
         what "{me} queues a Nack for {proposer}.";
     ABANDON = "abandon", "PMS §2.2, end", Switch::Fixed,
@@ -106,7 +106,7 @@ rules! {
         "A proposer ignores replies that belong to an abandoned proposal or to a phase that has already ended.",
         ["on a reply for another proposal or phase:", "  ignore it"], line 1,
         what "{me} ignores {acceptor}'s reply.",
-        why "{me} no longer needs this reply to proposal {n} ({me}'s latest proposal is {present|none}, and {me}'s phase is {phase}).";
+        why "{me} no longer needs this reply to proposal {n} ({me}'s latest proposal is {present|none}, and {me} is in the {phase} phase).";
 
     COUNT_ACCEPTED = "count-accepted", "PMS §2.3", Switch::Fixed,
         "Learners and the proposer record which acceptors have accepted each proposal.",

@@ -109,9 +109,10 @@ impl Persistent {
     /// Adds keys and their values to its snapshot.
     fn give_state(&mut self, pairs: &[&str]) -> Result<(), String> {
         let snapshot = self.snapshot.as_ref().filter(|it| it.last.index > 0);
-        let mut snapshot = Snapshot::clone(
-            snapshot.ok_or("cannot set state without a snapshot: set snapshotIndex first")?,
-        );
+        let mut snapshot =
+            Snapshot::clone(snapshot.ok_or(
+                "cannot set the state variable without a snapshot: set snapshotIndex first",
+            )?);
         let mut state = SavedState::clone(&snapshot.state);
         for pair in pairs {
             let Ok(Operation::Put { key, value }) = pair.parse() else {

@@ -50,7 +50,7 @@ rules! {
         what "{me} grants its vote to {candidate}.",
         why "{candidate}'s request says that its log ends at {last}; {me}'s log ends at {own}. Before this request, {me}'s votedFor in term {current} was {voted_for|none}.";
     REFUSE_VOTE = "refuse-vote", "Raft §5.2", Switch::Fixed,
-        "If a server does not vote for a candidate, the server replies with a rejection that carries its own currentTerm.",
+        "If a server does not grant its vote, it sends the candidate a rejection that carries its own currentTerm.",
         ["on RequestVote, otherwise:", "  reply voteGranted = false"], line 1,
         what "{me} rejects {candidate}'s RequestVote.";
     REFUSE_OLD_TERM_VOTE = "refuse-vote-old-term", "Raft §5.1", Switch::Fixed,
@@ -64,7 +64,7 @@ rules! {
     REFUSE_LOG = "refuse-log", "Raft §5.4.1", safety(&["no_uptodate_check"], "Leader Completeness"),
         "A server rejects a candidate whose log is less up to date than its own. This election restriction ensures that every new leader has all committed entries.",
         ["on RequestVote:", "  if (lastLogTerm, lastLogIndex) < mine:", "    reply voteGranted = false"], line 2,
-        why "{candidate} reports that its log ends at {last}, but {me}'s more up-to-date log ends at {own}.";
+        why "{candidate} says its log ends at {last}, but {me}'s log ends at {own} and is more up to date.";
     TERM_BEFORE_LENGTH = "term-before-length", "Raft §5.4.1", safety(&["uptodate_by_length"], "Leader Completeness"),
         "If the last entries of two logs have different terms, the log with the later term is more up to date, even if it is shorter.",
         ["at least as up to date:", "  lastLogTerm > my last term", "  or lastLogTerm = my last term", "     and lastLogIndex >= my last index"];
@@ -223,7 +223,7 @@ rules! {
         what "{me} rejects {client}'s request.",
         why "{me} is not the leader. The reply to the client names {leader|no node} as the leader.";
     SESSIONS = "sessions", "Raft §8", safety(&["no_sessions"], "Linearizability"),
-        "Each client assigns a serial number to every command. If a server has already applied a command with the same client and serial number, it returns the stored result instead of applying the command again.",
+        "Each client assigns a serial number to every command. If a server has already applied a command with the same client ID and serial number, it returns the stored result instead of applying the command again.",
         ["on applying (client, number):", "  if number <= last number of client:", "    return the stored result"];
 
     // Extensions: elections that disturb nobody, and leaders that step aside.
@@ -237,7 +237,7 @@ rules! {
         "A server grants a PreVote if it has not heard from a leader recently and the candidate's log is at least as up to date as its own.",
         ["on PreVote:", "  if not heard from a leader recently", "  and candidate's log is at least as up to date:", "    grant"], line 3,
         what "{me} grants {candidate}'s PreVote.",
-        why "{candidate}'s log ends at {last}, {me}'s ends at {own}, and {me} has not heard from a leader recently.";
+        why "{candidate}'s log ends at {last} and {me}'s log ends at {own}; {me} has not heard from a leader recently.";
     HAS_LEADER = "has-leader", "Raft thesis §9.6", Switch::Fixed,
         "A server rejects a PreVote if it has heard from a leader within the minimum election timeout.",
         ["on PreVote:", "  if heard from a leader recently:", "    reject"], line 2,
@@ -259,7 +259,7 @@ rules! {
         what "{me} becomes a candidate for term {term} and votes for itself.",
         why "A majority granted {me}'s PreVote. {me}'s log ends at {last}.";
     HOLD_TO_LEADER = "hold-to-leader", "Raft thesis §4.2.3", safety(&["vote_despite_leader"], "Linearizability"),
-        "When CheckQuorum or leases are enabled, a server ignores a RequestVote if it has heard from its leader within the minimum election timeout. A server that ignores a RequestVote in this way does not even adopt the candidate's term.",
+        "When CheckQuorum or leases are enabled, a server ignores a RequestVote if it has heard from its leader within the minimum election timeout. In that case, the server does not even adopt the candidate's term.",
         ["on RequestVote with term >= currentTerm:", "  if heard from a leader recently:", "    ignore it"], line 2,
         what "{me} ignores {candidate}'s RequestVote.",
         why "As far as {me} knows, {leader|another node} is still the leader.";
@@ -277,7 +277,7 @@ rules! {
         "With CheckQuorum, a leader steps down if it stops receiving replies from a majority, so that its clients can try another server.",
         ["leader, once per election timeout:", "  if no majority replied since the last check:", "    become follower"], line 2,
         what "{me} steps down.",
-        why "{me}'s quorum check finds recent activity from {answered|no node}. The number of active servers is {share}, but a quorum is {needed}.";
+        why "{me}'s quorum check finds recent activity from {answered|no node}. The number of active servers is {share}, but a quorum requires {needed}.";
     TRANSFER = "transfer", "Raft thesis §3.10", Switch::Fixed,
         "To transfer leadership, the leader brings the target server's log up to date and then tells the target to start an election immediately.",
         ["on a transfer to t:", "  stop accepting commands", "  send t its missing entries", "  when matchIndex[t] = last index: send TimeoutNow"], line 1,
@@ -325,7 +325,7 @@ rules! {
         "A membership change can begin only after the previous one is committed. Two concurrent changes could produce two majorities that do not overlap.",
         ["leader, on a membership change:", "  if the previous change is not committed:", "    reject"], line 2,
         what "{me} rejects the membership change.",
-        why "The log may contain a membership change at or before index {entry}, and {me}'s commitIndex is {commit}. The set of servers that are still catching up is {new|empty}.";
+        why "Changes must wait until index {entry} is committed ({me}'s commitIndex is {commit}) and no server is catching up. The set of servers that are still catching up is {new|empty}.";
     CONFIG_NEEDS_TERM_COMMIT = "config-needs-term-commit", "Ongaro 2015, raft-dev", safety(&["config_change_without_current_term_commit"], "Leader Completeness"),
         "A leader starts a membership change only after it has committed an entry from its own term. Otherwise, an earlier leader's uncommitted membership change could still take effect and conflict with the new change.",
         ["leader, on a membership change:", "  if log[commitIndex].term != currentTerm:", "    reject"], line 2,
@@ -367,12 +367,12 @@ rules! {
         what "{me}'s voter set is now {voters}.",
         why "{me}'s latest configuration comes from {place}.";
     CONFIG_ON_APPLY = "config-on-apply", "etcd, applyConfChange", Switch::Fixed,
-        "If the config-on option is set to apply, a server uses the latest configuration that it has applied, as in etcd. If the server's log contains two configurations that it has not yet applied, the server can already use the earlier one, because a new configuration is appended only after the previous one is committed.",
+        "If the config-on option has the value apply, a server uses the latest configuration that it has applied, as in etcd. If a server has two configurations in its log that it has not yet applied, it can already use the earlier one, because a new configuration is appended only after the previous one is committed.",
         ["config := latest C that is applied or precedes another C"],
         what "{me}'s voter set is now {voters}.",
         why "As far as {me} knows, the latest committed configuration comes from {place}.";
     JOINT_FOR_SEVERAL = "joint-for-several", "Raft thesis §4.1, §4.3", safety(&["arbitrary_one_step_change"], "Leader Completeness"),
-        "If the old and new configurations differ by more than one voter, a majority of the old configuration may not overlap a majority of the new configuration. The leader therefore uses joint consensus, in which every decision needs a majority of each configuration.",
+        "If the old and new configurations differ by more than one voter, a majority of the old configuration might not overlap a majority of the new one. The leader therefore uses joint consensus, in which every decision needs a majority of each configuration.",
         ["if C_old and C_new differ by more than one voter:", "  append C_old,new first"], line 1;
     JOINT_CONSENSUS = "joint-consensus", "Raft thesis §4.3", Switch::Fixed,
         "While the joint configuration C_old,new is in effect, winning an election or committing an entry requires a majority of the old configuration (C_old) and a majority of the new configuration (C_new).",
@@ -388,7 +388,7 @@ rules! {
         "During joint consensus, an entry is committed once it is stored on a majority of the old configuration and a majority of the new configuration.",
         ["leader, with C_old,new in log:", "  if both majorities have the entry:", "    commit it"], line 2;
     REMOVED_COUNTS_NOWHERE = "removed-counts-nowhere", "Raft thesis §4.2.2", safety(&["removed_leader_counts_self"], "Committed Is Durable"),
-        "If a new configuration removes the leader, the leader still replicates that configuration, but does not count itself toward the majority.",
+        "A leader still replicates a configuration that removes it from the cluster, but does not count itself toward the majority.",
         ["leader, not in C_new:", "  count only members of C_new"], line 1;
     REMOVED_STEPS_DOWN = "removed-steps-down", "Raft thesis §4.2.2", Switch::Fixed,
         "A leader that is being removed steps down once the new configuration is committed. The remaining members then elect a new leader.",
@@ -396,7 +396,7 @@ rules! {
         what "{me} steps down.",
         why "The configuration at index {index} is committed, and it does not include {me}.";
     REMOVED_TAKES_NOTHING = "removed-takes-nothing", "etcd-io/raft, stepLeader", Switch::Fixed,
-        "If the config-on option is set to apply, a leader drops every new command after applying a configuration that no longer includes the leader. The leader still replicates the entries that are already in its log.",
+        "If the config-on option has the value apply, a leader drops every new command once it has applied a configuration that removes it from the cluster. The leader still replicates the entries that are already in its log.",
         ["leader, not in the applied configuration, on a command:", "  drop it"], line 1,
         what "{me} drops {client}'s command.",
         why "{me} has been removed from the cluster.";
@@ -424,7 +424,7 @@ rules! {
     SEND_SNAPSHOT = "send-snapshot", "Raft §7", Switch::Fixed,
         "If a follower needs entries that the leader has already compacted, the leader sends its snapshot instead, in chunks.",
         ["if nextIndex[f] <= lastIncludedIndex:", "  send InstallSnapshot to f"], line 1,
-        what "{me} sends {follower} a snapshot chunk (last index {index}).",
+        what "{me} sends {follower} a chunk of a snapshot that ends at index {index}.",
         why "{me} has already compacted the next entry that {follower} needs.";
     REFUSE_OLD_SNAPSHOT = "refuse-old-snapshot", "Raft Figure 13", Switch::Fixed,
         "A server rejects InstallSnapshot from an earlier term.",

@@ -41,7 +41,7 @@ pub const STANCES: &[Stance] = &[
     },
     Stance {
         asks: "When does a new configuration take effect?",
-        says: "A configuration takes effect as soon as its entry is in the log, as in the Raft dissertation. If the config-on option is set to apply, a configuration takes effect once it is applied, as in etcd. In that mode, a leader accepts no more commands once it has applied the configuration that removes it. In this simulation, the removed leader steps down one election timeout later, whereas in etcd its process exits. In both modes, a leader must commit an entry from its own term before it starts a membership change.",
+        says: "A configuration takes effect as soon as its entry is in the log, as in the Raft dissertation. If the config-on option has the value apply, a configuration takes effect once it is applied, as in etcd. In that mode, a leader accepts no more commands once it has applied the configuration that removes it. In this simulation, the removed leader steps down one election timeout later, whereas in etcd its process exits. In both modes, a leader must commit an entry from its own term before it starts a membership change.",
         section: "dissertation §4.1; Ongaro 2015; etcd",
     },
     Stance {

@@ -29,7 +29,7 @@ impl Stable for Persistent {
                 Ok(())
             }
             _ => Err(format!(
-                "cannot set {variable} on a register node's disk: only counter can be set"
+                "cannot set {variable} on a register node's disk: only the counter variable can be set"
             )),
         }
     }

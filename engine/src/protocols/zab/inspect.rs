@@ -61,7 +61,9 @@ fn parse_history(words: &[&str]) -> Result<History, String> {
     let mut history = History::default();
     for word in words {
         let wrong = || {
-            format!("\"{word}\" is not a transaction: write epoch.counter:command, such as 1.2:x=1")
+            format!(
+                "\"{word}\" is not a transaction: use the form epoch.counter:command, such as 1.2:x=1"
+            )
         };
         let (zxid, command) = word.split_once(':').ok_or_else(wrong)?;
         let (epoch, counter) = zxid.split_once('.').ok_or_else(wrong)?;

@@ -29,7 +29,7 @@ pub static FINALIZE_WAIT: OptionSpec = OptionSpec {
     name: "finalize-wait",
     kind: OptionKind::Length { least: Micros::ZERO },
     default: "200ms",
-    description: "After a quorum agrees with a server's vote, how long that server keeps waiting for a higher-ranked candidate.",
+    description: "How long a server keeps waiting for a higher-ranked candidate after a quorum agrees with its vote.",
 };
 /// The time between a leader's pings; ZooKeeper: half a tick.
 pub static HEARTBEAT_INTERVAL: OptionSpec = OptionSpec {

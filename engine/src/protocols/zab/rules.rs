@@ -21,7 +21,7 @@ rules! {
         ["append ⟨v, z⟩ to history", "wait until it is on disk", "send ACK(z)"];
 
     START_ELECTION = "start-election", "ZooKeeper, FastLeaderElection", Switch::Fixed,
-        "A server with no leader starts a new election round. The server votes for itself and sends that vote to every other server. The vote carries the server's currentEpoch and last zxid.",
+        "A server with no leader starts a new election round. It votes for itself and sends that vote to every other server. The vote carries the server's currentEpoch and last zxid.",
         ["lookForLeader:", "  round := round + 1", "  vote := (currentEpoch, last zxid, me)", "  send Notification to all"],
         what "{me} votes for itself in round {round}.",
         why "{me}'s vote carries epoch {epoch} and zxid {zxid}.";
@@ -56,7 +56,7 @@ rules! {
         what "{me} waits briefly in case another candidate outranks {leader}.",
         why "As far as {me} knows, {leader} has a quorum of votes: {voters}.";
     ELECTED = "elected", "ZooKeeper, FastLeaderElection", Switch::Fixed,
-        "A server ends its election if a quorum agrees with its vote and no vote for a higher-ranked candidate arrives within finalizeWait. The server becomes the leader if it voted for itself, and a follower otherwise.",
+        "A server ends its election if a quorum agrees with its vote and no vote for a higher-ranked candidate arrives before the finalizeWait timeout expires. The server becomes the leader if it voted for itself, and a follower otherwise.",
         ["after finalizeWait, if a quorum agrees with my vote:", "  leader = me: lead; otherwise follow"], line 1,
         what "{me} concludes that {leader} has won the election.",
         why "As far as {me} knows, {leader} has the votes of {voters}. No vote for a higher-ranked candidate arrived in time.",
@@ -70,14 +70,14 @@ rules! {
         "While a server is looking for a leader, it records what the other servers report about the current leader. The server does not follow a leader on the basis of a single report, because that report may be out of date.",
         ["looking, on a Notification from a server that is not looking:", "  outOfElection[from] := vote"], line 1,
         what "{me} learns that {server} considers {leader} the leader.",
-        why "To follow {leader}, {me} needs {needed} servers to report the same leader, including {leader} itself. So far, it has reports from {servers}.";
+        why "To follow {leader}, {me} needs {needed} servers to report the same leader, including {leader} itself. So far, reports have come from {servers}.";
     JOIN_ESTABLISHED = "join-established", "ZooKeeper, FastLeaderElection.checkLeader", Switch::Fixed,
         "If a server is looking for a leader and finds that a quorum already has one, the server follows that leader, provided that the leader itself confirms that it is leading. The server follows that leader even if another candidate has a higher epoch, zxid or server ID.",
         ["if a quorum of non-looking servers name the same leader", "  and that server reports that it is leading:", "    follow it"], line 2,
         what "{me} joins leader {leader}.",
         why "{me} has heard from {servers} that {leader} is the leader.";
     HEAR_OF_FOLLOWER = "hear-of-follower", "ZooKeeper, FastLeaderElection.checkLeader", Switch::Fixed,
-        "During an election, having one other server as a follower is not enough to make a server the leader.",
+        "During an election, a server does not become the leader just because one other server is following it.",
         ["looking, on a Notification that names me as leader:", "  if no quorum in my round agrees: keep looking"], line 1,
         what "{me} learns that {follower} considers {me} the leader.",
         why "{follower}'s vote is from round {round}. To become the leader, {me} needs {needed} votes from round {current}.";
@@ -90,7 +90,7 @@ rules! {
         ["on oracle(leader):", "  leader = me: lead; otherwise follow it"];
 
     PROSPECTIVE_LEADER = "prospective-leader", "Zab, Phase 1, step l.1.1", Switch::Fixed,
-        "An elected server starts as a prospective leader and waits for followers to connect. The server becomes the established leader only after a quorum has adopted that server's history.",
+        "An elected server starts as a prospective leader and waits for followers to connect. It becomes the established leader only after a quorum has adopted its history.",
         ["leader = me:", "  epochs := {me: acceptedEpoch}", "  wait for CEPOCH"],
         what "{me} becomes a prospective leader.",
         why "{me}'s acceptedEpoch is {accepted}.";
@@ -125,7 +125,7 @@ rules! {
         "A quorum is more than half of all servers, so any two quorums have a server in common.",
         ["|Q| > n/2"];
     NEW_EPOCH = "new-epoch", "Zab, Phase 1, step l.1.1", Switch::Fixed,
-        "Once the leader has received CEPOCH from a quorum, it picks an epoch that is higher than every acceptedEpoch in that quorum. The leader first makes its own promise for the new epoch, and then proposes that epoch to the followers in the quorum.",
+        "Once the leader has received CEPOCH from a quorum, it picks an epoch that is higher than every acceptedEpoch in that quorum. The leader first promises the new epoch itself, and then proposes it to the followers in the quorum.",
         ["when epochs has a quorum:", "  e' := max(epochs) + 1; acceptedEpoch := e'", "  send NEWEPOCH(e') to those followers"], line 1,
         what "{me} picks epoch {epoch}.",
         why "The highest acceptedEpoch among {servers} is {latest}.",
@@ -188,11 +188,11 @@ rules! {
         "If a follower is too far behind, or if the leader cannot tell where their two histories diverge, the leader sends that follower a full snapshot.",
         ["otherwise:", "  send SNAP(state)"],
         what "{me} prepares a snapshot (SNAP) for {follower}.",
-        why "{me} cannot bring {follower} up to date starting from the follower's last zxid, {last}.";
+        why "{me} cannot simply send the transactions that come after {follower}'s last zxid, {last}.";
     PREPARE_HISTORY = "prepare-history", "ZooKeeper, Learner.syncWithLeader", Switch::Fixed,
         "During synchronization, a follower buffers the leader's transactions until NEWLEADER arrives. After DIFF or TRUNC, the new transactions extend the follower's own history; after SNAP, they extend the leader's snapshot.",
         ["on DIFF or TRUNC: incoming := history", "on SNAP(state): incoming := state", "on PROPOSAL and COMMIT before NEWLEADER:", "  append to incoming"],
-        what "{me} will append the next transactions to {owner}'s history.",
+        what "{me} will append incoming transactions to a copy of {owner}'s history.",
         why "So far, that history is {history|empty}.";
     ACCEPT_NEW_LEADER = "accept-new-leader", "Zab, Phase 2, step f.2.1", Switch::Fixed,
         "When a follower receives NEWLEADER for the epoch that it last promised, it adopts the leader's history and updates its currentEpoch. Once the history and currentEpoch are on disk, the follower replies with ACKLD (ACK-LD in the paper).",
@@ -246,7 +246,7 @@ rules! {
         what "{me} cannot propose anything yet.",
         why "{me} is still in the {phase} phase.";
     PROPOSE_TO_ALL_SENT = "propose-to-all-sent", "ZooKeeper, Leader.startForwarding", safety(&["propose_to_ackld_only"], "Total Order"),
-        "Once the leader has sent NEWLEADER to a follower, it sends that follower every new proposal without waiting for an acknowledgment. Otherwise, the follower would miss any proposals that the leader made while waiting for that acknowledgment.",
+        "Once the leader has sent NEWLEADER to a follower, it sends that follower every new proposal, without waiting for the follower to acknowledge NEWLEADER. Otherwise, the follower would miss any proposals that the leader made while waiting for that acknowledgment.",
         ["send PROPOSE to every follower that was sent NEWLEADER"];
     ACCEPT_PROPOSAL = "accept-proposal", "Zab, Phase 3, step f.3.2", Switch::Fixed,
         "When a follower receives a proposal from its leader, it appends the proposal to its history. The follower sends an ACK once the proposal is on disk.",
@@ -326,10 +326,10 @@ rules! {
         ["leader, on connection timer:", "  close the connections to silent followers"],
         what "{me} removes {followers} from its followers.";
     KEEP_QUORUM = "keep-quorum", "ZooKeeper, Leader.lead", Switch::Fixed,
-        "A leader periodically checks that it and its synchronized followers still form a quorum. If they form a quorum, the leader keeps its role.",
+        "A leader periodically checks that it and its synchronized followers still form a quorum. As long as they do, it remains the leader.",
         ["leader, on connection timer:", "  if my synced followers and I form a quorum:", "    remain the leader"], line 2,
         what "{me} remains the leader.",
-        why "Among its followers, {me} is in sync with {followers|none}. {me} needs a quorum of {needed}, including itself.";
+        why "{me} is in sync with {followers|none of its followers}. {me} needs a quorum of {needed}, including itself.";
     NOT_ESTABLISHED = "not-established", "ZooKeeper, Leader.lead", Switch::Fixed,
         "A prospective leader steps down if it has not become the established leader before the init-limit timeout expires.",
         ["prospective leader, on connection timer:", "  state := looking"],
@@ -339,7 +339,7 @@ rules! {
         "If a leader cannot gather a quorum or has lost its quorum, it steps down and starts looking for a leader again.",
         ["leader, on connection timer:", "  if my synced followers and I do not form a quorum:", "    state := looking"],
         what "{me} steps down.",
-        why "Among its followers, {me} is in sync with {followers|none}. {me} needs a quorum of {needed}, including itself.";
+        why "{me} is in sync with {followers|none of its followers}. {me} needs a quorum of {needed}, including itself.";
     RELOAD = "reload", "ZooKeeper, ZOOKEEPER-2845", safety(&["retain_db"], "Total Order"),
         "When a server starts looking for a leader, it reads its last zxid from the log on disk, because the log may contain transactions that the server has not delivered yet.",
         ["on looking: read the last zxid from the log on disk", "use that zxid in the vote and in ACKEPOCH"],

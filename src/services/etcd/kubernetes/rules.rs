@@ -11,7 +11,7 @@ rules! {
         what "{me} asks {server} to {request}.";
 
     PRINT = "print", "kubectl", Switch::Fixed,
-        "kubectl prints the API server's reply. kubectl does not wait for any pod to start.",
+        "kubectl prints the API server's reply. It does not wait for any pod to start.",
         ["print the reply"],
         what "{me} prints: {text}.";
 
@@ -30,7 +30,7 @@ rules! {
     ANSWER_READ = "answer-read", "apiserver, etcd3/store.go", Switch::Fixed,
         "An object's resourceVersion is the etcd revision at which the object's key was last modified (the mod revision). An update that changes nothing is not written to etcd.",
         ["resourceVersion ← mod"],
-        what "{me} returns {object} to {client}, as read from etcd.";
+        what "{me} has read {object} from etcd and returns it to {client}.";
 
     CREATE = "create", "apiserver, etcd3/store.go", Switch::Fixed,
         "The API server creates an object with a transaction that puts the key only if the key does not exist yet.",
@@ -61,7 +61,7 @@ rules! {
         why "{pod} is already bound to {node}.";
 
     REFUSE = "refuse", "Our own rule, after apiserver, errors/storage.go", Switch::Fixed,
-        "The API server reports errors as HTTP status codes. The API server returns 404 if the object does not exist, and 409 if the object already exists or has changed. It returns 410 if its cache no longer has the requested events, and 429 if its cache is not ready. Status 500 means that the request to etcd failed, but if the request was a write, it may still be committed.",
+        "The API server reports errors as HTTP status codes. It returns 404 if the object does not exist, and 409 if the object already exists or has changed. It returns 410 if its cache no longer has the requested events, and 429 if its cache is not ready. Status 500 means that the request to etcd failed, but if the request was a write, it may still be committed.",
         ["reply with a status code"],
         what "{me} replies to {client}: {status}.";
 
@@ -106,7 +106,7 @@ rules! {
     LIST = "list", "client-go, reflector.go", Switch::Fixed,
         "When a Kubernetes component starts, it fills its informer cache by listing the objects that it needs. Since Kubernetes 1.35, the client-go library by default receives the initial list as the first events of a watch.",
         ["cache ← list"],
-        what "{me} asks {server} to list the objects that {me} needs.";
+        what "{me} sends {server} a list request for the objects it needs.";
 
     RESUME_FROM_LAST = "resume-from-last", "client-go, reflector.go", safety(&[], "Caches Are a Past"),
         "A component starts or resumes its watch from the last revision that it has seen.",
@@ -138,20 +138,20 @@ rules! {
     SYNC_DEPLOYMENT = "sync-deployment", "Kubernetes, deployment/sync.go", Switch::Fixed,
         "The Deployment controller gives each Deployment a ReplicaSet that specifies the same number of replicas as the Deployment.",
         ["create the ReplicaSet if it is missing, update it if it differs"],
-        what "{me} requests ReplicaSet {name} with replicas = {replicas}.",
+        what "{me} tries to write ReplicaSet {name} with replicas = {replicas}.",
         why "{me} sees no ReplicaSet that matches the spec of Deployment {name}.";
 
     CREATE_PODS = "create-pods", "Kubernetes, replica_set.go", Switch::Fixed,
         "The ReplicaSet controller creates any missing pods, without assigning them to a node. A pod that is being deleted does not count toward the desired number of pods.",
         ["for each missing pod: create"],
         what "{me} asks the API server to create {pods}.",
-        why "ReplicaSet {name} specifies replicas = {wanted}, but {me}'s cache shows {seen}.";
+        why "ReplicaSet {name} specifies replicas = {wanted}, but the pod count in {me}'s cache is {seen}.";
 
     DELETE_POD = "delete-pod", "Kubernetes, controller_utils.go", Switch::Fixed,
         "The ReplicaSet controller deletes surplus pods. It deletes unscheduled pods first, then pending pods, then pods that are not ready.",
         ["for each surplus pod: delete"],
         what "{me} asks the API server to delete {pod}.",
-        why "ReplicaSet {name} specifies replicas = {wanted}, but {me}'s cache shows {seen}.";
+        why "ReplicaSet {name} specifies replicas = {wanted}, but the pod count in {me}'s cache is {seen}.";
 
     EXPECT_OWN_CREATES = "expect-own-creates", "Kubernetes, replica_set.go", Switch::Efficiency { costs: "too many pods are created, and the surplus is deleted later" },
         "A controller waits until its own writes appear in its informer cache before it reconciles the same object again.",
@@ -193,7 +193,7 @@ rules! {
         what "{me} reports {object} as {state}.";
 
     MONITOR_NODES = "monitor-nodes", "Kubernetes, node_lifecycle_controller.go", Switch::Fixed,
-        "The node controller checks each node's Lease. The controller uses its own clock to measure the time since the Lease was last renewed, and does not count any time before the controller started.",
+        "The node controller checks each node's Lease. The controller uses its own clock to measure the time since the Lease was last renewed, and does not count any time before its own startup.",
         ["every 0.5 s: check each node"],
         what "{me} believes that {heard} of {all} nodes are alive.";
 
@@ -227,7 +227,7 @@ rules! {
         why "{node} has been tainted for {toleration}.";
 
     LOOK_AT_LEASE = "look-at-lease", "client-go, leaderelection.go", Switch::Fixed,
-        "In Kubernetes leader election, a candidate reads the Lease object unless the candidate is sure that it already holds the Lease.",
+        "In Kubernetes leader election, a candidate reads the Lease object unless it is sure that it already holds the Lease.",
         ["get the Lease"],
         what "{me} reads {lease} to see who holds it.";
 
@@ -248,7 +248,7 @@ rules! {
         why "The Lease is held by {holder}.";
 
     JUDGE_BY_OWN_CLOCK = "judge-by-own-clock", "client-go, leaderelection.go", Switch::Efficiency { costs: "a healthy holder can lose its Lease, so two leaders act at once" },
-        "A candidate takes over a Lease if the Lease has not changed for a full lease duration, according to the candidate's own clock. The candidate does not trust the timestamp in the Lease.",
+        "A candidate takes over a Lease that has not changed for a full lease duration, according to the candidate's own clock. The candidate does not trust the timestamp in the Lease.",
         ["if unchanged for 1.5 s: take over the Lease"],
         what "{me} tries to take over the Lease from {holder}.",
         why "{me} believes that the last renewal was more than {duration} ago.";

@@ -54,7 +54,7 @@ rules! {
         why "The session in which {me} was the controller has ended.";
 
     REGISTER_AGAIN = "register-again", "ZooKeeper, Sessions", Switch::Efficiency { costs: "a running instance stays unregistered" },
-        "An ephemeral znode is not restored when its client reconnects, so a service instance must register again after its session expires.",
+        "Reconnecting does not restore an expired session's ephemeral znodes, so a service instance must register again if its session expires.",
         ["on expired: create again, in a new session"],
         what "{me} will create {path} again.";
 
@@ -73,6 +73,6 @@ rules! {
     TAKE_BY_DELETING = "take-by-deleting", "ZooKeeper, DistributedQueue.java", Switch::Efficiency { costs: "two clients can take the same item" },
         "A client takes an item from a queue by deleting the item's znode, and only one client's delete request can succeed. If the reply to that request is lost, no client processes the item.",
         ["if delete returns NoNode: try the next item"],
-        what "{me} moves on to the next item.",
+        what "{me} moves on to the next item in the queue.",
         why "{node} is gone, and {me} cannot confirm that its own request deleted that znode.";
 }
