@@ -281,7 +281,7 @@ impl<'a> Moment<'a> {
                 why,
             ));
         }
-        let why = "Each leaderless range waits for its own election timeout to expire. The other ranges still have a majority of their replicas and keep working.";
+        let why = "Each leaderless range starts its own election when one of its followers times out. The other ranges still have a majority of their replicas, so they keep working.";
         let share = self.share(most, "fails over", "fail over");
         (awake > 0).then(|| (format!("{lead}: {share}."), why.to_string()))
     }

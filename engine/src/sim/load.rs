@@ -23,7 +23,7 @@ pub static RATE: OptionSpec = OptionSpec {
     name: "rate",
     kind: OptionKind::Rate,
     default: "0/s",
-    description: "Open-loop load, in writes per second. New writes arrive at random times, whether or not earlier writes have been acknowledged. This load replaces the closed-loop clients.",
+    description: "Open-loop load, in writes per second. New writes arrive at random times, whether or not earlier writes have been acknowledged. If you set a rate, the closed-loop clients are not used.",
 };
 /// The processor's share of a write.
 pub static ENTRY_COST: OptionSpec = OptionSpec {

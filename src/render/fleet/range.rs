@@ -76,7 +76,7 @@ pub fn sentence(range: &Standing) -> String {
         }
         None => "The replicas' election timers are running.".to_string(),
         Some(_) if descriptor.frozen_for.is_some() => {
-            "The range is frozen until it merges into the preceding range in key order.".to_string()
+            "The range is frozen while it waits to be merged into its left neighbor.".to_string()
         }
         Some(_) if range.is_asleep => {
             "The range is quiesced: it runs no timers and sends nothing.".to_string()

@@ -25,13 +25,13 @@ invariants! {
     SAME_MACHINE "Same Machine", "Our own rule, after etcd, corrupt.go",
         "Members that have applied the log up to the same index have the same keys, leases and compaction revision.";
     KEY_FIELDS "Key Fields", "etcd, data model",
-        "A key's create revision is the revision of the put request that created it. A key's version is the number of put requests for that key, counting from the one that created it.";
+        "A key's create revision is the revision at which the key was created. Its version is 1 at creation and increases by 1 with every later put of that key.";
     LEASES_AGREE "Leases and Keys Agree", "etcd, lessor.go",
         "A key refers to a lease if and only if that lease exists and lists the key.";
     WATCH_COMPLETE "Watch Complete", "etcd, API guarantees",
         "A watch delivers every change to the watched keys, from its start revision onward. The changes arrive in order, with no gaps or duplicates, and all changes of one revision arrive together.";
     REVISIONS "Revisions Count Changes", "etcd, data model",
-        "A member's current revision equals 1 plus the number of applied commands that changed a key.";
+        "A member's revision starts at 1 and increases by exactly 1 for each applied command that changes at least one key.";
     LEASE_KEPT "Lease Kept", "Our own rule, after etcd, Failure modes",
         "As long as the members' clocks are accurate, a lease does not expire until at least one TTL after its last renewal. This guarantee does not cover a renewal by a stale leader, because the next leader never learns of that renewal.";
     FRESH_READS "Fresh Reads", "etcd, API guarantees",
@@ -45,7 +45,7 @@ invariants! {
     BOUND_ONCE "Bound Once", "Kubernetes, pod/storage.go",
         "Once a pod is bound to a node, it is never rebound to a different node.";
     CACHES "Caches Are a Past", "Our own rule, after client-go, reflector.go",
-        "If a cache is at a given revision, it matches the contents of etcd at that revision.";
+        "A cache may be stale, but it always matches what etcd contained at the cache's revision.";
 }
 
 /// The most calls that are remembered. Those whose answers were lost never end; the one that was silent longest makes room.
@@ -337,7 +337,7 @@ impl Ghost {
     ) -> u64 {
         if self.store.next_events(&watch.keys, next) != events {
             let got = events[0].event();
-            self.breach(WATCH_COMPLETE, format_args!("{client} received {got}, but its watch should have delivered all of the first change at or after revision {next}."));
+            self.breach(WATCH_COMPLETE, format_args!("{client} received {got}, but its watch should have delivered all events of the first matching revision from {next} onward."));
         }
         events[0].modified + 1
     }

@@ -21,16 +21,16 @@ rules! {
         "If a member does not know who the leader is, it holds client requests until it finds out.",
         ["if no leader: wait"],
         what "{me} delays {client}'s request.",
-        why "{me} cannot forward the request because it does not know who the leader is.";
+        why "{me} cannot forward the request until it knows who the leader is.";
 
     DROP_FORWARDED = "drop-forwarded", "Our own rule", Switch::Fixed,
-        "A request that a member forwards to the leader may be silently dropped.",
+        "A forwarded request is silently dropped if it reaches a member that is not the leader.",
         ["if not leader: drop"],
         what "{me} drops {client}'s request.",
-        why "The request was meant for the leader, but {me} is not the leader.";
+        why "Only the leader can handle this request, and {me} is not the leader.";
 
     DROP_PROPOSAL = "drop-proposal", "etcd-io/raft, raft.go", Switch::Fixed,
-        "A leader accepts no writes during a leadership transfer, or after it has applied the log entry that removes it from the cluster.",
+        "A leader accepts no writes while it is transferring leadership, or after it has applied its own removal from the cluster.",
         ["during a transfer, or if I was removed: drop"],
         what "{me} drops {client}'s write.",
         why "{me} is about to step down.";
@@ -69,7 +69,7 @@ rules! {
         "A request that takes too long fails with an error. A write that timed out may still be committed later.",
         ["after request-timeout: reply \"request timed out\""],
         what "{client}'s request times out at {me}.",
-        why "The request timeout has passed, and {me} does not know whether the request succeeded.";
+        why "{me} has waited too long for a result, and cannot tell whether the request succeeded.";
 
     CONFIRM_READS = "confirm-reads", "etcd, v3_server.go", safety(&[], "Fresh Reads"),
         "For a linearizable read, the leader confirms that it is still the leader and returns its commit index as the read index.",
@@ -81,7 +81,7 @@ rules! {
         "A member serves a linearizable read from its own store once it has applied the log up to the leader's read index.",
         ["wait until lastApplied ≥ readIndex", "read"],
         what "{me} delays {client}'s read.",
-        why "The read index is {index}, but {me} has only applied entries up to index {applied}.";
+        why "{me} must first apply its log up to index {index} (the read index), but has only reached index {applied}.";
 
     READ_SERIALIZABLE = "read-serializable", "etcd, v3_server.go", Switch::Fixed,
         "A member serves a serializable read immediately from its own store, which may be stale.",
@@ -138,7 +138,7 @@ rules! {
         "A new leader resets every lease to its full TTL plus one election timeout.",
         ["for each lease: expires ← now + ttl + election timeout"],
         what "{me} resets every lease to its full TTL plus {extra}.",
-        why "{me} does not know when earlier leaders last renewed these leases.";
+        why "As a new leader, it does not know when each lease was last renewed.";
 
     PROTECT_QUORUM = "protect-quorum", "etcd, server.go", Switch::Fixed,
         "If strict-reconfig-check is on (the default), etcd rejects a membership change that could cause a loss of quorum. This check treats a member as down if it is new or has been connected for less than 5 s. etcd does allow removing a member that is down, or adding a member to a cluster with one voter.",
@@ -180,7 +180,7 @@ rules! {
         why "A removed member cannot rejoin the cluster. Add a server with a new name instead.";
 
     REJECT_REMOVED = "reject-removed", "etcd, server.go", Switch::Fixed,
-        "Once a member has applied the log entry that removes another member from the cluster, it rejects every Raft message from the removed member.",
+        "Once a member has applied the removal of a peer, it rejects every Raft message from that peer.",
         ["if the sender was removed: reply 403 Forbidden"],
         what "{me} rejects {sender}'s message.",
         why "{sender} has been removed from the cluster.";
@@ -232,5 +232,5 @@ rules! {
         "The client library treats a lease as lost if a full TTL has passed since the reply to the last renewal arrived. By then, the leader may already have expired the lease and given the lock to another client.",
         ["if the last reply is older than the ttl: the session is done"],
         what "{me} treats lease {lease} as lost.",
-        why "A full TTL has passed without a successful renewal.";
+        why "A full TTL has passed without a successful renewal, so the lease may have expired.";
 }

@@ -71,7 +71,7 @@ impl Resource {
         let highest = self.taken(&write.lock).filter(counts).map(|it| it.write.token).max();
         let fence = highest.filter(|highest| is_checked && *highest > write.token);
         let reason =
-            if is_checked { "The fencing check finds no higher token" } else { "Fencing is off" };
+            if is_checked { "The write passes the fencing check" } else { "Fencing is off" };
         match fence {
             Some(highest) => out.cite(&FENCE, facts![client, token, highest = Text(&highest)]),
             None => out.cite(&TAKE_WRITE, facts![client, token, reason]),

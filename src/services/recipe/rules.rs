@@ -9,24 +9,24 @@ rules! {
         "After a client joins the queue for a lock, it lists the entries in the queue without setting a watch.",
         ["create my own node", "list all nodes of the lock"], line 1,
         what "{me} has created {node} and now lists the queue.",
-        why "The new entry's sequence number alone does not show which clients are still ahead of it.";
+        why "{me} needs to find out whether any client is still ahead of it.";
 
     HOLD = "hold", "Our own rule, after ZooKeeper, Recipes: Locks", Switch::Fixed,
-        "A client holds the lock once it no longer has to wait for any client ahead of it in the queue. The new holder's fencing token is higher than the token of every client that held the write lock earlier.",
+        "A client gets the lock once no client ahead of it in the queue is blocking it. Its fencing token is higher than that of every earlier holder of the write lock.",
         ["if there is no client to wait for: I hold the lock"],
         what "{me} believes it holds the lock, and its fencing token is {token}.",
-        why "The queue shows that there is no other client to wait for.";
+        why "{me} found no other client that it has to wait for.";
 
     WATCH_NEXT_LOWER = "watch-next-lower", "ZooKeeper, Recipes: Locks", Switch::Efficiency { costs: "each release wakes every waiting client (the herd effect)" },
         "A client that is waiting for a lock watches only the client directly ahead of it in the queue. Releasing the lock therefore wakes just one client, so there is no herd effect.",
         ["watch the next lower node"],
         what "{me} requests a watch on {node}.",
-        why "That queue entry belongs to the nearest client that {me} must wait for.";
+        why "Of the entries that block {me}, this one is the closest in the queue.";
 
     LOOK_BEFORE_TAKING = "look-before-taking", "ZooKeeper, Recipes: Locks", safety(&[], "One Holder"),
         "When a waiting client receives a watch event, it cannot assume that it now holds the lock. The client that it was watching may have left the queue without ever getting the lock.",
         ["on an event: list again"],
-        what "{me} gets a watch event and lists the queue again.",
+        what "{me} lists the queue again because its watch has fired.",
         why "The event for {node} does not say which client holds the lock now.";
 
     STOP_WHEN_DISCONNECTED = "stop-when-disconnected", "Our own rule, after Curator, ConnectionState.java; etcd, session.go", safety(&[], "One Holder"),
@@ -38,7 +38,7 @@ rules! {
     GO_ON = "go-on", "ZooKeeper, Sessions", Switch::Fixed,
         "A client keeps its lock as long as its session or lease has not expired.",
         ["on connected: suspended → held"],
-        what "{me} again assumes that it holds the lock {path}.";
+        what "{me} goes back to assuming that it holds the lock {path}.";
 
     LOSE = "lose", "ZooKeeper, Sessions", Switch::Fixed,
         "A client loses its position in a lock's queue when its session or lease expires. The client then starts over at the back of the queue.",
@@ -66,7 +66,7 @@ rules! {
         "When a client writes to the shared resource, it sends the fencing token that it had when it started its work.",
         ["if lock = held:", "  work", "  write with my fencing token"], line 2,
         what "{me} sends a write with fencing token {token}.",
-        why "{me} checked that it held the lock before it started working.";
+        why "{me} last checked that it held the lock when it started the work.";
 
     TAKE_WRITE = "take-write", "Chubby §2.4", Switch::Fixed,
         "The resource that the lock protects knows nothing about the lock service. If fencing is off, the resource accepts every write.",

@@ -35,7 +35,7 @@ invariants! {
     UNIQUE_NUMBERS "Unique Numbers", "ZooKeeper, Data Model",
         "As long as a parent znode exists, the sequence numbers of its children increase and are never reused.";
     LINEARIZABLE_WRITES "Linearizable Writes", "ZooKeeper, Internals",
-        "Every write has the result that it would have if all writes were applied to a single tree in log order.";
+        "Writes behave as if they were applied to a single tree, one at a time and in log order.";
     SINGLE_IMAGE "Single System Image", "ZooKeeper, Consistency Guarantees",
         "Every reply to a client reflects that client's own earlier writes, and is at least as recent as any state that the client has already seen.";
     READS_MATCH "Reads Match the Log", "ZooKeeper, Consistency Guarantees",
@@ -45,7 +45,7 @@ invariants! {
     SESSION_KEPT "Session Kept", "ZooKeeper, Sessions",
         "As long as the servers' clocks are accurate, the leader expires a session only after it has seen no activity from that session for a full timeout.";
     NO_FORGOTTEN_WAITER "No Forgotten Waiter", "Our own rule, after ZooKeeper, Recipes: Locks",
-        "A client that is waiting for a lock has exactly one position in the queue. The client is also either waiting for a reply from a server or watching the znode of a client that is ahead of it in the queue.";
+        "A client that is waiting for a lock appears in the queue exactly once. Unless it is waiting for a server's reply, it is watching the znode of a client ahead of it.";
 }
 
 /// The time in which what a message sets off should have happened.
@@ -199,7 +199,7 @@ impl Ghost {
                     self.breach(
                         SESSION_KEPT,
                         format_args!(
-                            "{}'s session expires only {silence} after a leader last saw activity from that session.",
+                            "{}'s session expires too early, just {silence} after a leader last saw activity from it.",
                             session.client
                         ),
                     );

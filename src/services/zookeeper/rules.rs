@@ -35,13 +35,13 @@ rules! {
         "Only the leader computes the result of a write. To do so, the leader runs the write on a copy of the znode tree that includes all the changes it has already proposed. The log stores the result, even if it is an error.",
         ["result ← run the request on the tree with all proposals applied", "propose the result"],
         what "{me} proposes a transaction ({result}) with zxid {zxid}.",
-        why "{me} got this result by applying {client}'s write to the state as of zxid {last}.";
+        why "This is the result of running {client}'s write on the tree as of zxid {last}.";
 
     PROPOSE_RESULT = "propose-result", "ZooKeeper, ProposalRequestProcessor.java", Switch::Fixed,
         "Every change to the znode tree or to the sessions is a transaction with a zxid.",
         ["propose the result"],
         what "{me} proposes a transaction ({result}) with zxid {zxid}.",
-        why "Every server must apply this transaction.";
+        why "Every server must apply the same transactions in the same order.";
 
     REFUSE_MOVED = "refuse-moved", "ZooKeeper, SessionTrackerImpl.java", Switch::Fixed,
         "If a client has moved to a new server, the leader rejects any write from that client that arrives through the old server. Otherwise, that write could be applied after the client's later writes.",
@@ -58,7 +58,7 @@ rules! {
         "A server serves reads from its local replica of the tree, which may be stale.",
         ["reply from my local tree"],
         what "{me} replies to {client}: {answer}.",
-        why "{me}'s local tree is at zxid {zxid}.";
+        why "{me} used its own copy of the tree, which is at zxid {zxid}.";
 
     READ_BEHIND_OWN_WRITES = "read-behind-own-writes", "ZooKeeper, CommitProcessor.java", safety(&[], "Single System Image"),
         "A server does not serve a client's read until that client's earlier write and sync requests have completed.",
@@ -116,7 +116,7 @@ rules! {
     TOUCH = "touch", "ZooKeeper, Learner.java", Switch::Fixed,
         "When a follower replies to the leader's PING, it lists the client sessions that have been active since the previous PING.",
         ["on PING: send the active sessions"],
-        what "{me} reports activity from {clients} to {leader}.";
+        what "{me} tells {leader} that it has heard from {clients}.";
 
     HEAR_TOUCH = "hear-touch", "ZooKeeper, LearnerHandler.java", Switch::Fixed,
         "Whenever the leader learns of activity in a session, it restarts that session's timeout.",
@@ -127,7 +127,7 @@ rules! {
         "Only the leader can expire a session, and it does so at the first tick after the session times out. A single transaction deletes all of the session's ephemeral znodes.",
         ["on the leader, if expires ≤ now: propose closeSession"],
         what "{me} proposes transaction {zxid} to close {client}'s session.",
-        why "{me} has seen no activity from the session for more than {timeout}.";
+        why "The session has timed out, because {me} has seen no activity from it for more than {timeout}.";
 
     EXTEND_SESSIONS = "extend-sessions", "ZooKeeper, LeaderZooKeeperServer.java", safety(&[], "Session Kept"),
         "A new leader resets every session's timer to the full timeout.",
@@ -184,7 +184,7 @@ rules! {
         also "{me} finds that {client}'s session is {state}.";
 
     TELL_EXPIRED = "tell-expired", "ZooKeeper, ZooKeeperServer.java", Switch::Fixed,
-        "If a client reconnects after its session has expired, the server tells it that the session has expired.",
+        "If a client tries to resume a session that has already expired, the server replies that the session no longer exists.",
         ["reply to Connect without a timeout"],
         what "{me} tells {client} that its session has expired.";
 

@@ -9,7 +9,7 @@ pub fn list(problem: &str, again: Callback<MouseEvent>) -> Html {
         <div class="all">
             <h1>{ "Compare protocols side by side" }</h1>
             if problem.is_empty() {
-                <p class="mid">{ "Within a comparison, the actions, their timing and the seed are the same, so only the protocol differs." }</p>
+                <p class="mid">{ "Each comparison runs the same actions at the same times with the same seed, so only the protocol differs." }</p>
             } else {
                 <p role="alert">{ problem.to_string() }</p>
                 <p><button type="button" class="btn" onclick={again}>{ "Try again" }</button></p>

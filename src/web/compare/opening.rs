@@ -118,7 +118,7 @@ impl Compare {
             }
             Err(errors) if self.draft.is_none() && self.comparison.is_some() => {
                 let seed = sentences(&errors).join(" ");
-                self.problem = format!("The script fails when it runs with this seed. {seed}");
+                self.problem = format!("The script fails with this seed. {seed}");
             }
             Err(errors) => {
                 self.draft = Some(Draft::of(text, sentences(&errors)));

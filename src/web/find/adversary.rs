@@ -341,7 +341,7 @@ fn histogram(tries: &Tries) -> Html {
             <svg class="bars" viewBox="0 0 400 90" aria-hidden="true">
                 { for counts.iter().enumerate().map(bar) }
             </svg>
-            <figcaption class="about">{ format!("A value was chosen in {chosen} of {all} random runs. Half of the runs that chose a value took {median} steps or fewer.") }</figcaption>
+            <figcaption class="about">{ format!("A value was chosen in {chosen} of {all} random runs. In half of those runs, it was chosen within {median} steps.") }</figcaption>
         </figure>
     }
 }

@@ -90,7 +90,9 @@ impl AllRules {
             ),
             None if searched.is_exhausted => (
                 format!("No violation in any of {count} states."),
-                format!("No state is more than {depth} steps away from the initial state."),
+                format!(
+                    "Each of them can be reached from the initial state in at most {depth} steps."
+                ),
             ),
             None if searching.is_running() => (
                 format!("{count} states explored so far."),
@@ -136,7 +138,7 @@ impl AllRules {
                     <dt>{ "Not covered" }</dt>
                     <dd>{ "The search does not cover larger clusters, schedules that exceed the search bounds, read requests, snapshots, membership changes or crashes in the middle of a write. The result therefore does not prove that the protocol is safe." }</dd>
                     <dt>{ "Method" }</dt>
-                    <dd>{ "If two states differ only in names that do not affect behavior, they count as one state (symmetry reduction). States are compared by a 64-bit hash, so a search of two million states has a 1 in 10 million chance of missing a state." }</dd>
+                    <dd>{ "Two states count as one if they are identical up to a renaming that does not affect behavior (symmetry reduction). States are compared by a 64-bit hash, so a search of two million states has a 1 in 10 million chance of missing a state." }</dd>
                     <dt>{ "Speed" }</dt><dd class="pace">{ format!("{} states per second", grouped(rate)) }</dd>
                     <dt>{ "Checksum" }</dt><dd class="mono checksum">{ format!("{:016x}", searched.checksum) }</dd>
                 </dl>

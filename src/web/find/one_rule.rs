@@ -244,7 +244,7 @@ impl OneRule {
                 <h2>{ "What can go wrong without this rule?" }</h2>
                 <div class="choices">{ for case.guesses().into_iter().map(choice) }</div>
                 if self.road.is_some() {
-                    <p class="says">{ "The search looks for only one kind of violation. Other kinds may follow from that one, or may occur in other runs." }</p>
+                    <p class="says">{ "The search looks for only one kind of violation. That violation may lead to others, and different runs may fail in different ways." }</p>
                 }
                 <a class="btn" href={format!("#/find/{}", case.protocol.profile().name)}>{ "Try another rule" }</a>
             </aside>
@@ -316,7 +316,7 @@ fn state(searching: &Searching) -> String {
         }
         _ if progress.scenario.is_none() && progress.is_done => {
             format!(
-                "The search stopped after {runs} random runs, the maximum in the browser. This result does not prove that the protocol is safe without the rule."
+                "The search stopped after {runs} random runs, which is the limit in the browser. This result does not prove that the protocol is safe without the rule."
             )
         }
         _ if progress.scenario.is_none() => format!(
@@ -328,12 +328,12 @@ fn state(searching: &Searching) -> String {
             )
         }
         _ if progress.is_stored => {
-            "The page shows a saved counterexample, because the search found only longer ones."
+            "This is a saved counterexample, which is shorter than any that the search found."
                 .to_string()
         }
         Some(searched) => {
             format!(
-                "This is the shortest counterexample so far. No counterexample has {} steps or fewer.{ended}",
+                "This is the shortest counterexample so far. Any counterexample needs more than {} steps.{ended}",
                 searched.depth
             )
         }

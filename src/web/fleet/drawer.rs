@@ -24,7 +24,7 @@ const HELP: [(&str, &str); 5] = [
     ),
     (
         "The Heartbeats panel",
-        "Packet and step rates are calculated from the number of ranges and stores. The page measures how many steps it can simulate per second if it spends 6 ms of each frame simulating. Dividing that measured rate by a heartbeat strategy's step rate gives an estimate of the top simulation speed.",
+        "Packet and step rates are calculated from the number of ranges and stores. The page measures how many steps it can simulate per second if it spends 6 ms of each frame simulating. To estimate the top simulation speed, it divides that rate by the step rate of each heartbeat strategy.",
     ),
     (
         "Simplifications",

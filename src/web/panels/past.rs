@@ -70,7 +70,7 @@ impl PastPanel {
             );
         }
         format!(
-            "If you follow the arrows backward from step {}, you reach only these events. \
+            "These are the only events that you can reach by following the arrows backward from step {}. \
              Other events happened too, but {} cannot know about them.",
             self.step, self.node
         )

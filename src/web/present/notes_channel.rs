@@ -127,7 +127,7 @@ fn ahead(state: &LabState, lecture: Option<&Lecture>, now: &PresenterState) -> S
     let recorded = || {
         let next = state.run.step() + 1;
         let line = state.run.shown.lines.iter().find(|line| line.trace.event.step == next);
-        line.map_or("The simulation runs one more step.".to_string(), |line| {
+        line.map_or("The simulation advances by one step.".to_string(), |line| {
             line.trace.says.clone()
         })
     };

@@ -11,7 +11,7 @@ pub fn about(state: &LabState) -> Html {
     html! {
         <>
             <p class="mid">{ entry.map_or("", |entry| entry.description) }</p>
-            <h3>{ "Design choices that we made where the sources are silent or disagree" }</h3>
+            <h3>{ "Our design choices where the sources leave a detail open or disagree" }</h3>
             <dl class="checks">{ for state.run.session().stances().iter().map(stance) }</dl>
         </>
     }

@@ -27,7 +27,7 @@ pub fn settings(state: &LabState) -> Html {
             { for session.options().iter().map(|(choice, setting)| option(choice, setting, session.default_of(choice))) }
             { locals(state) }
             <h3>{ "Rules" }</h3>
-            <p class="dim">{ "If you turn a rule off, no node follows it. Each rule has a note on what can go wrong without it." }</p>
+            <p class="dim">{ "Turning a rule off disables it on every node. Each rule has a note that explains what can go wrong without it." }</p>
             { for session.rules().iter().filter(|(rule, _)| rule.can_be_off()).map(|(it, on)| rule(it, *on)) }
         </>
     }

@@ -74,12 +74,12 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
     let element = |inside: String| format!("{open}{inside}</quorarium-stage>");
     let (place, lines, once) = match tool {
         Tool::Html => (
-            "Paste this where you want the embed.",
+            "Paste this where you want the embed to appear.",
             element(still.html()),
             Some(("Add this once to the head of each page:", tag)),
         ),
         Tool::Iframe => (
-            "Paste this where you want the embed. No script is needed.",
+            "Paste this where you want the embed to appear. No script is needed.",
             format!("{}\n<noscript>{}</noscript>", iframe(spec, page), still.html()),
             None,
         ),

@@ -42,7 +42,7 @@ pub fn timeline(state: &LabState, views: &ViewCache, hover: Callback<Option<i32>
                     }
                 </p>
                 if step < last_step && !state.playback.is_playing {
-                    <p class="hint" hidden={state.playback.is_replaying()}>{ "If you act at this earlier step, you start a new branch. The current branch is kept." }</p>
+                    <p class="hint" hidden={state.playback.is_replaying()}>{ "Any action at this earlier step starts a new branch. The current branch is kept." }</p>
                 }
             </div>
         </div>

@@ -59,7 +59,7 @@ invariants! {
         "At most one value is accepted for a given slot and ballot.",
         one_value;
     "Highest Reported Value", "PMS §2.2, P2c",
-        "If a value is accepted for a slot in ballot b, some majority has promised b. If any acceptors in that majority accepted values for the slot in ballots below b, then ballot b uses the value from the highest of those ballots.",
+        "If value v is accepted for a slot in ballot b, then some majority has promised b. Either no acceptor in that majority accepted a value for the slot in a ballot below b, or v is the value from the highest such ballot.",
         highest_reported_value;
     "Executed Prefix", "PMMC, Replica",
         "No two nodes execute different commands in the same slot.",

@@ -12,15 +12,15 @@ rules! {
         "A node starts as a follower. It recovers its promise and its accepted values from disk, but does not know which values are chosen.",
         ["on start:", "  read promised, log", "  decided := empty; executed := 0", "  become follower"],
         what "{me} starts as a follower.",
-        why "The node does not yet know which values are chosen. The next slot to execute is {next}.";
+        why "{me} does not yet know which values are chosen. It will execute the log from slot {next}.";
     PERSIST_PROMISE = "persist-promise", "PMS §2.5", safety(&["promise_not_persisted"], "Agreement"),
         "An acceptor persists its promise before it replies, so that it still honors the promise after a restart.",
         ["write promised to disk", "before sending the Promise"],
-        why "According to its disk, the node has promised ballot {promised}.";
+        why "{me} recovers its promise for ballot {promised} from disk.";
     PERSIST_ACCEPT = "persist-accept", "PMS §2.5", safety(&["accepted_not_persisted"], "Agreement"),
         "An acceptor persists an accepted value before it replies, so that it can still report the value after a restart.",
         ["write log[slot] to disk", "before sending the Accepted"],
-        why "The node's disk holds accepted values up to slot {last}.";
+        why "{me} recovers the values that it has accepted, up to slot {last}.";
     SYNC_BEFORE_REPLY = "sync-before-reply", "PMS §2.5", safety(&["ack_before_fsync"], "Agreement"),
         "An acceptor replies only after its new state is on disk. Likewise, a candidate or leader counts itself toward the majority only after its own fsync has finished.",
         ["record the reply in stable storage", "wait for fsync", "reply, even to the local proposer"], line 1,
@@ -28,13 +28,13 @@ rules! {
     FRESH_BALLOT = "fresh-ballot", "PMS §2.5", safety(&["ballots_reused"], "One Value a Ballot and Slot"),
         "A node never reuses a ballot, because it persists the ballot that it has promised and always picks a higher one.",
         ["on start:", "  ballot := promised", "on election timeout:", "  ballot := (ballot.round + 1, me)"], line 1,
-        why "The highest ballot that the node has seen is {ballot|none}.";
+        why "{me} will pick its next ballot above the highest one it remembers ({ballot|none}).";
 
     START_BALLOT = "start-ballot", "PMS §2.2, Phase 1 (a); DSLabs, lab 3", Switch::Fixed,
         "Phase 1a: when a node times out waiting for a leader, it picks a ballot higher than any it has seen and sends Prepare to every node.",
         ["on election timeout:", "  ballot := (ballot.round + 1, me)", "  send Prepare(ballot, first slot not executed) to all"],
         what "{me} starts ballot {ballot}.",
-        why "The election timer fired, so the node assumes that there is no leader. Until now, the highest ballot that the node had seen was {heard|none}.";
+        why "{me} has timed out, so it assumes that there is no leader. The new ballot must be higher than any that {me} has seen (highest so far: {heard|none}).";
     BALLOT_A_COMMAND = "ballot-a-command", "Our own rule, after PMS §3", Switch::Fixed,
         "Without a stable leader, every command needs its own ballot and goes through both phases.",
         ["stable-leader off, on a command:", "  ballot := (ballot.round + 1, me)", "  send Prepare(ballot, first slot not executed) to all"],
@@ -76,7 +76,7 @@ rules! {
         "A candidate becomes the leader once a majority has promised its ballot. The new leader completes the unfinished proposals of earlier leaders, and then handles new commands.",
         ["when promises is a majority:", "  become leader", "  nextSlot := last slot reported or decided, + 1", "  propose reported values; fill gaps", "  send Heartbeat to all others"],
         what "{me} becomes the leader for ballot {ballot}.",
-        why "{promises} promised ballot {ballot} ({count} of {size} nodes).",
+        why "{promises} ({count} of {size} nodes) promised ballot {ballot}.",
         counts promises through COUNT_PROMISE: "elected {me}";
     ADOPT_REPORTED = "adopt-reported", "PMS §2.2, P2c", safety(&["own_value", "empty_promise"], "Agreement"),
         "If a promise reports an accepted value for a slot, the new leader proposes that value again in its own ballot.",
@@ -126,11 +126,11 @@ rules! {
         "Once a majority accepts a value in the leader's ballot, the value is chosen and the leader sends Commit to the other nodes.",
         ["when acceptedBy[slot] is a majority:", "  decided[slot] := value", "  send Commit(ballot, slot) to all others"], line 1,
         what "{me} concludes that {command} is chosen in slot {slot}.",
-        why "{me} knows that {acceptors} accepted the value for slot {slot} in ballot {ballot} ({count} of {size} nodes).",
+        why "{acceptors} ({count} of {size} nodes) accepted the value for slot {slot} in ballot {ballot}.",
         counts acceptors through COUNT_ACCEPTED: "chosen {slot}";
 
     LEARN = "learn", "Our own rule, after PMS §2.3", Switch::Fixed,
-        "A Commit names a slot and a ballot. Any node that accepted a value for that slot in that ballot learns from the Commit that the value is chosen.",
+        "A Commit carries a slot and a ballot. If a node has accepted a value for that slot in that ballot, it learns that the value is chosen.",
         ["on Commit(b, slot):", "  if log[slot].ballot = b:", "    decided[slot] := log[slot].value"], line 2,
         what "{me} learns that {command} is chosen in slot {slot}.",
         why "{me} accepted {command} in ballot {voted}, and {leader}'s Commit is for ballot {ballot}.";
@@ -143,9 +143,9 @@ rules! {
         "A node executes the chosen commands in slot order.",
         ["while decided[executed + 1]:", "  executed := executed + 1", "  execute decided[executed]"],
         also "{me} executes {places}.",
-        why "{me} has learned what was chosen in {places}.";
+        why "{me} now knows what was chosen in {places}.";
     CONTIGUOUS = "contiguous", "PMMC, Replica", safety(&["execute_out_of_order"], "No Gap Executed"),
-        "A node executes the command chosen in a slot only after it has learned and executed the commands in all earlier slots.",
+        "A node never skips a slot: it executes a chosen command only after it has executed the commands in all earlier slots.",
         ["on decided[slot] with slot > executed + 1:", "  wait"], line 1,
         why "{me} has not yet learned the value of slot {gap}.";
     HEARTBEAT = "heartbeat", "DSLabs, lab 3", Switch::Fixed,
@@ -157,19 +157,19 @@ rules! {
         "When a node receives a Heartbeat from the current leader, it resets its election timer and replies with the number of the last slot it has executed.",
         ["on Heartbeat(b):", "  reset election timer", "  send HeartbeatReply(b, executed)"],
         what "{me} receives a Heartbeat from leader {leader}.",
-        why "{leader} is the leader for ballot {ballot}. {me}'s next slot to execute is {next}.";
+        why "{leader} is the leader for ballot {ballot}. {me} replies that it will execute slot {next} next.";
     HEAR_FOLLOWER = "hear-follower", "DSLabs, lab 3", Switch::Fixed,
-        "Each HeartbeatReply tells the leader which slot the follower executed last.",
+        "Each HeartbeatReply tells the leader how much of the log the follower has executed.",
         ["leader, on HeartbeatReply(ballot, e):", "  the sender has executed slots up to e"],
         what "{me} receives {follower}'s HeartbeatReply.",
-        why "{follower} reports to {me} that its next slot to execute is {next}.";
+        why "{follower} reports that it will execute slot {next} next.";
     REFUSE_HEARTBEAT = "refuse-heartbeat", "Our own rule, after PMS §2.2", Switch::Fixed,
         "If a node has promised a higher ballot than the one in a Heartbeat, it rejects the Heartbeat and sends a Nack to the stale leader.",
         ["on Heartbeat(b) with b < promised:", "  send Nack(b, promised)"],
         what "{me} rejects {proposer}'s Heartbeat.",
         why "The message is for ballot {ballot}, but {me} has already promised {promised}.";
     SEND_AGAIN = "send-again", "PMS §3; DSLabs, lab 3", Switch::Liveness { flags: &["no_retransmit"] },
-        "If a full heartbeat interval passes and a follower has still not accepted a slot's value, or has not executed a chosen value, the leader resends that value.",
+        "The leader resends a value if, after a full heartbeat interval, a follower has still not accepted it, or if the value is chosen and the follower has still not executed it.",
         ["leader, on HeartbeatReply(ballot, e):", "  for each slot older than one heartbeat interval:", "    not decided, not accepted by sender: send Accept", "    decided, and above e: send Accept and Commit"],
         what "{me} retransmits {slots} to {follower}.",
         why "As far as {me} knows, {follower} still needs to accept or execute {slots}.";

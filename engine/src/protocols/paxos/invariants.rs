@@ -44,10 +44,10 @@ invariants! {
         "If a proposal is chosen, every higher-numbered proposal has the same value.",
         p2b;
     "P2c", "PMS §2.2, P2c",
-        "For every proposal n, some majority has promised not to accept proposals below n. If any acceptors in that majority have accepted proposals below n, then proposal n has the same value as the highest-numbered of those proposals.",
+        "If proposal n is issued with value v, then some majority has promised not to accept proposals below n. Either no acceptor in that majority has accepted a proposal below n, or v is the value of the highest-numbered proposal below n that any of them has accepted.",
         p2c;
     "Votes Safe", "Voting.tla, VotesSafe",
-        "If an acceptor accepts a value in proposal n, then some proposer has proposed that value, and no proposal numbered below n can ever cause a different value to be chosen.",
+        "If an acceptor accepts value v in proposal n, then v was proposed, and no other value has been or ever will be chosen with a proposal number below n.",
         votes_safe;
     "Honest Promise", "Paxos.tla, Inv",
         "When an acceptor promises proposal number n, it reports the highest-numbered proposal below n that it has accepted. After an acceptor promises n, the promised number on its disk is always at least n.",
@@ -181,7 +181,7 @@ fn p2b(ghost: &Ghost, witness: Seen) -> Verdict {
     let wrong = |proposed: &Vote, chosen: &Vote| {
         let (proposed, chosen) = (proposed.shown(cluster), chosen.shown(cluster));
         Err(format!(
-            "{proposed} has a different value from {chosen}, which is chosen and has a lower proposal number."
+            "{chosen} is chosen, but the higher-numbered proposal {proposed} has a different value."
         ))
     };
     if let Some(vote) = proposal(witness) {

@@ -106,13 +106,13 @@ rules! {
         "A proposer ignores replies that belong to an abandoned proposal or to a phase that has already ended.",
         ["on a reply for another proposal or phase:", "  ignore it"], line 1,
         what "{me} ignores {acceptor}'s reply.",
-        why "{me} no longer needs this reply to proposal {n} ({me}'s latest proposal is {present|none}, and {me} is in the {phase} phase).";
+        why "This reply to proposal {n} comes too late (current proposal: {present|none}; phase: {phase}).";
 
     COUNT_ACCEPTED = "count-accepted", "PMS §2.3", Switch::Fixed,
         "Learners and the proposer record which acceptors have accepted each proposal.",
         ["on Accepted(n, v) from a:", "  accepts[n, v] := accepts[n, v] + {a}"], line 1,
         what "{me} records that {acceptor} has accepted {proposal}.",
-        why "That brings this proposal's acceptance count to {accepts}, and a quorum is {needed}.";
+        why "That brings the count for this proposal to {accepts}, and a quorum is {needed}.";
     COUNT_ONE_NUMBER = "count-one-number", "PMS §2.2", safety(&["learner_counts_across_ballots"], "Agreement"),
         "A value is chosen when a majority has accepted the same proposal. Proposals with different numbers are counted separately, even if their values match.",
         ["count accepts[n, v] separately for each n"];
@@ -126,7 +126,7 @@ rules! {
         why "{acceptors} accepted {value}.",
         counts acceptors through COUNT_ACCEPTED: "chosen {value}";
     KNOW_CHOSEN = "know-chosen", "PMS §2.3", Switch::Fixed,
-        "A proposer stops once a majority of the acceptors have told it that they accepted its proposal.",
+        "A proposer is done once it has received Accepted for its proposal from a majority of the acceptors.",
         ["when accepts[n, v] is a majority:", "  stop"], line 1,
         what "{me} concludes that {value} is chosen.",
         why "{acceptors} accepted {value}.",
@@ -141,19 +141,19 @@ rules! {
     RESTART = "restart", "PMS §2.5", Switch::Fixed,
         "When a node starts, it recovers only the state that it wrote to stable storage.",
         ["on start:", "  acceptor: read promised, accepted", "  proposer: read n", "  learner: nothing"],
-        what "{me} starts in the {part|node} role.";
+        what "{me} takes the role of {part|node}.";
     PERSIST_NUMBER = "persist-number", "PMS §2.5", safety(&["ballots_reused"], "One Value a Ballot"),
         "A proposer persists the highest proposal number it has used, so that it does not reuse a number after a restart.",
         ["write n to disk", "before sending Prepare(n)"],
-        why "According to its disk, the proposer has already used proposal number {n}.";
+        why "{me} reads from disk that it has already used proposal number {n}.";
     PERSIST_PROMISE = "persist-promise", "PMS §2.5", safety(&["promise_not_persisted"], "Agreement"),
         "An acceptor persists its promise, so that it still honors the promise after a restart.",
         ["write promised to disk", "before sending Promise"],
-        why "According to its disk, the acceptor has promised {promised}.";
+        why "{me} recovers its promise for proposal {promised} from disk.";
     PERSIST_ACCEPTED = "persist-accepted", "PMS §2.5", safety(&["accepted_not_persisted"], "Agreement"),
         "An acceptor persists the proposal it has accepted, so that it can still report the proposal after a restart.",
         ["write accepted to disk", "before sending Accepted"],
-        why "According to its disk, the acceptor has accepted {accepted}.";
+        why "{me} recovers its accepted proposal, {accepted}, from disk.";
     SYNC_BEFORE_REPLY = "sync-before-reply", "PMS §2.5", safety(&["reply_before_fsync"], "Learned Is Chosen"),
         "An acceptor writes its new state to stable storage before it sends a Promise or Accepted message.",
         ["write to disk; wait for fsync", "reply"];

@@ -21,7 +21,7 @@ pub const STANCES: &[Stance] = &[
     },
     Stance {
         asks: "What if the same Prepare arrives twice?",
-        says: "The acceptor replies again, unless it has accepted that proposal in the meantime. The paper requires a reply only if the Prepare's number is higher than any number that the acceptor has promised. The paper does not say how to handle a duplicate Prepare.",
+        says: "The acceptor replies again, unless it has accepted that proposal in the meantime. The paper does not say how to handle a duplicate: it requires a reply only if the Prepare's number is higher than any number that the acceptor has promised.",
         section: "PMS §2.2, phase 1(b)",
     },
     Stance {

@@ -82,7 +82,7 @@ invariants! {
         "If two logs contain an entry with the same index and term, the logs are identical up to and including that entry.",
         log_matching;
     "Leader Completeness", "Raft §5.4",
-        "If an entry is committed in a given term, it is in the log of the leader of every later term.",
+        "If an entry is committed in a given term, the leader of every later term has that entry in its log.",
         leader_completeness;
     "State Machine Safety", "Raft §5.4.3",
         "No two servers apply different entries at the same index.",
@@ -94,7 +94,7 @@ invariants! {
         "A server's commitIndex never decreases while the server is running.",
         commit_never_falls;
     "Terms Never Fall", "Raft §5.1",
-        "A server's currentTerm never decreases, and a restart never lowers the term on its disk. The terms of the entries in a log never decrease either.",
+        "A server's currentTerm never decreases, and after a restart it is at least the term that the server persisted. Within a log, terms never decrease from one entry to the next.",
         terms_never_fall;
     "One Vote a Term", "Raft §5.2",
         "A server votes for at most one candidate per term, even across restarts.",
@@ -109,7 +109,7 @@ invariants! {
         "A leader's nextIndex for a follower is always greater than its matchIndex for that follower.",
         next_above_match;
     "Quorums Overlap", "Raft thesis §4.1",
-        "Every majority of the configuration before a membership change overlaps every majority of the configuration after it.",
+        "In a membership change, every majority of the old configuration overlaps every majority of the new configuration.",
         quorums_overlap;
 }
 

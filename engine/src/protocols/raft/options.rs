@@ -14,7 +14,7 @@ pub static HEARTBEAT_INTERVAL: OptionSpec = OptionSpec {
     name: "heartbeat",
     kind: OptionKind::Length { least: MIN_TIMER },
     default: "50ms",
-    description: "The interval between a leader's heartbeats. This interval should be well below the minimum election timeout.",
+    description: "How often a leader sends heartbeats. The interval should be well below the minimum election timeout.",
 };
 /// Entries in heartbeats (§5.2 has them carry none).
 pub static HEARTBEAT_ENTRIES: OptionSpec = OptionSpec {
@@ -64,7 +64,7 @@ pub static PRE_VOTE: OptionSpec = OptionSpec {
     name: "pre-vote",
     kind: OptionKind::Switch,
     default: "off",
-    description: "Whether a server checks that it could win an election before it starts a new term. This check keeps the server from disrupting the cluster after a partition.",
+    description: "Whether a server checks that it could win an election before it starts a new term. This keeps a server that rejoins after a partition from disrupting the cluster.",
 };
 /// Leaders that step down when they have lost their majority (dissertation, §6.2).
 pub static CHECK_QUORUM: OptionSpec = OptionSpec {
@@ -105,7 +105,7 @@ pub static SNAPSHOT_AFTER: OptionSpec = OptionSpec {
     name: "snapshot-after",
     kind: OptionKind::Count { least: 0, most: 10_000 },
     default: "0",
-    description: "The number of applied entries after which a server takes a snapshot. Use 0 to turn automatic snapshots off.",
+    description: "How many entries a server applies before it takes its next snapshot. Use 0 to turn automatic snapshots off.",
 };
 /// The size of a piece of a snapshot.
 pub static SNAPSHOT_RECORDS: OptionSpec = OptionSpec {

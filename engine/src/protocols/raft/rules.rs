@@ -15,7 +15,7 @@ rules! {
         "If a leader sees a term higher than its own, it steps down, because another server may have been elected.",
         ["leader, on any message with term T > currentTerm:", "  stop sending heartbeats", "  become follower"],
         what "{me} steps down.",
-        why "{me} was the leader of term {term}.";
+        why "{me} was the leader of term {term}, but that term is over.";
     DISCARD_OLD_REPLY = "discard-old-reply", "raft.tla, DropStaleResponse", Switch::Fixed,
         "A server discards a reply to a request from an earlier term, because the reply says nothing about the current term.",
         ["on a reply to a request of a term < currentTerm:", "  ignore it"], line 1,
@@ -114,7 +114,7 @@ rules! {
         "If a candidate hears from the leader of its current term, it becomes a follower.",
         ["candidate, on AppendEntries with term = currentTerm:", "  become follower"], line 1,
         what "{me} becomes a follower of {leader}.",
-        why "{me} is in term {term}, and {leader} is already the leader of that term.";
+        why "{leader} has already won term {term}, in which {me} was a candidate.";
 
     APPEND_COMMAND = "append-command", "Raft §5.3", Switch::Fixed,
         "The leader appends a client's command to its log and replicates it to the followers. The leader replies to the client after applying the command.",
@@ -171,12 +171,12 @@ rules! {
         "When a follower rejects an AppendEntries, it includes a hint about where its log may match the leader's log. The leader moves nextIndex back accordingly and retries.",
         ["on failure:", "  nextIndex[f] := last index with term <= hint, + 1", "  never at or below matchIndex[f]", "  send AppendEntries again"],
         what "{me} moves nextIndex for {follower} back to {next}.",
-        why "{follower} rejected an AppendEntries with prevLogIndex = {refused}. The follower's log may match the leader's up to index {before}.";
+        why "{follower} rejected an AppendEntries with prevLogIndex = {refused}. Its hint suggests that the two logs may match up to index {before}.";
     IGNORE_STALE_REFUSAL = "ignore-stale-refusal", "etcd, MaybeDecrTo", safety(&["trust_stale_refusal"], "Next Above Match"),
         "The leader ignores an AppendEntries rejection if it has already lowered the follower's nextIndex, or if the follower has since acknowledged a later index.",
         ["on failure for prevLogIndex < matchIndex[f]", "or prevLogIndex >= nextIndex[f]:", "  ignore it"], line 1,
         what "{me} ignores {follower}'s stale rejection.",
-        why "The rejection is for prevLogIndex = {refused}, but matchIndex is now {matches} and nextIndex is {next}.";
+        why "The rejection is for prevLogIndex = {refused}, but {me} has since moved on to matchIndex = {matches} and nextIndex = {next}.";
     DOUBT_REFUSAL = "doubt-refusal", "Our own rule", Switch::Fixed,
         "If a follower rejects entries that it has already acknowledged, the leader retries once, because the rejection may have been sent before the acknowledgment. If the follower rejects the entries again, the leader concludes that the follower has lost its log.",
         ["on failure with a hint below matchIndex[f]:", "  retry; trust a second rejection"],
@@ -237,7 +237,7 @@ rules! {
         "A server grants a PreVote if it has not heard from a leader recently and the candidate's log is at least as up to date as its own.",
         ["on PreVote:", "  if not heard from a leader recently", "  and candidate's log is at least as up to date:", "    grant"], line 3,
         what "{me} grants {candidate}'s PreVote.",
-        why "{candidate}'s log ends at {last} and {me}'s log ends at {own}; {me} has not heard from a leader recently.";
+        why "{me} sees no active leader and considers {candidate}'s log up to date: it ends at {last}, and {me}'s at {own}.";
     HAS_LEADER = "has-leader", "Raft thesis §9.6", Switch::Fixed,
         "A server rejects a PreVote if it has heard from a leader within the minimum election timeout.",
         ["on PreVote:", "  if heard from a leader recently:", "    reject"], line 2,
@@ -277,12 +277,12 @@ rules! {
         "With CheckQuorum, a leader steps down if it stops receiving replies from a majority, so that its clients can try another server.",
         ["leader, once per election timeout:", "  if no majority replied since the last check:", "    become follower"], line 2,
         what "{me} steps down.",
-        why "{me}'s quorum check finds recent activity from {answered|no node}. The number of active servers is {share}, but a quorum requires {needed}.";
+        why "{me}'s quorum check counts {answered|no node} as active. That is only {share}, and a quorum requires {needed}.";
     TRANSFER = "transfer", "Raft thesis §3.10", Switch::Fixed,
         "To transfer leadership, the leader brings the target server's log up to date and then tells the target to start an election immediately.",
         ["on a transfer to t:", "  stop accepting commands", "  send t its missing entries", "  when matchIndex[t] = last index: send TimeoutNow"], line 1,
         what "{me} starts transferring leadership to {target}.",
-        why "{me}'s log ends at index {last}, and its matchIndex for {target} is {matches}.";
+        why "{target} needs {me}'s entire log, up to index {last}, and has acknowledged entries up to index {matches}.";
     VALID_TRANSFER = "valid-transfer", "etcd-io/raft, stepLeader", Switch::Fixed,
         "Leadership can be transferred only to another voting member.",
         ["on a transfer to t:", "  if t = me or t is not a voter:", "    reject"], line 2,
@@ -297,7 +297,7 @@ rules! {
         "When a server receives TimeoutNow, it starts an election immediately. The server marks its RequestVote as part of a leadership transfer, so voters consider the request even if they have just heard from the leader.",
         ["on TimeoutNow:", "  start an election", "  with leadershipTransfer = true in RequestVote"],
         what "{me} becomes a candidate for term {term} and votes for itself.",
-        why "The leader sent {me} a TimeoutNow to transfer leadership. {me}'s log ends at {last}.";
+        why "The leader's TimeoutNow tells {me} to start an election immediately. {me}'s log ends at {last}.";
     LATE_TIMEOUT_NOW = "late-timeout-now", "etcd-io/raft, raft.go", Switch::Fixed,
         "A server ignores TimeoutNow if it cannot become a candidate or the message is from an earlier term.",
         ["on TimeoutNow with term < currentTerm:", "  ignore it"], line 1,
@@ -325,7 +325,7 @@ rules! {
         "A membership change can begin only after the previous one is committed. Two concurrent changes could produce two majorities that do not overlap.",
         ["leader, on a membership change:", "  if the previous change is not committed:", "    reject"], line 2,
         what "{me} rejects the membership change.",
-        why "Changes must wait until index {entry} is committed ({me}'s commitIndex is {commit}) and no server is catching up. The set of servers that are still catching up is {new|empty}.";
+        why "A new change must wait until index {entry} is committed ({me}'s commitIndex is {commit}) and no server is catching up. The set of servers still catching up is {new|empty}.";
     CONFIG_NEEDS_TERM_COMMIT = "config-needs-term-commit", "Ongaro 2015, raft-dev", safety(&["config_change_without_current_term_commit"], "Leader Completeness"),
         "A leader starts a membership change only after it has committed an entry from its own term. Otherwise, an earlier leader's uncommitted membership change could still take effect and conflict with the new change.",
         ["leader, on a membership change:", "  if log[commitIndex].term != currentTerm:", "    reject"], line 2,
@@ -345,7 +345,7 @@ rules! {
         "If a new server takes longer than an election timeout to finish a catch-up round, the leader starts another round, because the leader's log may have grown in the meantime. The leader allows at most 10 catch-up rounds.",
         ["if the round took an election timeout:", "  start another round (at most 10 in all)"], line 1,
         what "{me} keeps waiting for {new} to catch up.",
-        why "This catch-up round has timed out, but the leader allows up to 10 rounds.";
+        why "This catch-up round has timed out, but {me} allows up to 10 rounds before it gives up.";
     CATCH_UP_FAILS = "catch-up-fails", "Raft thesis §4.2.1", Switch::Fixed,
         "A new server does not become a voter if it fails to reply to the leader or never catches up with the leader's log.",
         ["if s does not reply, or after 10 rounds:", "  s stays a learner"], line 1,
@@ -367,7 +367,7 @@ rules! {
         what "{me}'s voter set is now {voters}.",
         why "{me}'s latest configuration comes from {place}.";
     CONFIG_ON_APPLY = "config-on-apply", "etcd, applyConfChange", Switch::Fixed,
-        "If the config-on option has the value apply, a server uses the latest configuration that it has applied, as in etcd. If a server has two configurations in its log that it has not yet applied, it can already use the earlier one, because a new configuration is appended only after the previous one is committed.",
+        "If the config-on option is set to \"apply\", a server uses the latest configuration that it has applied, as in etcd. If its log holds two configurations that it has not yet applied, it can already use the earlier one, because a new configuration is appended only after the previous one is committed.",
         ["config := latest C that is applied or precedes another C"],
         what "{me}'s voter set is now {voters}.",
         why "As far as {me} knows, the latest committed configuration comes from {place}.";
@@ -388,7 +388,7 @@ rules! {
         "During joint consensus, an entry is committed once it is stored on a majority of the old configuration and a majority of the new configuration.",
         ["leader, with C_old,new in log:", "  if both majorities have the entry:", "    commit it"], line 2;
     REMOVED_COUNTS_NOWHERE = "removed-counts-nowhere", "Raft thesis §4.2.2", safety(&["removed_leader_counts_self"], "Committed Is Durable"),
-        "A leader still replicates a configuration that removes it from the cluster, but does not count itself toward the majority.",
+        "A leader that is being removed from the cluster still replicates the new configuration, but does not count itself toward the majority.",
         ["leader, not in C_new:", "  count only members of C_new"], line 1;
     REMOVED_STEPS_DOWN = "removed-steps-down", "Raft thesis §4.2.2", Switch::Fixed,
         "A leader that is being removed steps down once the new configuration is committed. The remaining members then elect a new leader.",
@@ -396,7 +396,7 @@ rules! {
         what "{me} steps down.",
         why "The configuration at index {index} is committed, and it does not include {me}.";
     REMOVED_TAKES_NOTHING = "removed-takes-nothing", "etcd-io/raft, stepLeader", Switch::Fixed,
-        "If the config-on option has the value apply, a leader drops every new command once it has applied a configuration that removes it from the cluster. The leader still replicates the entries that are already in its log.",
+        "If the config-on option is set to \"apply\", a leader drops every new command once it has applied a configuration that removes it from the cluster. The leader still replicates the entries that are already in its log.",
         ["leader, not in the applied configuration, on a command:", "  drop it"], line 1,
         what "{me} drops {client}'s command.",
         why "{me} has been removed from the cluster.";
@@ -493,12 +493,12 @@ rules! {
         "If the leader has no valid lease, it must confirm its leadership with a round of heartbeats before it serves a read.",
         ["when the lease expires:", "  confirm every read with heartbeats"],
         what "{me}'s lease expires.",
-        why "The leader of term {term} did not receive acknowledgments from a majority in time to renew its lease.";
+        why "{me} could not renew its lease for term {term}, because a majority did not acknowledge its heartbeats in time.";
     TRANSFER_ENDS_LEASE = "transfer-ends-lease", "Our own rule, after Raft thesis §6.4.1", safety(&["lease_kept_on_transfer"], "Linearizability"),
         "When a leader starts a leadership transfer, it gives up its lease for the rest of its term, because its successor may be elected at any moment.",
         ["on a transfer:", "  lease := none"], line 1,
         also "{me} gives up its lease.",
-        why "At any moment, another server may replace the leader of term {term}.";
+        why "{me}'s successor could be elected at any moment, which would end term {term}.";
     LEASE_OUTLIVES_RESTART = "lease-outlives-restart", "Our own rule", safety(&["lease_forgotten_in_crash"], "Linearizability"),
         "When leases are enabled, a restarted server does not vote until an election timeout has passed, because it may have helped to renew a leader's lease just before it crashed.",
         ["on start, with leases:", "  ignore candidates for an election timeout"], line 1;

@@ -48,7 +48,7 @@ impl Protocol for Register {
     const PROFILE: Profile = Profile {
         name: "register",
         title: "Register",
-        description: "A value is replicated without a quorum. The last write wins, and lost writes are never recovered.",
+        description: "Nodes replicate a value without waiting for a quorum. The last write wins, and lost writes are never recovered.",
         vocabulary: Vocabulary {
             epoch: "counter",
             letter: "#",

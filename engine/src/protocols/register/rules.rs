@@ -23,7 +23,7 @@ rules! {
         "A node ignores an incoming write if it already stores the same write, or a newer write to the same key.",
         ["on Write(key, value, timestamp):", "  if timestamp <= register[key].timestamp:", "    ignore it"], line 2,
         what "{me} ignores {command} from {writer}.",
-        why "{command} has timestamp {stamp}, but {me} already has timestamp {kept} for {key}.";
+        why "The timestamp of {command} ({stamp}) is no higher than the one that {me} already has for {key} ({kept}).";
     READ_LOCALLY = "read-locally", "Our own rule", Switch::Fixed,
         "A node serves a read from its own replica, so the value may be stale.",
         ["on request get key:", "  reply with register[key]"], line 1,

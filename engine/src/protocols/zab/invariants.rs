@@ -40,7 +40,7 @@ invariants! {
         "In each epoch, at most one leader reaches the synchronization phase.",
         one_leader;
     "Initial History Complete", "Zab §VI-C",
-        "An epoch's initial history contains every transaction that is ever delivered in an earlier epoch.",
+        "If a transaction is delivered in one epoch, no matter when, it is in the initial history of every later epoch.",
         initial_history;
     "One Transaction a Zxid", "Zab §VI-C",
         "No two transactions have the same zxid.",
@@ -49,7 +49,7 @@ invariants! {
         "acceptedEpoch and currentEpoch never decrease, even across restarts, and currentEpoch never exceeds acceptedEpoch.",
         epochs_never_fall;
     "Acknowledged Is Durable", "Zab, Phases 2 and 3",
-        "When a leader counts a server's acknowledgment, that server has the acknowledged transactions on disk.",
+        "A leader counts a server's acknowledgment only if the acknowledged transactions are on that server's disk.",
         acknowledged_is_durable;
     "Committed Is Durable", "Zab, Phases 2 and 3",
         "When a leader delivers a transaction, a quorum of servers has that transaction on disk.",

@@ -24,7 +24,7 @@ rules! {
         "A server with no leader starts a new election round. It votes for itself and sends that vote to every other server. The vote carries the server's currentEpoch and last zxid.",
         ["lookForLeader:", "  round := round + 1", "  vote := (currentEpoch, last zxid, me)", "  send Notification to all"],
         what "{me} votes for itself in round {round}.",
-        why "{me}'s vote carries epoch {epoch} and zxid {zxid}.";
+        why "{me}'s vote carries its currentEpoch ({epoch}) and its last zxid ({zxid}).";
     NOTIFY_AGAIN = "notify-again", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "If a server has not found a leader within the election timeout, it resends its vote to every other server.",
         ["on election timeout:", "  send Notification to all"],
@@ -49,7 +49,7 @@ rules! {
         "During an election, each server records the latest vote from every server, and counts the votes that match its own vote.",
         ["votes[from] := vote"],
         also "{me} records {voter}'s vote for {candidate}.",
-        why "{me} is voting for {leader}, which has {votes} of the votes so far and needs {needed} to win.";
+        why "{me}'s own choice is {leader}, whose vote count stands at {votes}; a quorum is {needed}.";
     FINALIZE = "finalize", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "When a server sees that a quorum agrees with its vote, it waits briefly in case it receives a vote for a higher-ranked candidate. If no such vote arrives, the server becomes the leader or follows the candidate that it voted for.",
         ["if a quorum agrees with my vote:", "  wait finalizeWait for a better vote", "  leader = me: lead; otherwise follow"], line 1,
@@ -75,7 +75,7 @@ rules! {
         "If a server is looking for a leader and finds that a quorum already has one, the server follows that leader, provided that the leader itself confirms that it is leading. The server follows that leader even if another candidate has a higher epoch, zxid or server ID.",
         ["if a quorum of non-looking servers name the same leader", "  and that server reports that it is leading:", "    follow it"], line 2,
         what "{me} joins leader {leader}.",
-        why "{me} has heard from {servers} that {leader} is the leader.";
+        why "A quorum ({servers}) has told {me} that {leader} is the leader.";
     HEAR_OF_FOLLOWER = "hear-of-follower", "ZooKeeper, FastLeaderElection.checkLeader", Switch::Fixed,
         "During an election, a server does not become the leader just because one other server is following it.",
         ["looking, on a Notification that names me as leader:", "  if no quorum in my round agrees: keep looking"], line 1,
@@ -93,7 +93,7 @@ rules! {
         "An elected server starts as a prospective leader and waits for followers to connect. It becomes the established leader only after a quorum has adopted its history.",
         ["leader = me:", "  epochs := {me: acceptedEpoch}", "  wait for CEPOCH"],
         what "{me} becomes a prospective leader.",
-        why "{me}'s acceptedEpoch is {accepted}.";
+        why "{me} must pick an epoch that is higher than its own acceptedEpoch, which is {accepted}.";
     FOLLOW = "follow", "Zab §V-C", Switch::Fixed,
         "When a server concludes that another server has been elected, it follows that leader and does not connect to any other leader.",
         ["leader != me:", "  connect to the leader"],
@@ -112,7 +112,7 @@ rules! {
         what "{me} ignores {follower}.",
         why "{follower} is trying to follow {me}, but {me} is following {leader}.";
     EARLY_CEPOCH = "early-cepoch", "Our own rule, after ZooKeeper, Learner.connectToLeader", Switch::Fixed,
-        "A server may receive a message from a follower before learning that it has won the election. The elected server holds on to the follower's message and handles it after becoming the leader.",
+        "A server may receive a message from a follower before learning that it has won the election. The server keeps that message and handles it once it becomes the leader.",
         ["looking, on CEPOCH:", "  hold it until I am the leader"], line 1,
         what "{me} does not reply to {follower} yet.",
         why "{me} does not yet know whether it was elected, although {follower} is already following it.";
@@ -120,7 +120,7 @@ rules! {
         "The prospective leader records each follower's acceptedEpoch, along with its own.",
         ["on CEPOCH(e) from f:", "  epochs[f] := e"],
         what "{me} records {follower} as a follower.",
-        why "{follower}'s acceptedEpoch is {accepted}.";
+        why "{follower} reported that its acceptedEpoch is {accepted}.";
     MAJORITY = "majority", "Zab §I, §II", safety(&["minority_quorum"], "One Leader an Epoch"),
         "A quorum is more than half of all servers, so any two quorums have a server in common.",
         ["|Q| > n/2"];
@@ -128,13 +128,13 @@ rules! {
         "Once the leader has received CEPOCH from a quorum, it picks an epoch that is higher than every acceptedEpoch in that quorum. The leader first promises the new epoch itself, and then proposes it to the followers in the quorum.",
         ["when epochs has a quorum:", "  e' := max(epochs) + 1; acceptedEpoch := e'", "  send NEWEPOCH(e') to those followers"], line 1,
         what "{me} picks epoch {epoch}.",
-        why "The highest acceptedEpoch among {servers} is {latest}.",
+        why "The new epoch must exceed {latest}, the highest acceptedEpoch among {servers}.",
         counts servers through COUNT_CEPOCH: "epoch {epoch}";
     PROMISE_EPOCH = "promise-epoch", "Zab, Phase 1, step f.1.2", Switch::Fixed,
         "A follower promises a new epoch if that epoch is higher than its acceptedEpoch. The follower then sends its currentEpoch and its history to the leader in an ACKEPOCH message (ACK-E in the paper).",
         ["on NEWEPOCH(e') with e' > acceptedEpoch:", "  acceptedEpoch := e'", "  send ACKEPOCH(currentEpoch, history)"],
         what "{me} promises epoch {epoch} to {leader}.",
-        why "{me}'s acceptedEpoch was {accepted}.";
+        why "Until now, the highest epoch that {me} had promised was {accepted}.";
     PROMISE_ONCE = "promise-once", "Zab, Phase 1, step f.1.2", safety(&["newepoch_ge"], "One Leader an Epoch"),
         "A follower never promises the same epoch twice, because the first promise may have gone to another leader. In ZooKeeper, a follower that has already promised the proposed epoch sends an ACKEPOCH with -1 in place of its currentEpoch, and the leader does not count that reply as a promise.",
         ["on NEWEPOCH(e') with e' = acceptedEpoch:", "  send no ACKEPOCH; ZooKeeper: ACKEPOCH(-1)"],
@@ -144,12 +144,12 @@ rules! {
         "If a leader proposes an epoch that is lower than a follower's acceptedEpoch, the follower rejects that epoch and looks for another leader.",
         ["on NEWEPOCH(e') with e' < acceptedEpoch:", "  state := looking"],
         what "{me} rejects epoch {epoch}.",
-        why "{me} has already promised epoch {accepted}.";
+        why "{me} has already promised epoch {accepted}, which is higher than the proposed epoch.";
     COUNT_ACK_EPOCH = "count-ack-epoch", "Zab, Phase 1, step l.1.2", Switch::Fixed,
         "The leader keeps track of the servers, including itself, that have promised its new epoch. It also records the history that each of those servers reports.",
         ["on ACKEPOCH(currentEpoch, h) from f:", "  promised[f] := (currentEpoch, h)"],
         what "{me} records that {follower} promised epoch {epoch}.",
-        why "{follower} has currentEpoch = {current} and last zxid {last}.";
+        why "In its promise, {follower} reported currentEpoch = {current} and last zxid {last}.";
     ADOPT_HISTORY = "adopt-history", "Zab, Phase 1, step l.1.2", safety(&["leader_keeps_own_history"], "Initial History Complete"),
         "The leader starts its epoch with the most recent history in its quorum, because that history contains every transaction that may have been committed.",
         ["when promised has a quorum:", "  best := the server with the highest (currentEpoch, last zxid)", "  history := best's history; currentEpoch := e'"], line 1,
@@ -160,7 +160,7 @@ rules! {
         "In ZooKeeper, a leader starts its epoch with its own history, because it has already rejected any follower with a more recent history.",
         ["when promised has a quorum:", "  currentEpoch := e'"], line 1,
         what "{me} starts epoch {epoch} with its own history.",
-        why "{me} has promises from {servers}.",
+        why "{me} has received promises from a quorum: {servers}.",
         counts servers through COUNT_ACK_EPOCH: "epoch {epoch}";
     EPOCH_BEFORE_ZXID = "epoch-before-zxid", "Zab, Phase 1, step l.1.2", safety(&["zxid_only"], "Primary Integrity"),
         "Histories are compared by currentEpoch first. A server with a higher currentEpoch has the more recent history, even if its last zxid is lower.",
@@ -192,13 +192,13 @@ rules! {
     PREPARE_HISTORY = "prepare-history", "ZooKeeper, Learner.syncWithLeader", Switch::Fixed,
         "During synchronization, a follower buffers the leader's transactions until NEWLEADER arrives. After DIFF or TRUNC, the new transactions extend the follower's own history; after SNAP, they extend the leader's snapshot.",
         ["on DIFF or TRUNC: incoming := history", "on SNAP(state): incoming := state", "on PROPOSAL and COMMIT before NEWLEADER:", "  append to incoming"],
-        what "{me} will append incoming transactions to a copy of {owner}'s history.",
+        what "Incoming transactions will be appended to a copy of {owner}'s history.",
         why "So far, that history is {history|empty}.";
     ACCEPT_NEW_LEADER = "accept-new-leader", "Zab, Phase 2, step f.2.1", Switch::Fixed,
         "When a follower receives NEWLEADER for the epoch that it last promised, it adopts the leader's history and updates its currentEpoch. Once the history and currentEpoch are on disk, the follower replies with ACKLD (ACK-LD in the paper).",
         ["on NEWLEADER(e', h) with acceptedEpoch = e':", "  atomically: history := h; currentEpoch := e'", "  send ACKLD(e')"],
         what "{me} adopts {leader}'s history.",
-        why "{me} has promised epoch {epoch}. Its history is now {history|empty}.";
+        why "NEWLEADER is for epoch {epoch}, which {me} has promised. {me}'s history is now {history|empty}.";
     ABANDON_NEW_LEADER = "abandon-new-leader", "Zab, Phase 2, step f.2.1", Switch::Fixed,
         "If a follower receives NEWLEADER for an epoch other than the one that it last promised, it rejects the leader's history and starts looking for a leader again.",
         ["on NEWLEADER(e', h) with acceptedEpoch != e':", "  state := looking"],
@@ -225,7 +225,7 @@ rules! {
         "The leader records which servers have persisted its initial history. The leader counts itself toward the quorum once that history is on its own disk.",
         ["on ACKLD(e') from f:", "  acknowledged := acknowledged + {f}"],
         what "{me} records that {server} has the history for epoch {epoch}.",
-        why "The leader now has ACKs from {copies} of the servers; a quorum is {needed}.";
+        why "The leader's ACK count is now {copies}, and a quorum is {needed}.";
     DELIVER_HISTORY = "deliver-history", "Zab, Phase 2, step f.2.2", Switch::Fixed,
         "When a follower learns that the leader is established, it delivers the transactions that the leader has delivered, in the same order. The follower then starts serving clients.",
         ["on COMMITLD(e', z):", "  deliver history up to z; phase := broadcast"],
@@ -252,7 +252,7 @@ rules! {
         "When a follower receives a proposal from its leader, it appends the proposal to its history. The follower sends an ACK once the proposal is on disk.",
         ["on PROPOSE(e', ⟨v, z⟩):", "  append ⟨v, z⟩ to history", "  send ACK(z)"],
         what "{me} appends {command} with zxid {zxid}.",
-        why "The follower received this proposal from its leader, {leader}.";
+        why "The proposal comes from {leader}, the leader that {me} is following.";
     FIFO = "fifo", "Zab §II", safety(&["non_fifo"], "Total Order"),
         "A connection delivers messages in FIFO order, and losing one message breaks the whole connection. A follower's history therefore has no gaps.",
         ["messages from i to j arrive in the order that i sent them"];
@@ -260,14 +260,14 @@ rules! {
         "For each proposed transaction, the leader counts the servers that have written it to disk.",
         ["on ACK(z) from f:", "  acks[z] := acks[z] + {f}"],
         also "{me} counts {server}'s ACK for {zxid}.",
-        why "The leader now has ACKs from {copies} of the servers; a quorum is {needed}.";
+        why "The leader's ACK count is now {copies}, and a quorum is {needed}.";
     LATE_ACK = "late-ack", "Zab, Phase 3, step l.3.2", Switch::Fixed,
         "The leader ignores an ACK for a transaction that is already committed.",
         ["on ACK(z) from f, with z committed:", "  ignore it"], line 1,
         what "{me} receives a late ACK for {zxid} from {server}.",
         why "{me} no longer needs ACKs for that transaction.";
     COMMIT = "commit", "Zab, Phase 3, step l.3.2", Switch::Fixed,
-        "Once a transaction is on disk on a quorum of servers, the leader commits it and sends COMMIT to the followers. Transactions are committed in zxid order.",
+        "Once a quorum of servers has written a transaction to disk, the leader commits it and sends COMMIT to the followers. Transactions are committed in zxid order.",
         ["when acks[z] is a quorum, and all before z are committed:", "  deliver ⟨v, z⟩; send COMMIT(z)"], line 1,
         what "{me} commits {zxid}.",
         why "{servers} acknowledged {zxid} ({copies} of {size} servers). All earlier transactions are committed.",
@@ -310,7 +310,7 @@ rules! {
         ["follower, on PING: reply; reset connection timer", "leader, on the reply: heard := heard + {f}"],
         what "{me} receives a PING from {peer}.";
     SILENCE = "silence", "Zab §V-B", Switch::Fixed,
-        "If a server does not hear from its leader or from one of its followers for too long, it assumes that the other server has failed.",
+        "If a follower does not hear from its leader for too long, it assumes that the leader has failed, and vice versa.",
         ["on connection timer, with nothing received since it was set:", "  give up on the other side"],
         why "{me} timed out waiting to hear from {peers}.";
     BROKEN_CONNECTION = "broken-connection", "Zab §II, §V-B, §V-C", Switch::Fixed,
@@ -324,7 +324,7 @@ rules! {
     LOSE_FOLLOWER = "lose-follower", "Zab §V-B", Switch::Fixed,
         "A leader drops a follower if that follower is silent for too long or the connection breaks.",
         ["leader, on connection timer:", "  close the connections to silent followers"],
-        what "{me} removes {followers} from its followers.";
+        what "{me} drops {followers} from its list of followers.";
     KEEP_QUORUM = "keep-quorum", "ZooKeeper, Leader.lead", Switch::Fixed,
         "A leader periodically checks that it and its synchronized followers still form a quorum. As long as they do, it remains the leader.",
         ["leader, on connection timer:", "  if my synced followers and I form a quorum:", "    remain the leader"], line 2,

@@ -200,7 +200,9 @@ impl World {
                 format!("{client} is redirected to leader {}.", cluster.name(*leader))
             }
             Reply::NotLeader(None) => {
-                format!("{client}'s request is rejected because the node that received it does not know who the leader is.")
+                format!(
+                    "{client} is told that the node it contacted does not know who the leader is."
+                )
             }
         });
     }

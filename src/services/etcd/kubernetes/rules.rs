@@ -19,7 +19,7 @@ rules! {
         "When a client requests a single object without specifying a resourceVersion, the API server reads that object from etcd. For a list request without a resourceVersion, the API server asks etcd only for the current revision.",
         ["get, linearizable"],
         what "{me} asks {member} for {what}.",
-        why "A cached result could be too stale for {client}'s request.";
+        why "{client} needs an up-to-date result, and the cache could be stale.";
 
     LIST_FROM_ETCD = "list-from-etcd", "apiserver, delegator.go", Switch::Fixed,
         "Until its cache is ready, an API server forwards a list request to etcd if the request limits the number of results and has no selector, as kubectl's requests do. During that time, the API server rejects all other list requests with status 429.",
@@ -101,7 +101,7 @@ rules! {
         "If an API server cannot watch etcd, it keeps its cache for a while. After that, the API server discards the cache and closes all of its clients' watches.",
         ["after 3 s without a watch, or if compacted: discard the cache"],
         what "{me} discards its cache.",
-        why "The API server cannot get the changes after revision {revision} from etcd.";
+        why "It cannot keep the cache up to date, because it cannot get the changes after revision {revision} from etcd.";
 
     LIST = "list", "client-go, reflector.go", Switch::Fixed,
         "When a Kubernetes component starts, it fills its informer cache by listing the objects that it needs. Since Kubernetes 1.35, the client-go library by default receives the initial list as the first events of a watch.",
@@ -128,15 +128,15 @@ rules! {
         "If a component cannot resume its watch, it requests a new list of all the objects that it needs.",
         ["on 410: list"],
         what "{me} must list its objects again.",
-        why "The API server returned {error} because it lacks the events needed to resume the watch.";
+        why "The API server does not have the events needed to resume the watch, so it returned {error}.";
 
     BACK_OFF = "back-off", "Our own rule, after client-go, reflector.go", Switch::Fixed,
-        "A component retries a failed request after a delay. Until the retry, the component keeps its current state.",
+        "When a request fails, the component keeps its current state and retries after a delay.",
         ["wait", "retry"],
         what "{me}'s request failed ({error}), so it will retry.";
 
     SYNC_DEPLOYMENT = "sync-deployment", "Kubernetes, deployment/sync.go", Switch::Fixed,
-        "The Deployment controller gives each Deployment a ReplicaSet that specifies the same number of replicas as the Deployment.",
+        "The Deployment controller makes sure that each Deployment has a ReplicaSet with the same number of replicas.",
         ["create the ReplicaSet if it is missing, update it if it differs"],
         what "{me} tries to write ReplicaSet {name} with replicas = {replicas}.",
         why "{me} sees no ReplicaSet that matches the spec of Deployment {name}.";
@@ -162,7 +162,7 @@ rules! {
         "The garbage collector deletes an object whose owner no longer exists. Owners are matched by UID, so a new object with the same name does not inherit the deleted object's dependents.",
         ["if no object has the owner's UID: delete"],
         what "{me} asks the API server to delete {object}.",
-        why "That object's owner, {owner}, was deleted.";
+        why "The object is garbage because its owner, {owner}, was deleted.";
 
     CHOOSE_NODE = "choose-node", "Our own rule, after Kubernetes, schedule_one.go", Switch::Fixed,
         "The scheduler picks a node for each unscheduled pod. In this simulation, the scheduler picks the ready node with the fewest pods.",
@@ -179,10 +179,10 @@ rules! {
         "A kubelet starts the pods that are bound to its node.",
         ["for each pod bound to me that is not running: start"],
         what "{me} starts the container of {pod}.",
-        why "{me} has learned that the pod is bound to this node.";
+        why "The pod is bound to {me} but is not running there yet.";
 
     STOP_CONTAINER = "stop-container", "Kubernetes, kubelet.go", Switch::Fixed,
-        "A kubelet stops a pod when it learns that the pod has been deleted. The kubelet does not stop pods when it loses contact with the API server.",
+        "A kubelet stops a pod when it learns that the pod has been deleted. If the kubelet loses contact with the API server, it keeps its pods running.",
         ["for each container whose pod is deleted: stop"],
         what "{me} stops the container of {pod}.",
         why "{me} has learned that the pod is being deleted.";
@@ -201,7 +201,7 @@ rules! {
         "If a node does not renew its Lease, the node controller sets the node's status to Unknown. Real Kubernetes also counts an update of the node's status as a heartbeat.",
         ["after 5 s without a renewal: ready ← Unknown"],
         what "{me} asks the API server to mark {node} as Unknown.",
-        why "In the last {grace}, {me} has not seen the node renew its Lease.";
+        why "{me} has not seen the node renew its Lease for {grace}.";
 
     MARK_NOT_READY = "mark-not-ready", "Kubernetes, node_lifecycle_controller.go", Switch::Fixed,
         "When a node becomes NotReady, the node controller marks the pods on that node as not ready. The pods stay in the Running phase.",
@@ -248,10 +248,10 @@ rules! {
         why "The Lease is held by {holder}.";
 
     JUDGE_BY_OWN_CLOCK = "judge-by-own-clock", "client-go, leaderelection.go", Switch::Efficiency { costs: "a healthy holder can lose its Lease, so two leaders act at once" },
-        "A candidate takes over a Lease that has not changed for a full lease duration, according to the candidate's own clock. The candidate does not trust the timestamp in the Lease.",
+        "A candidate takes over a Lease once it has seen no change for a full lease duration. It measures this time on its own clock, because it does not trust the timestamp in the Lease.",
         ["if unchanged for 1.5 s: take over the Lease"],
         what "{me} tries to take over the Lease from {holder}.",
-        why "{me} believes that the last renewal was more than {duration} ago.";
+        why "{me} believes that the Lease was last renewed more than {duration} ago and has therefore expired.";
 
     STOP_UNLESS_RENEWED = "stop-unless-renewed", "client-go, leaderelection.go", Switch::Efficiency { costs: "two leaders can act at once indefinitely" },
         "A component stops acting as the leader if it fails to renew its Lease before the renew deadline. The deadline is shorter than the Lease's duration, but a leader that was paused can still act at the same time as its successor.",

@@ -19,7 +19,7 @@ rules! {
         "If the znode that a client wants to watch is already gone, the client does not wait, because it will never receive a watch event for that deletion.",
         ["if exists returns NoNode: retry"],
         what "{me} retries instead of waiting.",
-        why "{node} was deleted before the watch was set.";
+        why "{node} is already gone, so no watch event will report its deletion.";
 
     EARLIER_WRITERS = "earlier-writers", "ZooKeeper, Recipes: Shared Locks", safety(&[], "No Forgotten Waiter"),
         "A client that wants a read lock waits only for writers with a lower sequence number. A writer with a higher sequence number waits for that reader to release its lock.",
@@ -34,7 +34,7 @@ rules! {
         "When the lock is a single znode, every waiting client watches that znode. After the znode is deleted, all the waiting clients try to create it, but only one of them succeeds.",
         ["on an event: create again"],
         what "{me} wakes up and tries to create {path} again.",
-        why "The first client to create the znode owns it.";
+        why "Whichever client creates the znode first will own it.";
 
     RESIGN = "resign", "Kafka, KafkaController.scala", Switch::Fixed,
         "The Kafka controller watches the znode that it created to win the election. If the znode is deleted or belongs to another broker, the controller resigns and joins the next election.",
@@ -74,5 +74,5 @@ rules! {
         "A client takes an item from a queue by deleting the item's znode, and only one client's delete request can succeed. If the reply to that request is lost, no client processes the item.",
         ["if delete returns NoNode: try the next item"],
         what "{me} moves on to the next item in the queue.",
-        why "{node} is gone, and {me} cannot confirm that its own request deleted that znode.";
+        why "{node} is gone, and another client may have taken it.";
 }
