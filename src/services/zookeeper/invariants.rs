@@ -45,7 +45,7 @@ invariants! {
     SESSION_KEPT "Session Kept", "ZooKeeper, Sessions",
         "As long as the servers' clocks are accurate, the leader expires a session only after it has seen no activity from that session for a full timeout.";
     NO_FORGOTTEN_WAITER "No Forgotten Waiter", "Our own rule, after ZooKeeper, Recipes: Locks",
-        "A client that is waiting for a lock appears in the queue exactly once. Unless it is waiting for a server's reply, it is watching the znode of a client ahead of it.";
+        "A client that is waiting for a lock appears in the queue exactly once. The client is always either waiting for a server's reply or watching a znode that is ahead of its own.";
 }
 
 /// The time in which what a message sets off should have happened.

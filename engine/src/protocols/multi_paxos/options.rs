@@ -35,7 +35,7 @@ pub static BATCH: OptionSpec = OptionSpec {
     name: "batch",
     kind: OptionKind::Count { least: 1, most: 10_000 },
     default: "64",
-    description: "The maximum number of missing slots that the leader retransmits in response to one HeartbeatReply.",
+    description: "When a HeartbeatReply shows that a follower is behind, the leader resends the commands of at most this many slots.",
 };
 /// A leader's Accepts that do not wait for its own disk.
 pub static PARALLEL_DISK: OptionSpec = OptionSpec {

@@ -149,7 +149,7 @@ rules! {
     PERSIST_PROMISE = "persist-promise", "PMS §2.5", safety(&["promise_not_persisted"], "Agreement"),
         "An acceptor persists its promise, so that it still honors the promise after a restart.",
         ["write promised to disk", "before sending Promise"],
-        why "{me} recovers its promise for proposal {promised} from disk.";
+        why "Based on what is on its disk, {me} will reject proposals below {promised}.";
     PERSIST_ACCEPTED = "persist-accepted", "PMS §2.5", safety(&["accepted_not_persisted"], "Agreement"),
         "An acceptor persists the proposal it has accepted, so that it can still report the proposal after a restart.",
         ["write accepted to disk", "before sending Accepted"],

@@ -109,7 +109,7 @@ invariants! {
         "A leader's nextIndex for a follower is always greater than its matchIndex for that follower.",
         next_above_match;
     "Quorums Overlap", "Raft thesis §4.1",
-        "In a membership change, every majority of the old configuration overlaps every majority of the new configuration.",
+        "When a leader switches from one configuration to the next, every quorum of the first overlaps every quorum of the second.",
         quorums_overlap;
 }
 

@@ -114,7 +114,7 @@ rules! {
         "If a candidate hears from the leader of its current term, it becomes a follower.",
         ["candidate, on AppendEntries with term = currentTerm:", "  become follower"], line 1,
         what "{me} becomes a follower of {leader}.",
-        why "{leader} has already won term {term}, in which {me} was a candidate.";
+        why "{leader} has already won term {term}, which is {me}'s current term.";
 
     APPEND_COMMAND = "append-command", "Raft §5.3", Switch::Fixed,
         "The leader appends a client's command to its log and replicates it to the followers. The leader replies to the client after applying the command.",

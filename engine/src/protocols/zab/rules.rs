@@ -134,7 +134,7 @@ rules! {
         "A follower promises a new epoch if that epoch is higher than its acceptedEpoch. The follower then sends its currentEpoch and its history to the leader in an ACKEPOCH message (ACK-E in the paper).",
         ["on NEWEPOCH(e') with e' > acceptedEpoch:", "  acceptedEpoch := e'", "  send ACKEPOCH(currentEpoch, history)"],
         what "{me} promises epoch {epoch} to {leader}.",
-        why "Until now, the highest epoch that {me} had promised was {accepted}.";
+        why "Until now, {me}'s acceptedEpoch was {accepted}.";
     PROMISE_ONCE = "promise-once", "Zab, Phase 1, step f.1.2", safety(&["newepoch_ge"], "One Leader an Epoch"),
         "A follower never promises the same epoch twice, because the first promise may have gone to another leader. In ZooKeeper, a follower that has already promised the proposed epoch sends an ACKEPOCH with -1 in place of its currentEpoch, and the leader does not count that reply as a promise.",
         ["on NEWEPOCH(e') with e' = acceptedEpoch:", "  send no ACKEPOCH; ZooKeeper: ACKEPOCH(-1)"],
@@ -310,7 +310,7 @@ rules! {
         ["follower, on PING: reply; reset connection timer", "leader, on the reply: heard := heard + {f}"],
         what "{me} receives a PING from {peer}.";
     SILENCE = "silence", "Zab §V-B", Switch::Fixed,
-        "If a follower does not hear from its leader for too long, it assumes that the leader has failed, and vice versa.",
+        "If a follower does not hear from its leader for too long, it assumes that the leader has failed, and a leader assumes the same about a silent follower.",
         ["on connection timer, with nothing received since it was set:", "  give up on the other side"],
         why "{me} timed out waiting to hear from {peers}.";
     BROKEN_CONNECTION = "broken-connection", "Zab §II, §V-B, §V-C", Switch::Fixed,
