@@ -37,6 +37,7 @@
 //! | [`machine`] | what the log drives: a key-value map with client sessions |
 //! | [`sim`] | world, network, disk, clients, history, trace, linearizability |
 //! | [`fleet`] | Multi-Raft: stores, ranges, the placer; `session`, `render` and `web` each have a part of this name for it |
+//! | [`text`] | encodings and line endings of the files that users give us |
 //! | [`scenario`] | the language: statements, conditions, parser, printer |
 //! | [`presets`] | the named scenarios of `scenarios/`, compiled in |
 //! | [`services`] | what runs on a protocol in the place of the map: the contract, etcd, Kubernetes, ZooKeeper, recipes |
@@ -95,6 +96,7 @@ pub mod render;
 pub mod scenario;
 pub mod services;
 pub mod session;
+pub mod text;
 pub mod web;
 
 pub use crate::deprecated::root::*;

@@ -15,7 +15,7 @@ const FLOORS: &[&[&str]] = &[
     &["machine", "protocols/"],
     &["protocols.rs"],
     &["sim"],
-    &["fleet"],
+    &["fleet", "text"],
     &["scenario", "presets.rs"],
     &["services", "language"],
     &["catalog.rs"],

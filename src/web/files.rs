@@ -2,6 +2,7 @@
 
 use super::link::quotable;
 use super::{browser, location};
+use crate::text::decode;
 use gloo_file::{Blob, ObjectUrl};
 use gloo_timers::future::TimeoutFuture;
 use gloo_utils::{document, window};
@@ -32,7 +33,7 @@ pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
 
 /// The same as a text; the error is a sentence.
 pub async fn fetch_text(address: &str) -> Result<String, String> {
-    let text = |bytes| String::from_utf8(bytes).map_err(|_| "it is not a text file".to_string());
+    let text = |bytes: Vec<u8>| decode(&bytes).map_err(|_| "it is not a text file".to_string());
     let text = fetch(address).await.and_then(text);
     text.map_err(|why| format!("Couldn't load {}: {why}.", quotable(address)))
 }
@@ -62,8 +63,8 @@ pub async fn text(file: &File, most: usize) -> Result<String, Unreadable> {
         return Err(Unreadable::TooLong);
     }
     // A folder can be dropped too, and a file can be gone by now.
-    let text = JsFuture::from(file.text()).await.map_err(|_| Unreadable::Damaged)?;
-    text.as_string().ok_or(Unreadable::Damaged)
+    let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| Unreadable::Damaged)?;
+    decode(&Uint8Array::new(&bytes).to_vec()).map_err(|_| Unreadable::Damaged)
 }
 
 /// Why a file or packed bytes give no text.
