@@ -9,7 +9,7 @@ use crate::render::still;
 use crate::render::stylesheet::{Theme, stylesheet};
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::parse_statement;
+use crate::scenario::parse::parse_line;
 use crate::scenario::word::did_you_mean;
 use crate::session::json::{self, State, Step};
 use crate::session::open::{self, OpenedScenario, STEPS_MAX};
@@ -83,9 +83,9 @@ fn check_step(session: &Session, step: u64) -> ApiResult<u64> {
 
 /// Carries out one statement.
 pub fn perform(session: &mut Session, statement: &str) -> ApiResult<()> {
-    let statement = parse_statement(measured(statement)?)?;
+    let statements = parse_line(measured(statement)?)?;
     session.limit(Some(STEPS_MAX));
-    let outcome = session.perform(&statement);
+    let outcome = statements.iter().try_for_each(|statement| session.perform(statement));
     session.limit(None);
     outcome
 }

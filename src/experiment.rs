@@ -20,6 +20,7 @@ pub mod strip;
 
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
+use crate::scenario::parse::first_word;
 use crate::scenario::phrase::LocalOption;
 use crate::scenario::statement::{Scenario, Statement};
 use crate::scenario::word::{Word, worded};
@@ -112,8 +113,10 @@ pub struct Listed {
 
 /// The first title of a text, and its first note.
 pub fn claim(text: &str) -> (&str, &str) {
-    let first = |word: &str| text.lines().find_map(|line| line.trim_start().strip_prefix(word));
-    (first("title ").unwrap_or("Untitled experiment"), first("note ").unwrap_or_default())
+    let first = |word: &str| {
+        text.lines().map(first_word).find(|(first, _)| first == word).map(|(_, rest)| rest)
+    };
+    (first("title").unwrap_or("Untitled experiment"), first("note").unwrap_or_default())
 }
 
 impl Experiment {

@@ -23,7 +23,7 @@ pub mod progress;
 pub mod prose;
 pub mod solution;
 
-use crate::scenario::parse::parse;
+use crate::scenario::parse::{first_word, parse};
 use prose::{Prose, Text};
 use serde::{Deserialize, Serialize};
 
@@ -323,5 +323,5 @@ impl Lesson {
 
 /// True if lines set up a cluster of their own, be it well or badly.
 pub fn has_cluster(scenario: &str) -> bool {
-    scenario.lines().any(|line| line.trim_start().starts_with("cluster "))
+    scenario.lines().any(|line| first_word(line).0 == "cluster")
 }

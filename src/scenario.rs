@@ -16,8 +16,8 @@
 //! There are three sorts of statement. *Set-up* describes the cluster before anything moves. *Moves* change it, and
 //! *expectations* say what must be true, in conditions over what the inspector shows.
 //!
-//! The path of a line: `token` splits it into words with their columns, [`parse`] finds its form in the table of
-//! `grammar`, and the result is a [`statement`], made of [`phrase`]s, which also prints itself. Printing is the inverse
+//! The path of a line: `token` splits it into words with their columns, `spelling` rewrites them to their standard
+//! spelling, [`parse`] finds its form in the table of `grammar`, and the result is a [`statement`], made of [`phrase`]s, which also prints itself. Printing is the inverse
 //! of reading: `parse(print(s)) == s`. A [`condition`] is read here too; [`evaluate`] checks it against any
 //! [`evaluate::Facts`].
 //!
@@ -75,6 +75,7 @@ pub(crate) mod grammar;
 pub mod number;
 pub mod parse;
 pub mod phrase;
+pub(crate) mod spelling;
 pub mod statement;
 pub(crate) mod token;
 mod values;

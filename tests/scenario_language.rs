@@ -174,7 +174,7 @@ fn every_bad_line_says_what_is_wrong_and_where() {
     let cases: &[(&str, &str)] = &[
         ("crsh A", "1:1: unknown statement \"crsh\", did you mean \"crash\"?"),
         ("crash", "1:6: expected a node. Usage: crash A"),
-        ("crash A B", "1:9: unexpected \"B\". Usage: crash A"),
+        ("sync A B", "1:8: unexpected \"B\". Usage: sync A"),
         ("crash none", "1:7: \"none\" is a reserved word and cannot be used as a name"),
         (
             "#4 nodes",
@@ -258,11 +258,6 @@ fn every_bad_line_says_what_is_wrong_and_where() {
         ),
         ("partition A B | B", "1:17: B is listed twice"),
         ("note", "1:1: expected text after `note`"),
-        ("expect A.x == 3", "1:12: unexpected \"==\" after the condition, did you mean \"=\"?"),
-        (
-            "expect leader=B and safe",
-            "1:8: \"leader=B\" was read as one word: put spaces around the comparison operator",
-        ),
         ("expect 3", "1:8: 3 is not a condition by itself: compare it with another value"),
         ("expect (safe", "1:13: expected \")\". Usage: expect CONDITION"),
         ("expect cuont(safe) = 1", "1:8: unknown function \"cuont\", did you mean \"count\"?"),
@@ -612,11 +607,16 @@ fn name() -> impl Strategy<Value = Word> {
 }
 
 fn plain() -> impl Strategy<Value = Word> {
-    "[a-zA-Z][a-zA-Z0-9._-]{0,8}"
+    "[a-z]([a-z0-9._-]{0,7}[a-z0-9])?"
         .prop_filter("has a meaning", |word| {
-            !["all", "by", "clock", "as", "to", "until"].contains(&word.as_str())
+            !["all", "and", "by", "clock", "as", "to", "until"].contains(&word.as_str())
         })
         .prop_map(Word::new)
+}
+
+/// The value of an option. It is syntax, so only its standard spelling is read back unchanged.
+fn setting() -> impl Strategy<Value = Word> {
+    prop_oneof![plain(), "[0-9]{1,3}(ms|%|/s|ms\\.\\.2s)?".prop_map(Word::new)]
 }
 
 /// A word for a place where quotation marks are allowed: anything at all.
@@ -751,7 +751,7 @@ fn set_up() -> impl Strategy<Value = Statement> {
 
 /// Who runs it: an ordinary scenario's cluster, or what a comparison has instead.
 fn runners() -> impl Strategy<Value = Vec<Statement>> {
-    let options = vec(("[a-z-]{1,8}".prop_map(Word::new), plain()), 0..3).prop_map(|options| {
+    let options = vec((plain(), plain()), 0..3).prop_map(|options| {
         let mut options: Vec<(Word, Word)> = options;
         options.sort_by(|(left, _), (right, _)| left.cmp(right));
         options.dedup_by(|(left, _), (right, _)| left == right);
@@ -792,9 +792,9 @@ fn settings() -> impl Strategy<Value = Statement> {
     let rate = (1..=1_000_000_u32)
         .prop_map(|rate| format!("{}.{:03}", rate / 1_000, rate % 1_000).parse().unwrap());
     prop_oneof![
-        (plain(), value()).prop_map(|(option, value)| Statement::Set { option, value }),
+        (plain(), setting()).prop_map(|(option, value)| Statement::Set { option, value }),
         (name(), rate).prop_map(|(node, rate)| Statement::SetClock { node, rate }),
-        (name(), value())
+        (name(), setting())
             .prop_map(|(node, value)| Statement::SetLocal(LocalOption::Disk(node), value)),
         select(Mode::ALL).prop_map(Statement::Timers),
         select(Mode::ALL).prop_map(Statement::Network),

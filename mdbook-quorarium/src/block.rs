@@ -2,6 +2,7 @@
 
 use crate::settings::Settings;
 use quorarium::scenario::word::unknown;
+use quorarium::text::closing_quotes;
 
 /// What the first word of a fence is that this preprocessor answers to.
 pub const WORD: &str = "quorarium";
@@ -120,9 +121,13 @@ fn options(info: &str) -> Result<Vec<(String, String)>, String> {
             ));
         };
         let after = &rest[name.len() + 1..];
-        let (value, behind) = match after.strip_prefix('"') {
+        let closers = match after.chars().next() {
+            Some('"') => &['"'],
+            first => first.map_or(&[][..], closing_quotes),
+        };
+        let (value, behind) = match after.strip_prefix(|_| !closers.is_empty()) {
             Some(quoted) => quoted
-                .split_once('"')
+                .split_once(closers)
                 .filter(|(_, behind)| behind.is_empty() || behind.starts_with([' ', '\t']))
                 .ok_or_else(|| format!("the value of {name} has no closing quote"))?,
             None => after.split_at(after.find(char::is_whitespace).unwrap_or(after.len())),

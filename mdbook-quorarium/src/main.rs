@@ -18,6 +18,7 @@ fn main() -> ExitCode {
             println!("mdbook-quorarium {}", env!("CARGO_PKG_VERSION"));
             Ok(())
         }
+        ["--help" | "-h"] => writeln!(io::stdout(), "{USAGE}").map_err(Into::into),
         _ => Err(anyhow::anyhow!(USAGE)),
     };
     match done {

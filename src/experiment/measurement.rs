@@ -2,6 +2,7 @@
 
 use super::{Experiment, Parameter, rounded, strip};
 use crate::scenario::diagnostic::Diagnostic;
+use crate::text::short_csv_cell;
 use serde::{Deserialize, Serialize};
 use std::fmt::Write;
 
@@ -140,13 +141,6 @@ impl<'a> Measurement<'a> {
     /// The same as CSV. Numbers have their units in the first line.
     pub fn csv(&self) -> String {
         let Experiment { measure, series, values, .. } = self.experiment;
-        let quoted = |text: &str| {
-            if text.contains([',', '"']) {
-                format!("\"{}\"", text.replace('"', "\"\""))
-            } else {
-                text.to_string()
-            }
-        };
         let cell = |number: Option<f64>| number.map(|it| it.to_string()).unwrap_or_default();
         let (parameter, unit) = (self.experiment.parameter(), measure.unit());
         let axis = self.experiment.axis_unit();
@@ -160,13 +154,13 @@ impl<'a> Measurement<'a> {
             let value = if axis.is_some() {
                 cell(values[value].number())
             } else {
-                quoted(&values[value].value.text)
+                short_csv_cell(&values[value].value.text)
             };
             let seed = cell(self.experiment.seed_of(run).map(f64::from));
             let _ = writeln!(
                 text,
                 "{},{value},{seed},{},{}",
-                quoted(&series[place].name),
+                short_csv_cell(&series[place].name),
                 cell(measured),
                 cell(formula)
             );

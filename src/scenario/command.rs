@@ -1,5 +1,6 @@
 //! The text of a command for the replicated machine, as scenarios and logs write it.
 
+use super::spelling::command::ambiguity;
 use super::token::{in_quotes, is_one_word};
 use super::word::{Word, check_name};
 use crate::protocol::command::Operation;
@@ -37,6 +38,16 @@ impl fmt::Display for CommandText {
             CommandText::Config(names) => write!(f, "config({})", names.join(",")),
             CommandText::Words(words) => f.write_str(&joined(&texts(words))),
         }
+    }
+}
+
+impl CommandText {
+    /// The command as a statement has to write it: in quotes if it would otherwise be ambiguous.
+    pub(super) fn shown(&self) -> String {
+        let text = self.to_string();
+        let is_ambiguous = matches!(self, CommandText::Operation(operation) if !operation.is_read())
+            && ambiguity(&text).is_some();
+        if is_ambiguous { in_quotes(&text) } else { text }
     }
 }
 

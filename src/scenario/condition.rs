@@ -1,5 +1,6 @@
 //! Conditions as types, how they are read and how they print. `evaluate` gives their meaning.
 
+use super::spelling;
 use super::token::{Token, TokenKind, TokenReader, in_quotes, is_part_of_a_name, split};
 use super::word::{Word, did_you_mean, worded};
 use crate::protocol::value::Value;
@@ -211,7 +212,7 @@ impl fmt::Display for PathSegment {
 impl FromStr for Condition {
     type Err = Diagnostic;
     fn from_str(text: &str) -> Result<Condition, Diagnostic> {
-        let (tokens, _) = split(text)?;
+        let tokens = spelling::condition::standardize(split(text)?.0)?;
         let mut words = TokenReader::new(&tokens, "CONDITION, such as leader = A");
         let condition = Condition::read(&mut words)?;
         end_of_condition(&words)?;
@@ -246,8 +247,7 @@ pub(super) fn end_of_condition(words: &TokenReader) -> Result<(), Diagnostic> {
     let Some(extra) = words.peek() else { return Ok(()) };
     let text = &extra.word.text;
     let known = Operator::ALL.iter().map(|operator| operator.word()).chain(["and", "or"]);
-    let meant =
-        if text == "==" { ", did you mean \"=\"?".to_string() } else { did_you_mean(text, known) };
+    let meant = did_you_mean(text, known);
     Err(extra.word.error(format!("unexpected \"{text}\" after the condition{meant}")))
 }
 
@@ -393,9 +393,6 @@ fn truth_of(term: &Expr) -> Result<(), String> {
         Expr::Literal(Literal { text, quoted: false }) if text == "true" || text == "false" => {
             Ok(())
         }
-        Expr::Literal(Literal { text, quoted: false }) if text.contains(['=', '<', '>']) => Err(
-            format!("\"{text}\" was read as one word: put spaces around the comparison operator"),
-        ),
         _ => Err(format!("{term} is not a condition by itself: compare it with another value")),
     }
 }

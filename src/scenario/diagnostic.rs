@@ -61,9 +61,10 @@ impl Diagnostic {
     pub fn sentence(&self) -> String {
         const LETTERS: usize = 400;
         let Diagnostic { line, column, message, .. } = self;
-        let place = match column {
-            0 | 1 => format!("Line {line}"),
-            _ => format!("Line {line}, column {column}"),
+        let place = match (line, column) {
+            (0, _) => String::new(),
+            (_, 0 | 1) => format!("Line {line}: "),
+            _ => format!("Line {line}, column {column}: "),
         };
         let mut said = message.chars().filter(|it| !it.is_control());
         let begin: String = said.by_ref().take(LETTERS).collect();
@@ -72,12 +73,15 @@ impl Diagnostic {
             None if begin.ends_with('?') => "",
             None => ".",
         };
-        format!("{place}: {begin}{end}")
+        format!("{place}{begin}{end}")
     }
 
     /// The whole message, as editors understand it: `file:line:column: what is wrong`.
     pub fn in_file(&self, file: &str) -> String {
-        format!("{file}:{self}")
+        match self.line {
+            0 => format!("{file}: {}", self.message),
+            _ => format!("{file}:{self}"),
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The meaning of a condition: against the facts about a cluster it is true, false or senseless.
 
 use super::condition::{Condition, Expr, Literal, Path, PathSegment};
+use super::spelling::quantity;
 use super::values;
 use super::word::{did_you_mean, worded};
 use crate::protocol::time::Micros;
@@ -394,7 +395,8 @@ fn coerce(reading: &ExprValue, value: &Value, other: &Value) -> Value {
             text.parse().ok().map(Value::Number)
         }
         (ExprValue::Typed(Literal { text, quoted: false }), Value::Duration(_)) => {
-            text.parse::<Micros>().ok().map(Value::Duration)
+            let parse = |text: &str| text.parse::<Micros>().ok();
+            parse(text).or_else(|| parse(&quantity::standard(text)?.ok()?)).map(Value::Duration)
         }
         _ => None,
     };

@@ -37,8 +37,23 @@ fn forms() -> impl Iterator<Item = &'static Form> {
     FORMS.iter().copied().flatten()
 }
 
+/// True if a statement begins with this word.
+pub(super) fn is_statement(word: &str) -> bool {
+    forms().any(|form| form.word() == word)
+}
+
 fn on_node(verb: NodeVerb, words: &mut TokenReader) -> Result<Statement, Diagnostic> {
     Ok(Statement::Node(verb, words.node()?))
+}
+
+fn isolate(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
+    let statement = on_node(NodeVerb::Isolate, words)?;
+    match words.peek() {
+        Some(second) => Err(second.word.error(
+            "`isolate` takes one node: use one line for each node, or `partition A B` to keep them connected to each other",
+        )),
+        None => Ok(statement),
+    }
 }
 
 fn check(verb: CheckVerb, words: &mut TokenReader) -> Result<Statement, Diagnostic> {
@@ -66,6 +81,9 @@ fn within(protocol: &Word, statement: Statement) -> Result<Statement, Diagnostic
     }
 }
 
+/// Words that begin a client's command in other tools.
+const CLIENT_VERBS: [&str; 7] = ["put", "get", "delete", "create", "write", "read", "etcdctl"];
+
 fn unknown(first: &Token) -> Diagnostic {
     let word = &first.word;
     if word.text.starts_with('#') {
@@ -73,8 +91,15 @@ fn unknown(first: &Token) -> Diagnostic {
             "\"{word}\" looks like a message number: to start a comment, put a space after the #"
         ));
     }
-    let meant = did_you_mean(&word.text, forms().map(Form::word));
-    word.error(format!("unknown statement \"{word}\"{meant}"))
+    let advice = match &*word.text.to_ascii_lowercase() {
+        "stop" => ": write `crash A` to stop a node, or `pause A` to freeze it".to_string(),
+        "restore" => ": write `restart A` for a node, or `heal` for the network".to_string(),
+        command if command.contains(['=', '←']) || CLIENT_VERBS.contains(&command) => {
+            ": a client command goes after `request`, as in `request x=1` or, on etcd, `request put x 1`".to_string()
+        }
+        _ => did_you_mean(&word.text, forms().map(Form::word)),
+    };
+    word.error(format!("unknown statement \"{word}\"{advice}"))
 }
 
 fn set(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
@@ -141,9 +166,10 @@ fn given(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
         let value = match text.text.is_empty() {
             false => GivenValue::Word(text),
             true if !words.peek().is_some_and(|next| next.glued) => {
-                return Err(word.error(format!(
-                    "{name} has no value: write it directly after the =, with no space"
-                )));
+                return Err(word.error(format!("{name} has no value after its =")));
+            }
+            true if words.take("(") => {
+                return Err(word.error("write the value without parentheses, as in accepted=1.P1:x for the value x in proposal 1.P1"));
             }
             true if words.take("[") => GivenValue::List(list(words)?),
             true => GivenValue::Word(words.value("a value")?),

@@ -5,8 +5,9 @@ pub use crate::deprecated::scenario::parse::*;
 use super::grammar;
 use super::phrase::MULTI_RAFT;
 use super::statement::{AnnotationKind, Line, Place, Scenario, Statement};
-use super::token;
+use super::{spelling, token};
 use crate::scenario::diagnostic::Diagnostic;
+use crate::text::{is_invisible, normalize};
 
 /// The most characters in a line: room for a disk's whole log, no room for nonsense.
 pub const LINE_MAX: usize = 4_000;
@@ -14,33 +15,74 @@ pub const LINE_MAX: usize = 4_000;
 /// The most lines in a scenario; a history of that many moves is not a story any more.
 pub const LINES_MAX: usize = 100_000;
 
-/// Reads a whole scenario. The errors are those of all bad lines, in order, and never none.
+/// The most errors that are reported for one scenario. Later ones are only counted.
+const ERRORS_MAX: usize = 20;
+
+const NOT_A_SCENARIO: &str = "this does not look like a scenario, which has one statement per line and starts with a line such as `cluster raft 3`";
+
+/// Reads a whole scenario. The errors are those of the bad lines, in order, and never none.
 pub fn parse(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut scenario = Scenario::default();
     let mut order = Order::default();
-    let mut errors = Vec::new();
-    for (number, text) in (1..).zip(text.lines()) {
-        if scenario.lines.len() + errors.len() == LINES_MAX {
+    let (mut errors, mut bad_lines, mut unknown_lines) = (Vec::new(), 0, 0);
+    for (number, text) in (1..).zip(normalize(text).lines()) {
+        if scenario.lines.len() + bad_lines >= LINES_MAX {
             let message = format!("the scenario is too long: the limit is {LINES_MAX} lines");
             errors.push(Diagnostic::invalid(message).on_line(number));
             break;
         }
-        match line(number, text).and_then(|line| order.admit(&line, text).map(|()| line)) {
-            Ok(line) => scenario.lines.push(line),
-            Err(error) => errors.push(error.on_line(number)),
+        let read = lines(number, text).and_then(|lines| {
+            lines.iter().try_for_each(|line| order.admit(line, text)).map(|()| lines)
+        });
+        match read {
+            Ok(lines) => scenario.lines.extend(lines),
+            Err(error) => {
+                bad_lines += 1;
+                unknown_lines += usize::from(!grammar::is_statement(&first_word(text).0));
+                errors.extend((bad_lines <= ERRORS_MAX).then(|| error.on_line(number)));
+            }
         }
+    }
+    let has_cluster = order.cluster.or(order.comparison).is_some();
+    if !has_cluster && unknown_lines > scenario.statements().count().max(2) {
+        return Err(vec![Diagnostic::of_line(errors[0].line, NOT_A_SCENARIO)]);
+    }
+    if bad_lines > ERRORS_MAX {
+        let message = format!("only the first {ERRORS_MAX} of {bad_lines} errors are shown");
+        errors.push(Diagnostic::at(0, message));
     }
     if errors.is_empty() { Ok(scenario) } else { Err(errors) }
 }
 
-/// Reads one statement, as the page and JavaScript send them; its place in a scenario is not checked.
+/// Reads one statement; its place in a scenario is not checked.
 pub fn parse_statement(text: &str) -> Result<Statement, Diagnostic> {
-    let line = line(1, text)?;
-    line.statement.ok_or_else(|| Diagnostic::invalid("expected a statement"))
+    let mut statements = parse_line(text)?;
+    match statements.len() {
+        1 => Ok(statements.remove(0)),
+        _ => Err(Diagnostic::invalid("expected a statement about a single node")),
+    }
 }
 
-fn line(number: u32, text: &str) -> Result<Line, Diagnostic> {
+/// Reads one line, as the page, lessons and JavaScript send them. `crash A B` stands for two statements.
+pub(crate) fn parse_line(text: &str) -> Result<Vec<Statement>, Diagnostic> {
+    let statements: Vec<_> =
+        lines(1, text)?.into_iter().filter_map(|line| line.statement).collect();
+    if statements.is_empty() {
+        Err(Diagnostic::invalid("expected a statement"))
+    } else {
+        Ok(statements)
+    }
+}
+
+/// The first word of a line in lowercase, and the text after it.
+pub(crate) fn first_word(line: &str) -> (String, &str) {
+    let line = line.trim_start_matches(|c: char| c.is_whitespace() || is_invisible(c));
+    let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
+    (spelling::lowercase(word), rest.trim())
+}
+
+/// A line of text as one [`Line`] for each statement that it stands for.
+fn lines(number: u32, text: &str) -> Result<Vec<Line>, Diagnostic> {
     if text.chars().nth(LINE_MAX).is_some() {
         let message = format!("the line is too long: the limit is {LINE_MAX} characters");
         return Err(Diagnostic::at(u32::try_from(LINE_MAX).unwrap_or(u32::MAX), message));
@@ -48,26 +90,27 @@ fn line(number: u32, text: &str) -> Result<Line, Diagnostic> {
     if text.contains(['\n', '\r']) {
         return Err(Diagnostic::invalid("a statement cannot span several lines"));
     }
-    if let Some(statement) = free_words(text)? {
-        return Ok(Line { number, statement: Some(statement), comment: None });
+    let line = |statement| Line { number, statement, comment: None };
+    let (word, rest) = first_word(text);
+    if word.starts_with("```") || word.starts_with("~~~") {
+        return Ok(vec![line(None)]);
+    }
+    // An annotation takes the rest of its line as it is, including any `#`.
+    if let Some(kind) = AnnotationKind::ALL.into_iter().find(|kind| kind.word() == word) {
+        if rest.is_empty() {
+            return Err(Diagnostic::invalid(format!("expected text after `{word}`")));
+        }
+        return Ok(vec![line(Some(Statement::Annotation(kind, rest.to_string())))]);
     }
     let (tokens, comment) = token::split(text)?;
-    let statement = if tokens.is_empty() { None } else { Some(grammar::statement(&tokens)?) };
-    Ok(Line { number, statement, comment })
-}
-
-/// Annotations, which take the rest of their line as it is, a `#` included.
-fn free_words(text: &str) -> Result<Option<Statement>, Diagnostic> {
-    let trimmed = text.trim();
-    let (word, rest) = trimmed.split_once(char::is_whitespace).unwrap_or((trimmed, ""));
-    let Some(kind) = AnnotationKind::ALL.into_iter().find(|kind| kind.word() == word) else {
-        return Ok(None);
-    };
-    let rest = rest.trim();
-    if rest.is_empty() {
-        return Err(Diagnostic::invalid(format!("expected text after `{word}`")));
+    let mut lines = Vec::new();
+    for words in spelling::standardize(tokens)? {
+        lines.push(line(if words.is_empty() { None } else { Some(grammar::statement(&words)?) }));
     }
-    Ok(Some(Statement::Annotation(kind, rest.to_string())))
+    if let Some(last) = lines.last_mut() {
+        last.comment = comment;
+    }
+    Ok(lines)
 }
 
 /// The statements seen so far that may come only once, or only before others.

@@ -354,7 +354,7 @@ impl fmt::Display for Statement {
         match self {
             Statement::Cluster(cluster) => write!(f, "cluster {cluster}"),
             Statement::Compare(column) => write!(f, "compare {column}"),
-            Statement::Watch(command) => write!(f, "watch {command}"),
+            Statement::Watch(command) => write!(f, "watch {}", command.shown()),
             Statement::In { protocol, statement } => write!(f, "in {protocol} {statement}"),
             Statement::Kubernetes(counts) => {
                 f.write_str("kubernetes")?;
@@ -405,7 +405,7 @@ impl fmt::Display for Statement {
             Statement::Request { command, client, to } => {
                 let (client, to) =
                     (optional(" as ", client.as_ref()), optional(" to ", to.as_ref()));
-                write!(f, "request {command}{client}{to}")
+                write!(f, "request {}{client}{to}", command.shown())
             }
             Statement::Propose { proposer, value, round } => {
                 write!(f, "propose {proposer} {}{}", value.shown(), optional(" n=", round.as_ref()))

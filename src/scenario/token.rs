@@ -4,6 +4,7 @@
 use super::word::{Word, check_node};
 use crate::protocol::time::Micros;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::text::{closing_quotes, is_invisible};
 use std::borrow::Cow;
 
 /// The kinds of tokens.
@@ -37,10 +38,10 @@ impl Token {
 pub(crate) fn split(line: &str) -> Result<(Vec<Token>, Option<String>), Diagnostic> {
     let chars: Vec<char> = line.chars().collect();
     let mut tokens = Vec::new();
-    let mut at = 0;
+    let (mut at, mut glued) = (0, false);
     while let Some(&c) = chars.get(at) {
-        let glued = at > 0 && !chars[at - 1].is_whitespace();
-        if c.is_whitespace() {
+        if c.is_whitespace() || is_invisible(c) {
+            glued &= !c.is_whitespace();
             at += 1;
             continue;
         }
@@ -52,17 +53,18 @@ pub(crate) fn split(line: &str) -> Result<(Vec<Token>, Option<String>), Diagnost
         let column = column_of(at);
         let (text, kind, end) = match c {
             '(' | ')' | '[' | ']' => (c.to_string(), TokenKind::Bracket, at + 1),
-            '"' => {
+            _ if opens_quote(c) => {
                 let (text, end) = quoted(&chars, at)?;
                 (text, TokenKind::Quoted, end)
             }
             _ => {
                 let end = word_end(&chars, at);
-                (chars[at..end].iter().collect(), TokenKind::Bare, end)
+                let word: String = chars[at..end].iter().collect();
+                (word.trim_end_matches(is_invisible).to_string(), TokenKind::Bare, end)
             }
         };
         tokens.push(Token { word: Word { text, column }, kind, glued });
-        at = end;
+        (at, glued) = (end, true);
     }
     Ok((tokens, None))
 }
@@ -71,13 +73,27 @@ fn column_of(index: usize) -> u32 {
     u32::try_from(index).unwrap_or(u32::MAX).saturating_add(1)
 }
 
+pub(super) fn opens_quote(c: char) -> bool {
+    c == '"' || !closing_quotes(c).is_empty()
+}
+
 /// The text after an opening quotation mark, and the index after the closing one.
 fn quoted(chars: &[char], open: usize) -> Result<(String, usize), Diagnostic> {
+    // A typographic mark can also be an apostrophe or an inner quote, so it closes the text only at the end of a word.
+    let closes = |closers: &[char], at: usize| {
+        let ends_word = |next: &char| is_boundary(*next) || is_invisible(*next) || *next == ',';
+        closers.contains(&chars[at]) && chars.get(at + 1).is_none_or(ends_word)
+    };
+    let closers = match chars[open] {
+        '"' if !chars[open + 1..].contains(&'"') => &['”'],
+        opening => closing_quotes(opening),
+    };
     let mut text = String::new();
     let mut at = open + 1;
     while let Some(&c) = chars.get(at) {
         match (c, chars.get(at + 1)) {
-            ('"', _) => return Ok((text, at + 1)),
+            ('"', _) if closers.is_empty() => return Ok((text, at + 1)),
+            _ if closes(closers, at) => return Ok((text, at + 1)),
             ('\\', Some(&escaped @ ('"' | '\\'))) => {
                 text.push(escaped);
                 at += 1;
@@ -135,12 +151,21 @@ fn enclosed(chars: &[char], open: usize, close: char) -> Option<usize> {
 pub(super) fn is_one_word(text: &str) -> bool {
     let chars: Vec<char> = text.chars().collect();
     let comment = chars.first() == Some(&'#') && !chars.get(1).is_some_and(char::is_ascii_digit);
-    !chars.is_empty() && !comment && word_end(&chars, 0) == chars.len()
+    let is_trimmed = text.starts_with(is_invisible) || text.ends_with(is_invisible);
+    !chars.is_empty()
+        && !comment
+        && !is_trimmed
+        && !text.starts_with(opens_quote)
+        && word_end(&chars, 0) == chars.len()
 }
 
 /// A word as it must be written to be read again: bare if possible.
 pub(super) fn shown(text: &str) -> String {
-    if is_one_word(text) { text.to_string() } else { in_quotes(text) }
+    if is_one_word(text) && !super::spelling::alters_value(text) {
+        text.to_string()
+    } else {
+        in_quotes(text)
+    }
 }
 
 /// A text in quotation marks.
@@ -190,8 +215,11 @@ impl<'a> TokenReader<'a> {
     pub fn rest(&mut self) -> Word {
         let column = self.peek().map_or(self.end, |first| first.word.column);
         let mut rest = Word { text: String::new(), column };
-        while let Some(Token { word, kind, .. }) = self.next() {
-            rest.text.extend((rest.end()..word.column).map(|_| ' '));
+        while let Some(Token { word, kind, glued }) = self.next() {
+            // A word in its standard spelling can be longer than it was typed, and must still end before the next one.
+            let is_apart = !glued && !rest.text.is_empty();
+            let column = word.column.max(rest.end() + u32::from(is_apart));
+            rest.text.extend((rest.end()..column).map(|_| ' '));
             rest.text +=
                 &if *kind == TokenKind::Quoted { in_quotes(&word.text) } else { word.text.clone() };
         }

@@ -1,6 +1,7 @@
 //! The operations of conditions on values: take a part of one, and compare two.
 
 use super::condition::{Operator, PathSegment};
+use super::spelling::command::assignment;
 use super::word::did_you_mean;
 use crate::protocol::value::Value;
 use std::cmp::Ordering;
@@ -25,12 +26,28 @@ pub(super) fn compare(
             left.kind(),
             right.kind()
         )),
-        Operator::Equal => Ok(left == right),
-        Operator::NotEqual => Ok(left != right),
+        Operator::Equal => Ok(are_same(left, right)),
+        Operator::NotEqual => Ok(!are_same(left, right)),
         Operator::Less => Ok(order(names, left, right)? == Ordering::Less),
         Operator::AtMost => Ok(order(names, left, right)? != Ordering::Greater),
         Operator::More => Ok(order(names, left, right)? == Ordering::Greater),
         Operator::AtLeast => Ok(order(names, left, right)? != Ordering::Less),
+    }
+}
+
+/// True if two values are equal. A command is the same whichever sign it is written with: the page shows `x=1` as `x←1`.
+fn are_same(left: &Value, right: &Value) -> bool {
+    match (left, right) {
+        (Value::Word(left), Value::Word(right)) => {
+            left == right
+                || assignment(right).as_ref() == Some(left)
+                || assignment(left).as_ref() == Some(right)
+        }
+        (Value::List(left), Value::List(right)) => {
+            left.len() == right.len()
+                && left.iter().zip(right).all(|(left, right)| are_same(left, right))
+        }
+        _ => left == right,
     }
 }
 
@@ -136,9 +153,10 @@ fn contains(whole: &Value, part: &Value) -> Result<bool, String> {
         (Value::List(_), Value::List(_)) => {
             Err("the right side of `contains` must be a single element, not a list".into())
         }
-        (Value::List(items), element) => Ok(items.contains(element)),
+        (Value::List(items), element) => Ok(items.iter().any(|item| are_same(item, element))),
         (Value::Word(text), part @ (Value::Word(_) | Value::Number(_) | Value::Duration(_))) => {
-            Ok(text.contains(&part.to_string()))
+            let part = part.to_string();
+            Ok(text.contains(&part) || assignment(&part).is_some_and(|part| text.contains(&part)))
         }
         (Value::Word(_), other) => Err(format!("a string cannot contain {}", other.kind())),
         (other, _) => Err(format!(

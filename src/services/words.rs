@@ -91,7 +91,7 @@ impl<'a> Words<'a> {
         let word = self.option("").ok_or_else(|| self.wanted(&format!("the {what}")))?;
         known
             .iter()
-            .position(|it| *it == word)
+            .position(|it| it.eq_ignore_ascii_case(word))
             .ok_or_else(|| self.wrong(unknown(what, word, known)))
     }
 

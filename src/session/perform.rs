@@ -172,7 +172,16 @@ impl Session {
             // The world says first if there is nothing to ask of this protocol.
             None if !self.world().protocol().profile().is_administered => NodeId::default(),
             None => {
-                let message = "this action needs a leader, but there is none: use `run until leader != none` first";
+                let (world, voters) = (self.world(), self.world().voters());
+                let up = voters.iter().filter(|node| world.host(*node).process.is_some());
+                let message = match 2 * up.count() > voters.len() {
+                    true => {
+                        "this action needs a leader, but there is none: use `run until leader != none` first"
+                    }
+                    false => {
+                        "this action needs a leader, but too many members are down to elect one: restart a majority of them first"
+                    }
+                };
                 return Err(Diagnostic::impossible(message));
             }
         };

@@ -3,7 +3,7 @@
 use super::Session;
 use super::facts::unknown_among;
 use super::resolve::{locals, node};
-use crate::catalog::{SERVICES, find_protocol};
+use crate::catalog::{SERVICES, entries, find_protocol};
 use crate::protocol::Given;
 use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
 use crate::protocol::erased::{AnyProtocol, AnyStable};
@@ -116,7 +116,8 @@ fn protocol(
         return Err(name.error(A_FLEET).on_line(line));
     }
     let Some(named) = find_protocol(&name.text) else {
-        let names: Vec<&str> = PROTOCOLS.iter().map(|entry| entry.name).collect();
+        let names: Vec<&str> =
+            entries().map(|entry| entry.name).chain([phrase::MULTI_RAFT]).collect();
         return Err(name.error(unknown("protocol", &name.text, &names)).on_line(line));
     };
     let entry = match set_up(scenario).filter_map(|(line, it)| Some((line, it.machine()?))).last() {

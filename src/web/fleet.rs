@@ -30,7 +30,7 @@ use crate::fleet::record::Unrecorded;
 use crate::protocol::time::Micros;
 use crate::render::fleet::Moment;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::parse_statement;
+use crate::scenario::parse::parse_line;
 use crate::scenario::statement::Statement;
 use crate::session::fleet::presets::PRESETS;
 use crate::session::fleet::{FleetSession, open_range};
@@ -428,8 +428,8 @@ impl FleetPage {
     /// Carries out statements, and plays on so that their effect is seen.
     fn act(&mut self, ctx: &Context<Self>, lines: &str) {
         let Some(session) = &mut self.session else { return };
-        let statements = match lines.lines().map(parse_statement).collect::<Result<Vec<_>, _>>() {
-            Ok(statements) => statements,
+        let statements = match lines.lines().map(parse_line).collect::<Result<Vec<_>, _>>() {
+            Ok(statements) => statements.concat(),
             Err(error) => return self.refuse(&error.message),
         };
         if let Some(at) = self.clock.past {

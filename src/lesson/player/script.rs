@@ -5,8 +5,9 @@ use super::Simulation;
 use super::view::PlayError;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::{parse, parse_statement};
+use crate::scenario::parse::{parse, parse_line};
 use crate::session::setup;
+use crate::text::is_invisible;
 
 /// The session at the beginning of a part that sets one up.
 pub fn set_up<S: Simulation>(lesson: &Lesson, part: usize) -> Result<S, PlayError> {
@@ -25,15 +26,19 @@ pub fn set_up<S: Simulation>(lesson: &Lesson, part: usize) -> Result<S, PlayErro
 
 /// Carries out statements, one a line. A block that sets up a cluster is opened by `set_up`, never here.
 pub fn perform(session: &mut dyn Simulation, text: &str) -> Result<(), Diagnostic> {
-    let read = |(line, text)| {
-        parse_statement(text).map(|it| (line, it)).map_err(|error| error.on_line(line))
-    };
-    session.perform_all(&statements(text).map(read).collect::<Result<Vec<_>, _>>()?)
+    let mut all = Vec::new();
+    for (line, text) in statements(text) {
+        let read = parse_line(text).map_err(|error| error.on_line(line))?;
+        all.extend(read.into_iter().map(|statement| (line, statement)));
+    }
+    session.perform_all(&all)
 }
 
 /// The lines that say something, with their numbers from 1.
 pub fn statements(text: &str) -> impl Iterator<Item = (u32, &str)> {
-    let lines = (1..).zip(text.lines().map(str::trim));
+    let lines = (1..).zip(
+        text.lines().map(|line| line.trim_matches(|c: char| c.is_whitespace() || is_invisible(c))),
+    );
     lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
 }
 

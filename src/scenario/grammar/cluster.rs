@@ -43,6 +43,11 @@ pub(super) fn roles(words: &mut TokenReader) -> Result<Vec<(Word, u8)>, Diagnost
                 "invalid or repeated role \"{word}\": write ROLE=NUMBER, once per role"
             )));
         }
+        if size.starts_with(char::is_alphabetic) {
+            return Err(word.error(format!(
+                "{name} takes a count, as in {name}=2, because these nodes are named automatically"
+            )));
+        }
         let size = nodes_within(&word, size, 0)?;
         roles.push((role, size));
     }

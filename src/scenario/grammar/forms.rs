@@ -154,7 +154,7 @@ pub const FORMS: &[&[Form]] = &[
         form("cut A-B, cut A->B or cut A-B C->D", |words| Ok(Statement::Cut(links(words)?)),
             "Cuts these links. All messages on them are lost, including those already in flight.",
             "cut A-B\ntimeout A\nsettle\nexpect B.votedFor = none"),
-        form("isolate A", |words| on_node(NodeVerb::Isolate, words),
+        form("isolate A", isolate,
             "Cuts all of A's links.",
             "timers manual\ntimeout A\nsettle\nisolate leader\nrequest x=1\nsettle\nexpect not committed contains x=1"),
         form("partition A B | C D E", partition,

@@ -28,6 +28,13 @@ pub fn command(words: &[&str], brief: Option<String>) -> Parsed<Payload> {
         [pair] if let Ok(Operation::Put { key, value }) = pair.parse() => {
             request(&["put", &key, &value]).map_err(|(_, wrong)| (0, wrong))?
         }
+        _ if let Some(at) = words
+            .iter()
+            .position(|word| *word == "--prefix")
+            .filter(|at| *at > 0 && words[0] != "put") =>
+        {
+            return Err((at, "instead of --prefix, end the key with a *, as in /a*".to_string()));
+        }
         _ => request(words)?,
     };
     Ok(Payload::new(request, joined(words), brief))

@@ -8,7 +8,7 @@ use super::view_options::{Panel, Sheet, Spacing, ViewOptions};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::time::Micros;
 use crate::render::target::Target;
-use crate::scenario::parse::{parse, parse_statement};
+use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::scene::Scene;
@@ -172,10 +172,7 @@ impl LabState {
             UiAction::Panel(panel) => options.toggle_panel(panel),
             UiAction::Quorum => options.shows_quorums = !options.shows_quorums,
             UiAction::Source(rule) => options.toggle_source(rule),
-            UiAction::Statement(text) => match parse_statement(&text) {
-                Ok(statement) => self.perform(&statement),
-                Err(error) => self.refusal = error.message,
-            },
+            UiAction::Statement(text) => self.perform_line(&text),
             UiAction::SetUp(line) => self.set_up_anew(&line),
             UiAction::Reset => match run.session().restarted() {
                 Ok(session) => self.stash_and_open(session),
@@ -208,6 +205,20 @@ impl LabState {
             | UiAction::Text(_)
             | UiAction::HostCommand(_)
             | UiAction::ToLesson => {}
+        }
+    }
+
+    /// Performs the statements of a typed line, up to the first that is rejected.
+    fn perform_line(&mut self, line: &str) {
+        let statements = match parse_line(line) {
+            Ok(statements) => statements,
+            Err(error) => return self.refusal = error.message,
+        };
+        self.refusal.clear();
+        for statement in statements {
+            if self.refusal.is_empty() {
+                self.perform(&statement);
+            }
         }
     }
 

@@ -1,0 +1,209 @@
+//! Other ways to spell a statement. The words of a line are rewritten to their standard spelling before the grammar reads
+//! them, so the grammar and the printer know only that spelling.
+//!
+//! Only syntax is rewritten. Keys, values, node names and text in quotes stay as they were typed, so each kind of statement
+//! has its own rules. A spelling with two possible meanings is an error that names the cause.
+
+pub(super) mod command;
+pub(super) mod condition;
+mod lists;
+pub(super) mod quantity;
+
+use super::diagnostic::Diagnostic;
+use super::token::{Token, TokenKind, is_one_word};
+use crate::text::is_invisible;
+
+/// Other names for statements, with their standard names.
+const SYNONYMS: [(&str, &str); 5] = [
+    ("kill", "crash"),
+    ("start", "restart"),
+    ("recover", "restart"),
+    ("wait", "run"),
+    ("sleep", "run"),
+];
+
+/// The statements that accept several nodes, and then apply to each node in turn.
+const REPEATABLE: [&str; 5] = ["crash", "restart", "pause", "resume", "wipe"];
+
+/// The words of each statement that a line stands for, in their standard spelling.
+pub(super) fn standardize(mut words: Vec<Token>) -> Result<Vec<Vec<Token>>, Diagnostic> {
+    let mut prefix = Vec::new();
+    while words.len() > 2 && keyword(&words[0]) == "in" {
+        prefix.extend(words.drain(..2).map(|word| respelled(word, lowercase)));
+    }
+    let Some(verb) = words.first().map(keyword).filter(|verb| !verb.is_empty()) else {
+        return Ok(vec![[prefix, words].concat()]);
+    };
+    let verb = SYNONYMS.iter().find(|(other, _)| *other == verb).map_or(&*verb, |(_, verb)| verb);
+    // An unknown statement is reported as it was typed.
+    let is_known = super::grammar::is_statement(verb);
+    let first = words.remove(0);
+    prefix.push(if is_known { respelled(first, |_| verb.to_string()) } else { first });
+    let words = arguments(verb, words)?;
+    if !REPEATABLE.contains(&verb) || words.is_empty() {
+        return Ok(vec![[prefix, words].concat()]);
+    }
+    if let Some(all) = words.iter().find(|word| word.is("all")) {
+        return Err(all.word.error(format!("list the nodes by name, as in `{verb} A B C`")));
+    }
+    Ok(words.into_iter().map(|node| [&prefix[..], &[node]].concat()).collect())
+}
+
+/// The words after a statement's verb.
+fn arguments(verb: &str, words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
+    let second = words.first().map(keyword).unwrap_or_default();
+    let mut words = match verb {
+        "request" | "watch" => return command::standardize(words),
+        "expect" | "always" | "never" => return condition::standardize(words),
+        "run" if second == "until" => {
+            let until = respelled(words[0].clone(), lowercase);
+            return Ok([vec![until], condition::standardize(words[1..].to_vec())?].concat());
+        }
+        "given" => return Ok(lists::values(lists::pairs(words))),
+        "kubectl" => return Ok(lists::pairs(words)),
+        "propose" if words.len() > 2 => {
+            return Ok([&words[..2], &lists::pairs(words[2..].to_vec())].concat());
+        }
+        "propose" | "recipe" => return Ok(words),
+        // The first word of these is a name, or the last word is a key.
+        "branch" | "switch" | "split" => words,
+        "series" if !words.is_empty() => [&words[..1], &settings(words[1..].to_vec())?].concat(),
+        "cluster" | "compare" | "kubernetes" | "vary" => settings(words)?,
+        "set" | "run" | "delay" => quantity::standardize(links(plain(words)))?,
+        "cut" | "heal" | "deliver" | "drop" | "duplicate" | "move" => {
+            links(lists::names(plain(words)))
+        }
+        "curve" => plain(words),
+        _ => lists::names(plain(words)),
+    };
+    lowercase_keywords(verb, &mut words);
+    if let ("set", "clock", Some(speed)) = (verb, &*second, words.last_mut()) {
+        speed.word.text = quantity::with_decimal_point(&speed.word)?;
+    }
+    Ok(words)
+}
+
+/// Lists of names, values and `NAME=VALUE` pairs, none of which holds a user's data.
+fn settings(words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
+    let words = links(lists::pairs(lists::without_trailing_commas(plain(words))));
+    let words = quantity::standardize(words)?;
+    words.iter().try_for_each(|word| quantity::check_grouping(&word.word))?;
+    Ok(lists::names(words))
+}
+
+/// Lowercases the words that are keywords in their position. Node names and message types keep their case.
+fn lowercase_keywords(verb: &str, words: &mut [Token]) {
+    let last = words.len().saturating_sub(1);
+    let has_options = words.last().is_some_and(|word| word.word.text.contains('='));
+    for (at, word) in words.iter_mut().enumerate() {
+        let lower = keyword(word);
+        let is_keyword = match verb {
+            "timers" | "network" | "placer" | "measure" | "kubernetes" => true,
+            "rule" | "merge" | "move" => at == 0,
+            "set" => at == 0 || at == last,
+            "cluster" | "compare" => {
+                at == 0 || lower.contains('=') || (lower == "with" && has_options)
+            }
+            "vary" => at == 0 || (lower == "by" && at + 1 == last),
+            "series" => at > 0 && lower.contains('=') && !lower.starts_with("leader="),
+            "deliver" | "drop" | "duplicate" | "delay" => lower == "all" || lower == "by",
+            "add" | "timeout" | "elect" | "branch" | "switch" => at == 1,
+            "split" | "transfer" => at < last,
+            _ => false,
+        };
+        if is_keyword {
+            *word = respelled(word.clone(), lowercase);
+        }
+    }
+}
+
+/// Joins the parts of a link that has spaces around its arrow, and writes the arrow as `->` or `-`.
+fn links(words: Vec<Token>) -> Vec<Token> {
+    let is_arrow = |word: &str| {
+        word == "-" || ["->", "<-", "=>", "-->"].iter().any(|arrow| word.starts_with(arrow))
+    };
+    let words = joined(words, |left, right| is_arrow(right) || left.ends_with(['-', '>']));
+    let standard = |link: &str| {
+        let link = link.replace("<->", "-").replace("-->", "->").replace("=>", "->");
+        link.split_once("<-").map(|(to, from)| format!("{from}->{to}")).unwrap_or(link)
+    };
+    words.into_iter().map(|word| respelled(word, standard)).collect()
+}
+
+/// Replaces typographic signs with ASCII, and removes invisible characters.
+fn ascii(text: &str) -> String {
+    let mut ascii = String::with_capacity(text.len());
+    for letter in text.chars().filter(|letter| !is_invisible(*letter)) {
+        match letter {
+            '‐'..='―' | '−' | '↔' | '⟷' | '⇄' | '⇆' => ascii.push('-'),
+            '→' | '⟶' | '⇒' | '➔' | '➝' => ascii.push_str("->"),
+            '←' | '⟵' => ascii.push_str("<-"),
+            '…' => ascii.push_str(".."),
+            '×' | '·' | '∗' => ascii.push('*'),
+            '÷' => ascii.push('/'),
+            '＝' => ascii.push('='),
+            '％' => ascii.push('%'),
+            '，' => ascii.push(','),
+            _ => ascii.push(letter),
+        }
+    }
+    ascii
+}
+
+fn plain(words: Vec<Token>) -> Vec<Token> {
+    words.into_iter().map(|word| respelled(word, ascii)).collect()
+}
+
+/// A word as it is compared with the language's keywords.
+pub(crate) fn lowercase(text: &str) -> String {
+    ascii(text).to_ascii_lowercase()
+}
+
+/// The same for a token. Text in quotes is never a keyword.
+fn keyword(token: &Token) -> String {
+    if token.kind == TokenKind::Bare { lowercase(&token.word.text) } else { String::new() }
+}
+
+/// Rewrites a bare word. Brackets and text in quotes stay as they are.
+fn respelled(mut token: Token, rewrite: impl Fn(&str) -> String) -> Token {
+    if token.kind == TokenKind::Bare {
+        token.word.text = rewrite(&token.word.text);
+    }
+    token
+}
+
+/// Joins neighboring bare words that belong together.
+fn joined(words: Vec<Token>, belong: impl Fn(&str, &str) -> bool) -> Vec<Token> {
+    let mut all: Vec<Token> = Vec::new();
+    for word in words {
+        let is_bare = |token: &Token| token.kind == TokenKind::Bare;
+        match all.last_mut() {
+            Some(last)
+                if is_bare(last) && is_bare(&word) && belong(&last.word.text, &word.word.text) =>
+            {
+                last.word.text += &word.word.text;
+            }
+            _ => all.push(word),
+        }
+    }
+    all
+}
+
+/// The part of a word between two byte offsets, as a word with its own column.
+fn piece(token: &Token, from: usize, to: usize) -> Token {
+    let mut piece = token.clone();
+    piece.word.column += token.word.text[..from].chars().count() as u32;
+    piece.word.text = token.word.text[from..to].to_string();
+    piece.glued &= from == 0;
+    if piece.word.text.starts_with('#') && !is_one_word(&piece.word.text) {
+        // On its own, this piece would be printed as the start of a comment.
+        piece.kind = TokenKind::Quoted;
+    }
+    piece
+}
+
+/// True if a value would be rewritten in a `given` line, so that it has to be printed in quotes.
+pub(super) fn alters_value(value: &str) -> bool {
+    let is_joined = command::starts_with_assignment(value) || command::ends_with_assignment(value);
+    is_joined || lists::has_separator(value) || lists::value(value) != value
+}

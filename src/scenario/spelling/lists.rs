@@ -1,0 +1,77 @@
+//! Lists with commas, and `NAME=VALUE` pairs with spaces.
+
+use super::command::{assignment, ends_with_assignment, starts_with_assignment};
+use super::{ascii, joined, keyword, piece, respelled};
+use crate::scenario::token::{Token, TokenKind};
+
+/// Separates names at commas and around `|`. No name contains either, and no node is called `and`.
+pub(super) fn names(words: Vec<Token>) -> Vec<Token> {
+    let words = words.into_iter().flat_map(|word| split(word, &[',', '|']));
+    let mut words: Vec<Token> = words.filter(|word| !word.is(",")).collect();
+    if words.len() > 2 && words[words.len() - 2].is("and") {
+        words.remove(words.len() - 2);
+    }
+    words
+}
+
+/// Separates values at commas, and standardizes the assignments among them.
+pub(super) fn values(words: Vec<Token>) -> Vec<Token> {
+    separated(words).into_iter().map(|word| respelled(word, value)).collect()
+}
+
+/// Separates values at commas. A value can contain a comma too, as in `z=1,5`.
+pub(super) fn separated(words: Vec<Token>) -> Vec<Token> {
+    let separate = |word: Token| match has_separator(&word.word.text) {
+        true => split(word, &[',']),
+        false => vec![word],
+    };
+    let words = without_trailing_commas(words).into_iter().flat_map(separate);
+    words.filter(|word| !word.is(",")).collect()
+}
+
+/// A value with the standard sign for an assignment or for a gap in a log.
+pub(super) fn value(text: &str) -> String {
+    match text.chars().count() {
+        1 if ascii(text) == "-" => "-".to_string(),
+        _ => assignment(text).unwrap_or_else(|| text.to_string()),
+    }
+}
+
+/// True if a word has a comma that separates items: at its end, or between pieces that all have the same form.
+pub(super) fn has_separator(text: &str) -> bool {
+    let is_name = |piece: &str| piece.chars().all(char::is_alphanumeric);
+    let is_entry = |piece: &str| piece.contains(['=', ':', '←']) || piece == "-";
+    let is_list = text.split(',').all(is_name) || text.split(',').all(is_entry);
+    text.ends_with(',') || (text.contains(',') && is_list && !text.contains(['(', '[']))
+}
+
+pub(super) fn without_trailing_commas(words: Vec<Token>) -> Vec<Token> {
+    let words =
+        words.into_iter().map(|word| respelled(word, |it| it.trim_end_matches(',').to_string()));
+    words.filter(|word| word.kind != TokenKind::Bare || !word.word.text.is_empty()).collect()
+}
+
+/// Joins `NAME = VALUE` into one word. A list or a quoted value stays a separate token that directly follows the `=`.
+pub(super) fn pairs(words: Vec<Token>) -> Vec<Token> {
+    let has_sign = |word: &str| word.contains(['=', '←']);
+    let mut words = joined(words, |left, right| {
+        (starts_with_assignment(right) && !has_sign(left))
+            || (ends_with_assignment(left) && !has_sign(right))
+    });
+    for at in 1..words.len() {
+        words[at].glued |=
+            words[at].kind != TokenKind::Bare && keyword(&words[at - 1]).ends_with('=');
+    }
+    words
+}
+
+/// Splits a bare word before and after each of these signs.
+fn split(word: Token, signs: &[char]) -> Vec<Token> {
+    if word.kind != TokenKind::Bare {
+        return vec![word];
+    }
+    let text = &word.word.text;
+    let cuts = text.match_indices(signs).flat_map(|(at, _)| [at, at + 1]);
+    let cuts: Vec<usize> = [0].into_iter().chain(cuts).chain([text.len()]).collect();
+    cuts.windows(2).filter(|cut| cut[0] < cut[1]).map(|cut| piece(&word, cut[0], cut[1])).collect()
+}
