@@ -9,7 +9,7 @@ use crate::render::still;
 use crate::render::stylesheet::{Theme, stylesheet};
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::parse_line;
+use crate::scenario::vocabulary::Vocabulary;
 use crate::scenario::word::did_you_mean;
 use crate::session::json::{self, State, Step};
 use crate::session::open::{self, OpenedScenario, STEPS_MAX};
@@ -83,7 +83,7 @@ fn check_step(session: &Session, step: u64) -> ApiResult<u64> {
 
 /// Carries out one statement.
 pub fn perform(session: &mut Session, statement: &str) -> ApiResult<()> {
-    let statements = parse_line(measured(statement)?)?;
+    let statements = session.read_line(measured(statement)?)?;
     session.limit(Some(STEPS_MAX));
     let outcome = statements.iter().try_for_each(|statement| session.perform(statement));
     session.limit(None);
@@ -102,7 +102,10 @@ pub struct Check {
 /// Checks a condition against the present state.
 pub fn check(session: &Session, condition: &str) -> ApiResult<Check> {
     let condition: Condition = measured(condition)?.parse()?;
-    let holds = condition.holds(session.facts()).map_err(|message| Diagnostic::at(0, message))?;
+    let checked = Vocabulary::new(session.facts(), None).check(&condition);
+    let holds = checked
+        .and_then(|()| condition.holds(session.facts()))
+        .map_err(|message| Diagnostic::at(0, message))?;
     Ok(Check { holds, because: condition.explain(session.facts()) })
 }
 

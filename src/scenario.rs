@@ -79,4 +79,5 @@ pub(crate) mod spelling;
 pub mod statement;
 pub(crate) mod token;
 mod values;
+pub(crate) mod vocabulary;
 pub mod word;

@@ -9,6 +9,7 @@ pub mod clock;
 pub mod cluster;
 pub mod command;
 pub mod digest;
+pub mod domain;
 pub mod epoch;
 pub mod erased;
 pub mod fact;

@@ -100,7 +100,7 @@ impl Experiment {
         }
         for point in (0..points).map(|it| (it / values, it % values)) {
             let Some(scenario) = self.scenario_at(point, None) else { continue };
-            let session = Session::open(&scenario)?;
+            let session = Session::open_checked(&scenario)?;
             self.measure
                 .check(&scenario, session.world())
                 .map_err(|error| error.on_line(measure_line))?;

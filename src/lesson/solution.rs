@@ -4,7 +4,7 @@
 use super::player::{Pending, PlayError, Player, Simulation, statements};
 use super::{Do, Lesson};
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::{parse, parse_statement};
+use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::phrase::{MessageVerb, NodeVerb};
 use crate::scenario::statement::{AnnotationKind, Place, Statement};
 use std::rc::Rc;
@@ -115,7 +115,7 @@ fn allows(goal: &Do, statement: &Statement) -> bool {
             let own = goal.buttons.iter().map(|(_, moves)| moves).chain([&goal.solution]);
             let mut own = own
                 .flat_map(|text| statements(text))
-                .filter_map(|(_, line)| parse_statement(line).ok());
+                .flat_map(|(_, line)| parse_line(line).unwrap_or_default());
             own.any(|it| subject(&it).as_ref() == Some(&changed))
         }),
     }

@@ -3,7 +3,9 @@
 use super::condition::{Condition, Expr, Literal, Path, PathSegment};
 use super::spelling::quantity;
 use super::values;
-use super::word::{did_you_mean, worded};
+use super::vocabulary::{has_own_words, is_role_alias, unknown_path, unknown_variable};
+use super::word::worded;
+use crate::protocol::domain::Domain;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
 
@@ -36,6 +38,10 @@ pub trait Facts {
     fn holds(&self, property: &str) -> Result<bool, String>;
     /// True if the last move used the rule; an error if there is no such rule.
     fn cited(&self, rule: &str) -> Result<bool, String>;
+    /// The possible values of a variable or a global, if they are fixed words or node names.
+    fn domain(&self, _name: &str) -> Option<Domain<Vec<&'static str>>> {
+        None
+    }
 }
 
 impl Condition {
@@ -124,7 +130,11 @@ impl Evaluator<'_> {
                 self.decide(&from, &mut |l| {
                     self.decide(&with, &mut |r| {
                         let l = coerce(&from, l, r);
-                        let r = coerce(&with, r, &l);
+                        let r = if is_role_alias(left, &l, r) {
+                            l.clone()
+                        } else {
+                            coerce(&with, r, &l)
+                        };
                         values::compare(&self.names, &l, *operator, &r)
                             .map_err(|wrong| format!("{condition}: {wrong}"))
                     })
@@ -236,7 +246,7 @@ impl Evaluator<'_> {
             Some(word) if left.is_some() || self.names.iter().any(|name| name == word) => {
                 Ok(ExprValue::One(Value::Word(word.to_string())))
             }
-            _ => Err(self.unknown(path)),
+            _ => Err(unknown_path(self.facts, path)),
         }
     }
 
@@ -283,28 +293,7 @@ impl Evaluator<'_> {
     }
 
     fn check_name(&self, name: &str) -> Result<(), String> {
-        let names = self.facts.variable_names();
-        if names.iter().any(|known| known == name) {
-            return Ok(());
-        }
-        Err(format!("unknown variable \"{name}\"{}", did_you_mean(name, names)))
-    }
-
-    fn unknown(&self, path: &Path) -> String {
-        let head = &path.head.name;
-        if !path.tail.is_empty() && path.head.index.is_none() {
-            let who = ["any", "all", "majority", "leader", "sent", "delivered"].map(String::from);
-            let meant = did_you_mean(head, self.names.iter().chain(&who));
-            return format!("unknown node \"{head}\"{meant}");
-        }
-        let variables = self.facts.variable_names();
-        if variables.contains(head) {
-            return format!("\"{head}\" is a per-node variable: write NODE.{head} or any.{head}");
-        }
-        let mut known = self.facts.global_names();
-        known.push("leader".into());
-        known.extend(variables);
-        format!("unknown variable \"{head}\"{}", did_you_mean(head, known))
+        unknown_variable(self.facts, name).map_or(Ok(()), Err)
     }
 
     fn explain(&self, condition: &Condition, said: &mut Vec<String>) {
@@ -356,11 +345,6 @@ fn say(said: &mut Vec<String>, words: String) {
     if !said.contains(&words) {
         said.push(words);
     }
-}
-
-/// True for a variable whose values are words that globals have as names too: `leader`, `waiting`, `lost`.
-fn has_own_words(path: &Path) -> bool {
-    matches!(&*path.tail.last().unwrap_or(&path.head).name, "role" | "lock")
 }
 
 /// The first names of all paths in a condition, which may be variables of the node being counted.

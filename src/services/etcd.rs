@@ -42,6 +42,7 @@ use super::recipe::resource::{self, FENCING, Resource};
 use super::recipe::{self, Kind, WORK, observer};
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::{Command, Operation, Origin};
+use crate::protocol::domain::Domain;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::AnyNode;
 use crate::protocol::inspect::Inspect;
@@ -200,6 +201,14 @@ impl Service for Etcd {
         title: "etcd",
         description: "A key-value store built on Raft, with revisions, leases and watches. Kubernetes stores all its state in etcd.",
         options: &[&REQUEST_TIMEOUT, &STRICT_RECONFIG_CHECK, &FENCING, &WORK],
+        domains: &[
+            ("server", Domain::Node),
+            ("lock", Domain::Word(&["waiting", "held", "suspended", "lost"])),
+            ("holder", Domain::Node),
+            ("holders", Domain::Nodes),
+            ("branch", Domain::Word(&["then", "else"])),
+            ("nodes", Domain::Word(&["Ready", "Unknown"])),
+        ],
         stances: stances::STANCES,
         programs: &[&CLIENT, &RESOURCE],
         components: kubernetes::COMPONENTS,

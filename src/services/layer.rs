@@ -80,6 +80,7 @@ impl<S: Service> Layer<S> {
                 logs_results: own.logs_results,
                 rules: rules.leak(),
                 options: [own.options, lower.options].concat().leak(),
+                domains: [own.domains, lower.domains].concat().leak(),
                 ..*lower
             };
             let kinds = [below.messages(), S::Message::KINDS].concat();

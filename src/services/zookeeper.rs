@@ -39,6 +39,7 @@ use super::recipe::{self as recipes, WORK, observer};
 use super::words::Parsed;
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::{Command, Operation, Origin, written};
+use crate::protocol::domain::Domain;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Inspect;
 use crate::protocol::invariant::Invariant;
@@ -139,6 +140,18 @@ impl Service for ZooKeeper {
         title: "ZooKeeper",
         description: "A tree of znodes with sessions and watches, built on ZAB and used for locks, leader election and service discovery.",
         options: &[&SESSION_TIMEOUT, &TICK, &FENCING, &WORK],
+        domains: &[
+            ("server", Domain::Node),
+            ("lock", Domain::Word(&["waiting", "held", "suspended", "lost"])),
+            ("holder", Domain::Node),
+            ("holders", Domain::Nodes),
+            (
+                "session",
+                Domain::Word(&["connecting", "connected", "disconnected", "expired", "closed"]),
+            ),
+            ("sessions", Domain::Clients),
+            ("connections", Domain::Nodes),
+        ],
         stances: stances::STANCES,
         programs: &[&CLIENT, &RESOURCE],
         runs_with: &[

@@ -3,9 +3,12 @@
 use super::InvariantStatus;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::Operation;
+use crate::protocol::domain::Domain;
+use crate::protocol::profile::Profile;
 use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
 use crate::scenario::evaluate::Facts;
+use crate::scenario::vocabulary::ROLE_ALIASES;
 use crate::scenario::word::unknown;
 use crate::sim::history::History;
 use crate::sim::linearize::{self, Verdict};
@@ -89,7 +92,17 @@ fn id(node: usize) -> NodeId {
     NodeId(u8::try_from(node).unwrap_or(u8::MAX))
 }
 
-impl Facts for Context {
+/// A world, and the rules that `cited` means in it. Conditions are evaluated on a history's present world, and on every world
+/// that a search reaches.
+pub(super) trait Observed {
+    fn world(&self) -> &World;
+    fn cited_rules(&self) -> &[&'static Rule];
+    fn known_variables(&self) -> &[String];
+    /// True if an invariant, or a property of the whole history, has held so far.
+    fn has_held(&self, property: &str) -> Result<bool, String>;
+}
+
+impl<T: Observed> Facts for T {
     fn names(&self) -> Vec<String> {
         self.world().cluster().names().to_vec()
     }
@@ -115,7 +128,7 @@ impl Facts for Context {
     }
 
     fn variable_names(&self) -> Vec<String> {
-        self.variable_names.clone()
+        self.known_variables().to_vec()
     }
 
     fn global(&self, name: &str) -> Option<Value> {
@@ -130,6 +143,51 @@ impl Facts for Context {
     }
 
     fn holds(&self, property: &str) -> Result<bool, String> {
+        self.has_held(property)
+    }
+
+    fn domain(&self, name: &str) -> Option<Domain<Vec<&'static str>>> {
+        let (protocol, cluster) = (self.world().protocol(), self.world().cluster());
+        let invariants = || protocol.invariants().iter().map(|it| it.name).collect();
+        Some(match name {
+            "role" => {
+                let mut roles = roles(protocol.profile());
+                for program in cluster.nodes().filter_map(|node| cluster.program(node)) {
+                    roles.extend((!roles.contains(&program.role)).then_some(program.role));
+                }
+                Domain::Word(roles)
+            }
+            "leader" if roles(protocol.profile()).contains(&"leader") => Domain::Node,
+            "leader" => Domain::Word(Vec::new()),
+            "violated" => Domain::Word(invariants()),
+            "broken" => Domain::Words(invariants()),
+            "waiting" => Domain::Clients,
+            _ => return domain(protocol.profile(), name),
+        })
+    }
+
+    fn cited(&self, rule: &str) -> Result<bool, String> {
+        if rules_named(self.world(), rule).is_empty() {
+            return Err(unknown_rule(self.world(), rule));
+        }
+        Ok(self.cited_rules().iter().any(|cited| cited.is_named(rule)))
+    }
+}
+
+impl Observed for Context {
+    fn world(&self) -> &World {
+        self.history.world()
+    }
+
+    fn cited_rules(&self) -> &[&'static Rule] {
+        &self.cited
+    }
+
+    fn known_variables(&self) -> &[String] {
+        &self.variable_names
+    }
+
+    fn has_held(&self, property: &str) -> Result<bool, String> {
         // The record has no commands of a service: it has an invariant of this name.
         let is_map = self.world().protocol().service().is_none();
         if property == "Linearizability" && is_map {
@@ -153,13 +211,26 @@ impl Facts for Context {
         let known = PROPERTIES.iter().copied().chain(invariants.iter().map(|known| known.name));
         Err(unknown("property", property, &known.collect::<Vec<_>>()))
     }
+}
 
-    fn cited(&self, rule: &str) -> Result<bool, String> {
-        if rules_named(self.world(), rule).is_empty() {
-            return Err(unknown_rule(self.world(), rule));
-        }
-        Ok(self.cited.iter().any(|cited| cited.is_named(rule)))
+/// The possible values of one of a node's variables.
+pub(super) fn domain(profile: &Profile, name: &str) -> Option<Domain<Vec<&'static str>>> {
+    match name {
+        "disk" => Some(Domain::Word(vec!["synced", "syncing"])),
+        _ => profile.domains.iter().find(|(known, _)| *known == name).map(|(_, it)| it.owned()),
     }
+}
+
+/// The roles of a protocol's members, followed by their aliases.
+fn roles(profile: &Profile) -> Vec<&'static str> {
+    let mut roles = match domain(profile, "role") {
+        Some(Domain::Word(roles)) => roles,
+        _ => profile.roles.iter().map(|(_, role)| *role).collect(),
+    };
+    for (alias, role) in ROLE_ALIASES {
+        roles.extend(roles.contains(&role).then_some(alias));
+    }
+    roles
 }
 
 /// The rules that a word means: one by its id, or those that a mutant of this name lacks.

@@ -24,6 +24,7 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::CheckVerb;
 use crate::scenario::statement::{Place, Scenario, Statement};
+use crate::scenario::vocabulary::check_scenario;
 use std::collections::VecDeque;
 
 /// The most events of a statement that is carried out in one go.
@@ -101,7 +102,8 @@ impl FleetSession {
     pub fn load(text: &str, watched: Option<RangeId>) -> Result<FleetSession, Diagnostic> {
         let scenario = parse(text).map_err(|mut errors| errors.remove(0))?;
         let script = after_setup(&scenario).map(|(line, it)| (line, it.clone())).collect();
-        Ok(FleetSession { script, ..FleetSession::open(&scenario, watched)? })
+        let session = FleetSession { script, ..FleetSession::open(&scenario, watched)? };
+        check_scenario(&scenario, &session.fleet).into_iter().next().map_or(Ok(session), Err)
     }
 
     /// The session at the end of a text. An invariant that breaks is an error, unless some rule was off.

@@ -3,6 +3,8 @@
 use super::{Session, setup};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
+use crate::scenario::vocabulary::check_scenario;
+use std::collections::BTreeSet;
 
 /// A scenario that was carried out as far as it can be.
 pub struct OpenedScenario {
@@ -27,10 +29,13 @@ pub fn open_scenario(text: &str) -> Result<OpenedScenario, Diagnostic> {
 pub fn open_within(text: &str, steps: Option<u64>) -> Result<OpenedScenario, Diagnostic> {
     let scenario = parse(text).map_err(|mut errors| errors.remove(0))?;
     let mut session = Session::open(&scenario)?;
-    let mut problems = Vec::new();
+    let mut problems = check_scenario(&scenario, session.facts());
+    let misspelled: BTreeSet<u32> = problems.iter().map(|problem| problem.line).collect();
     session.limit(steps);
     for (line, statement) in setup::after_setup(&scenario) {
-        let errors = session.perform_regardless(statement);
+        // A misspelled `run until` is still carried out, so that a link to such a scenario opens at the same state as ever.
+        let mut errors = session.perform_regardless(statement);
+        errors.retain(|_| !misspelled.contains(&line));
         problems.extend(errors.into_iter().map(|error| error.on_line(line)));
         if session.is_spent() {
             break;
@@ -38,5 +43,6 @@ pub fn open_within(text: &str, steps: Option<u64>) -> Result<OpenedScenario, Dia
     }
     let is_truncated = session.is_spent();
     session.limit(None);
+    problems.sort_by_key(|problem| problem.line);
     Ok(OpenedScenario { session, problems, is_truncated })
 }

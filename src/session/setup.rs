@@ -12,8 +12,10 @@ use crate::protocol::rule::Rule;
 use crate::protocol::service::Program;
 use crate::protocols::{PROTOCOLS, ProtocolEntry};
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::parse::parse_line;
 use crate::scenario::phrase::{self, GivenValue, Members};
 use crate::scenario::statement::{MACHINE, MAP, Place, Scenario, Statement};
+use crate::scenario::vocabulary::{Vocabulary, check_scenario};
 use crate::scenario::word::{Mode, Switch, Word, did_you_mean, unknown};
 use crate::sim::local::Locals;
 use crate::sim::world::{Breach, Setup, World, check_setting};
@@ -75,6 +77,19 @@ impl Session {
         check_disks(session.world())
             .map_err(|error| error.on_line(parsed.given.last().map_or(1, |(line, ..)| *line)))?;
         Ok(session)
+    }
+
+    /// The same, and checks the words of the scenario's conditions.
+    pub(crate) fn open_checked(scenario: &Scenario) -> Result<Session, Diagnostic> {
+        let session = Session::open(scenario)?;
+        check_scenario(scenario, session.facts()).into_iter().next().map_or(Ok(session), Err)
+    }
+
+    /// Reads a line that is to be carried out on this session, and checks the words of its condition.
+    pub(crate) fn read_line(&self, line: &str) -> Result<Vec<Statement>, Diagnostic> {
+        let (statements, vocabulary) = (parse_line(line)?, Vocabulary::new(self.facts(), None));
+        statements.iter().try_for_each(|statement| vocabulary.check_statement(statement))?;
+        Ok(statements)
     }
 }
 

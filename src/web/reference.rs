@@ -4,6 +4,7 @@
 use super::link::Link;
 use crate::catalog;
 use crate::presets;
+use crate::protocol::domain::Domain;
 use crate::protocol::erased::AnyProtocol;
 use crate::scenario::grammar::forms::{FORMS, GROUPS};
 use crate::scenario::parse::parse;
@@ -29,7 +30,7 @@ const CONDITIONS: &[(&str, &str, &str)] = &[
     ("NODE.VARIABLE", "Reads a node's variable, using its name in the paper. The node can also be `leader`. A crashed node has only the variables that are on its disk.", "B.votedFor = A and leader.currentTerm = 1"),
     ("VARIABLE[INDEX], log.length, log.terms", "Reads one element of a variable, the length of a log, or the terms of its entries. Log indexes start at 1.", "A.log[2] = 1:x=1 and A.nextIndex[B] = 3 and A.state[x] = 1 and A.log.terms = [1 1]"),
     ("any.VARIABLE, all.VARIABLE, majority.VARIABLE", "Tests a variable on several nodes. `any` needs at least one node that is up, `all` needs every node that is up, and `majority` needs more than half of all nodes.", "any.role = leader and all.currentTerm = 1 and majority.log.length = 2"),
-    ("= != < <= > >=", "Compares numbers, durations, words or lists. Put spaces around the operator. `none` means that there is no value.", "leader != none and A.commitIndex > 1 and A.commitIndex >= 2 and B.commitIndex < 3 and time <= 1ms"),
+    ("= != < <= > >=", "Compares numbers, durations, words or lists. `none` means that there is no value. It is an error to compare a variable with a word that it can never hold: each protocol below lists the values of such variables. The other variables hold numbers, durations, `true` or `false`, proposal numbers, or your own commands and values.", "leader != none and A.commitIndex > 1 and A.commitIndex >= 2 and B.commitIndex < 3 and time <= 1ms"),
     ("LIST contains ELEMENT", "True if a list contains the element, or if a string contains the substring.", "A.log contains 1:x=1"),
     ("count(CONDITION)", "Counts the nodes that are up and satisfy the condition.", "count(role = follower) = 2"),
     ("not, and, or, ( )", "Combines conditions. `not` binds tightest, then `and`, then `or`.", "not (leader = B or leader = C)"),
@@ -38,7 +39,7 @@ const CONDITIONS: &[(&str, &str, &str)] = &[
     ("leader, committed, chosen", "`leader` is the current leader (the one with the highest term, if there are several). `committed` lists every command committed so far. `chosen` is the chosen value in Basic Paxos.", "leader = A and committed = [x=1]"),
     ("safe, violated, broken", "`safe` is true if no invariant has been violated. `violated` is the name of the first invariant that was violated, and `broken` lists all of them.", "safe and violated = none and broken = []"),
     ("time, inFlight, lost, sent.KIND, delivered.KIND", "`time` is the simulated time. The others count the messages that are in flight, were lost, were sent and were delivered.", "inFlight = 0 and lost = 0 and sent.RequestVote = 2 and delivered.RequestVote = 2"),
-    ("waiting, answered, latency, throughput", "`waiting` lists the clients that are waiting for a reply. `answered` counts the completed writes. `latency` is how long the last write took, and `throughput` is the number of writes completed per second during that time.", "waiting = []"),
+    ("waiting, answered, latency, throughput", "`waiting` lists the clients that are waiting for a reply. `answered` counts the completed requests, both writes and reads. `latency` is how long the last write took, and `throughput` is the number of writes completed per second during that time.", "waiting = []"),
 ];
 
 /// The scenarios that `llms.txt` has whole.
@@ -168,6 +169,7 @@ fn describe(protocol: &'static dyn AnyProtocol, known: &mut Vec<&'static str>, t
             let _ = writeln!(text, "- {title}: `{names}`");
         }
     }
+    describe_values(&session, text);
     let mut head = "\n| Option (if not listed above) | Default | Effect |\n|---|---|---|\n";
     for (option, _) in session.options() {
         if !known.contains(&option.description) {
@@ -179,5 +181,25 @@ fn describe(protocol: &'static dyn AnyProtocol, known: &mut Vec<&'static str>, t
                 option.name, option.description
             );
         }
+    }
+}
+
+/// A table of what each variable and global can hold, as far as that is a fixed set.
+fn describe_values(session: &Session, text: &mut String) {
+    let facts = session.facts();
+    text.push_str("\n| Variable | Values, other than `none` |\n|---|---|\n");
+    for name in [facts.variable_names(), facts.global_names()].concat() {
+        let values = match facts.domain(&name) {
+            _ if name == "violated" => "one of the invariants above".to_string(),
+            _ if name == "broken" => "a list of the invariants above".to_string(),
+            Some(Domain::Word(words)) if words.is_empty() => "no other value".to_string(),
+            Some(Domain::Word(words) | Domain::Words(words)) => format!("`{}`", words.join("`, `")),
+            Some(Domain::Node) => "a node".to_string(),
+            Some(Domain::Nodes) => "a list of nodes".to_string(),
+            Some(Domain::ByNode) => "a number for each node".to_string(),
+            Some(Domain::Clients) => "a list of clients".to_string(),
+            None => continue,
+        };
+        let _ = writeln!(text, "| `{name}` | {values} |");
     }
 }

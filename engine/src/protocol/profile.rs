@@ -1,6 +1,7 @@
 //! Profiles: a protocol's names, rules and options, its needs and its guarantee, known without running it.
 
 use super::cluster::MemberRole;
+use super::domain::Domain;
 use super::inspect::{Glyph, Vocabulary};
 use super::options::OptionSpec;
 use super::rule::Rule;
@@ -20,6 +21,9 @@ pub struct Profile {
     pub vocabulary: Vocabulary,
     /// The roles of its nodes, the one that leads first, with the shapes that stand for them.
     pub roles: &'static [(Glyph, &'static str)],
+    /// The values of those variables that hold fixed words or node names. `role` is listed only if it has more values than
+    /// [`Profile::roles`].
+    pub domains: &'static [(&'static str, Domain)],
     /// The member roles of its nodes, in the order of the cluster; none if all nodes are alike.
     pub member_roles: &'static [MemberRole],
     /// The source of its work.
@@ -74,6 +78,7 @@ impl Profile {
         description: "",
         vocabulary: Vocabulary { epoch: "", letter: "", sample: "", place: "", decided: "" },
         roles: &[],
+        domains: &[],
         member_roles: &[],
         workload: Workload::Requests,
         transport: Transport::Datagram,

@@ -1,7 +1,7 @@
 //! The parts of a lesson and the contents of their fences.
 
 use super::super::markdown::{self, RawBlock, RawPart};
-use super::super::player::statements;
+use super::super::player::{Simulation, statements};
 use super::super::prose::{LinkTarget, Prose, Text};
 use super::super::{Block, Choice, Detail, Do, Part, Predict, has_cluster};
 use super::{BlockLines, PartLines, from_toml, lines};
@@ -11,9 +11,10 @@ use crate::experiment::Experiment;
 use crate::protocol::digest::Digest;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::evaluate::Facts;
-use crate::scenario::parse::{parse, parse_statement};
-use crate::scenario::statement::Place;
+use crate::scenario::parse::{parse, parse_line};
+use crate::scenario::phrase::CheckVerb;
+use crate::scenario::statement::{Place, Statement};
+use crate::scenario::vocabulary::{Introduced, Vocabulary};
 use crate::scenario::word::did_you_mean;
 use crate::session::Session;
 use crate::session::fleet::FleetSession;
@@ -71,6 +72,9 @@ pub(super) struct Reader<'t> {
     pub(super) constants: Vec<String>,
     /// The names of the present cluster.
     pub(super) names: Vec<String>,
+    /// The present cluster before its first action, which conditions are checked against.
+    cluster: Option<Box<dyn Simulation>>,
+    introduced: Introduced,
     /// The links to terms and lessons, with their lines.
     pub(super) refers: Vec<(u32, LinkTarget)>,
     /// The errors so far.
@@ -80,7 +84,16 @@ pub(super) struct Reader<'t> {
 impl<'t> Reader<'t> {
     /// A reader of this file.
     pub fn new(text: &'t str, constants: Vec<String>, wrong: Vec<Diagnostic>) -> Reader<'t> {
-        Reader { text, constants, names: Vec::new(), refers: Vec::new(), wrong }
+        let introduced = Introduced::by(text);
+        Reader {
+            text,
+            constants,
+            names: Vec::new(),
+            cluster: None,
+            introduced,
+            refers: Vec::new(),
+            wrong,
+        }
     }
 }
 
@@ -230,36 +243,46 @@ impl Reader<'_> {
         if !is_first {
             self.complain(line, "a cluster can be set up only at the start of a part: start a new part, or remove the cluster line");
         }
-        match parse(text) {
-            Ok(scenario) if scenario.is_fleet() => match FleetSession::open(&scenario, None) {
-                Ok(session) => self.names = session.fleet().names(),
-                Err(error) => self.complain(line + error.line, error.message),
-            },
-            Ok(scenario) => match Session::open(&scenario) {
-                Ok(session) => self.names = session.scene().names(),
-                Err(error) => self.complain(line + error.line, error.message),
-            },
+        self.cluster = None;
+        let scenario = match parse(text) {
+            Ok(scenario) => scenario,
             Err(errors) => {
-                for error in errors {
-                    self.complain(line + error.line, error.message);
-                }
+                return errors.into_iter().for_each(|it| self.complain(line + it.line, it.message));
             }
+        };
+        let opened: Result<Box<dyn Simulation>, _> = match scenario.is_fleet() {
+            true => FleetSession::open(&scenario, None).map(|it| Box::new(it) as _),
+            false => Session::open(&scenario).map(|it| Box::new(it) as _),
+        };
+        match opened {
+            Ok(cluster) => (self.names, self.cluster) = (cluster.facts().names(), Some(cluster)),
+            Err(error) => self.complain(line + error.line, error.message),
         }
+        scenario.statements().for_each(|(at, statement)| self.check_words(statement, line + at));
     }
 
     fn moves(&mut self, text: &str, before: u32) {
         if statements(text).next().is_none() {
             self.complain(before + 1, "this block has no statements");
         }
-        for (at, statement) in statements(text) {
-            match parse_statement(statement) {
-                Ok(statement) if statement.place() == Place::SetUp => self.complain(
+        for (at, text) in statements(text) {
+            match parse_line(text) {
+                Ok(read) if read[0].place() == Place::SetUp => self.complain(
                     before + at,
                     "this is a setup statement: move it to a scenario block that has a cluster line",
                 ),
-                Ok(_) => {}
+                Ok(read) => self.check_words(&read[0], before + at),
                 Err(fault) => self.complain(before + at, fault.message),
             }
+        }
+    }
+
+    /// Checks the words of a statement's condition against the present cluster.
+    fn check_words(&mut self, statement: &Statement, line: u32) {
+        let Some(cluster) = &self.cluster else { return };
+        let vocabulary = Vocabulary::new(cluster.facts(), Some(&self.introduced));
+        if let Err(error) = vocabulary.check_statement(statement) {
+            self.complain(line, error.message);
         }
     }
 
@@ -342,19 +365,10 @@ impl Reader<'_> {
 
     fn condition(&mut self, text: &str, line: u32) {
         match text.parse::<Condition>() {
-            Ok(condition) => self.rules_of(&condition, line),
-            Err(fault) => self.complain(line, format!("\"{text}\": {}", fault.message)),
-        }
-    }
-
-    fn rules_of(&mut self, condition: &Condition, line: u32) {
-        match condition {
-            Condition::And(parts) | Condition::Or(parts) => {
-                parts.iter().for_each(|part| self.rules_of(part, line));
+            Ok(condition) => {
+                self.check_words(&Statement::Check(CheckVerb::Expect, condition), line)
             }
-            Condition::Not(part) => self.rules_of(part, line),
-            Condition::Cited(rule) => self.rule(&rule.text, line),
-            Condition::Compare { .. } | Condition::Truth(_) => {}
+            Err(fault) => self.complain(line, format!("\"{text}\": {}", fault.message)),
         }
     }
 

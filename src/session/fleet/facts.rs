@@ -1,15 +1,17 @@
 //! The facts of a fleet that conditions ask for. Its stores stand where a cluster has its nodes.
 
 use super::perform::stores;
+use crate::catalog::find_protocol;
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::invariants::OUTCOMES;
 use crate::fleet::variables::{GLOBALS, Named, OF_CLIENTS, OF_RANGES, OF_STORES};
 use crate::fleet::{Fleet, store_name};
 use crate::protocol::cluster::NodeId;
+use crate::protocol::domain::Domain;
 use crate::protocol::value::Value;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::word::unknown;
-use crate::session::facts::{LINEARIZE_BUDGET, is_linearizable, unknown_among};
+use crate::session::facts::{LINEARIZE_BUDGET, domain, is_linearizable, unknown_among};
 use crate::session::resolve::client_of;
 use crate::sim::linearize;
 
@@ -97,6 +99,18 @@ impl Facts for Fleet {
         known.extend(OUTCOMES.iter().map(|(name, _)| *name).chain([LINEARIZABILITY]));
         let outcome = OUTCOMES.iter().find(|(name, _)| *name == property);
         outcome.map(|(_, holds)| holds(self)).ok_or_else(|| unknown("property", property, &known))
+    }
+
+    fn domain(&self, name: &str) -> Option<Domain<Vec<&'static str>>> {
+        let invariants = || self.invariants().iter().map(|it| it.name).collect();
+        match name {
+            "violated" => Some(Domain::Word(invariants())),
+            "broken" => Some(Domain::Words(invariants())),
+            "leader" => Some(Domain::Node),
+            "members" | "learners" | "replicas" | "lagging" => Some(Domain::Nodes),
+            "role" | "disk" => domain(find_protocol("raft")?.protocol()?.profile(), name),
+            _ => None,
+        }
     }
 
     fn cited(&self, name: &str) -> Result<bool, String> {

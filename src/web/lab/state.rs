@@ -8,7 +8,7 @@ use super::view_options::{Panel, Sheet, Spacing, ViewOptions};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::time::Micros;
 use crate::render::target::Target;
-use crate::scenario::parse::{parse, parse_line};
+use crate::scenario::parse::parse;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::session::scene::Scene;
@@ -210,7 +210,7 @@ impl LabState {
 
     /// Performs the statements of a typed line, up to the first that is rejected.
     fn perform_line(&mut self, line: &str) {
-        let statements = match parse_line(line) {
+        let statements = match self.run.session().read_line(line) {
             Ok(statements) => statements,
             Err(error) => return self.refusal = error.message,
         };

@@ -9,6 +9,7 @@ use super::slots::{Decree, Slots, Vote};
 use super::stances::STANCES;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
+use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
@@ -138,6 +139,7 @@ impl Protocol for MultiPaxos {
         transport: Transport::Datagram,
         rules: RULES,
         options: OPTIONS,
+        domains: &[("promises", Domain::Nodes)],
         stances: STANCES,
         ..Profile::PLAIN
     };

@@ -12,6 +12,7 @@ use super::rules::*;
 use super::stances::STANCES;
 use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
 use crate::protocol::command::Command;
+use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{BallotRow, Glyph, Inspect, NodeView, Vocabulary};
@@ -124,6 +125,11 @@ impl Protocol for Paxos {
         transport: Transport::Datagram,
         rules: RULES,
         options: OPTIONS,
+        domains: &[
+            ("phase", Domain::Word(&["idle", "prepare", "accept", "done"])),
+            ("promises", Domain::Nodes),
+            ("accepts", Domain::Nodes),
+        ],
         stances: STANCES,
         ..Profile::PLAIN
     };

@@ -12,6 +12,7 @@ use super::snapshot::{Received, Snapshot};
 use super::stances::STANCES;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
+use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
@@ -236,6 +237,19 @@ impl Protocol for Raft {
         rules: RULES,
         options: OPTIONS,
         extensions: EXTENSIONS,
+        domains: &[
+            (
+                "role",
+                Domain::Word(&["leader", "candidate", "pre-candidate", "follower", "learner"]),
+            ),
+            ("votedFor", Domain::Node),
+            ("config", Domain::Nodes),
+            ("oldConfig", Domain::Nodes),
+            ("learners", Domain::Nodes),
+            ("votesGranted", Domain::Nodes),
+            ("nextIndex", Domain::ByNode),
+            ("matchIndex", Domain::ByNode),
+        ],
         stances: STANCES,
         ..Profile::PLAIN
     };

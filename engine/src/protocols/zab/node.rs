@@ -10,6 +10,7 @@ use super::stances::STANCES;
 use super::state::{Following, Looking, OnSynced, Phase, Role, Summary};
 use super::vote::{ServerState, Vote};
 use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
@@ -98,6 +99,13 @@ impl Protocol for Zab {
         awaits_next_epoch: true,
         rules: RULES,
         options: OPTIONS,
+        domains: &[
+            ("phase", Domain::Word(&["election", "discovery", "synchronization", "broadcast"])),
+            ("vote", Domain::Node),
+            ("cepochs", Domain::Nodes),
+            ("ackEpochs", Domain::Nodes),
+            ("ackLeaders", Domain::Nodes),
+        ],
         stances: STANCES,
         ..Profile::PLAIN
     };
