@@ -3,6 +3,7 @@
 use super::renamed::new_keys;
 use super::table::parts;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::text::{normalize, straighten_toml};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Every English sentence, as a file whose translations are empty. `tests/languages.rs` writes it from the sources.
@@ -14,6 +15,7 @@ pub struct File(BTreeMap<String, Vec<(String, String)>>);
 impl File {
     /// Reads a file. A row whose English sentence has since been reworded also translates the new wording.
     pub fn read(text: &str) -> Result<File, Vec<Diagnostic>> {
+        let text = &straighten_toml(&normalize(text));
         let line = |at: usize| text[..at].matches('\n').count() as u32 + 1;
         let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
             vec![Diagnostic::of_line(line(error.span().map_or(0, |it| it.start)), error.message())]

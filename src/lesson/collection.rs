@@ -1,11 +1,12 @@
 //! Lessons of a folder put together, with their links to each other and the terms that they explain to each other.
 
-use super::compile::{Source, read};
+use super::compile::{Source, from_toml, read};
 use super::course::{Listed, Outline};
 use super::prose::LinkTarget;
 use super::{Block, Detail, GlossaryTerm, Lesson, Part, Place};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::did_you_mean;
+use crate::text::{natural_order, normalize};
 use serde::Deserialize;
 
 /// A file of a course.
@@ -18,10 +19,36 @@ pub struct File {
 }
 
 impl File {
+    /// The path of a lesson that comes from standard input, and so has no file name.
+    pub const STDIN: &str = "<stdin>";
+
     /// The last part of its path.
     fn name(&self) -> &str {
         self.path.rsplit('/').next().unwrap_or(&self.path)
     }
+}
+
+/// The name of a lesson's file in lowercase and without its extension; none if it is not a lesson's name. Some editors add
+/// `.txt` to every file name.
+pub fn lesson_stem(name: &str) -> Option<String> {
+    let name = name.to_ascii_lowercase();
+    let endings = [".md", ".markdown", ".md.txt"];
+    endings.iter().find_map(|ending| name.strip_suffix(ending)).map(str::to_string)
+}
+
+/// True for the name of the file that makes a folder a course.
+pub fn is_course_file(name: &str) -> bool {
+    ["course.toml", "course.toml.txt"].iter().any(|known| known.eq_ignore_ascii_case(name))
+}
+
+/// The lesson id that a file's stem stands for: `3-My Lesson` is `my-lesson`.
+pub fn id_of(stem: &str) -> String {
+    slug(stem.trim_start_matches(|c: char| c.is_ascii_digit()))
+}
+
+fn slug(name: &str) -> String {
+    let words = name.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    words.collect::<Vec<_>>().join("-").to_ascii_lowercase()
 }
 
 /// Lessons that were read, and the errors of the others.
@@ -65,7 +92,9 @@ const RECALL: &str = "recall";
 /// Reads lessons, and `course.toml` if it is among the files. The order of the paths is that of the course.
 pub fn assemble(files: &[File]) -> Collection {
     let mut made = Collection::default();
-    for file in files.iter().filter(|file| file.path.ends_with(".md")) {
+    for file in
+        files.iter().filter(|file| lesson_stem(file.name()).is_some() || file.path == File::STDIN)
+    {
         match read(&file.text) {
             Ok(source) => made.add(file, source),
             Err(wrong) => {
@@ -73,12 +102,12 @@ pub fn assemble(files: &[File]) -> Collection {
             }
         }
     }
-    made.lessons.sort_by(|(a, _), (b, _)| a.cmp(b));
+    made.lessons.sort_by(|(a, _), (b, _)| natural_order(a, b));
     made.gather_terms();
     made.resolve();
     made.hide_what_comes_later();
     made.recall();
-    if let Some(file) = files.iter().find(|file| file.name() == "course.toml") {
+    if let Some(file) = files.iter().find(|file| is_course_file(file.name())) {
         made.check_course(file);
     }
     made.join_translations();
@@ -90,9 +119,9 @@ pub fn assemble(files: &[File]) -> Collection {
 impl Collection {
     fn add(&mut self, file: &File, source: Source) {
         let id = &source.lesson.id;
-        let stem = file.name().trim_end_matches(".md");
+        let stem = lesson_stem(file.name()).unwrap_or_else(|| id.clone());
         if let Some((_, lang)) = stem.split_once('.') {
-            if source.lesson.lang != lang {
+            if !source.lesson.lang.eq_ignore_ascii_case(&lang.replace('_', "-")) {
                 let message = format!(
                     "the file name marks this lesson as a translation: write `lang = \"{lang}\"`"
                 );
@@ -100,8 +129,7 @@ impl Collection {
             }
             return self.translations.push((file.path.clone(), source));
         }
-        let bare = stem.trim_start_matches(|c: char| c.is_ascii_digit()).trim_start_matches('-');
-        if bare != id && stem != id {
+        if ![id_of(&stem), slug(&stem)].contains(&slug(id)) {
             let message = format!("the file for lesson \"{id}\" must be named <number>-{id}.md");
             self.complain(&file.path, source.id_line, message);
         }
@@ -258,14 +286,9 @@ impl Collection {
 
     /// Checks that a course has a part for every folder that holds a lesson.
     fn check_course(&mut self, file: &File) {
-        let CourseText { title, part: folders } = match toml::from_str::<CourseText>(&file.text) {
+        let CourseText { title, part: folders } = match from_toml(&normalize(&file.text), 1) {
             Ok(course) => course,
-            Err(error) => {
-                let before = error.span().map_or(0, |span| span.start);
-                let line = file.text.bytes().take(before).filter(|byte| *byte == b'\n').count();
-                let line = u32::try_from(line + 1).unwrap_or(u32::MAX);
-                return self.complain(&file.path, line, error.message().to_string());
-            }
+            Err(error) => return self.complain(&file.path, error.line, error.message),
         };
         let homeless: Vec<String> = self
             .lessons

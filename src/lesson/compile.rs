@@ -8,6 +8,7 @@ use super::prose::{LinkTarget, plain};
 use super::{Block, FORMAT, GlossaryTerm, Lesson, Part, has_cluster};
 use crate::language::{ENGLISH, is_tag};
 use crate::scenario::diagnostic::Diagnostic;
+use crate::text::{is_invisible, normalize, straighten_toml};
 use blocks::Reader;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -110,9 +111,10 @@ fn nothing() -> Spanned<Vec<String>> {
 
 /// Reads a lesson. Its links to other lessons are resolved by [`super::collection`].
 pub fn read(text: &str) -> Result<Source, Vec<Diagnostic>> {
-    let (front, body, first) = split(text).map_err(|wrong| vec![wrong])?;
-    let front_matter: FrontMatter = from_toml(front, 2).map_err(|wrong| vec![wrong])?;
-    let line = |span: Range<usize>| 2 + lines(front, span.start);
+    let text = &*normalize(text);
+    let [(front, front_line), (body, first)] = split(text).map_err(|wrong| vec![wrong])?;
+    let front_matter: FrontMatter = from_toml(front, front_line).map_err(|wrong| vec![wrong])?;
+    let line = |span: Range<usize>| front_line + lines(front, span.start);
     let id_line = line(front_matter.id.span());
     let mut wrong: Vec<Diagnostic> = front_matter
         .errors()
@@ -124,7 +126,7 @@ pub fn read(text: &str) -> Result<Source, Vec<Diagnostic>> {
         .iter()
         .map(|id| (line(front_matter.after.span()), LinkTarget::Lesson(id.clone())))
         .collect();
-    let (about, raw) = markdown::read(body, first, &mut wrong);
+    let (about, raw) = markdown::read(&markdown::with_spaced_headings(body), first, &mut wrong);
     let mut reader = Reader::new(text, front_matter.constants, wrong);
     for (line, prose) in &about {
         reader.proof_read(prose, *line);
@@ -185,13 +187,35 @@ pub fn read(text: &str) -> Result<Source, Vec<Diagnostic>> {
     })
 }
 
-/// Front matter, body, and the line where the body begins.
-fn split(text: &str) -> Result<(&str, &str, u32), Diagnostic> {
-    let missing = "a lesson must begin with front matter between two `+++` lines";
-    let inside = text.strip_prefix("+++\n").ok_or_else(|| Diagnostic::of_line(1, missing))?;
-    let (front, body) =
-        inside.split_once("\n+++\n").ok_or_else(|| Diagnostic::of_line(1, missing))?;
-    Ok((front, body, 4 + lines(front, front.len())))
+/// True if a text begins as a lesson does, whether or not the rest of it is valid.
+pub fn has_front_matter(text: &str) -> bool {
+    text.lines().map(visible).find(|line| !line.is_empty()) == Some(FENCE)
+}
+
+/// The line above and below the front matter.
+const FENCE: &str = "+++";
+
+fn visible(line: &str) -> &str {
+    line.trim_matches(|c: char| c.is_whitespace() || is_invisible(c))
+}
+
+/// The front matter and the body, each with the number of its first line.
+fn split(text: &str) -> Result<[(&str, u32); 2], Diagnostic> {
+    let mut end = 0;
+    let mut fences = text.split_inclusive('\n').filter_map(|line| {
+        end += line.len();
+        (visible(line) == FENCE).then(|| end - line.len()..end)
+    });
+    let (true, Some(opening), Some(closing)) =
+        (has_front_matter(text), fences.next(), fences.next())
+    else {
+        return Err(Diagnostic::of_line(
+            1,
+            "a lesson must begin with front matter between two `+++` lines",
+        ));
+    };
+    Ok([opening.end..closing.start, closing.end..text.len()]
+        .map(|span| (&text[span.clone()], 1 + lines(text, span.start))))
 }
 
 /// The number of lines that end before this place.
@@ -200,8 +224,8 @@ fn lines(text: &str, at: usize) -> u32 {
     u32::try_from(breaks).unwrap_or(u32::MAX)
 }
 
-fn from_toml<T: DeserializeOwned>(text: &str, first: u32) -> Result<T, Diagnostic> {
-    toml::from_str(text).map_err(|error| {
+pub(super) fn from_toml<T: DeserializeOwned>(text: &str, first: u32) -> Result<T, Diagnostic> {
+    toml::from_str(&straighten_toml(text)).map_err(|error| {
         let at = error.span().map_or(0, |span| span.start);
         Diagnostic::of_line(first + lines(text, at), error.message())
     })

@@ -3,6 +3,7 @@
 
 use super::prose::{Inline, LinkTarget, Prose, Text};
 use crate::scenario::diagnostic::Diagnostic;
+use crate::text::is_invisible;
 use pulldown_cmark::{
     CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd, TextMergeWithOffset,
 };
@@ -65,6 +66,25 @@ pub(super) fn read(
         }
     }
     (about, parts)
+}
+
+/// Puts a space after each `##` that begins a line outside a fence. Without it, Markdown reads the heading as prose, and two
+/// parts would silently become one.
+pub(super) fn with_spaced_headings(text: &str) -> String {
+    let (mut spaced, mut is_fenced) = (String::with_capacity(text.len()), false);
+    for line in text.split_inclusive('\n') {
+        is_fenced ^= ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence));
+        match line.trim_start_matches(is_invisible).strip_prefix("##") {
+            Some(title) if !is_fenced && !title.starts_with('#') => {
+                spaced += "## ";
+                spaced += title.trim_start_matches(|c: char| {
+                    c != '\n' && (c.is_whitespace() || is_invisible(c))
+                });
+            }
+            _ => spaced += line,
+        }
+    }
+    spaced
 }
 
 /// Lets links name things with spaces, as in `look:A->B RequestVote` and `term:Election Safety`. Markdown does not allow
@@ -137,7 +157,7 @@ impl Reader<'_, '_> {
                         _ => break,
                     }
                 }
-                Some(RawBlock::Fence(word.trim().to_string(), inside))
+                Some(RawBlock::Fence(word.trim().to_ascii_lowercase(), inside))
             }
             event => self.prose(event, line).map(RawBlock::Prose),
         }

@@ -1,20 +1,18 @@
 //! The parts of lessons that a reader has done. They stay in the reader's browser; a code carries them to another one.
 
+use crate::text::is_invisible;
 use std::fmt;
 use std::str::FromStr;
 
 /// The parts that were done, by lesson. It prints as the code: `1~quorums.1-3.5~flp.2`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// Lessons and the parts that were done, as bits. Lessons that this page does not know stay in it.
-    lessons: Vec<(String, u32)>,
+    /// Each lesson with its completed parts, from 0 and in order. Lessons that this page does not know stay in it.
+    lessons: Vec<(String, Vec<usize>)>,
 }
 
 /// The version of the code.
 const VERSION: &str = "1";
-
-/// The most parts of a lesson that are counted.
-const PARTS_MAX: usize = 32;
 
 /// The longest code that is read.
 const CODE_MAX: usize = 20_000;
@@ -22,46 +20,44 @@ const CODE_MAX: usize = 20_000;
 impl Progress {
     /// True if a part was done, from 0.
     pub fn has(&self, lesson: &str, part: usize) -> bool {
-        part < PARTS_MAX && self.bits(lesson) & (1 << part) != 0
+        self.parts(lesson).contains(&part)
     }
 
     /// The number of parts of a lesson that were done.
     pub fn count(&self, lesson: &str) -> usize {
-        self.bits(lesson).count_ones() as usize
+        self.parts(lesson).len()
     }
 
     /// Adds a part that was done; true if that is new.
     pub fn add(&mut self, lesson: &str, part: usize) -> bool {
-        let is_new = part < PARTS_MAX && !self.has(lesson, part);
-        if is_new {
-            self.join(lesson, 1 << part);
+        let Err(place) = self.parts(lesson).binary_search(&part) else { return false };
+        match self.lessons.iter_mut().find(|(known, _)| known == lesson) {
+            Some((_, parts)) => parts.insert(place, part),
+            None => self.lessons.push((lesson.to_string(), vec![part])),
         }
-        is_new
+        true
     }
 
     /// Adds what was done elsewhere.
     pub fn merge(&mut self, other: &Progress) {
-        other.lessons.iter().for_each(|(lesson, bits)| self.join(lesson, *bits));
-    }
-
-    fn bits(&self, lesson: &str) -> u32 {
-        self.lessons.iter().find(|(known, _)| known == lesson).map_or(0, |(_, bits)| *bits)
-    }
-
-    fn join(&mut self, lesson: &str, bits: u32) {
-        match self.lessons.iter_mut().find(|(known, _)| known == lesson) {
-            Some((_, known)) => *known |= bits,
-            None => self.lessons.push((lesson.to_string(), bits)),
+        for (lesson, parts) in &other.lessons {
+            for part in parts {
+                self.add(lesson, *part);
+            }
         }
+    }
+
+    fn parts(&self, lesson: &str) -> &[usize] {
+        self.lessons.iter().find(|(known, _)| known == lesson).map_or(&[], |(_, parts)| parts)
     }
 }
 
 impl fmt::Display for Progress {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(VERSION)?;
-        for (lesson, bits) in &self.lessons {
+        for (lesson, parts) in &self.lessons {
             write!(f, "~{lesson}")?;
-            for part in (0..PARTS_MAX).filter(|part| bits & (1 << part) != 0) {
+            for part in parts {
                 write!(f, ".{}", part + 1)?;
             }
         }
@@ -76,7 +72,7 @@ impl FromStr for Progress {
     fn from_str(code: &str) -> Result<Progress, &'static str> {
         const WRONG: &str =
             "This is not a valid progress code. A code looks like 1~quorums.1.2~flp.1";
-        let code = code.trim();
+        let code = code.trim_matches(|c: char| c.is_whitespace() || is_invisible(c));
         if code.len() > CODE_MAX {
             return Err(WRONG);
         }
@@ -94,7 +90,7 @@ impl FromStr for Progress {
             }
             for word in words {
                 match word.parse::<usize>() {
-                    Ok(part) if (1..=PARTS_MAX).contains(&part) => {
+                    Ok(part @ 1..) => {
                         progress.add(lesson, part - 1);
                     }
                     _ => return Err(WRONG),
@@ -124,10 +120,16 @@ mod tests {
     }
 
     #[test]
+    fn every_part_of_a_long_lesson_counts() {
+        let mut progress = Progress::default();
+        assert!((0..100).rev().all(|part| progress.add("long", part)));
+        let read: Progress = progress.to_string().parse().unwrap();
+        assert_eq!((read.count("long"), read.has("long", 99)), (100, true));
+    }
+
+    #[test]
     fn what_is_no_code_is_refused() {
-        for code in
-            ["", "2~quorums.1", "1~", "1~Quorums.1", "1~quorums.0", "1~quorums.33", "1~a.b", "x"]
-        {
+        for code in ["", "2~quorums.1", "1~", "1~Quorums.1", "1~quorums.0", "1~a.b", "x"] {
             assert!(code.parse::<Progress>().is_err(), "{code}");
         }
         assert_eq!("1".parse(), Ok(Progress::default()));

@@ -4,9 +4,10 @@
 use super::player::{Pending, PlayError, Player, Simulation, statements};
 use super::{Do, Lesson};
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::{parse, parse_line};
+use crate::scenario::parse::{first_word, parse, parse_line};
 use crate::scenario::phrase::{MessageVerb, NodeVerb};
 use crate::scenario::statement::{AnnotationKind, Place, Statement};
+use crate::text::normalize;
 use std::rc::Rc;
 
 /// What a file says of itself.
@@ -26,15 +27,18 @@ pub type Grade = Result<Vec<bool>, Diagnostic>;
 impl Solution {
     /// Reads a file.
     pub fn read(text: &str) -> Result<Solution, Diagnostic> {
-        let scenario = parse(text).map_err(|mut errors| errors.remove(0))?;
-        let names = scenario
-            .statements()
-            .filter_map(|(line, it)| Some((line, it.annotation(AnnotationKind::Lesson)?)));
-        let (line, name) = names.last().ok_or_else(|| {
+        let text = normalize(text);
+        let lines = (1..).zip(text.lines().map(first_word));
+        let names = lines.filter(|(_, (word, _))| word == AnnotationKind::Lesson.word());
+        let (line, (_, name)) = names.last().ok_or_else(|| {
             Diagnostic::invalid(
                 "the file has no `lesson` line: save the solution with the \"Save solution\" button below the goal",
             )
         })?;
+        // Students put their names at the top, so the lines up to here need not be statements.
+        let after = (1..).zip(text.lines()).map(|(at, it)| if at > line { it } else { "" });
+        let scenario =
+            parse(&after.collect::<Vec<_>>().join("\n")).map_err(|mut errors| errors.remove(0))?;
         let named = name
             .split_once('/')
             .and_then(|(id, part)| Some((id, part.parse::<usize>().ok()?.checked_sub(1)?)));
@@ -44,9 +48,9 @@ impl Solution {
                 "expected a lesson ID and a part number, such as `lesson quorums/5`",
             )
         })?;
-        let moves = scenario.statements().filter(|(at, it)| {
-            *at > line && !matches!(it, Statement::Annotation(..) | Statement::Check(..))
-        });
+        let moves = scenario
+            .statements()
+            .filter(|(_, it)| !matches!(it, Statement::Annotation(..) | Statement::Check(..)));
         Ok(Solution {
             lesson: lesson.to_string(),
             part,
