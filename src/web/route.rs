@@ -1,5 +1,9 @@
 //! Addresses: the part after the `#`, and the place that it names.
 
+mod repair;
+
+pub(super) use repair::repaired;
+
 use super::link::quotable;
 use crate::catalog::find_protocol;
 
@@ -71,6 +75,7 @@ pub enum Route {
 impl Route {
     /// Reads the fragment of an address, with or without its `#`.
     pub fn parse(fragment: &str) -> Route {
+        let fragment = &*repaired(fragment);
         let path = fragment.strip_prefix('#').unwrap_or(fragment);
         let (path, query) = path.split_once('?').unwrap_or((path, ""));
         let parts: Vec<&str> = path.split('/').filter(|part| !part.is_empty()).collect();
