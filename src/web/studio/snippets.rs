@@ -140,7 +140,8 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
                 // A shortcode's parameter is a plain string. Hugo escapes it for HTML when it fills in the layout.
                 written(spec, |value| value.replace('"', "%22")),
                 still.file,
-                still.caption
+                // Hugo has no way to write a backslash next to an escaped quote.
+                still.caption.replace('\\', "∖").replace('"', "\\\"")
             ),
             Some(("Save this once as layouts/shortcodes/quorarium.html:", layout(&tag))),
         ),
@@ -162,7 +163,6 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
 /// The picture that stands beside a page, for readers without scripts, for slow networks and for paper.
 struct Still {
     file: String,
-    /// Without the signs that mean something in any of the markups.
     caption: String,
     /// The live moment, unless its address is too long.
     link: Option<String>,
@@ -170,23 +170,31 @@ struct Still {
 
 impl Still {
     fn new(spec: &Spec, page: &str, caption: &str) -> Still {
-        let is_plain = |sign: &char| !"\"<>&[]{}*_`\\|".contains(*sign);
         Still {
             file: spec.still(),
-            caption: caption.chars().filter(is_plain).take(160).collect(),
+            caption: caption.chars().filter(|it| !it.is_control()).take(160).collect(),
             link: Some(spec.localized(page) + &spec.outside()).filter(|it| it.len() <= LINKED_MAX),
         }
     }
 
+    /// The caption for HTML, Markdown and MDX. All three read a character reference as plain text.
+    fn alt(&self) -> String {
+        let sign = |sign: char| match "\"<>&[]{}*_`\\|".contains(sign) {
+            true => format!("&#{};", u32::from(sign)),
+            false => sign.to_string(),
+        };
+        self.caption.chars().map(sign).collect()
+    }
+
     fn html(&self) -> String {
-        let image = format!("<img src=\"{}\" alt=\"{}\" width=\"100%\">", self.file, self.caption);
+        let image = format!("<img src=\"{}\" alt=\"{}\" width=\"100%\">", self.file, self.alt());
         self.link
             .iter()
             .fold(image, |image, link| format!("<a href=\"{}\">{image}</a>", escaped(link)))
     }
 
     fn markdown(&self) -> String {
-        let image = format!("![{}](./{})", self.caption, self.file);
+        let image = format!("![{}](./{})", self.alt(), self.file);
         self.link.iter().fold(image, |image, link| format!("[{image}]({link})"))
     }
 
@@ -366,6 +374,16 @@ mod tests {
             assert_eq!(lines(tool, "raft/figure-8", "lang=en"), lines(tool, "raft/figure-8", ""));
         }
         assert!(lines(Tool::Iframe, "raft", "lang=es").contains("/q/?lang=es#/embed/raft"));
+    }
+
+    #[test]
+    fn a_caption_keeps_its_signs() {
+        let still =
+            Still { file: "a.svg".into(), caption: "<b>T</b> & \"q_1\"".into(), link: None };
+        let alt = "&#60;b&#62;T&#60;/b&#62; &#38; &#34;q&#95;1&#34;";
+        assert_eq!(still.html(), format!("<img src=\"a.svg\" alt=\"{alt}\" width=\"100%\">"));
+        assert_eq!(still.markdown(), format!("![{alt}](./a.svg)"));
+        assert!(still.directive().ends_with(":alt: <b>T</b> & \"q_1\""));
     }
 
     #[test]
