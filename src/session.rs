@@ -10,6 +10,7 @@ pub mod cost;
 mod export;
 pub mod facts;
 pub mod fleet;
+mod given;
 pub mod json;
 pub mod open;
 mod perform;

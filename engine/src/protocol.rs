@@ -13,6 +13,7 @@ pub mod domain;
 pub mod epoch;
 pub mod erased;
 pub mod fact;
+pub mod given;
 pub mod headline;
 pub mod inspect;
 pub mod invariant;
@@ -34,6 +35,7 @@ pub use crate::deprecated::protocol::*;
 
 use cluster::{Cluster, NodeId, NodeSet};
 use epoch::Epoch;
+use given::Stated;
 use headline::Headline;
 use inspect::{BallotRow, Inspect, NodeView};
 use invariant::{Check, Invariant, Witness};
@@ -78,6 +80,15 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     /// The disk of a node that has written nothing.
     fn empty_disk(_me: NodeId, _cluster: &Cluster) -> Self::Stable {
         Self::Stable::default()
+    }
+    /// Checks the disks that `given` lines have filled, one for each node, and chooses the values that were not stated so that
+    /// a run could have led here. The error says which stated values contradict each other.
+    fn complete_disks(
+        _disks: &mut [Self::Stable],
+        _stated: &Stated,
+        _cluster: &Cluster,
+    ) -> Result<(), String> {
+        Ok(())
     }
     /// Starts a node, for the first time or after a crash, from its disk.
     fn start(me: NodeId, disk: Self::Stable, out: &mut Outbox<Self>) -> Self;

@@ -4,6 +4,7 @@
 //! opens its lab (feature `split`). Everywhere else all code is here from the start.
 
 pub mod ballot;
+mod given_proposals;
 pub mod multi_paxos;
 pub mod paxos;
 pub mod quorum;

@@ -10,6 +10,7 @@ use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::{
     AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Input, Step, TimerNames, Witness,
 };
+use crate::protocol::given::Stated;
 use crate::protocol::headline::Claim;
 use crate::protocol::inspect::{BallotRow, Glyph, Inspect, NodeView};
 use crate::protocol::invariant::Invariant;
@@ -248,6 +249,15 @@ impl<S: Service> AnyProtocol for Layer<S> {
 
     fn empty_disk(&self, me: NodeId, cluster: &Cluster) -> AnyStable {
         self.below().empty_disk(me, cluster)
+    }
+
+    fn complete_disks(
+        &self,
+        disks: &mut [AnyStable],
+        stated: &Stated,
+        cluster: &Cluster,
+    ) -> Result<(), String> {
+        self.below().complete_disks(disks, stated, cluster)
     }
 
     fn empty_ghost(&self) -> AnyGhost {

@@ -2,23 +2,24 @@
 
 use super::Session;
 use super::facts::unknown_among;
+pub use super::given::give;
+use super::given::{self, GivenLine};
 use super::resolve::{locals, node};
 use crate::catalog::{SERVICES, entries, find_protocol};
-use crate::protocol::Given;
 use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
-use crate::protocol::erased::{AnyProtocol, AnyStable};
+use crate::protocol::erased::AnyProtocol;
 use crate::protocol::options::{OptionSpec, Settings};
 use crate::protocol::rule::Rule;
 use crate::protocol::service::Program;
 use crate::protocols::{PROTOCOLS, ProtocolEntry};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_line;
-use crate::scenario::phrase::{self, GivenValue, Members};
+use crate::scenario::phrase::{self, Members};
 use crate::scenario::statement::{MACHINE, MAP, Place, Scenario, Statement};
 use crate::scenario::vocabulary::{Vocabulary, check_scenario};
 use crate::scenario::word::{Mode, Switch, Word, did_you_mean, unknown};
 use crate::sim::local::Locals;
-use crate::sim::world::{Breach, Setup, World, check_setting};
+use crate::sim::world::{Setup, check_setting};
 use crate::sim::{load, network};
 use litemap::LiteMap;
 use std::fmt::Write;
@@ -28,9 +29,6 @@ pub const AN_EXPERIMENT: &str = "this is an experiment: run it with `quorarium m
 
 /// The error of a line that needs many groups.
 pub const A_FLEET: &str = "this statement is for Multi-Raft scenarios (`cluster multi-raft`), which open on the Multi-Raft page (#/multi-raft)";
-
-/// A variable of a disk and its value, as a line gives them.
-type Gift = (Word, GivenValue);
 
 impl Session {
     /// Opens a session from the set-up lines of a scenario; its other lines are left to [`Session::perform`].
@@ -62,20 +60,10 @@ impl Session {
         setup.clocks = parsed.clocks;
         setup.timers_manual = parsed.timers_manual;
         setup.network_manual = parsed.network_manual;
-        for (line, node, values) in &parsed.given {
-            let disk = setup
-                .disks
-                .entry(*node)
-                .or_insert_with(|| protocol.empty_disk(*node, &parsed.cluster));
-            for (variable, value) in *values {
-                give(disk, &parsed.cluster, variable, value)
-                    .map_err(|error| error.on_line(*line))?;
-            }
-        }
+        setup.disks = given::disks(&setup, &parsed.given)?;
         let session = Session::new(setup, parsed.text)
             .map_err(|message| Diagnostic::invalid(message).on_line(1))?;
-        check_disks(session.world())
-            .map_err(|error| error.on_line(parsed.given.last().map_or(1, |(line, ..)| *line)))?;
+        given::check_invariants(session.world(), &parsed.given)?;
         Ok(session)
     }
 
@@ -90,19 +78,6 @@ impl Session {
         let (statements, vocabulary) = (parse_line(line)?, Vocabulary::new(self.facts(), None));
         statements.iter().try_for_each(|statement| vocabulary.check_statement(statement))?;
         Ok(statements)
-    }
-}
-
-/// Checks that a run could have left the disks that the nodes start from. Nothing has happened yet, so what is broken
-/// is no protocol's doing. Where a rule is off, a run without it may have left them.
-fn check_disks(world: &World) -> Result<(), Diagnostic> {
-    match world.breaches().first() {
-        Some(Breach { invariant, because, .. }) if world.rules_off().is_empty() => {
-            Err(Diagnostic::invalid(format!(
-                "the given disks contradict each other: {because} No run can violate {invariant}, so change one of the disks"
-            )))
-        }
-        _ => Ok(()),
     }
 }
 
@@ -203,8 +178,7 @@ struct ParsedSetup<'s> {
     rules_off: Vec<&'static Rule>,
     timers_manual: bool,
     network_manual: bool,
-    /// The given disks: the line, the node, and what its disk holds.
-    given: Vec<(u32, NodeId, &'s [Gift])>,
+    given: Vec<GivenLine<'s>>,
     /// Clock rates in thousandths.
     clocks: LiteMap<NodeId, u32>,
     /// The lines themselves, without comments.
@@ -373,23 +347,4 @@ pub fn switchable(
         Some(fixed) => Err(word.error(format!("{} cannot be turned off", fixed.id))),
         None => Ok(named),
     }
-}
-
-/// Puts a value on a disk that a node will start from.
-pub fn give(
-    disk: &mut AnyStable,
-    cluster: &Cluster,
-    variable: &Word,
-    value: &GivenValue,
-) -> Result<(), Diagnostic> {
-    let given = match value {
-        GivenValue::Word(word) => {
-            disk.set_variable(cluster, &variable.text, Given::Word(&word.text))
-        }
-        GivenValue::List(words) => {
-            let words: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
-            disk.set_variable(cluster, &variable.text, Given::List(&words))
-        }
-    };
-    given.map_err(|message| variable.error(message))
 }

@@ -13,6 +13,7 @@ pub use values::{AnyGhost, AnyMessage, AnyStable};
 
 use super::cluster::{Cluster, MemberRole, NodeId, NodeSet};
 use super::command::{Command, Origin};
+use super::given::Stated;
 use super::headline::{Claim, Moment};
 use super::inspect::BallotRow;
 use super::invariant::{self, Invariant};
@@ -67,6 +68,15 @@ pub trait AnyProtocol: Sync {
     }
     /// The disk of a node that has written nothing.
     fn empty_disk(&self, me: NodeId, cluster: &Cluster) -> AnyStable;
+    /// Checks and completes the disks of `given` lines. After an error, the disks are unchanged.
+    fn complete_disks(
+        &self,
+        _disks: &mut [AnyStable],
+        _stated: &Stated,
+        _cluster: &Cluster,
+    ) -> Result<(), String> {
+        Ok(())
+    }
     /// The ghost before anything has happened.
     fn empty_ghost(&self) -> AnyGhost;
     /// A node starts from what its disk holds.
@@ -168,6 +178,18 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
     }
     fn empty_disk(&self, me: NodeId, cluster: &Cluster) -> AnyStable {
         AnyStable::new(P::empty_disk(me, cluster))
+    }
+    fn complete_disks(
+        &self,
+        disks: &mut [AnyStable],
+        stated: &Stated,
+        cluster: &Cluster,
+    ) -> Result<(), String> {
+        let mut typed: Vec<P::Stable> =
+            disks.iter().map(|disk| disk.read::<P::Stable>().clone()).collect();
+        P::complete_disks(&mut typed, stated, cluster)?;
+        disks.iter_mut().zip(typed).for_each(|(disk, completed)| *disk = AnyStable::new(completed));
+        Ok(())
     }
     fn empty_ghost(&self) -> AnyGhost {
         AnyGhost::new(P::Ghost::default())

@@ -42,6 +42,7 @@
 
 pub mod acceptor;
 pub mod election;
+mod given;
 mod headlines;
 pub mod inspect;
 pub mod invariants;

@@ -35,6 +35,7 @@
 //! message that tells a decision, since learners count for themselves; a process with several roles at once (§2.1).
 
 pub mod acceptor;
+mod given;
 mod headlines;
 pub mod inspect;
 pub mod invariants;

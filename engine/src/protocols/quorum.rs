@@ -1,5 +1,7 @@
 //! Majorities.
 
+use crate::protocol::cluster::NodeSet;
+
 /// The smallest number of nodes that is more than half of `size`: any two such groups share a node.
 pub fn majority(size: usize) -> usize {
     size / 2 + 1
@@ -11,6 +13,13 @@ pub fn reached_by(values: impl Iterator<Item = u64> + Clone, needed: usize) -> u
     let reached = |value: u64| values.clone().filter(|other| *other >= value).count();
     let is_reached = |value: &u64| needed > 0 && reached(*value) >= needed;
     values.clone().filter(is_reached).max().unwrap_or(0)
+}
+
+/// The nodes to add to `have` to make it a majority of `all`, or `None` if there are not enough `candidates`. The last nodes
+/// are taken first, because a scenario usually acts on the first ones.
+pub(super) fn top_up(have: NodeSet, candidates: NodeSet, all: NodeSet) -> Option<NodeSet> {
+    let (needed, candidates) = (majority(all.len()).saturating_sub(have.len()), candidates - have);
+    Some(candidates.iter().skip(candidates.len().checked_sub(needed)?).collect())
 }
 
 #[cfg(test)]

@@ -33,6 +33,7 @@
 
 pub mod append_entries;
 pub mod election;
+mod given;
 mod headlines;
 pub mod inspect;
 pub mod invariants;

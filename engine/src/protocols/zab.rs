@@ -40,6 +40,7 @@ pub mod broadcast;
 pub mod discovery;
 pub mod election;
 pub mod follower_sync;
+mod given;
 mod headlines;
 pub mod heartbeats_and_reads;
 pub mod history;

@@ -31,7 +31,7 @@ impl Stable for Persistent {
                     "\"{word}\" is not a valid log; write it in brackets, such as [1.A:x=1 - 2.B:noop]"
                 ));
             }
-            (_, Given::List(_)) => {
+            ("promised", Given::List(_)) => {
                 return Err(format!("{variable} takes a single value, not a list"));
             }
             _ => {

@@ -11,6 +11,7 @@ use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
 use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
+use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Witness};
@@ -148,6 +149,14 @@ impl Protocol for MultiPaxos {
     type Timer = PaxosTimer;
     type Stable = Persistent;
     type Ghost = Ghost;
+
+    fn complete_disks(
+        disks: &mut [Persistent],
+        stated: &Stated,
+        cluster: &Cluster,
+    ) -> Result<(), String> {
+        super::given::complete(disks, stated, cluster)
+    }
 
     fn start(me: NodeId, mut disk: Persistent, out: &mut Outbox<Self>) -> Self {
         // With its rule off, a variable was never on the disk.

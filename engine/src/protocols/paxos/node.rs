@@ -14,6 +14,7 @@ use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
 use crate::protocol::command::Command;
 use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
+use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{BallotRow, Glyph, Inspect, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Witness};
@@ -145,6 +146,14 @@ impl Protocol for Paxos {
             Some(part) if *part == ACCEPTORS => Persistent::Acceptor(Acceptor::default()),
             _ => Persistent::Learner,
         }
+    }
+
+    fn complete_disks(
+        disks: &mut [Persistent],
+        stated: &Stated,
+        cluster: &Cluster,
+    ) -> Result<(), String> {
+        super::given::complete(disks, stated, cluster)
     }
 
     fn start(me: NodeId, disk: Persistent, out: &mut Outbox<Self>) -> Self {

@@ -65,12 +65,15 @@ impl Stable for Persistent {
                 self.give_snapshot(Position { term, ..self.log.start() }, config);
             }
             ("state", Given::List(pairs)) => self.give_state(pairs)?,
+            ("config" | "state", Given::Word(_)) => {
+                return Err(format!("{variable} takes a list: write it in brackets"));
+            }
             ("log", Given::Word(word)) => {
                 return Err(format!(
                     "\"{word}\" is not a log: write the entries in brackets, such as [1:x=1 2:noop]"
                 ));
             }
-            (_, Given::List(_)) => {
+            ("currentTerm" | "votedFor" | "snapshotIndex" | "snapshotTerm", Given::List(_)) => {
                 return Err(format!("{variable} takes a single value, not a list"));
             }
             _ => {
@@ -87,7 +90,7 @@ impl Stable for Persistent {
 
 impl Persistent {
     /// The members on a disk that was given.
-    fn first(&self, cluster: &Cluster) -> Configuration {
+    pub(super) fn first(&self, cluster: &Cluster) -> Configuration {
         self.config.clone().unwrap_or_else(|| Configuration::first(cluster))
     }
 
@@ -98,7 +101,7 @@ impl Persistent {
     }
 
     /// Takes the members from the last entry that changes them, or from the snapshot.
-    fn count_members(&mut self) {
+    pub(super) fn count_members(&mut self) {
         let changed = self.log.config_before(u64::MAX);
         (self.config_index, self.config) = match changed {
             Some((index, config)) => (index, Some(config.clone())),

@@ -14,6 +14,7 @@ use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
 use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
+use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Witness};
@@ -264,6 +265,14 @@ impl Protocol for Raft {
         let joins = || Configuration::new(cluster, NodeSet::EMPTY, me.into());
         let config = (!cluster.founders().contains(me)).then(joins);
         Persistent { config, ..Persistent::default() }
+    }
+
+    fn complete_disks(
+        disks: &mut [Persistent],
+        stated: &Stated,
+        cluster: &Cluster,
+    ) -> Result<(), String> {
+        super::given::complete(disks, stated, cluster)
     }
 
     fn start(me: NodeId, mut disk: Persistent, out: &mut Outbox<Self>) -> Self {

@@ -40,7 +40,7 @@ impl Stable for Persistent {
                     "\"{word}\" is not a history: write the transactions in brackets, such as [1.1:x=1 1.2:y=2]"
                 ));
             }
-            (_, Given::List(_)) => {
+            ("acceptedEpoch" | "currentEpoch", Given::List(_)) => {
                 return Err(format!("{variable} takes a single value, not a list"));
             }
             _ => {

@@ -12,6 +12,7 @@ use super::vote::{ServerState, Vote};
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
+use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Witness};
@@ -114,6 +115,14 @@ impl Protocol for Zab {
     type Timer = ZabTimer;
     type Stable = Persistent;
     type Ghost = Ghost;
+
+    fn complete_disks(
+        disks: &mut [Persistent],
+        stated: &Stated,
+        cluster: &Cluster,
+    ) -> Result<(), String> {
+        super::given::complete(disks, stated, cluster)
+    }
 
     fn start(me: NodeId, mut disk: Persistent, out: &mut Outbox<Self>) -> Self {
         // With its rule off, the promise was never on the disk.

@@ -1,0 +1,55 @@
+//! What Basic Paxos and Multi-Paxos both require of the accepted proposals that a scenario starts from.
+
+use super::ballot::Ballot;
+use super::quorum::{majority, top_up};
+use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
+use crate::protocol::command::Command;
+use crate::protocol::given::Stated;
+
+/// An acceptor, and the number and the value of the proposal that it has accepted.
+pub(super) type Accepted<'a> = (NodeId, Ballot, &'a Command);
+
+/// Checks that a number has one value, and that no other value was accepted with a higher number than a chosen one (P2a).
+pub(super) fn check_values(
+    accepted: &[Accepted],
+    acceptors: NodeSet,
+    cluster: &Cluster,
+) -> Result<(), String> {
+    for (node, n, value) in accepted {
+        let shown = n.shown(cluster);
+        let is_chosen =
+            accepted.iter().filter(|it| it.1 == *n).count() >= majority(acceptors.len());
+        let mut others = accepted.iter().filter(|it| it.2 != *value);
+        if let Some((peer, _, other)) = others.clone().find(|it| it.1 == *n) {
+            let (name, peer) = (cluster.name(*node), cluster.name(*peer));
+            return Err(format!(
+                "{name} has accepted {value} and {peer} has accepted {other}, both in proposal {shown}. A proposal has only one value."
+            ));
+        }
+        if let Some((peer, higher, other)) = others.find(|it| is_chosen && it.1 > *n) {
+            let (peer, higher) = (cluster.name(*peer), higher.shown(cluster));
+            return Err(format!(
+                "{value} is chosen in proposal {shown}, but {peer} has accepted {other} in proposal {higher}. Every proposal above a chosen one has the chosen value."
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// The acceptors that must be taken to have promised an accepted number, since a majority has to promise it first.
+pub(super) fn presumed_promises(
+    accepted: Ballot,
+    acceptors: NodeSet,
+    promised: impl Fn(NodeId) -> Option<Ballot>,
+    stated: &Stated,
+    cluster: &Cluster,
+) -> Result<NodeSet, String> {
+    let have = acceptors.iter().filter(|node| promised(*node) >= Some(accepted)).collect();
+    let unknown = acceptors.iter().filter(|node| !stated.has(*node, "promised")).collect();
+    top_up(have, unknown, acceptors).ok_or_else(|| {
+        format!(
+            "Proposal {} has been accepted, but no majority has promised it.",
+            accepted.shown(cluster)
+        )
+    })
+}

@@ -1,0 +1,46 @@
+//! The disks that a scenario starts from: each slot must be a possible state of Paxos, and no ballot may be used twice.
+
+use super::node::Persistent;
+use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::given::Stated;
+use crate::protocols::ballot::Ballot;
+use crate::protocols::given_proposals::{Accepted, check_values, presumed_promises};
+
+pub(super) fn complete(
+    disks: &mut [Persistent],
+    stated: &Stated,
+    cluster: &Cluster,
+) -> Result<(), String> {
+    let nodes = cluster.founders();
+    for slot in 1..=disks.iter().map(|disk| disk.log.last()).max().unwrap_or(0) {
+        let vote = |node: NodeId| {
+            disks[node.index()].log.get(slot).map(|it| (node, it.ballot, &it.decree.command))
+        };
+        let accepted: Vec<Accepted> = nodes.iter().filter_map(vote).collect();
+        check_values(&accepted, nodes, cluster).map_err(|why| format!("In slot {slot}, {why}"))?;
+    }
+
+    // A node picks its next ballot above its own promise. Reusing a ballot is unsafe only if a value was accepted in it.
+    let used: Vec<Ballot> =
+        disks.iter().flat_map(|disk| disk.log.iter()).map(|(_, vote)| vote.ballot).collect();
+    for ballot in &used {
+        let promised = &mut disks[ballot.node.index()].promised;
+        if *promised < Some(*ballot) && stated.has(ballot.node, "promised") {
+            let (name, ballot) = (cluster.name(ballot.node), ballot.shown(cluster));
+            return Err(format!(
+                "{name} has proposed a value in ballot {ballot}, so it must have promised at least {ballot}."
+            ));
+        }
+        *promised = Some(*ballot).max(*promised);
+    }
+
+    let Some(highest) = used.into_iter().max() else { return Ok(()) };
+    let promised = |node: NodeId| disks[node.index()].promised;
+    let presumed = presumed_promises(highest, nodes, promised, stated, cluster)?;
+    // These promises matter only if a node can still use a lower ballot.
+    let next = |node| Ballot { round: promised(node).map_or(0, |it| it.round) + 1, node };
+    if nodes.iter().any(|node| next(node) < highest) {
+        presumed.iter().for_each(|node| disks[node.index()].promised = Some(highest));
+    }
+    Ok(())
+}

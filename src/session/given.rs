@@ -1,0 +1,80 @@
+//! The disks that a scenario's `given` lines describe. What is wrong before anything has happened is the scenario's mistake,
+//! not the protocol's. With a rule turned off, any state is allowed, because a run without that rule might have led to it.
+
+use crate::protocol::Given;
+use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::erased::AnyStable;
+use crate::protocol::given::Stated;
+use crate::scenario::command::texts;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::phrase::GivenValue;
+use crate::scenario::word::Word;
+use crate::sim::world::{Breach, Setup, World};
+use litemap::LiteMap;
+
+/// A line's number, its node, and its variables with their values.
+pub(super) type GivenLine<'s> = (u32, NodeId, &'s [(Word, GivenValue)]);
+
+/// The disks of all nodes, with the values that were not stated filled in. Empty if there are no `given` lines.
+pub(super) fn disks(
+    setup: &Setup,
+    lines: &[GivenLine],
+) -> Result<LiteMap<NodeId, AnyStable>, Diagnostic> {
+    let mut all = LiteMap::new();
+    if lines.is_empty() {
+        return Ok(all);
+    }
+    let (protocol, cluster, mut stated) = (setup.protocol, setup.nodes(), Stated::default());
+    let mut disks: Vec<_> =
+        cluster.nodes().map(|node| protocol.empty_disk(node, &cluster)).collect();
+    for (line, node, values) in lines {
+        for (variable, value) in *values {
+            give(&mut disks[node.index()], &cluster, variable, value)
+                .map_err(|error| error.on_line(*line))?;
+            with_value(value, |value| stated.add(*node, &variable.text, value));
+        }
+    }
+    if let Err(reason) = protocol.complete_disks(&mut disks, &stated, &cluster)
+        && setup.rules_off.is_empty()
+    {
+        return Err(contradiction(&format!("{reason} No run can lead to this state"), lines));
+    }
+    for (node, disk) in cluster.nodes().zip(disks) {
+        all.insert(node, disk);
+    }
+    Ok(all)
+}
+
+/// Checks that no invariant is violated from the start.
+pub(super) fn check_invariants(world: &World, lines: &[GivenLine]) -> Result<(), Diagnostic> {
+    match world.breaches().first() {
+        Some(Breach { invariant, because, .. }) if world.rules_off().is_empty() => {
+            Err(contradiction(&format!("{because} No run can violate {invariant}"), lines))
+        }
+        _ => Ok(()),
+    }
+}
+
+fn contradiction(reason: &str, lines: &[GivenLine]) -> Diagnostic {
+    let message =
+        format!("the given disks contradict each other: {reason}, so change one of the disks");
+    Diagnostic::invalid(message).on_line(lines.last().map_or(1, |(line, ..)| *line))
+}
+
+/// Puts a value on a disk that a node will start from.
+pub fn give(
+    disk: &mut AnyStable,
+    cluster: &Cluster,
+    variable: &Word,
+    value: &GivenValue,
+) -> Result<(), Diagnostic> {
+    with_value(value, |value| disk.set_variable(cluster, &variable.text, value))
+        .map_err(|message| variable.error(message))
+}
+
+fn with_value<T>(value: &GivenValue, take: impl FnOnce(Given) -> T) -> T {
+    match value {
+        GivenValue::Word(word) => take(Given::Word(&word.text)),
+        GivenValue::List(words) => take(Given::List(&texts(words))),
+    }
+}
