@@ -7,6 +7,7 @@ mod budget;
 pub mod causal_past;
 pub mod command_outcome;
 pub mod cost;
+pub mod explore;
 mod export;
 pub mod facts;
 pub mod fleet;

@@ -24,8 +24,10 @@ use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::Operation;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::profile::Workload;
+use crate::protocol::rule::Rule;
 use crate::protocol::theory::Theory;
 use crate::protocol::time::Micros;
+use std::rc::Rc;
 use table::Seen;
 
 /// The most steps of any schedule: requests are numbered in a byte, after those of a scenario.
@@ -207,6 +209,12 @@ pub fn can_take(world: &World, actions: &[Action]) -> bool {
     actions.iter().all(is_step) && prepared(world.clone(), has_slow_disks(world)).1.is_empty()
 }
 
+/// A further thing to look for, given each world that a search reaches and the rules cited by the step that led there.
+///
+/// States that differ in other ways are merged, so it may depend only on the nodes, the committed commands and the names of the
+/// violated invariants.
+pub type Watch = Rc<dyn Fn(&World, &[&'static Rule]) -> bool>;
+
 /// Where a search gives up.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
@@ -223,6 +231,8 @@ pub struct Limits {
 pub enum End {
     /// A shortest way to this harm, from the world that the search began with.
     Found(Failure, Vec<Action>),
+    /// A shortest schedule after which the search's [`Watch`] is true.
+    Watched(Vec<Action>),
     /// Every situation within the bounds was seen, and none has the harm.
     Exhausted,
     /// So it is for all schedules of at most the depth of the limits.
@@ -339,8 +349,9 @@ impl Trail {
 
 /// A queue of situations, and the steps from one to the next.
 trait Model {
-    /// Takes the oldest situation, which has this number, and queues what is new after it. Stops at a step that does harm.
-    fn expand(&mut self, number: u32, trail: &mut Trail) -> Option<(Failure, u32)>;
+    /// Takes the oldest situation, which has this number, and queues what is new after it. Stops at a step that does harm,
+    /// or, with no failure, at one that makes the watch true.
+    fn expand(&mut self, number: u32, trail: &mut Trail) -> Option<(Option<Failure>, u32)>;
     /// The moves of a step.
     fn moves(&self, step: u32) -> Vec<Move>;
     /// The memory that it holds, roughly.
@@ -354,6 +365,7 @@ pub struct Search {
     /// The world as the search begins, and what was done to make it so.
     start: (World, Vec<Action>),
     model: Box<dyn Model>,
+    watch: Option<Watch>,
     trail: Trail,
     /// The number of situations that were expanded, and the number at which the present depth ends.
     expanded: usize,
@@ -364,13 +376,37 @@ pub struct Search {
 impl Search {
     /// A search from a world.
     pub fn new(world: &World, theory: Theory, question: &Question) -> Search {
+        Search::watching(world, theory, question, None)
+    }
+
+    /// A search that also stops where a watch is true. A watch needs whole worlds, and may tell nodes apart by name, so the
+    /// search is slower and uses no symmetry.
+    pub fn watching(
+        world: &World,
+        theory: Theory,
+        question: &Question,
+        watch: Option<Watch>,
+    ) -> Search {
         let (world, preparations) = prepared(world.clone(), question.has_syncs);
         let mut trail = Trail::default();
-        let model: Box<dyn Model> = match world.is_plain() && !question.copies_worlds {
+        let model: Box<dyn Model> = match world.is_plain()
+            && !question.copies_worlds
+            && watch.is_none()
+        {
             true => Box::new(rows::Rows::new(&world, theory, question, &mut trail)),
-            false => Box::new(worlds::Worlds::new(&world, theory, question, &mut trail)),
+            false => {
+                Box::new(worlds::Worlds::new(&world, theory, question, watch.clone(), &mut trail))
+            }
         };
-        Search { start: (world, preparations), model, trail, expanded: 0, layer_ends: 1, depth: 0 }
+        Search {
+            start: (world, preparations),
+            model,
+            watch,
+            trail,
+            expanded: 0,
+            layer_ends: 1,
+            depth: 0,
+        }
     }
 
     /// The number of situations so far.
@@ -395,7 +431,7 @@ impl Search {
 
     /// True if it looks steps up; otherwise it copies worlds.
     pub fn is_fast(&self) -> bool {
-        self.start.0.is_plain()
+        self.start.0.is_plain() && self.watch.is_none()
     }
 
     /// The memory that it holds, roughly.
@@ -405,6 +441,11 @@ impl Search {
 
     /// Expands at most so many situations; the end, once there is one.
     pub fn advance(&mut self, situations: usize, limits: &Limits) -> Option<End> {
+        // Completing the fsyncs that were in progress may already have made the watch true.
+        if self.expanded == 0 && self.watch.as_ref().is_some_and(|watch| watch(&self.start.0, &[]))
+        {
+            return Some(End::Watched(self.start.1.clone()));
+        }
         for _ in 0..situations {
             if self.expanded == self.layer_ends {
                 if self.expanded == self.situations() {
@@ -422,7 +463,11 @@ impl Search {
                 return Some(End::Memory);
             }
             if let Some((harm, step)) = self.model.expand(self.expanded as u32, &mut self.trail) {
-                return Some(End::Found(harm, self.way(self.expanded as u32, step)));
+                let actions = self.way(self.expanded as u32, step);
+                return Some(match harm {
+                    Some(harm) => End::Found(harm, actions),
+                    None => End::Watched(actions),
+                });
             }
             self.expanded += 1;
         }

@@ -282,14 +282,14 @@ impl Rows {
 }
 
 impl Model for Rows {
-    fn expand(&mut self, number: u32, trail: &mut Trail) -> Option<(Failure, u32)> {
+    fn expand(&mut self, number: u32, trail: &mut Trail) -> Option<(Option<Failure>, u32)> {
         let (mut now, mut next) = std::mem::take(&mut self.rows);
         self.pop(&mut now);
         let harm = self
             .messages(&now, &mut next, number, trail)
             .or_else(|| self.nodes(&now, &mut next, number, trail));
         self.rows = (now, next);
-        harm
+        harm.map(|(harm, step)| (Some(harm), step))
     }
 
     fn moves(&self, step: u32) -> Vec<Move> {

@@ -2,10 +2,12 @@
 
 use super::table::Seen;
 use super::{
-    Bounded, Bounds, Model, Move, Question, Spent, Trail, first_request, is_asked, kind_of_timer,
+    Bounded, Bounds, Model, Move, Question, Spent, Trail, Watch, first_request, is_asked,
+    kind_of_timer,
 };
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::digest::Digest;
+use crate::protocol::rule::Rule;
 use crate::protocol::theory::Theory;
 use crate::sim::swarm::{Failure, answered_writes};
 use crate::sim::world::World;
@@ -18,6 +20,7 @@ const NODE_BYTES: usize = 4_000;
 pub struct Worlds {
     theory: Theory,
     question: Question,
+    watch: Option<Watch>,
     first_request: u8,
     queue: VecDeque<(World, Spent)>,
     /// The steps that led to something new.
@@ -33,12 +36,12 @@ fn pending(world: &World) -> impl Iterator<Item = Move> {
         .chain(syncing.map(Move::Sync))
 }
 
-/// The world after a move; none if that is impossible.
-fn after(world: &World, step: Move) -> Option<World> {
+/// The world after a move, and the rules that the move cited; none if it is impossible.
+fn after(world: &World, step: Move) -> Option<(World, Vec<&'static Rule>)> {
     let action = step.action(world).filter(|action| world.check(action).is_ok())?;
     let mut next = world.clone();
-    next.perform(&action, false).ok()?;
-    Some(next)
+    let event = next.perform(&action, false).ok()?;
+    Some((next, event.iter().flat_map(|event| &event.citations).map(|it| it.rule).collect()))
 }
 
 /// True if a move is as good as leaving a message under way for ever.
@@ -50,10 +53,17 @@ fn is_idle(before: &World, step: Move, after: &World, theory: &Theory) -> bool {
 }
 
 impl Worlds {
-    pub fn new(world: &World, theory: Theory, question: &Question, trail: &mut Trail) -> Worlds {
+    pub fn new(
+        world: &World,
+        theory: Theory,
+        question: &Question,
+        watch: Option<Watch>,
+        trail: &mut Trail,
+    ) -> Worlds {
         let worlds = Worlds {
             theory,
             question: question.clone(),
+            watch,
             first_request: first_request(world),
             queue: [(world.clone(), Spent::default())].into(),
             steps: Vec::new(),
@@ -65,7 +75,12 @@ impl Worlds {
     fn digest(&self, world: &World, spent: Spent) -> u64 {
         let answered =
             self.question.harms.contains(&Failure::LostWrite).then(|| answered_writes(world));
-        Digest::of(&(world.situation(&self.theory), spent, answered))
+        let state = Digest::of(&(world.situation(&self.theory), spent, answered));
+        if self.watch.is_none() {
+            return state;
+        }
+        let violated: Vec<&str> = world.breaches().iter().map(|it| it.invariant).collect();
+        Digest::of(&(state, world.observer().committed().collect::<Vec<_>>(), violated))
     }
 
     fn moves(&self, world: &World, spent: Spent, bounds: &Bounds) -> Vec<(Move, Spent)> {
@@ -113,19 +128,22 @@ impl Worlds {
 }
 
 impl Model for Worlds {
-    fn expand(&mut self, number: u32, trail: &mut Trail) -> Option<(Failure, u32)> {
+    fn expand(&mut self, number: u32, trail: &mut Trail) -> Option<(Option<Failure>, u32)> {
         let (world, spent) = self.queue.pop_front()?;
         for (step, spent) in Worlds::moves(self, &world, spent, &self.question.bounds) {
-            let next = after(&world, step).filter(|it| !is_idle(&world, step, it, &self.theory));
-            let Some(next) = next else { continue };
+            let Some((next, cited)) = after(&world, step) else { continue };
             let place = self.steps.len() as u32;
             let harm = self.question.harms.iter().find(|harm| harm.is_in(&next)).copied();
-            if harm.is_some() || trail.add(self.digest(&next, spent), number, place) {
+            // Even a step that changes nothing cites a rule, which the watch may ask about.
+            if harm.is_some() || self.watch.as_ref().is_some_and(|watch| watch(&next, &cited)) {
+                self.steps.push(step);
+                return Some((harm, place));
+            }
+            if !is_idle(&world, step, &next, &self.theory)
+                && trail.add(self.digest(&next, spent), number, place)
+            {
                 self.steps.push(step);
                 self.queue.push_back((next, spent));
-            }
-            if let Some(harm) = harm {
-                return Some((harm, place));
             }
         }
         None
@@ -149,7 +167,7 @@ impl Model for Worlds {
 /// client asks, and nothing crashes. False also if that is not known within so many situations.
 pub fn is_bound_to(world: &World, harm: Failure, theory: &Theory, most: usize) -> bool {
     let successors = |world: &World| -> Vec<World> {
-        pending(world).filter_map(|step| after(world, step)).collect()
+        pending(world).filter_map(|step| Some(after(world, step)?.0)).collect()
     };
     // Depth first: each situation of the present way, with its successors that are still to be tried.
     let (mut bound, mut way) = (Seen::default(), vec![(0, vec![world.clone()])]);

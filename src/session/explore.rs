@@ -1,0 +1,145 @@
+//! A scenario's `always` and `never` lines as something for the model checker to look for.
+
+use super::Session;
+use super::advance::values;
+use super::facts::Observed;
+use super::swarm_export::moves;
+use crate::protocol::rule::Rule;
+use crate::scenario::condition::{Condition, Expr};
+use crate::scenario::phrase::CheckVerb;
+use crate::sim::action::Action;
+use crate::sim::explore::Watch;
+use crate::sim::world::World;
+use std::rc::Rc;
+
+/// The globals that are not part of a state. The search has no clock, and merges schedules that differ only in their
+/// messages and replies so far.
+const NOT_IN_A_STATE: [&str; 9] = [
+    "time",
+    "inFlight",
+    "lost",
+    "sent",
+    "delivered",
+    "waiting",
+    "answered",
+    "latency",
+    "throughput",
+];
+
+/// A schedule that violates an `always` or `never` line.
+pub struct Violation {
+    /// The line.
+    pub line: String,
+    /// A scenario that replays the schedule, and then expects what the line rules out.
+    pub scenario: String,
+}
+
+/// A world that a search has reached.
+struct Reached<'a> {
+    world: &'a World,
+    cited: &'a [&'static Rule],
+    variables: &'a [String],
+}
+
+impl Observed for Reached<'_> {
+    fn world(&self) -> &World {
+        self.world
+    }
+
+    fn cited_rules(&self) -> &[&'static Rule] {
+        self.cited
+    }
+
+    fn known_variables(&self) -> &[String] {
+        self.variables
+    }
+
+    fn has_held(&self, invariant: &str) -> Result<bool, String> {
+        Ok(self.world.breaches().iter().all(|breach| breach.invariant != invariant))
+    }
+}
+
+impl Session {
+    /// The `always` and `never` lines that are in force.
+    pub fn watched_lines(&self) -> Vec<String> {
+        self.watchers.iter().map(|(verb, condition)| format!("{verb} {condition}")).collect()
+    }
+
+    /// A watch that is true where one of these lines is violated or cannot be evaluated; none if there are no such lines.
+    /// It is an error if a line depends on something that a search does not keep track of.
+    pub fn search_watch(&self) -> Result<Option<Watch>, String> {
+        for (verb, condition) in &self.watchers {
+            if let Some(term) = untracked(self.world(), condition) {
+                return Err(format!(
+                    "cannot check `{verb} {condition}` on every schedule, because {term} depends on timing or on the history, and the search keeps only the state of the nodes"
+                ));
+            }
+        }
+        let (watchers, variables) = (self.watchers.clone(), self.facts().variable_names());
+        let watch: Watch = Rc::new(move |world, cited| {
+            let facts = Reached { world, cited, variables: &variables };
+            watchers
+                .iter()
+                .any(|(verb, condition)| condition.holds(&facts) != Ok(*verb == CheckVerb::Always))
+        });
+        Ok((!self.watchers.is_empty()).then_some(watch))
+    }
+
+    /// The line that a schedule violates, for a schedule that made [`Session::search_watch`] true. It is an error if a line
+    /// cannot be evaluated there.
+    pub fn violation(&self, actions: &[Action]) -> Result<Violation, String> {
+        let (last, earlier) = actions.split_last().ok_or("the schedule is empty")?;
+        let mut world = self.world().clone();
+        let mut lines = moves(&mut world, earlier);
+        let event = world.clone().perform(last, false)?;
+        let cited: Vec<_> = event.iter().flat_map(|it| &it.citations).map(|it| it.rule).collect();
+        lines.extend(moves(&mut world, std::slice::from_ref(last)));
+        let facts =
+            Reached { world: &world, cited: &cited, variables: &self.facts().variable_names() };
+        for (verb, condition) in &self.watchers {
+            let line = format!("{verb} {condition}");
+            let outcome = match (
+                verb,
+                condition
+                    .holds(&facts)
+                    .map_err(|why| format!("cannot evaluate `{line}`: {why}"))?,
+            ) {
+                (CheckVerb::Always, false) => Condition::Not(Box::new(condition.clone())),
+                (CheckVerb::Never, true) => condition.clone(),
+                _ => continue,
+            };
+            lines.push(format!(
+                "# This violates `{line}`{}\nexpect {outcome}\n",
+                values(&condition.explain(&facts))
+            ));
+            return Ok(Violation { line, scenario: self.to_scenario() + &lines.join("\n") });
+        }
+        Err("the schedule violates no `always` or `never` line".to_string())
+    }
+}
+
+/// The first term of a condition whose value is not determined by the state.
+fn untracked<'c>(world: &World, condition: &'c Condition) -> Option<&'c Expr> {
+    let protocol = world.protocol();
+    let is_timer = |name: &str| {
+        (0..protocol.timer_count()).any(|at| protocol.timer(at).variable == Some(name))
+    };
+    let of_term = |term: &'c Expr| match term {
+        Expr::Count(counted) => untracked(world, counted),
+        Expr::Holds(name) => protocol.invariants().iter().all(|it| it.name != name).then_some(term),
+        Expr::Path(path) => {
+            let has_timer = path.tail.iter().chain([&path.head]).any(|it| is_timer(&it.name));
+            (has_timer || NOT_IN_A_STATE.contains(&&*path.head.name)).then_some(term)
+        }
+        Expr::Literal(_) | Expr::List(_) => None,
+    };
+    match condition {
+        Condition::And(parts) | Condition::Or(parts) => {
+            parts.iter().find_map(|part| untracked(world, part))
+        }
+        Condition::Not(part) => untracked(world, part),
+        Condition::Cited(_) => None,
+        Condition::Compare { left, right, .. } => of_term(left).or_else(|| of_term(right)),
+        Condition::Truth(term) => of_term(term),
+    }
+}
