@@ -219,6 +219,14 @@ fn play(scenario: &Scenario, opened: &mut [(Column, Session)]) -> Result<Script,
             let Some(statement) = column.statement_for(statement) else { continue };
             is_heard = true;
             let done = session.perform(statement);
+            if session.is_spent() {
+                return Err(at(
+                    line,
+                    format!(
+                        "a comparison can run at most {STEPS_MAX} steps in each column: make it shorter"
+                    ),
+                ));
+            }
             done.map_err(|error| column.complaint(session, line, error))?;
         }
         if let (false, Statement::In { protocol, .. }) = (is_heard, statement) {

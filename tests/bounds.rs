@@ -178,7 +178,7 @@ fn given_disks_do_not_contradict_each_other() {
     ]);
 }
 
-const STOPPED: &str = "one statement can run at most 1000000 events, or fewer if many conditions are watched or many messages are in flight. Use a shorter duration, several statements, or fewer conditions";
+const STOPPED: &str = "one statement can run at most 1000000 events, or fewer if many conditions are watched or many messages are in flight. Use a shorter duration, several statements or fewer conditions, or raise the limit with --max-events on the command line";
 
 /// A condition that looks at a thousand elements, so that it counts like a thousand.
 fn long_condition() -> String {

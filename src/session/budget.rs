@@ -1,11 +1,15 @@
 //! The limit to what is carried out: with one move, or with the whole text of somebody unknown.
 
 use super::Session;
+use crate::protocol::time::Micros;
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::diagnostic::Diagnostic;
 
 /// The most events of one move: nobody waits for more.
 pub const MOVE_MAX: u64 = 1_000_000;
+
+/// The most events of a whole scenario, unless the user allows more. Its history then takes about 500 MB.
+const SCENARIO_MAX: u64 = 10_000_000;
 
 /// The number of messages in flight that make an event count for one more: the next event is looked for among them.
 const IN_FLIGHT: usize = 100;
@@ -19,11 +23,15 @@ pub struct Budget {
     left: Option<u64>,
     /// True if all statements share it; otherwise each has the whole of it.
     is_shared: bool,
+    /// What each statement has, unless the budget is shared.
+    per_statement: u64,
+    /// The events so far, and the limit to them, while a whole scenario is running.
+    events: Option<(u64, u64)>,
 }
 
 impl Default for Budget {
     fn default() -> Budget {
-        Budget { left: Some(MOVE_MAX), is_shared: false }
+        Budget { left: Some(MOVE_MAX), is_shared: false, per_statement: MOVE_MAX, events: None }
     }
 }
 
@@ -32,8 +40,18 @@ impl Session {
     /// limit each statement has its own.
     pub fn limit(&mut self, steps: Option<u64>) {
         self.budget = match steps {
-            Some(steps) => Budget { left: Some(steps), is_shared: true },
+            Some(steps) => Budget { left: Some(steps), is_shared: true, ..Budget::default() },
             None => Budget::default(),
+        };
+    }
+
+    /// Limits the events of all statements together. A limit that the user chose also raises that of a single statement.
+    pub(super) fn limit_scenario(&mut self, chosen: Option<u64>) {
+        let per_statement = chosen.map_or(MOVE_MAX, |most| most.saturating_add(1).max(MOVE_MAX));
+        self.budget = Budget {
+            per_statement,
+            events: Some((0, chosen.unwrap_or(SCENARIO_MAX))),
+            ..Budget::default()
         };
     }
 
@@ -45,7 +63,7 @@ impl Session {
     /// Takes off the cost of a statement that begins.
     pub(super) fn spend_on_statement(&mut self, cost: u64) -> Result<(), Diagnostic> {
         if !self.budget.is_shared {
-            self.budget = Budget::default();
+            self.budget.left = Some(self.budget.per_statement);
             return Ok(());
         }
         self.spend(cost)
@@ -53,6 +71,11 @@ impl Session {
 
     /// Takes off the cost of an event that is about to happen, and of the conditions that will be checked after it.
     pub(super) fn spend_on_event(&mut self) -> Result<(), Diagnostic> {
+        match &mut self.budget.events {
+            Some((events, most)) if *events < *most => *events += 1,
+            &mut Some((_, most)) => return Err(too_many_events(self.now(), most)),
+            None => {}
+        }
         let watched: u64 = self.watchers.iter().map(|(_, condition)| weight(condition)).sum();
         let goals = self.goals.iter().filter(|(_, held)| !held).count();
         let in_flight = self.world().in_flight().len() / IN_FLIGHT;
@@ -61,7 +84,8 @@ impl Session {
 
     /// Takes a cost off what may still be carried out. If too little is left, the thing that costs it must not happen.
     pub(super) fn spend(&mut self, cost: u64) -> Result<(), Diagnostic> {
-        let Budget { left, is_shared } = &mut self.budget;
+        let Budget { left, is_shared, per_statement, .. } = &mut self.budget;
+        let most = *per_statement;
         *left = left.and_then(|left| left.checked_sub(cost));
         match (left, is_shared) {
             (Some(_), _) => Ok(()),
@@ -69,11 +93,18 @@ impl Session {
                 "this scenario is too long to run here in full, so it was stopped early",
             )),
             (None, false) => Err(Diagnostic::impossible(format!(
-                "stopped at {}: one statement can run at most {MOVE_MAX} events, or fewer if many conditions are watched or many messages are in flight. Use a shorter duration, several statements, or fewer conditions",
+                "stopped at {}: one statement can run at most {most} events, or fewer if many conditions are watched or many messages are in flight. Use a shorter duration, several statements or fewer conditions, or raise the limit with --max-events on the command line",
                 self.now()
             ))),
         }
     }
+}
+
+/// The error of a scenario that has reached the limit to its events.
+pub(super) fn too_many_events(now: Micros, most: u64) -> Diagnostic {
+    Diagnostic::impossible(format!(
+        "stopped at {now}: a scenario can run at most {most} events. Make it shorter, or raise the limit with --max-events"
+    ))
 }
 
 /// The cost of checking a condition: one for each comparison, and for each element of a list.

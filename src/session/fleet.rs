@@ -13,6 +13,7 @@ pub mod swarm;
 pub use lab::open_range;
 
 use super::advance::values;
+use super::budget::too_many_events;
 use super::setup::after_setup;
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::record::run_lines;
@@ -29,6 +30,9 @@ use std::collections::VecDeque;
 
 /// The most events of a statement that is carried out in one go.
 const MOVE_MAX: u64 = 20_000_000;
+
+/// The most events of a whole scenario, unless the user allows more.
+const SCENARIO_MAX: u64 = 100_000_000;
 
 const FULL: &str = "the simulation reached its memory limit: start again with fewer ranges, less load or longer timeouts";
 
@@ -108,11 +112,29 @@ impl FleetSession {
 
     /// The session at the end of a text. An invariant that breaks is an error, unless some rule was off.
     pub fn run(text: &str, watched: Option<RangeId>) -> Result<FleetSession, Diagnostic> {
+        FleetSession::run_within(text, watched, None)
+    }
+
+    /// The same, with the user's own limit to the events, both of the whole scenario and of one statement.
+    pub fn run_within(
+        text: &str,
+        watched: Option<RangeId>,
+        max_events: Option<u64>,
+    ) -> Result<FleetSession, Diagnostic> {
+        let (per_statement, total) =
+            max_events.map_or((MOVE_MAX, SCENARIO_MAX), |most| (u64::MAX, most));
         let mut session = FleetSession::load(text, watched)?;
         let mut may_break = false;
         for (line, statement) in std::mem::take(&mut session.script) {
             may_break |= !session.fleet.options().rules_off.is_empty();
-            session.perform(&statement).map_err(|error| error.on_line(line))?;
+            let left = total.saturating_sub(session.fleet.counts().events);
+            // A statement takes one more turn than it has events, in which it notices that it is done.
+            let outcome =
+                session.perform_within(&statement, per_statement.min(left.saturating_add(1)));
+            if session.fleet.counts().events > total {
+                return Err(too_many_events(session.fleet.now(), total).on_line(line));
+            }
+            outcome.map_err(|error| error.on_line(line))?;
             if let Some(breach) = session.fleet.breaches().first().filter(|_| !may_break) {
                 return Err(Diagnostic::unmet(format!(
                     "{} was violated. {}",

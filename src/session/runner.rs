@@ -6,6 +6,7 @@ use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::NodeVerb;
 use crate::scenario::statement::Statement;
+use crate::sim::trace::TraceLine;
 use serde::Serialize;
 
 /// The outcome of a scenario.
@@ -22,7 +23,6 @@ pub struct Outcome {
     pub end: Option<Box<State>>,
 }
 
-/// The last line of `--json`.
 #[derive(Serialize)]
 struct Final<'s> {
     r#final: bool,
@@ -30,89 +30,119 @@ struct Final<'s> {
     state: &'s State,
 }
 
-impl Outcome {
-    fn new(code: u8, complaint: String) -> Outcome {
-        Outcome { code, complaint, steps: Vec::new(), end: None }
-    }
+/// The last line of `--json`.
+pub fn final_json(state: &State) -> String {
+    // Printing fails only for a table with a key that is no text, and there is none.
+    serde_json::to_string(&Final { r#final: true, state }).unwrap_or_default()
+}
 
+impl Outcome {
     /// The output of `--json`: an object for each step, and a last one with the state.
     pub fn json(&self) -> String {
-        let steps = self.steps.iter().map(serde_json::to_string);
-        let end =
-            self.end.iter().map(|state| serde_json::to_string(&Final { r#final: true, state }));
-        // Printing fails only for a table with a key that is no text, and there is none.
-        steps.chain(end).flatten().fold(String::new(), |all, line| all + &line + "\n")
+        let steps = self.steps.iter().flat_map(serde_json::to_string);
+        steps
+            .chain(self.end.as_deref().map(final_json))
+            .fold(String::new(), |all, line| all + &line + "\n")
     }
 }
 
+/// A scenario that was run as far as it goes.
+pub struct Played {
+    /// What stopped it: all the errors in its text, or the one statement that failed.
+    pub errors: Vec<Diagnostic>,
+    /// The session at its end; none if the text is wrong, so that nothing ran.
+    pub session: Option<Session>,
+}
+
+impl Played {
+    /// The exit code, as in [`Outcome::code`].
+    pub fn code(&self) -> u8 {
+        match self.errors.first() {
+            None => 0,
+            Some(error) if error.kind == ErrorKind::Invalid || self.session.is_none() => 2,
+            Some(_) => 1,
+        }
+    }
+
+    fn outcome(&self, file: &str) -> Outcome {
+        let lines: Vec<String> = self.errors.iter().map(|error| error.in_file(file)).collect();
+        Outcome { code: self.code(), complaint: lines.join("\n"), steps: Vec::new(), end: None }
+    }
+}
+
+/// Receives each step of a run, in order.
+pub type OnStep<'a> = &'a mut dyn FnMut(Step);
+
 /// Runs a scenario; `file` is its name in errors.
 pub fn run_scenario(text: &str, file: &str, wants_json: bool) -> Outcome {
-    play(text, file, wants_json, None).0
+    match wants_json {
+        true => with_steps(file, |on_step| play(text, None, Some(on_step))),
+        false => play(text, None, None).outcome(file),
+    }
 }
 
 /// The same with the steps listed, and with a limit to them: a move beyond it is refused.
 pub fn run_within(text: &str, file: &str, steps: u64) -> Outcome {
-    play(text, file, true, Some(steps)).0
+    with_steps(file, |on_step| {
+        play_limited(text, |session| session.limit(Some(steps)), Some(on_step))
+    })
 }
 
 /// The session at the end of a scenario that runs without an error.
 pub fn end_of_scenario(text: &str, file: &str) -> Result<Session, Outcome> {
-    match play(text, file, false, None) {
-        (outcome, Some(session)) if outcome.code == 0 => Ok(session),
-        (outcome, _) => Err(outcome),
+    match play(text, None, None) {
+        Played { errors, session: Some(session) } if errors.is_empty() => Ok(session),
+        played => Err(played.outcome(file)),
     }
 }
 
-fn play(
-    text: &str,
-    file: &str,
-    wants_json: bool,
-    limit: Option<u64>,
-) -> (Outcome, Option<Session>) {
-    let scenario = match parse(text) {
-        Ok(scenario) => scenario,
-        Err(errors) => {
-            let lines: Vec<String> = errors.iter().map(|error| error.in_file(file)).collect();
-            return (Outcome::new(2, lines.join("\n")), None);
-        }
-    };
-    let mut session = match Session::open(&scenario) {
-        Ok(session) => session,
-        Err(error) => return (Outcome::new(2, error.in_file(file)), None),
-    };
-    session.limit(limit);
-    let mut runner = Runner { session, told: 0, steps: Vec::new(), wants_json, may_break: false };
-    let mut outcome = Outcome::new(0, String::new());
-    for (line, statement) in setup::after_setup(&scenario) {
-        if let Err(error) = runner.play(statement) {
-            outcome.code = if error.kind == ErrorKind::Invalid { 2 } else { 1 };
-            outcome.complaint = error.on_line(line).in_file(file);
-            break;
-        }
-    }
-    if wants_json {
-        runner.tell();
-        outcome.end = Some(Box::new(json::state(&runner.session)));
-        outcome.steps = std::mem::take(&mut runner.steps);
-    }
-    (outcome, Some(runner.session))
+/// Runs a scenario, and passes its steps on without keeping them. `max_events` replaces the default limit to its events.
+pub fn play(text: &str, max_events: Option<u64>, on_step: Option<OnStep>) -> Played {
+    play_limited(text, |session| session.limit_scenario(max_events), on_step)
 }
 
-struct Runner {
+fn with_steps(file: &str, play: impl FnOnce(OnStep) -> Played) -> Outcome {
+    let mut steps = Vec::new();
+    let played = play(&mut |step| steps.push(step));
+    let end = played.session.as_ref().map(|session| Box::new(json::state(session)));
+    Outcome { steps, end, ..played.outcome(file) }
+}
+
+fn play_limited(text: &str, limit: impl FnOnce(&mut Session), on_step: Option<OnStep>) -> Played {
+    let opened = parse(text).and_then(|scenario| {
+        let session = Session::open_checked(&scenario).map_err(|error| vec![error])?;
+        Ok((scenario, session))
+    });
+    let (scenario, mut session) = match opened {
+        Ok(opened) => opened,
+        Err(errors) => return Played { errors, session: None },
+    };
+    limit(&mut session);
+    let mut runner = Runner { session, told: 0, on_step, may_break: false };
+    let mut statements = setup::after_setup(&scenario);
+    let outcome =
+        statements.try_for_each(|(line, it)| runner.play(it).map_err(|error| error.on_line(line)));
+    runner.tell();
+    Played { errors: outcome.err().into_iter().collect(), session: Some(runner.session) }
+}
+
+/// Steps are put into words by replay from a checkpoint, which is worthwhile once this many have accumulated.
+const TOLD_AT_ONCE: u64 = 10_000;
+
+struct Runner<'a> {
     session: Session,
-    /// The step of the current branch up to which the steps are listed.
+    /// The step of the current branch up to which the steps have been passed on.
     told: u64,
-    steps: Vec<Step>,
-    wants_json: bool,
+    on_step: Option<OnStep<'a>>,
     /// True if a rule was off or a disk wiped at some time: what that lets in may show later.
     may_break: bool,
 }
 
-impl Runner {
+impl Runner<'_> {
     fn play(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
         let changes_branch =
             matches!(statement, Statement::Branch { .. } | Statement::Switch { .. });
-        if changes_branch {
+        if changes_branch || self.session.position() >= self.told + TOLD_AT_ONCE {
             self.tell();
         }
         self.may_break |= matches!(statement, Statement::Node(NodeVerb::Wipe, _))
@@ -130,19 +160,24 @@ impl Runner {
         if self.may_break {
             return Ok(());
         }
+        let doubt = match self.session.context.history.setup().disks.is_empty() {
+            true => "",
+            false => " Check that a run can lead to the state that the `given` lines describe.",
+        };
         let broken = self.session.invariants().into_iter().find_map(|invariant| {
             let (step, because) = invariant.broken?;
-            Some(format!("{} was violated at step {step}: {because}", invariant.name))
+            Some(format!("{} was violated at step {step}: {because}{doubt}", invariant.name))
         });
         broken.map_or(Ok(()), |message| Err(Diagnostic::unmet(message)))
     }
 
     fn tell(&mut self) {
-        if self.wants_json {
-            let position = self.session.position();
-            let lines = self.session.tell(self.told + 1, position);
-            self.steps.extend(lines.iter().map(|line| json::step(&self.session, line)));
-            self.told = position;
-        }
+        let (session, Some(on_step)) = (&self.session, &mut self.on_step) else { return };
+        session.context.history.visit(self.told + 1, session.position(), &mut |world, event| {
+            if let Some(event) = event {
+                on_step(json::step(session, &TraceLine::new(event, world.cluster())));
+            }
+        });
+        self.told = session.position();
     }
 }

@@ -14,10 +14,10 @@ pub(super) fn cluster(words: &mut TokenReader) -> Result<ClusterSpec, Diagnostic
     }
     let first = words.peek().ok_or_else(|| words.wanted("a node count or a list of node names"))?;
     let members = if first.word.text.contains('=') {
-        Members::Roles(roles(words)?)
+        Members::Roles(roles(words, NODES_MAX)?)
     } else if first.word.text.parse::<i64>().is_ok() {
         let size = words.word("a number of nodes")?;
-        Members::Size(nodes_within(&size, &size.text, 1)?)
+        Members::Size(nodes_within(&size, &size.text, 1, NODES_MAX)?)
     } else {
         let names = words.nodes()?;
         if let Some(extra) = names.get(usize::from(NODES_MAX)) {
@@ -32,7 +32,7 @@ pub(super) fn cluster(words: &mut TokenReader) -> Result<ClusterSpec, Diagnostic
 }
 
 /// Roles, each with its number of nodes.
-pub(super) fn roles(words: &mut TokenReader) -> Result<Vec<(Word, u8)>, Diagnostic> {
+pub(super) fn roles(words: &mut TokenReader, most: u8) -> Result<Vec<(Word, u8)>, Diagnostic> {
     let mut roles: Vec<(Word, u8)> = Vec::new();
     while words.list_goes_on() {
         let word = words.word("ROLE=NUMBER")?;
@@ -48,17 +48,17 @@ pub(super) fn roles(words: &mut TokenReader) -> Result<Vec<(Word, u8)>, Diagnost
                 "{name} takes a count, as in {name}=2, because these nodes are named automatically"
             )));
         }
-        let size = nodes_within(&word, size, 0)?;
+        let size = nodes_within(&word, size, 0, most)?;
         roles.push((role, size));
     }
     Ok(roles)
 }
 
-fn nodes_within(at: &Word, text: &str, least: u8) -> Result<u8, Diagnostic> {
-    let size = number::count(&Word::new(text), u64::from(least)..=u64::from(NODES_MAX));
+fn nodes_within(at: &Word, text: &str, least: u8, most: u8) -> Result<u8, Diagnostic> {
+    let size = number::count(&Word::new(text), u64::from(least)..=u64::from(most));
     let size = size.ok().and_then(|size| u8::try_from(size).ok());
     size.ok_or_else(|| {
-        at.error(format!("the number of nodes must be from {least} to {NODES_MAX}, not \"{text}\""))
+        at.error(format!("the number of nodes must be from {least} to {most}, not \"{text}\""))
     })
 }
 

@@ -69,7 +69,7 @@ pub const FORMS: &[&[Form]] = &[
         form("given A VARIABLE=VALUE LIST=[VALUE VALUE]", given,
             "Sets the initial contents of A's disk. A starts from this state as if it had just restarted. Only persistent variables can be set.",
             "given A currentTerm=2 log=[1:x=1 2:y=2]\ntimeout A\nsettle\nexpect A.currentTerm = 3"),
-        form("kubernetes nodes=2 apis=1 controllers=1 schedulers=1", |words| Ok(Statement::Kubernetes(cluster::roles(words)?)),
+        form("kubernetes nodes=2 apis=1 controllers=1 schedulers=1", |words| Ok(Statement::Kubernetes(cluster::roles(words, u8::MAX)?)),
             "Runs a small Kubernetes cluster on top of etcd.",
             "cluster etcd 3\nkubernetes nodes=2\nrun 1s"),
     ],
