@@ -62,6 +62,7 @@ fn main() {
          pub static FILES: &[(&str, &str)] = &{files:?};\n"
     );
     write("course.rs", &made);
+    write("experiments.rs", &format!("&{:?}", experiments()));
     write("languages.rs", &format!("&{:?}", languages()));
 }
 
@@ -82,6 +83,19 @@ fn languages() -> Vec<(String, String)> {
     let mut all: Vec<_> = files.filter_map(|entry| language(entry.path())).collect();
     all.sort();
     all.insert(0, ("en".to_string(), "English".to_string()));
+    all
+}
+
+/// The name and the text of each experiment, so that the command line can run them by name.
+fn experiments() -> Vec<(String, String)> {
+    println!("cargo::rerun-if-changed=experiments");
+    let experiment = |path: PathBuf| {
+        let (_, name) = path.file_name()?.to_str()?.strip_suffix(".scenario")?.split_once('-')?;
+        Some((name.to_string(), fs::read_to_string(&path).ok()?))
+    };
+    let files = ["experiments", "experiments/more"].into_iter().flat_map(fs::read_dir).flatten();
+    let mut all: Vec<_> = files.flatten().filter_map(|entry| experiment(entry.path())).collect();
+    all.sort();
     all
 }
 

@@ -3,20 +3,22 @@
 mod compare;
 mod explore;
 mod fleet;
+mod folder;
 mod grade;
+mod input;
 mod languages;
 mod lessons;
 mod measure;
+mod output;
 mod png;
 mod render;
+mod run;
 mod swarm;
+mod watch;
 
-use clap::{Parser, Subcommand};
-use quorarium::session::runner::run_scenario;
-use quorarium::web::reference;
-use std::fmt::Display;
-use std::fs;
-use std::io::{self, Write};
+use clap::{CommandFactory, Parser, Subcommand};
+use input::Limits;
+use quorarium::web::{hero, reference};
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -26,19 +28,14 @@ use std::process::ExitCode;
 struct Arguments {
     #[command(subcommand)]
     command: Command,
+    #[command(flatten)]
+    limits: Limits,
 }
 
 #[derive(Subcommand)]
 enum Command {
     /// Run scenarios and check their expectations. Exit code 0: all passed; 1: a scenario failed; 2: a file is invalid or unreadable.
-    Run {
-        /// The scenario files to run.
-        #[arg(required = true)]
-        files: Vec<PathBuf>,
-        /// Print one JSON object per step, followed by one with the complete final state.
-        #[arg(long)]
-        json: bool,
-    },
+    Run(run::Arguments),
     /// Run a comparison of protocols and print the differences. Exit code 0: success; 2: the comparison is invalid or cannot be run.
     Compare {
         /// A scenario file with `compare` lines instead of a `cluster` line.
@@ -57,7 +54,7 @@ enum Command {
     #[command(hide = true)]
     ListExperiments { folder: PathBuf, out: PathBuf },
     /// Check lessons by playing through them, or list the untranslated strings in language files. Exit code 0: all checks passed; 1: a check failed; 2: a file is unreadable.
-    Check(lessons::Check),
+    Check(lessons::check::Arguments),
     /// Compile lessons for the web app. Serve them from the same host and open them with `#/learn?file=<url>`.
     Compile(lessons::Compile),
     /// Replay students' solutions and print a table of results. Exit code 0: every solution reached its goals; 1: at least one solution failed; 2: invalid input.
@@ -82,94 +79,83 @@ enum Command {
     Swarm(swarm::Arguments),
     /// Model-check every schedule from the end of a scenario, breadth first. Exit code 0: no violation within the bounds; 1: a violation was found; 2: invalid input; 3: the search was incomplete.
     Explore(explore::Arguments),
+    /// Print a shell's completion script for this program.
+    Completions {
+        /// The shell.
+        #[arg(ignore_case = true)]
+        shell: clap_complete::Shell,
+    },
 }
 
-/// Carries out the command line; the exit code is the highest of all files.
+/// Why a command could not finish, and the exit code for that.
+struct Failure {
+    code: u8,
+    message: String,
+}
+
+impl Failure {
+    /// An argument or a file is invalid or unreadable.
+    fn invalid(message: impl Into<String>) -> Failure {
+        Failure { code: 2, message: message.into() }
+    }
+
+    /// A file or a folder cannot be read or written.
+    fn of_path(path: &std::path::Path, error: impl std::fmt::Display) -> Failure {
+        Failure::invalid(format!("{}: {error}", path.display()))
+    }
+}
+
+/// Carries out the command line.
 pub fn main() -> ExitCode {
-    let code = match Arguments::parse().command {
-        Command::Run { files, json } => files.iter().map(|file| run(file, json)).max(),
-        Command::Compare { file } => Some(compare::run(&file)),
-        Command::Measure(arguments) => Some(measure::run(&arguments).unwrap_or_else(bad_input)),
+    ExitCode::from(exit_code(match Arguments::try_parse() {
+        Ok(Arguments { command, limits }) => dispatch(command, limits),
+        Err(error) if error.use_stderr() => Err(Failure::invalid(error.to_string().trim_end())),
+        Err(help) => print(help.to_string()),
+    }))
+}
+
+fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
+    match command {
+        Command::Run(arguments) => Ok(run::run(&arguments, limits)),
+        Command::Compare { file } => print(compare::report(&file, limits)?),
+        Command::Measure(arguments) => measure::run(&arguments, limits),
         Command::ListExperiments { folder, out } => {
-            measure::list(&folder, &out).err().map(bad_input)
+            measure::list(&folder, &out, limits).map(|()| 0)
         }
-        Command::Range { file, range } => Some(print(fleet::range(&file, &range))),
-        Command::Check(arguments) => Some(lessons::run_check(&arguments)),
-        Command::Compile(arguments) => Some(lessons::run_compile(&arguments)),
-        Command::Grade(arguments) => Some(grade::run(&arguments)),
-        Command::Reference { format } => Some(print(Ok(match &*format {
+        Command::Range { file, range } => print(fleet::range(&file, &range, limits)?),
+        Command::Check(arguments) => Ok(lessons::check::run(&arguments, limits)),
+        Command::Compile(arguments) => lessons::compile(&arguments, limits),
+        Command::Grade(arguments) => grade::run(&arguments, limits),
+        Command::Reference { format } => print(match &*format {
             "html" => reference::page(),
             "llms" => reference::llms(),
             _ => reference::markdown(),
-        }))),
+        }),
         Command::CompileLanguages { folder, out } => {
-            languages::compile(&folder, &out).err().map(bad_input)
+            languages::compile(&folder, &out, limits).map(|()| 0)
         }
-        Command::NewLesson(arguments) => Some(lessons::run_new(&arguments)),
-        Command::Render(arguments) => Some(render::run(&arguments)),
-        Command::Explore(arguments) => Some(explore::run(&arguments).unwrap_or_else(bad_input)),
-        Command::FirstPicture => Some(first_picture()),
-        Command::Swarm(arguments) => Some(swarm::run(&arguments)),
-    };
-    ExitCode::from(code.unwrap_or_default())
-}
-
-fn first_picture() -> u8 {
-    match quorarium::web::hero::first_picture() {
-        Ok(picture) => {
-            println!("{picture}");
-            0
-        }
-        Err(complaint) => bad_input(complaint),
-    }
-}
-
-/// Prints what was made, or the complaint; returns the exit code.
-fn print(made: Result<impl AsRef<[u8]>, (u8, String)>) -> u8 {
-    match made {
-        Ok(output) => {
-            // A reader that has seen enough closes the pipe: that is no failure.
-            let _ = io::stdout().write_all(output.as_ref());
-            0
-        }
-        Err((code, complaint)) => {
-            eprintln!("{complaint}");
-            code
+        Command::NewLesson(arguments) => lessons::create(&arguments),
+        Command::Render(arguments) => print(render::render(&arguments, limits)?),
+        Command::Explore(arguments) => explore::run(&arguments, limits),
+        Command::FirstPicture => print(hero::first_picture().map_err(Failure::invalid)? + "\n"),
+        Command::Swarm(arguments) => swarm::run(&arguments),
+        Command::Completions { shell } => {
+            let mut script = Vec::new();
+            clap_complete::generate(shell, &mut Arguments::command(), "quorarium", &mut script);
+            print(script)
         }
     }
 }
 
-/// A count followed by its noun, such as "1 lesson" or "2 lessons".
-fn plural(count: impl Display, noun: &str) -> String {
-    let count = count.to_string();
-    format!("{count} {noun}{}", if count == "1" { "" } else { "s" })
+fn print(result: impl AsRef<[u8]>) -> Result<u8, Failure> {
+    output::write(result);
+    Ok(0)
 }
 
-fn bad_input(complaint: String) -> u8 {
-    eprintln!("{complaint}");
-    2
-}
-
-fn run(file: &PathBuf, json: bool) -> u8 {
-    let name = file.display().to_string();
-    let text = match fs::read_to_string(file) {
-        Ok(text) => text,
-        Err(error) => {
-            eprintln!("{name}: {error}");
-            return 2;
-        }
-    };
-    if fleet::is_fleet(&text) {
-        return print(fleet::run(&text, &name, json));
-    }
-    let outcome = run_scenario(&text, &name, json);
-    // A reader that has seen enough, such as `head`, closes the pipe: that is no failure of the run.
-    let _ = io::stdout().write_all(outcome.json().as_bytes());
-    if outcome.code == 0 && !json {
-        let _ = writeln!(io::stdout(), "{name}: ok");
-    }
-    if !outcome.complaint.is_empty() {
-        eprintln!("{}", outcome.complaint);
-    }
-    outcome.code
+/// Reports a failure, and returns the exit code.
+fn exit_code(outcome: Result<u8, Failure>) -> u8 {
+    outcome.unwrap_or_else(|failure| {
+        output::warn(failure.message);
+        failure.code
+    })
 }

@@ -1,13 +1,14 @@
 //! `quorarium explore`: every schedule from the end of a scenario, breadth first.
 
-use super::plural;
+use super::input::{self, Input};
+use super::output::{is_closed, plural, progress, say};
+use super::{Failure, run};
 use quorarium::protocol::theory::Theory;
 use quorarium::protocol::value::grouped;
 use quorarium::protocols::theory;
-use quorarium::session::open::open_scenario;
-use quorarium::session::swarm_export;
-use quorarium::sim::explore::{Bounds, End, Limits, Question, Search};
-use quorarium::sim::swarm::Failure;
+use quorarium::session::{Session, swarm_export};
+use quorarium::sim::explore::{Bounds, End, Limits, Question, Search, Watch};
+use quorarium::sim::swarm::Failure as Harm;
 use quorarium::sim::world::World;
 use std::fs;
 use std::path::PathBuf;
@@ -22,7 +23,7 @@ const SMALL_MAX: usize = 700_000;
 /// The arguments of `explore`.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The scenario file. The search starts from its final state.
+    /// A scenario file or the name of a built-in scenario. The search starts from its final state, and checks its `always` and `never` lines as well as the invariants.
     file: PathBuf,
     /// The maximum number of steps in a schedule.
     #[arg(long)]
@@ -84,7 +85,7 @@ impl Arguments {
         let asked = all
             .into_iter()
             .filter(|name| self.invariant.is_empty() || self.invariant.iter().any(|it| it == name));
-        let harms: Vec<Failure> = asked.map(Failure::Invariant).collect();
+        let harms: Vec<Harm> = asked.map(Harm::Invariant).collect();
         if let Some(broken) = harms.iter().find(|harm| harm.is_in(world)) {
             return Err(format!(
                 "{broken} in the scenario itself: end the scenario earlier, or choose another invariant with --invariant"
@@ -102,137 +103,174 @@ impl Arguments {
     }
 }
 
+/// What every search of one command has in common.
+struct Explorer {
+    session: Session,
+    theory: Theory,
+    watch: Option<Watch>,
+}
+
 /// Searches; the exit code.
-pub fn run(arguments: &Arguments) -> Result<u8, String> {
-    let name = arguments.file.display().to_string();
-    let text = fs::read_to_string(&arguments.file).map_err(|error| format!("{name}: {error}"))?;
-    let opened = open_scenario(&text).map_err(|error| format!("{name}: {}", error.sentence()))?;
-    if let Some(problem) = opened.problems.first() {
-        return Err(format!("{name}: {}", problem.sentence()));
-    }
-    let (session, world) = (&opened.session, opened.session.world());
-    let no_theory = || {
-        format!(
-            "{name}: cannot explore {}, because its clients have their own timers. Try `quorarium swarm` instead",
-            session.protocol_title()
-        )
-    };
-    let (theory, question) =
-        (theory(session.protocol()).ok_or_else(no_theory)?, arguments.question(world)?);
+pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> {
+    let explorer = Explorer::open(&Input::scenario(&arguments.file, limits)?, limits)?;
+    let world = explorer.session.world();
+    let question = arguments.question(world).map_err(Failure::invalid)?;
     let limits = Limits {
         depth: arguments.depth.unwrap_or(usize::MAX),
         situations: arguments.states,
         bytes: arguments.memory.saturating_mul(1 << 20),
     };
-    if question.is_coarse && !Search::new(world, theory, &question).is_fast() {
-        return Err("cannot use --coarse here: it requires a network that can reorder messages, instant fsyncs, and no cut links, paused nodes, overdue timers or client messages in flight".to_string());
+    if question.is_coarse && !explorer.search(&question).is_fast() {
+        return Err(Failure::invalid(
+            "cannot use --coarse here: it requires a network that can reorder messages, instant fsyncs, and no cut links, paused nodes, overdue timers, client messages in flight, or `always` and `never` lines",
+        ));
     }
-    let early = small_budgets(world, theory, &question, &limits);
+    let early = explorer.small_budgets(&question, &limits);
     let depth = early.as_ref().map_or(limits.depth, |(_, steps)| steps - 1);
     #[expect(clippy::disallowed_types)]
     let start = Instant::now();
-    let mut search = Search::new(world, theory, &question);
+    let mut search = explorer.search(&question);
     let end = finish(&mut search, &Limits { depth, ..limits });
-    let (situations, seconds) = (search.situations(), start.elapsed().as_secs_f64());
-    println!("{}", question.scope(world));
-    println!(
-        "{}, depth {}, {seconds:.2} s, {} states/s; {}; checksum {:016x}",
-        plural(grouped(situations as u64), "unique state"),
-        search.depth(),
-        grouped((situations as f64 / seconds) as u64),
-        if search.renamings() > 1 {
-            format!("symmetry reduction over {} permutations", search.renamings())
-        } else {
-            "no symmetry reduction".to_string()
-        },
-        search.checksum()
-    );
-    let coarse = if question.is_coarse { "coarse " } else { "" };
+    say(question.scope(world));
+    explorer.session.watched_lines().iter().for_each(|line| say(format!("also checking `{line}`")));
+    say(statistics(&search, start.elapsed().as_secs_f64()));
     let (end, steps) = match (end, early) {
         (End::Situations | End::Memory | End::Depth, Some(found)) => found,
         (end, _) => (end, search.depth() + 1),
     };
-    let tried = search.depth();
-    let not_finished = |limit: &str| {
-        (
-            3,
-            format!(
-                "no violation found so far: reached the {limit} limit. Checked every {coarse}schedule of up to {}, but not all longer ones",
-                plural(tried, "step")
-            ),
-        )
-    };
-    let (code, verdict) = match end {
-        End::Found(harm, actions) => {
-            let scenario = session.to_scenario() + &swarm_export::way(world, &actions, harm);
-            let shorter = match tried + 1 == steps {
-                true => format!("there is no shorter {coarse}counterexample"),
-                false => format!("there is no {coarse}counterexample of up to {}", plural(tried, "step")),
-            };
-            let length = plural(steps, &format!("{coarse}step"));
-            println!("{harm} after {length}; within these bounds, {shorter}");
-            match &arguments.out {
-                Some(out) => fs::write(out, scenario)
-                    .map(|()| (1, format!("to replay it: quorarium run {}", out.display())))
-                    .map_err(|error| format!("{}: {error}", out.display()))?,
-                None => (1, format!("\n{}", scenario.trim_end())),
-            }
+    let (coarse, tried) = (if question.is_coarse { "coarse " } else { "" }, search.depth());
+    let (what, scenario) = match end {
+        End::Found(harm, actions) => (
+            harm.to_string(),
+            explorer.session.to_scenario() + &swarm_export::way(world, &actions, harm),
+        ),
+        End::Watched(actions) => {
+            let violation = explorer.session.violation(&actions).map_err(Failure::invalid)?;
+            (format!("`{}` was violated", violation.line), violation.scenario)
         }
-        End::Exhausted if question.is_coarse => {
-            (3, "no violation found so far: checked every coarse schedule within these bounds, but --coarse skips other schedules".to_string())
+        end => return Ok(nothing_found(&end, coarse, tried)),
+    };
+    let shorter = match tried + 1 == steps {
+        true => format!("there is no shorter {coarse}counterexample"),
+        false => format!("there is no {coarse}counterexample of up to {}", plural(tried, "step")),
+    };
+    say(format!(
+        "{what} after {}; within these bounds, {shorter}",
+        plural(steps, &format!("{coarse}step"))
+    ));
+    match &arguments.out {
+        Some(out) => {
+            fs::write(out, scenario).map_err(|error| Failure::of_path(out, error))?;
+            say(format!("to replay it: quorarium run {}", out.display()));
+        }
+        None => say(format!("\n{}", scenario.trim_end())),
+    }
+    Ok(1)
+}
+
+fn statistics(search: &Search, seconds: f64) -> String {
+    format!(
+        "{}, depth {}, {seconds:.2} s, {} states/s; {}; checksum {:016x}",
+        plural(grouped(search.situations() as u64), "unique state"),
+        search.depth(),
+        grouped((search.situations() as f64 / seconds) as u64),
+        match search.renamings() {
+            0 | 1 => "no symmetry reduction".to_string(),
+            renamings => format!("symmetry reduction over {renamings} permutations"),
+        },
+        search.checksum()
+    )
+}
+
+/// Says how much a search without a violation has shown, and returns the exit code.
+fn nothing_found(end: &End, coarse: &str, tried: usize) -> u8 {
+    let limit = match end {
+        End::Exhausted if coarse.is_empty() => {
+            say("no violation found: checked every schedule within these bounds");
+            return 0;
         }
         End::Exhausted => {
-            (0, "no violation found: checked every schedule within these bounds".to_string())
+            say(
+                "no violation found so far: checked every coarse schedule within these bounds, but --coarse skips other schedules",
+            );
+            return 3;
         }
-        End::Depth => not_finished("--depth"),
-        End::Situations => not_finished("--states"),
-        End::Memory => not_finished("--memory"),
+        End::Depth => "--depth",
+        End::Memory => "--memory",
+        _ => "--states",
     };
-    println!("{verdict}");
-    Ok(code)
+    say(format!(
+        "no violation found so far: reached the {limit} limit. Checked every {coarse}schedule of up to {}, but not all longer ones",
+        plural(tried, "step")
+    ));
+    3
 }
 
+/// Runs a search to its end. If nobody reads the output any more, the search ends as incomplete.
 fn finish(search: &mut Search, limits: &Limits) -> End {
-    search.advance(usize::MAX, limits).unwrap_or(End::Situations)
+    const BETWEEN_UPDATES: usize = 2_000;
+    let bar = progress(None, "states");
+    while !is_closed() {
+        if let Some(end) = search.advance(BETWEEN_UPDATES, limits) {
+            return end;
+        }
+        bar.set_message(format!(", depth {}", search.depth()));
+        bar.set_position(search.situations() as u64);
+    }
+    End::Situations
 }
 
-/// Small budgets in the place of the bounds that were not given: they reach deeper, and prove less. The first harm that is
-/// found with one, and its steps.
-fn small_budgets(
-    world: &World,
-    theory: Theory,
-    question: &Question,
-    limits: &Limits,
-) -> Option<(End, usize)> {
-    let given = question.bounds;
-    let mut tried = vec![given];
-    for [timeouts, requests, heartbeats] in SMALL_BUDGETS {
-        let bounds = Bounds {
-            timeouts: given.timeouts.or(Some(timeouts)),
-            requests: given.requests.or(Some(requests)),
-            heartbeats: given.heartbeats.or(Some(heartbeats)),
-            ..given
-        };
-        if tried.contains(&bounds) {
-            continue;
-        }
-        tried.push(bounds);
-        let mut search = Search::new(world, theory, &Question { bounds, ..question.clone() });
-        let situations = limits.situations.min(SMALL_MAX / if search.is_fast() { 1 } else { 20 });
-        let end = finish(&mut search, &Limits { situations, ..*limits });
-        let outcome = match end {
-            End::Found(..) => "violation found",
-            End::Exhausted => "no violation within these bounds",
-            _ => "no violation found so far",
-        };
-        println!(
-            "quick search with {}: {}, {outcome}",
-            bounds.briefly(),
-            plural(grouped(search.situations() as u64), "state")
-        );
-        if matches!(end, End::Found(..)) {
-            return Some((end, search.depth() + 1));
-        }
+impl Explorer {
+    fn open(input: &Input, limits: input::Limits) -> Result<Explorer, Failure> {
+        // Exit code 1 means that the search found a violation, so a scenario that fails by itself is invalid input.
+        let session =
+            run::end_of(input, limits).map_err(|failure| Failure::invalid(failure.message))?;
+        let invalid = |why: String| Failure::invalid(format!("{}: {why}", input.name));
+        let theory = theory(session.protocol()).ok_or_else(|| {
+            invalid(format!(
+                "cannot explore {}, because its clients have their own timers. Try `quorarium swarm` instead",
+                session.protocol_title()
+            ))
+        })?;
+        Ok(Explorer { watch: session.search_watch().map_err(invalid)?, session, theory })
     }
-    None
+
+    fn search(&self, question: &Question) -> Search {
+        Search::watching(self.session.world(), self.theory, question, self.watch.clone())
+    }
+
+    /// Tries small budgets in place of the bounds that were not given: they reach deeper, and prove less. Returns the first
+    /// violation that is found with one, and its number of steps.
+    fn small_budgets(&self, question: &Question, limits: &Limits) -> Option<(End, usize)> {
+        let given = question.bounds;
+        let mut tried = vec![given];
+        for [timeouts, requests, heartbeats] in SMALL_BUDGETS {
+            let bounds = Bounds {
+                timeouts: given.timeouts.or(Some(timeouts)),
+                requests: given.requests.or(Some(requests)),
+                heartbeats: given.heartbeats.or(Some(heartbeats)),
+                ..given
+            };
+            if tried.contains(&bounds) {
+                continue;
+            }
+            tried.push(bounds);
+            let mut search = self.search(&Question { bounds, ..question.clone() });
+            let situations =
+                limits.situations.min(SMALL_MAX / if search.is_fast() { 1 } else { 20 });
+            let end = finish(&mut search, &Limits { situations, ..*limits });
+            let is_found = matches!(end, End::Found(..) | End::Watched(_));
+            let outcome = match end {
+                _ if is_found => "violation found",
+                End::Exhausted => "no violation within these bounds",
+                _ => "no violation found so far",
+            };
+            let states = plural(grouped(search.situations() as u64), "state");
+            say(format!("quick search with {}: {states}, {outcome}", bounds.briefly()));
+            if is_found {
+                return Some((end, search.depth() + 1));
+            }
+        }
+        None
+    }
 }

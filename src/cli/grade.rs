@@ -1,19 +1,25 @@
 //! `quorarium grade`: replays the solutions that students hand in.
 
-use super::lessons;
+mod submissions;
+
+use super::Failure;
+use super::input::Limits;
+use super::lessons::files::Lessons;
+use super::output::write;
 use quorarium::lesson::Lesson;
 use quorarium::lesson::collection::{File, assemble};
 use quorarium::lesson::course::FILES;
 use quorarium::lesson::solution::Solution;
 use quorarium::scenario::diagnostic::Diagnostic;
 use quorarium::scenario::word::did_you_mean;
-use std::fs;
-use std::path::{Path, PathBuf};
+use quorarium::text::csv_cell;
+use std::path::PathBuf;
 use std::rc::Rc;
+use submissions::Unreadable;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// Files saved with "Save solution", or folders that contain them.
+    /// Files saved with "Save solution", or folders and zip archives that contain them.
     #[arg(required = true)]
     files: Vec<PathBuf>,
     /// Your own lesson file, or a folder of lessons. The built-in lessons are always available.
@@ -28,55 +34,48 @@ const HEAD: [&str; 6] = ["file", "lesson", "part", "reached", "goals", "remark"]
 
 type Row = [String; HEAD.len()];
 
-pub fn run(arguments: &Arguments) -> u8 {
-    let mut known = Vec::new();
-    if !arguments.lessons.is_empty() {
-        let Some(own) = lessons::read(&arguments.lessons).filter(|it| !lessons::complain(it))
-        else {
-            return 2;
-        };
-        known = own.lessons;
-    }
-    let ours = FILES
-        .iter()
-        .map(|(path, text)| File { path: path.to_string(), text: text.replace("\r\n", "\n") });
-    known.extend(assemble(&ours.collect::<Vec<_>>()).lessons);
-    let known: Vec<Rc<Lesson>> =
-        known.into_iter().map(|(_, source)| Rc::new(source.lesson)).collect();
+pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
+    let known = known_lessons(&arguments.lessons, limits)?;
     let (mut rows, mut code) = (vec![HEAD.map(str::to_string)], 0);
-    for file in arguments.files.iter().flat_map(|path| files(path)) {
+    let mut add_row = |name: String, text: Result<String, Unreadable>| {
         let mut row = Row::default();
-        (row[0], row[3]) = (file.display().to_string(), "0".to_string());
-        let graded = match fs::read(&file) {
-            Ok(bytes) => grade(&String::from_utf8_lossy(&bytes), &known, &mut row)
-                .map_err(|error| (1, error.sentence())),
-            Err(error) => Err((2, error.to_string())),
+        (row[0], row[3]) = (name, "0".to_string());
+        let graded = match text {
+            Ok(text) => grade(&text, &known, &mut row).map_err(|error| (1, error)),
+            Err(Unreadable::Unusable(why)) => Err((1, Diagnostic::invalid(why))),
+            Err(Unreadable::Missing(why)) => Err((2, Diagnostic::invalid(why))),
         };
-        if let Err((worse, why)) = graded {
-            (code, row[5]) = (code.max(worse), format!("not counted. {why}"));
+        if let Err((worse, error)) = graded {
+            let mark = if error.line == 0 { ":" } else { "." };
+            (code, row[5]) = (code.max(worse), format!("not counted{mark} {}", error.sentence()));
         }
         code = code.max(u8::from(row[3] != row[4]));
         // A remark quotes a student's file, which must not write on the lecturer's terminal.
         rows.push(row.map(|cell| cell.replace(char::is_control, " ")));
-    }
+    };
+    arguments.files.iter().for_each(|path| submissions::visit(path, limits, &mut add_row));
     if rows.len() == 1 {
-        return super::bad_input(
-            "no solutions found: a solution's file name must end in .scenario".to_string(),
-        );
+        return Err(Failure::invalid("no solutions found: the folder has no files"));
     }
-    code.max(super::print(Ok(if arguments.csv { csv(&rows) } else { table(&rows) })))
+    write(if arguments.csv { csv(&rows) } else { table(&rows) });
+    Ok(code)
 }
 
-/// A file, or the scenarios of a folder and of those below it: course systems make one for each student.
-fn files(path: &Path) -> Vec<PathBuf> {
-    let Ok(entries) = fs::read_dir(path) else { return vec![path.to_path_buf()] };
-    let mut inside: Vec<PathBuf> = entries.flatten().map(|entry| entry.path()).collect();
-    inside.retain(|it| {
-        (it.is_dir() && !it.is_symlink())
-            || it.extension().is_some_and(|ending| ending == "scenario")
-    });
-    inside.sort();
-    inside.iter().flat_map(|it| files(it)).collect()
+/// The user's own lessons, followed by the built-in ones.
+fn known_lessons(own: &[PathBuf], limits: Limits) -> Result<Vec<Rc<Lesson>>, Failure> {
+    let mut known = match own {
+        [] => Vec::new(),
+        _ => {
+            Lessons::read_valid(own, limits)
+                .map_err(|it| Failure::invalid(it.message))?
+                .collection
+                .lessons
+        }
+    };
+    let ours =
+        FILES.iter().map(|(path, text)| File { path: path.to_string(), text: text.to_string() });
+    known.extend(assemble(&ours.collect::<Vec<_>>()).lessons);
+    Ok(known.into_iter().map(|(_, source)| Rc::new(source.lesson)).collect())
 }
 
 /// Fills a row as far as the solution can be followed.
@@ -109,13 +108,5 @@ fn table(rows: &[Row]) -> String {
 }
 
 fn csv(rows: &[Row]) -> String {
-    // A spreadsheet would compute a cell that begins like a formula.
-    let cell = |text: &String| {
-        format!(
-            "\"{}{}\"",
-            if text.starts_with(['=', '+', '-', '@']) { "'" } else { "" },
-            text.replace('"', "\"\"")
-        )
-    };
-    rows.iter().map(|row| row.each_ref().map(cell).join(",") + "\n").collect()
+    rows.iter().map(|row| row.each_ref().map(|cell| csv_cell(cell)).join(",") + "\n").collect()
 }

@@ -1,60 +1,61 @@
-//! The tables of languages on the command line: what `check` says of them, and their files for the page.
+//! Language files on the command line: what `check` says about them, and their compiled form for the page.
 
+use super::input::{Input, Limits};
+use super::output::say;
+use super::{Failure, folder};
 use quorarium::language::file::File;
 use quorarium::language::is_tag;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-/// The tables that a path names: itself, or those in its folder. One is called like its language, `de.toml`.
-pub fn tables(path: &Path) -> Vec<PathBuf> {
-    let inside = fs::read_dir(path).into_iter().flatten().flatten().map(|entry| entry.path());
-    let is_table = |path: &PathBuf| {
-        let tag = path.file_name().and_then(|it| it.to_str()?.strip_suffix(".toml"));
-        tag.is_some_and(|tag| is_tag(tag) && tag.split('-').next().is_some_and(|it| it.len() <= 3))
-    };
-    let mut all: Vec<PathBuf> = inside.chain([path.to_path_buf()]).filter(is_table).collect();
-    all.sort();
-    all
+/// The name of a TOML file without its extension.
+pub fn toml_stem(path: &Path) -> Option<String> {
+    let is_toml = path.extension()?.eq_ignore_ascii_case("toml");
+    is_toml.then(|| path.file_stem().unwrap_or_default().to_string_lossy().into_owned())
 }
 
-fn read(path: &Path) -> Result<File, String> {
-    let name = path.display();
-    let text = fs::read_to_string(path).map_err(|error| format!("{name}: {error}"))?;
-    File::read(&text).map_err(|wrong| {
-        wrong
-            .iter()
-            .map(|it| format!("{name}:{}: {}", it.line, it.message))
-            .collect::<Vec<_>>()
-            .join("\n")
-    })
+/// True if a file is named after a language, such as `de.toml`, even if its tag has an underscore.
+pub fn is_named_after_language(path: &Path) -> bool {
+    toml_stem(path).is_some_and(|stem| is_language(&stem.replace('_', "-")))
 }
 
-/// What a table leaves in English, section by section. Of a section that it does not have only its size is told.
-pub fn check(path: &Path) -> Result<String, String> {
-    let mut report = String::new();
-    let file = read(path)?;
+fn is_language(tag: &str) -> bool {
+    is_tag(tag) && tag.split('-').next().is_some_and(|language| language.len() <= 3)
+}
+
+fn read(path: &Path, limits: Limits) -> Result<File, Failure> {
+    let input = Input::read(path, limits.file_size())?;
+    let file = File::read(&input.text).map_err(|errors| input.failure(1, &errors))?;
+    if !toml_stem(path).is_some_and(|stem| is_language(&stem)) {
+        let advice =
+            "a language file must be named after its language tag, such as fr.toml or pt-BR.toml";
+        return Err(Failure { code: 1, ..Failure::of_path(path, advice) });
+    }
+    Ok(file)
+}
+
+/// Prints what a file leaves in English, section by section. For a section that it lacks, only the size is printed.
+pub fn check(path: &Path, limits: Limits) -> Result<u8, Failure> {
+    let file = read(path, limits)?;
     for (section, all, english) in file.untranslated() {
-        report += &format!(
-            "{} [{section}]: {} of {all} translated\n",
-            path.display(),
-            all - english.len()
-        );
+        say(format!("{} [{section}]: {} of {all} translated", path.display(), all - english.len()));
         if file.has(&section) {
-            report.extend(english.iter().map(|sentence| format!("  {sentence:?}\n")));
+            english.iter().for_each(|sentence| say(format!("  {sentence:?}")));
         }
     }
-    Ok(report)
+    Ok(0)
 }
 
-/// Writes each table of a folder as the page fetches it.
-pub fn compile(folder: &Path, out: &Path) -> Result<(), String> {
-    for path in tables(folder) {
-        let bytes =
-            postcard::to_allocvec(&read(&path)?.rows()).map_err(|error| error.to_string())?;
-        let file = out.join(path.with_extension("bin").file_name().unwrap_or_default());
+/// Writes each language file of a folder as the page fetches it.
+pub fn compile(folder: &Path, out: &Path, limits: Limits) -> Result<(), Failure> {
+    let paths = folder::files(folder).map_err(|error| Failure::of_path(folder, error))?;
+    for path in paths.iter().filter(|path| is_named_after_language(path)) {
+        let file = out.join(folder::file_name(&path.with_extension("bin")));
+        let bytes = postcard::to_allocvec(&read(path, limits)?.rows())
+            .map_err(|error| Failure::of_path(&file, error))?;
         fs::create_dir_all(out)
             .and_then(|()| fs::write(&file, bytes))
-            .map_err(|error| format!("{}: {error}", file.display()))?;
+            .map_err(|error| Failure::of_path(&file, error))?;
     }
     Ok(())
 }

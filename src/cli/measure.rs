@@ -1,16 +1,18 @@
 //! `quorarium measure`: an experiment as CSV or JSON.
 
+use super::input::{Input, Limits};
+use super::output::{plural, progress, warn, write};
+use super::{Failure, folder};
 use quorarium::experiment::measurement::Measurement;
 use quorarium::experiment::{Experiment, Listed};
 use serde_json::json;
 use std::fs;
-use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 /// The arguments of `measure`.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A scenario file with `vary` and `measure` lines.
+    /// A scenario file with `vary` and `measure` lines, or a built-in experiment such as speed/disk. `-` reads standard input.
     file: PathBuf,
     /// Print CSV (the default).
     #[arg(long, group = "output")]
@@ -23,49 +25,49 @@ pub struct Arguments {
     run: Option<usize>,
 }
 
-fn open(file: &Path) -> Result<(Experiment, String), String> {
-    let name = file.display().to_string();
-    let text = fs::read_to_string(file).map_err(|error| format!("{name}: {error}"))?;
-    Ok((Experiment::open(&text).map_err(|error| error.in_file(&name))?, text))
+fn open(file: &Path, limits: Limits) -> Result<(Experiment, Input), Failure> {
+    let input = Input::scenario(file, limits)?;
+    Ok((Experiment::open(&input.text).map_err(|error| input.failure(2, &[error]))?, input))
 }
 
 /// Measures and prints; the exit code, or what is wrong with the file.
 #[expect(clippy::disallowed_types, reason = "the wall clock tells only how long it will take")]
-pub fn run(arguments: &Arguments) -> Result<u8, String> {
-    let (name, (experiment, _)) = (arguments.file.display().to_string(), open(&arguments.file)?);
-    // A reader that has seen enough closes the pipe: that is no failure.
-    let print = |text: String| drop(io::stdout().write_all(text.as_bytes()));
+pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
+    let (experiment, input) = open(&arguments.file, limits)?;
+    let (name, invalid) = (&input.name, |error| input.failure(2, &[error]));
     if let Some(number) = arguments.run {
         if !(1..=experiment.runs()).contains(&number) {
-            return Err(format!(
+            return Err(Failure::invalid(format!(
                 "{name}: there is no run {number}: the experiment has {}, numbered from 1",
-                super::plural(experiment.runs(), "run")
-            ));
+                plural(experiment.runs(), "run")
+            )));
         }
-        print(
-            experiment.run(number - 1).map_err(|error| error.in_file(&name))?.session.to_scenario(),
-        );
+        write(experiment.run(number - 1).map_err(invalid)?.session.to_scenario());
         return Ok(0);
     }
     let mut measurement = Measurement::new(&experiment);
-    let (began, mut has_warned) = (std::time::Instant::now(), false);
+    let bar = progress(Some(experiment.runs() as u64), "runs");
+    // A terminal shows the remaining time in the bar. Elsewhere, a long experiment gets one warning.
+    let (began, mut has_warned) = (std::time::Instant::now(), !bar.is_hidden());
     while !measurement.is_done() {
-        measurement.step().map_err(|error| error.in_file(&name))?;
+        measurement.step().map_err(invalid)?;
+        bar.inc(1);
         if !has_warned
             && let Some(warning) = measurement.warning(began.elapsed().as_secs_f64() * 1e3)
         {
-            eprintln!("{name}: {warning} Press Ctrl+C to stop.");
+            warn(format!("{name}: {warning} Press Ctrl+C to stop."));
             has_warned = true;
         }
     }
-    print(if arguments.json { json(&experiment, &measurement) } else { measurement.csv() });
+    drop(bar);
+    write(if arguments.json { json(&experiment, &measurement) } else { measurement.csv() });
     let mut code = 0;
     for (run, problem) in measurement.results().points.into_iter().filter_map(|it| it.problem) {
-        eprintln!(
+        warn(format!(
             "{name}: run {} ({}) produced no measurement: {problem}",
             run + 1,
             experiment.name_of(run)
-        );
+        ));
         code = 1;
     }
     Ok(code)
@@ -92,20 +94,18 @@ fn json(experiment: &Experiment, measurement: &Measurement) -> String {
 }
 
 /// Lists the files `<number>-<name>.scenario` of a folder, which the page plots, and those of `more/` in it.
-pub fn list(folder: &Path, out: &Path) -> Result<(), String> {
+pub fn list(folder: &Path, out: &Path, limits: Limits) -> Result<(), Failure> {
     let mut all = Vec::new();
     for (folder, is_in_front) in [(folder.to_path_buf(), true), (folder.join("more"), false)] {
-        let mut files: Vec<PathBuf> =
-            fs::read_dir(folder).into_iter().flatten().flatten().map(|it| it.path()).collect();
+        let mut files = folder::entries(&folder).unwrap_or_default();
         files.retain(|it| it.extension().is_some_and(|ending| ending == "scenario"));
-        files.sort();
         for file in files {
             let stem = file.file_stem().unwrap_or_default().to_string_lossy();
             let name =
                 stem.trim_start_matches(|it: char| it.is_ascii_digit() || it == '-').to_string();
-            all.push(Listed { name, text: open(&file)?.1, is_in_front });
+            all.push(Listed { name, text: open(&file, limits)?.1.text, is_in_front });
         }
     }
-    let bytes = postcard::to_allocvec(&all).map_err(|error| error.to_string())?;
-    fs::write(out, bytes).map_err(|error| format!("{}: {error}", out.display()))
+    let bytes = postcard::to_allocvec(&all).map_err(|error| Failure::of_path(out, error))?;
+    fs::write(out, bytes).map_err(|error| Failure::of_path(out, error))
 }

@@ -1,19 +1,20 @@
 //! `quorarium render`: the still twin of a scenario, for print and for text.
 
 use super::fleet::{end_of, is_fleet};
+use super::input::{Input, Limits};
+use super::output::warn;
+use super::{Failure, png, run};
 use clap::ValueEnum;
 use quorarium::render::fleet::{self, Moment};
 use quorarium::render::stylesheet::{Theme, stylesheet};
 use quorarium::render::{mermaid, still};
 use quorarium::session::fleet::FleetSession;
-use quorarium::session::runner;
-use std::fs;
 use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The scenario file.
+    /// A scenario file, or the name of a built-in scenario such as raft/figure-8. `-` reads standard input.
     file: PathBuf,
     /// The step to show, on the branch where the scenario ends. Defaults to the end of the scenario.
     #[arg(long, value_name = "STEP")]
@@ -61,49 +62,44 @@ impl From<Colours> for Theme {
     }
 }
 
-/// Prints the still. A scenario that fails gets no picture, and the exit code that `run` gives it.
-pub fn run(arguments: &Arguments) -> u8 {
-    let name = arguments.file.display().to_string();
+/// The still. A scenario that fails gets no picture, and the exit code that `run` gives it.
+pub fn render(arguments: &Arguments, limits: Limits) -> Result<Vec<u8>, Failure> {
     match (arguments.format, arguments.scale) {
-        (Format::Png, _) if io::stdout().is_terminal() => super::bad_input(
-            "a PNG cannot be printed to a terminal: add `> picture.png` to save it".to_string(),
-        ),
-        (Format::Png, scale) => super::print(still(arguments, &name).and_then(|svg| {
-            super::png::encode(&svg, scale.unwrap_or(1)).map_err(|error| (2, error))
-        })),
-        (_, Some(_)) => super::bad_input("--scale applies only to --format png".to_string()),
-        (_, None) => super::print(still(arguments, &name)),
+        (Format::Png, _) if io::stdout().is_terminal() => Err(Failure::invalid(
+            "a PNG cannot be printed to a terminal: add `> picture.png` to save it",
+        )),
+        (Format::Png, scale) => {
+            png::encode(&still(arguments, limits)?, scale.unwrap_or(1)).map_err(Failure::invalid)
+        }
+        (_, Some(_)) => Err(Failure::invalid("--scale applies only to --format png")),
+        (_, None) => still(arguments, limits).map(String::into_bytes),
     }
 }
 
 /// The still as text. For a PNG, this is the SVG to rasterize.
-fn still(arguments: &Arguments, name: &str) -> Result<String, (u8, String)> {
-    let text =
-        fs::read_to_string(&arguments.file).map_err(|error| (2, format!("{name}: {error}")))?;
-    if is_fleet(&text) {
-        return of_fleet(arguments, &end_of(&text, name, None)?);
+fn still(arguments: &Arguments, limits: Limits) -> Result<String, Failure> {
+    let input = Input::scenario(&arguments.file, limits)?;
+    if is_fleet(&input.text) {
+        return of_fleet(arguments, &end_of(&input, None, limits)?);
     }
-    let mut session = runner::end_of_scenario(&text, name)
-        .map_err(|outcome| (outcome.code, outcome.complaint))?;
+    let (mut session, name) = (run::end_of(&input, limits)?, &input.name);
     if let Some(step) = arguments.at {
         let last = session.last_step();
         if step > last {
-            return Err((
-                2,
-                format!("{name}: there is no step {step}: the run ends at step {last}"),
-            ));
+            return Err(Failure::invalid(format!(
+                "{name}: there is no step {step}: the run ends at step {last}"
+            )));
         }
         session.seek(step);
     }
     let from = match (arguments.from, session.position()) {
         (Some(_), _) if arguments.format != Format::Mermaid => {
-            return Err((2, "--from applies only to --format mermaid".to_string()));
+            return Err(Failure::invalid("--from applies only to --format mermaid"));
         }
         (Some(from), to) if from > to => {
-            return Err((
-                2,
-                format!("{name}: --from {from} is after the last step shown, step {to}"),
-            ));
+            return Err(Failure::invalid(format!(
+                "{name}: --from {from} is after the last step shown, step {to}"
+            )));
         }
         (from, _) => from.unwrap_or(1),
     };
@@ -114,7 +110,7 @@ fn still(arguments: &Arguments, name: &str) -> Result<String, (u8, String)> {
         Format::Mermaid => {
             let diagram = mermaid::sequence(&session, from);
             if let Some(warning) = mermaid::size_warning(&session, &diagram, "--from ") {
-                eprintln!("{name}: warning: {warning}");
+                warn(format!("{name}: warning: {warning}"));
             }
             diagram
         }
@@ -122,7 +118,7 @@ fn still(arguments: &Arguments, name: &str) -> Result<String, (u8, String)> {
     })
 }
 
-fn of_fleet(arguments: &Arguments, session: &FleetSession) -> Result<String, (u8, String)> {
+fn of_fleet(arguments: &Arguments, session: &FleetSession) -> Result<String, Failure> {
     let moment = Moment::new(session, session.fleet().now());
     match (arguments.format, arguments.at.or(arguments.from)) {
         (Format::Svg | Format::Png, None) => {
@@ -131,12 +127,9 @@ fn of_fleet(arguments: &Arguments, session: &FleetSession) -> Result<String, (u8
         (Format::Text, None) => Ok(fleet::still::text(&moment)),
         _ => {
             let hint = "for a single step or a sequence diagram, render the output of `quorarium range FILE r1`";
-            Err((
-                2,
-                format!(
-                    "a Multi-Raft cluster can be rendered only at the end of its run, as svg, png or text; {hint}"
-                ),
-            ))
+            Err(Failure::invalid(format!(
+                "a Multi-Raft cluster can be rendered only at the end of its run, as svg, png or text; {hint}"
+            )))
         }
     }
 }

@@ -1,6 +1,6 @@
 //! `quorarium swarm`: spreads seeds over the machine's cores, and says what they found and how fast.
 
-use super::plural;
+use super::output::{plural, progress, say};
 use quorarium::catalog::{entries, find_protocol};
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::rule::Rule;
@@ -24,6 +24,7 @@ use std::time::Instant;
 #[derive(clap::Args)]
 pub struct Arguments {
     /// The protocol or service to test, such as raft, multi-paxos, etcd or multi-raft.
+    #[arg(value_parser = |name: &str| Ok::<_, String>(name.to_ascii_lowercase()))]
     protocol: String,
     /// The number of seeds to try.
     #[arg(long, default_value_t = 2000)]
@@ -74,17 +75,11 @@ struct Hit {
 }
 
 /// Searches. Exit code 0: nothing was found; 1: something was; 2: the command line names something that does not exist.
-pub fn run(arguments: &Arguments) -> u8 {
+pub fn run(arguments: &Arguments) -> Result<u8, super::Failure> {
     if arguments.protocol == MULTI_RAFT {
         return run_fleets(arguments);
     }
-    let (protocol, rule_off) = match names(arguments) {
-        Ok(found) => found,
-        Err(error) => {
-            eprintln!("{error}");
-            return 2;
-        }
-    };
+    let (protocol, rule_off) = names(arguments).map_err(super::Failure::invalid)?;
     let options = SwarmOptions {
         events: arguments.events,
         rule_off,
@@ -95,17 +90,16 @@ pub fn run(arguments: &Arguments) -> u8 {
     if let Some(hit) = &tally.first {
         tell(protocol, hit, &options);
     }
-    u8::from(tally.first.is_some())
+    Ok(u8::from(tally.first.is_some()))
 }
 
 /// The same for fleets. A statement and what follows from it count as ten events.
-fn run_fleets(arguments: &Arguments) -> u8 {
+fn run_fleets(arguments: &Arguments) -> Result<u8, super::Failure> {
     let set = arguments.set.iter().map(|(option, value)| format!("set {option} {value}\n"));
     let lines: String =
         set.chain(arguments.rule_off.iter().map(|rule| format!("rule off {rule}\n"))).collect();
-    if let Err(error) = Run::new(arguments.from, None, &lines) {
-        return super::bad_input(error.message);
-    }
+    Run::new(arguments.from, None, &lines)
+        .map_err(|error| super::Failure::invalid(error.message))?;
     let tally = search(arguments, |seed| {
         let mut run = Run::new(seed, None, &lines).unwrap_or_else(|error| panic!("{error}"));
         let outcome = run.disturb(arguments.events / 10).and_then(|()| run.recover());
@@ -126,7 +120,7 @@ fn run_fleets(arguments: &Arguments) -> u8 {
             first,
         }
     });
-    u8::from(tally.first.is_some())
+    Ok(u8::from(tally.first.is_some()))
 }
 
 fn names(
@@ -137,7 +131,7 @@ fn names(
         None => &arguments.protocol,
     };
     let Some(protocol) = find_protocol(name).and_then(ProtocolEntry::protocol) else {
-        let known: Vec<&str> = entries().map(|entry| entry.name).collect();
+        let known: Vec<&str> = entries().map(|entry| entry.name).chain([MULTI_RAFT]).collect();
         return Err(format!("unknown protocol \"{name}\": expected one of {}", known.join(", ")));
     };
     let rule = arguments.rule_off.as_ref().map(|name| rule_off(protocol, name)).transpose()?;
@@ -167,6 +161,7 @@ fn search(arguments: &Arguments, swarm: impl Fn(u32) -> Tally + Sync) -> Tally {
     let tally = Mutex::new(Tally::default());
     let next = AtomicU64::new(arguments.from.into());
     let end = AtomicU64::new(u64::from(arguments.from) + u64::from(arguments.seeds));
+    let bar = progress(Some(arguments.seeds.into()), "seeds");
     let work = || {
         loop {
             let number = next.fetch_add(1, Ordering::Relaxed);
@@ -176,6 +171,7 @@ fn search(arguments: &Arguments, swarm: impl Fn(u32) -> Tally + Sync) -> Tally {
             }
             // A run shares nothing with other runs, so one that ends in a panic leaves nothing half done.
             let outcome = catch_unwind(AssertUnwindSafe(|| swarm(seed)));
+            bar.inc(1);
             let mut tally = tally.lock().unwrap_or_else(|poisoned| poisoned.into_inner());
             if let Some(hit) = tally.add(seed, outcome.ok()) {
                 end.fetch_min(number, Ordering::Relaxed);
@@ -190,6 +186,7 @@ fn search(arguments: &Arguments, swarm: impl Fn(u32) -> Tally + Sync) -> Tally {
             scope.spawn(work);
         }
     });
+    drop(bar);
     let tally = tally.into_inner().unwrap_or_else(|poisoned| poisoned.into_inner());
     print(arguments, &tally, start.elapsed().as_secs_f64());
     tally
@@ -226,10 +223,10 @@ fn print(arguments: &Arguments, tally: &Tally, seconds: f64) {
     let set = arguments.set.iter().map(|(option, value)| format!(", {option} {value}"));
     let same: String = rule.chain(set).collect();
     if let Some(hit) = &tally.first {
-        println!("seed {}: {}", hit.seed, hit.what);
+        say(format!("seed {}: {}", hit.seed, hit.what));
     }
     let rate = |count: u64| count as f64 / seconds;
-    println!(
+    say(format!(
         "{}{same}: {}, {}, {} committed in {seconds:.1} s: {:.0} seeds/s, {:.0} events/s",
         arguments.protocol,
         plural(tally.seeds, "seed"),
@@ -237,29 +234,34 @@ fn print(arguments: &Arguments, tally: &Tally, seconds: f64) {
         plural(tally.committed, "command"),
         rate(tally.seeds),
         rate(tally.events)
-    );
+    ));
     if tally.undecided > 0 {
         let seeds = plural(tally.undecided, "seed");
-        println!("linearizability could not be decided for {seeds}; this does not count as a pass");
+        say(format!(
+            "linearizability could not be decided for {seeds}; this does not count as a pass"
+        ));
     }
     if tally.first.is_none() {
-        println!("no failures found");
+        say("no failures found");
     }
 }
 
 /// Prints the shortest scenario that ends in the same failure, and writes it to a file for `quorarium run`.
 fn tell(protocol: &'static dyn AnyProtocol, hit: &Hit, options: &SwarmOptions) {
     let Some(failure) = hit.failure else {
-        return println!("to see the panic, run this seed alone: --from {} --seeds 1", hit.seed);
+        return say(format!(
+            "to see the panic, run this seed alone: --from {} --seeds 1",
+            hit.seed
+        ));
     };
     let Some(short) = shrink::shortest(protocol, hit.seed, options, failure) else {
-        return println!(
-            "could not reduce this run to a scenario, because the failure depends on exact timing"
+        return say(
+            "could not reduce this run to a scenario, because the failure depends on exact timing",
         );
     };
     let scenario = swarm_export::scenario(&short, failure);
-    println!("\n{scenario}");
-    println!("{}", save(protocol.profile().name, hit.seed, &scenario));
+    say(format!("\n{scenario}"));
+    say(save(protocol.profile().name, hit.seed, &scenario));
 }
 
 /// Writes a scenario to a file, and says how to replay it.

@@ -1,0 +1,122 @@
+//! The files that students handed in: every file in a folder or a zip archive, as a course system delivers them.
+
+use crate::cli::folder::{self, is_litter};
+use crate::cli::input::{Limits, is_stdin, read_at_most, read_bytes};
+use quorarium::lesson::collection::File;
+use quorarium::text::{NotText, decode, natural_order};
+use std::fs;
+use std::io::{Cursor, Read, Seek};
+use std::path::Path;
+use zip::ZipArchive;
+
+/// A download from a course system holds the students' own archives, and these may hold one more.
+const NESTING_MAX: usize = 3;
+
+/// The most files in one archive, including those of the archives inside it.
+const FILES_MAX: usize = 10_000;
+
+/// Why a file has no text.
+pub enum Unreadable {
+    /// The student handed in something that cannot be a solution.
+    Unusable(String),
+    /// The file could not be opened.
+    Missing(String),
+}
+
+/// Receives each file's name and its text.
+pub type OnFile<'a> = &'a mut dyn FnMut(String, Result<String, Unreadable>);
+
+/// Passes on every file at or below a path, one at a time.
+pub fn visit(path: &Path, limits: Limits, on_file: OnFile) {
+    let mut unpacker = Unpacker { limits, files_left: FILES_MAX, on_file };
+    let name = path.display().to_string();
+    if is_stdin(path) {
+        return unpacker.file(File::STDIN.to_string(), read_bytes(path, limits.file_size()), 0);
+    }
+    if !path.is_dir() {
+        return match fs::File::open(path) {
+            // A whole class's archive may be larger than the limit to one file, so it is not read into memory.
+            Ok(file) if has_zip_name(&name) => unpacker.archive(name, file, 1),
+            Ok(file) => unpacker.file(name, read_at_most(file, limits.file_size()), 0),
+            Err(error) => on_file(name, Err(Unreadable::Missing(error.to_string()))),
+        };
+    }
+    match folder::entries(path) {
+        Ok(entries) => {
+            for entry in entries {
+                // A link in a student's folder could lead anywhere on the teacher's machine.
+                if entry.is_symlink() && !entry.is_file() {
+                    let why = "this is a link to a folder or to nothing".to_string();
+                    on_file(entry.display().to_string(), Err(Unreadable::Unusable(why)));
+                } else {
+                    visit(&entry, limits, on_file);
+                }
+            }
+        }
+        Err(error) => on_file(name, Err(Unreadable::Missing(error.to_string()))),
+    }
+}
+
+fn has_zip_name(name: &str) -> bool {
+    name.to_ascii_lowercase().ends_with(".zip")
+}
+
+struct Unpacker<'a> {
+    limits: Limits,
+    files_left: usize,
+    on_file: OnFile<'a>,
+}
+
+impl Unpacker<'_> {
+    fn reject(&mut self, name: String, why: impl ToString) {
+        (self.on_file)(name, Err(Unreadable::Unusable(why.to_string())));
+    }
+
+    fn file(&mut self, name: String, bytes: Result<Vec<u8>, String>, depth: usize) {
+        let bytes = match bytes {
+            Ok(bytes) => bytes,
+            Err(why) => return self.reject(name, why),
+        };
+        match decode(&bytes) {
+            Ok(text) => (self.on_file)(name, Ok(text)),
+            Err(NotText::Zip) if depth < NESTING_MAX => {
+                self.archive(name, Cursor::new(bytes), depth + 1)
+            }
+            Err(why) => self.reject(name, why),
+        }
+    }
+
+    fn archive(&mut self, name: String, source: impl Read + Seek, depth: usize) {
+        let mut archive = match ZipArchive::new(source) {
+            Ok(archive) => archive,
+            Err(error) => {
+                return self.reject(name, format!("cannot open this zip archive: {error}"));
+            }
+        };
+        let names = (0..archive.len()).filter_map(|at| {
+            Some((archive.by_index_raw(at).ok()?.name().ok()?.replace('\\', "/"), at))
+        });
+        let mut entries: Vec<(String, usize)> = names.collect();
+        if entries.iter().any(|(entry, _)| entry == "[Content_Types].xml" || entry == "mimetype") {
+            return self.reject(name, "this is an office document: save it as plain text");
+        }
+        entries.retain(|(entry, _)| {
+            !entry.ends_with('/')
+                && !entry.split('/').any(|it| it != "." && it != ".." && is_litter(it))
+        });
+        entries.sort_by(|(a, _), (b, _)| natural_order(a, b));
+        self.files_left = match self.files_left.checked_sub(entries.len()) {
+            _ if entries.is_empty() => return self.reject(name, "this zip archive is empty"),
+            Some(left) => left,
+            None => {
+                return self
+                    .reject(name, format!("a zip archive can hold at most {FILES_MAX} files"));
+            }
+        };
+        for (entry, at) in entries {
+            let file = archive.by_index(at).map_err(|error| error.to_string());
+            let bytes = file.and_then(|file| read_at_most(file, self.limits.file_size()));
+            self.file(format!("{name}/{entry}"), bytes, depth);
+        }
+    }
+}

@@ -1,0 +1,153 @@
+//! `quorarium check`: plays through lessons, and lists what language files leave untranslated.
+
+use super::files::Lessons;
+use crate::cli::input::Limits;
+use crate::cli::output::{is_closed, plural, say, warn};
+use crate::cli::watch::Watcher;
+use crate::cli::{Failure, exit_code, folder, languages};
+use quorarium::lesson::check::{Answer, CheckReport, Guesses, check};
+use quorarium::lesson::collection::{Collection, is_course_file, lesson_stem};
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
+
+/// The arguments of `check`.
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// Lesson files, language files, or folders that contain them. A folder with a `course.toml` is checked as a course.
+    #[arg(required = true)]
+    paths: Vec<PathBuf>,
+    /// Print each question with the answer that the simulation produces, so that you can confirm it is the one you intended.
+    #[arg(long)]
+    answers: bool,
+    /// Check again whenever a file changes.
+    #[arg(long)]
+    watch: bool,
+}
+
+/// The least number of questions of which it is told how often a guess is right.
+const MANY: usize = 30;
+
+/// Checks the files, and returns the exit code.
+pub fn run(arguments: &Arguments, limits: Limits) -> u8 {
+    let watcher = arguments.watch.then(|| Watcher::new(&arguments.paths));
+    let mut code = check_all(arguments, limits);
+    let Some(mut watcher) = watcher else { return code };
+    say("watching for changes; press Ctrl+C to stop");
+    while !is_closed() {
+        watcher.wait();
+        say("");
+        code = check_all(arguments, limits);
+        say(if code == 0 {
+            "watching for changes"
+        } else {
+            "watching for changes; the last check failed"
+        });
+    }
+    code
+}
+
+/// A folder may hold both language files and lessons.
+fn check_all(arguments: &Arguments, limits: Limits) -> u8 {
+    let (mut code, mut lessons) = (0, Vec::new());
+    for path in &arguments.paths {
+        let tables = language_files(path);
+        for table in &tables {
+            code = code.max(exit_code(languages::check(table, limits)));
+        }
+        let is_lesson =
+            |file: &PathBuf| lesson_stem(&folder::file_name(file)).is_some_and(|it| it != "readme");
+        if tables.is_empty() || folder::files(path).is_ok_and(|files| files.iter().any(is_lesson)) {
+            lessons.push(path.clone());
+        }
+    }
+    if lessons.is_empty() {
+        code
+    } else {
+        code.max(exit_code(check_lessons(&lessons, arguments.answers, limits)))
+    }
+}
+
+/// The language files in a folder, or the path itself if it is any TOML file other than a course's.
+fn language_files(path: &Path) -> Vec<PathBuf> {
+    match folder::entries(path) {
+        Ok(entries) => {
+            entries.into_iter().filter(|it| languages::is_named_after_language(it)).collect()
+        }
+        Err(_)
+            if languages::toml_stem(path).is_some()
+                && !is_course_file(&folder::file_name(path)) =>
+        {
+            vec![path.to_path_buf()]
+        }
+        Err(_) => Vec::new(),
+    }
+}
+
+fn check_lessons(paths: &[PathBuf], prints_answers: bool, limits: Limits) -> Result<u8, Failure> {
+    let lessons = Lessons::read(paths, limits)?;
+    let (assembled, errors) = (&lessons.collection, lessons.errors());
+    lessons
+        .skipped
+        .iter()
+        .for_each(|path| say(format!("{path}: skipped, because it is not a lesson")));
+    errors.iter().for_each(warn);
+    let (mut total, mut failed) = (CheckReport::default(), !errors.is_empty());
+    for (path, source) in assembled.all() {
+        match check(source) {
+            Ok(proof) => {
+                if prints_answers {
+                    say(path);
+                    for Answer { ask, right, .. } in &proof.answers {
+                        say(format!("  {ask}\n    {right}"));
+                    }
+                }
+                // A translation asks the same once more.
+                if assembled.translations.iter().any(|(known, _)| known == path) {
+                    continue;
+                }
+                total.parts += proof.parts;
+                total.answers.extend(proof.answers);
+                total.goals += proof.goals;
+            }
+            Err(wrong) => {
+                failed = true;
+                wrong.iter().for_each(|it| warn(lessons.quote(path, it)));
+            }
+        }
+    }
+    if failed {
+        return Ok(1);
+    }
+    say(format!(
+        "{}, {}, {}, {}: all checks passed",
+        plural(assembled.lessons.len(), "lesson"),
+        plural(total.parts, "part"),
+        plural(total.answers.len(), "question"),
+        plural(total.goals, "goal")
+    ));
+    for (path, _) in &assembled.translations {
+        say(format!("{path}: the translation passed and matches the original"));
+    }
+    untranslated(assembled);
+    // Of a few questions the figures say nothing.
+    if total.answers.len() >= MANY {
+        let Guesses { first, shortest, longest, any } = Guesses::over(&total.answers);
+        say(format!(
+            "the correct answer is the first choice in {first}% of questions, the shortest in {shortest}% \
+             and the longest in {longest}%; random guessing scores {any}%"
+        ));
+    }
+    Ok(0)
+}
+
+/// Lists for each language that some lesson has the lessons that lack it.
+fn untranslated(assembled: &Collection) {
+    let all = || assembled.lessons.iter().map(|(_, source)| &source.lesson);
+    for lang in all().flat_map(|lesson| &lesson.translations).collect::<BTreeSet<_>>() {
+        let lacking: Vec<&str> =
+            all().filter(|it| !it.translations.contains(lang)).map(|it| &*it.id).collect();
+        if !lacking.is_empty() {
+            say(format!("not translated into {lang}: {}", lacking.join(", ")));
+        }
+    }
+}

@@ -1,0 +1,66 @@
+//! `quorarium run`: runs scenarios and checks their expectations.
+
+use super::input::{Input, Limits};
+use super::output::{is_closed, say, write};
+use super::{Failure, exit_code, fleet};
+use quorarium::session::Session;
+use quorarium::session::json::{self, Step};
+use quorarium::session::runner::{self, Played};
+use std::path::{Path, PathBuf};
+
+/// The arguments of `run`.
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// Scenario files, or the names of built-in scenarios such as raft/figure-8. `-` reads standard input.
+    #[arg(required = true)]
+    files: Vec<PathBuf>,
+    /// Print one JSON object per step, followed by one with the complete final state.
+    #[arg(long)]
+    json: bool,
+}
+
+/// The exit code is the highest of all files.
+pub fn run(arguments: &Arguments, limits: Limits) -> u8 {
+    let codes = arguments.files.iter().map(|file| exit_code(run_one(file, arguments.json, limits)));
+    codes.max().unwrap_or(0)
+}
+
+fn run_one(file: &Path, wants_json: bool, limits: Limits) -> Result<u8, Failure> {
+    let input = Input::scenario(file, limits)?;
+    match (fleet::is_fleet(&input.text), wants_json) {
+        (true, true) => write(fleet::json(&fleet::end_of(&input, None, limits)?)),
+        (true, false) => fleet::end_of(&input, None, limits).map(drop)?,
+        (false, true) => stream(&input, limits)?,
+        (false, false) => end_of(&input, limits).map(drop)?,
+    }
+    if !wants_json {
+        say(format!("{}: ok", input.name));
+    }
+    Ok(0)
+}
+
+/// Prints each step as soon as it is put into words, so that a long run needs no more memory than without `--json`.
+fn stream(input: &Input, limits: Limits) -> Result<(), Failure> {
+    let mut print = |step: Step| {
+        if !is_closed() {
+            say(serde_json::to_string(&step).unwrap_or_default());
+        }
+    };
+    let played = runner::play(&input.text, limits.max_events, Some(&mut print));
+    if let Some(session) = &played.session {
+        say(runner::final_json(&json::state(session)));
+    }
+    succeeded(input, played).map(drop)
+}
+
+/// The session at the end of a scenario that runs without an error.
+pub fn end_of(input: &Input, limits: Limits) -> Result<Session, Failure> {
+    succeeded(input, runner::play(&input.text, limits.max_events, None))
+}
+
+fn succeeded(input: &Input, played: Played) -> Result<Session, Failure> {
+    match (played.code(), played.session) {
+        (0, Some(session)) => Ok(session),
+        (code, _) => Err(input.failure(code, &played.errors)),
+    }
+}
