@@ -1,4 +1,5 @@
-//! Writes down the course and the languages in `OUT_DIR`, so that the page knows them without fetching a list.
+//! Writes down the course and the languages in `OUT_DIR`, so that the page knows them without fetching a list. For the command
+//! line, it adds the experiments and the built page.
 //!
 //! Only what stands in front matter is read here, and what is wrong there is left to `quorarium check` to say well.
 
@@ -62,6 +63,10 @@ fn main() {
          pub static FILES: &[(&str, &str)] = &{files:?};\n"
     );
     write("course.rs", &made);
+    write(
+        "page.rs",
+        &page().map_or("None".to_string(), |zip| format!("Some(include_bytes!({zip:?}))")),
+    );
     write("experiments.rs", &format!("&{:?}", experiments()));
     write("languages.rs", &format!("&{:?}", languages()));
 }
@@ -84,6 +89,15 @@ fn languages() -> Vec<(String, String)> {
     all.sort();
     all.insert(0, ("en".to_string(), "English".to_string()));
     all
+}
+
+/// The built page that `quorarium serve` gets compiled in. A release names it in the environment, and a packaged crate brings
+/// it along. In a checkout, page.zip may be older than the sources, so it is not used.
+fn page() -> Option<PathBuf> {
+    println!("cargo::rerun-if-env-changed=QUORARIUM_PAGE");
+    let packaged =
+        || (!Path::new("xtask").exists()).then(|| Path::new("page.zip").canonicalize().ok())?;
+    env::var_os("QUORARIUM_PAGE").map(PathBuf::from).or_else(packaged)
 }
 
 /// The name and the text of each experiment, so that the command line can run them by name.

@@ -13,6 +13,7 @@ mod output;
 mod png;
 mod render;
 mod run;
+mod serve;
 mod swarm;
 mod watch;
 
@@ -34,6 +35,10 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Command {
+    /// Serve the web app on this machine, and optionally preview your own lessons in it.
+    Serve(serve::Serve),
+    /// Open a scenario in the web app.
+    Open(serve::Open),
     /// Run scenarios and check their expectations. Exit code 0: all passed; 1: a scenario failed; 2: a file is invalid or unreadable.
     Run(run::Arguments),
     /// Run a comparison of protocols and print the differences. Exit code 0: success; 2: the comparison is invalid or cannot be run.
@@ -116,6 +121,8 @@ pub fn main() -> ExitCode {
 
 fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
     match command {
+        Command::Serve(arguments) => serve::serve(&arguments, limits),
+        Command::Open(arguments) => serve::open(&arguments, limits),
         Command::Run(arguments) => Ok(run::run(&arguments, limits)),
         Command::Compare { file } => print(compare::report(&file, limits)?),
         Command::Measure(arguments) => measure::run(&arguments, limits),

@@ -132,7 +132,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: rustup toolchain install 1.95 --profile minimal
-      - run: cargo xtask link-crates
+      - run: cargo xtask link-crates && cargo xtask pack-page
         env:
           QUORARIUM_URL: ${{ needs.prepare.outputs.url }}
       # The token expires after 30 minutes, so the crates are compiled before it is requested.

@@ -307,7 +307,7 @@ impl Collection {
     }
 
     /// Makes the list of a course, and tells each lesson its place.
-    fn number(&mut self, title: String) {
+    pub fn number(&mut self, title: String) {
         let listed = |(_, Source { lesson, about, .. }): &(String, Source)| Listed {
             id: lesson.id.clone(),
             title: lesson.title.clone(),

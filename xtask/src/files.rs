@@ -2,11 +2,16 @@
 //!
 //! The browser tests include this file too, to serve `dist/` under a sub-path.
 
+#[path = "../../src/cli/serve/http.rs"]
+mod http;
+
 use std::fs::{self, File};
-use std::io::{self, Read, Write};
+use std::io;
 use std::path::{Path, PathBuf};
 
-use tiny_http::{Header, Method, Request};
+use tiny_http::Request;
+
+pub use http::{answer, mime};
 
 /// Answers a request for `path`, the part of its address after the folder's own. A file is sent with `more` header
 /// lines.
@@ -30,38 +35,6 @@ pub fn respond(request: Request, root: &Path, path: &str, more: &str) -> io::Res
             )
         }
     }
-}
-
-/// Answers, with `more` header lines, and lets the connection end with it.
-///
-/// A browser opens half a dozen connections at once and keeps them. The server has a thread for each, but hands two
-/// that come in the same moment to one thread now and then: the second would wait until the first one's browser lets go
-/// of it.
-pub fn answer(
-    request: Request,
-    status: &str,
-    mime: &str,
-    more: &str,
-    length: u64,
-    body: &mut dyn Read,
-) -> io::Result<()> {
-    let has_body = *request.method() != Method::Head;
-    let mut writer = request.into_writer();
-    write!(
-        writer,
-        "HTTP/1.1 {status}\r\nContent-Type: {mime}\r\nContent-Length: {length}\r\n\
-         Cache-Control: no-cache\r\nConnection: close\r\n{more}\r\n"
-    )?;
-    if has_body {
-        io::copy(body, &mut writer)?;
-    }
-    writer.flush()
-}
-
-/// A header whose name and value are known to be plain text.
-pub fn header(name: &'static str, value: &'static str) -> Header {
-    let header = Header::from_bytes(name, value);
-    header.expect("a header written in the source is plain ASCII")
 }
 
 /// The file that an address stands for: a folder stands for its index.html.
@@ -95,25 +68,6 @@ fn percent_decoded(path: &str) -> Option<String> {
         }
     }
     String::from_utf8(bytes).ok()
-}
-
-/// The type that a browser needs: it compiles wasm while it loads only under its right name.
-pub fn mime(file: &Path) -> &'static str {
-    match file.extension().and_then(|extension| extension.to_str()) {
-        Some("html") => "text/html; charset=utf-8",
-        Some("js" | "mjs") => "text/javascript; charset=utf-8",
-        Some("wasm") => "application/wasm",
-        Some("css") => "text/css; charset=utf-8",
-        Some("svg") => "image/svg+xml",
-        Some("json" | "map") => "application/json",
-        Some("webmanifest") => "application/manifest+json",
-        Some("png") => "image/png",
-        Some("ico") => "image/x-icon",
-        Some("woff2") => "font/woff2",
-        Some("md") => "text/markdown; charset=utf-8",
-        Some("txt" | "scenario") => "text/plain; charset=utf-8",
-        _ => "application/octet-stream",
-    }
 }
 
 #[cfg(test)]

@@ -18,6 +18,7 @@ mod licenses;
 mod link_crates;
 mod links;
 mod npm;
+mod pack_page;
 mod package;
 mod project;
 mod project_urls;
@@ -53,6 +54,7 @@ cargo xtask single-file [--out FILE]        build the web app as a single file t
 cargo xtask npm [--out npm]                 build the npm package and print its size
 cargo xtask release [--out release] [--programs]
                                             build all release files, including the binaries for this machine
+cargo xtask pack-page                       write page.zip, which `cargo package` puts into the crate for `quorarium serve`
 cargo xtask link-crates                     add the repository and homepage URLs to the crate manifests before publishing
 cargo xtask scorm LESSON [--out FILE]       build a SCORM 1.2 package from a lesson ID or Markdown file
 cargo xtask data [--out FOLDER]             add the lessons and the rules' source code to a Trunk build
@@ -113,6 +115,10 @@ fn run(arguments: &[String]) -> Result<()> {
             let options = Options::read(rest, &["--out", "--programs"])?;
             let out = options.out.unwrap_or_else(|| PathBuf::from("release"));
             release::release(&Project::find()?, &out, options.only_programs)
+        }
+        "pack-page" => {
+            Options::read(rest, &[])?;
+            pack_page::pack_page(&Project::find()?).map(drop)
         }
         "link-crates" => {
             Options::read(rest, &[])?;

@@ -11,6 +11,7 @@ use size::OFFLINE;
 
 use crate::archive::{self, Entry};
 use crate::build::{self, Profile};
+use crate::pack_page::pack_page;
 use crate::project::{Project, printed, public_url};
 use crate::{licenses, npm, package};
 
@@ -30,9 +31,10 @@ pub fn release(project: &Project, out: &Path, only_programs: bool) -> Result<()>
             out.display()
         );
     }
+    // The page depends on QUORARIUM_URL, so an earlier build of it will not do.
+    build::build(project, Profile::Release)?;
     let mut files = vec![programs(project, &version)?];
     if !only_programs {
-        build::build(project, Profile::Release)?;
         let site = archive::zip(&package::entries(project, "quorarium/")?)?;
         files.push(Entry::new(format!("quorarium-{version}-site.zip"), site));
         files.push(Entry::new(OFFLINE, build::read(&project.dist().join(OFFLINE))?));
@@ -64,8 +66,10 @@ fn programs(project: &Project, version: &str) -> Result<Entry> {
     ));
     files.extend(licenses::entries(project, &format!("{name}/"))?);
     files.extend(licenses::of_fonts(project, &format!("{name}/"))?);
+    let page = pack_page(project)?;
     for program in PROGRAMS {
         let mut cargo = project.cargo();
+        cargo.env("QUORARIUM_PAGE", &page);
         cargo.args(["rustc", "--release", "-p", program, "--bin", program]);
         let built = build::read(&build::executable(cargo, program, &["-C", "strip=symbols"])?)?;
         files.push(Entry {

@@ -1,0 +1,45 @@
+//! A server on this machine only, whose page reloads when its contents change. xtask includes this file too.
+
+use std::io::{Error, ErrorKind};
+use tiny_http::Server;
+
+/// The number of further ports that are tried if the wanted one is in use.
+const TRIES: u16 = 20;
+
+/// Listens on the first free port from the wanted one on, and returns that port. Port 0 asks the system for any free one.
+pub fn listen(wanted: u16) -> Result<(Server, u16), String> {
+    const ADVICE: &str = "choose another with --port";
+    let last = wanted.saturating_add(TRIES);
+    for port in wanted..=last {
+        match Server::http(("127.0.0.1", port)) {
+            Ok(server) => {
+                let port = server.server_addr().to_ip().map_or(port, |address| address.port());
+                return Ok((server, port));
+            }
+            Err(error)
+                if error
+                    .downcast_ref()
+                    .is_some_and(|it: &Error| it.kind() == ErrorKind::AddrInUse) => {}
+            Err(error) => {
+                return Err(format!("could not listen on port {port} ({error}): {ADVICE}"));
+            }
+        }
+    }
+    Err(format!("ports {wanted} to {last} are in use: {ADVICE}"))
+}
+
+/// The name and the text of a file that takes part in reloading, if a path asks for one. The page reloads when `version`
+/// changes.
+pub fn live_file(
+    path: &str,
+    version: u64,
+    index: impl FnOnce() -> Option<String>,
+) -> Option<(&'static str, String)> {
+    const SCRIPT: &str = "<script type=\"module\" src=\"./__reload.js\"></script>\n</head>";
+    match path {
+        "/" | "/index.html" => Some(("index.html", index()?.replacen("</head>", SCRIPT, 1))),
+        "/__reload.js" => Some(("reload.js", include_str!("reload.js").to_string())),
+        "/__build" => Some(("build.txt", version.to_string())),
+        _ => None,
+    }
+}

@@ -1,0 +1,112 @@
+//! Finds the built web app. A release and a packaged crate have it compiled in. Any other build of this program makes it from
+//! the sources that it was compiled from.
+
+use crate::cli::output::warn;
+use crate::cli::{Failure, folder};
+use quorarium::protocol::digest::Digest;
+use std::collections::BTreeMap;
+use std::error::Error;
+use std::fs;
+use std::io::{self, Cursor, Read};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use zip::ZipArchive;
+
+/// The contents of files, by their paths below the root of the site.
+pub type Files = BTreeMap<String, Vec<u8>>;
+
+const COMPILED_IN: Option<&[u8]> = include!(concat!(env!("OUT_DIR"), "/page.rs"));
+
+const SOURCES: &str = env!("CARGO_MANIFEST_DIR");
+
+/// What `cargo xtask pack-page` writes.
+const PACKED: &str = "page.zip";
+
+/// The files of the web app: those of a folder that the user chose, or else this program's own.
+pub fn load(chosen: Option<&Path>) -> Result<Files, Failure> {
+    let files = match (chosen, COMPILED_IN) {
+        (Some(root), _) => return read_folder(root).map_err(|error| Failure::of_path(root, error)),
+        (None, Some(zip)) => unpack(zip),
+        (None, None) => built().and_then(|zip| unpack(&fs::read(zip)?)),
+    };
+    files.map_err(|error| {
+        Failure::invalid(format!(
+            "could not build the web app: {error}\nAlternatively, unpack the site zip of a release, and name its folder with --page"
+        ))
+    })
+}
+
+fn read_folder(root: &Path) -> Result<Files, Box<dyn Error>> {
+    if !root.join("index.html").is_file() {
+        return Err("this folder has no index.html, so it is not the built web app".into());
+    }
+    let read = |path: PathBuf| {
+        Ok((path.strip_prefix(root)?.to_string_lossy().replace('\\', "/"), fs::read(&path)?))
+    };
+    folder::files(root)?.into_iter().map(read).collect()
+}
+
+fn unpack(zip: &[u8]) -> Result<Files, Box<dyn Error>> {
+    let mut archive = ZipArchive::new(Cursor::new(zip))?;
+    let count = archive.len();
+    let read = |at| {
+        let (mut file, mut bytes) = (archive.by_index(at)?, Vec::new());
+        file.read_to_end(&mut bytes)?;
+        Ok((file.name()?.into_owned(), bytes))
+    };
+    (0..count).map(read).collect()
+}
+
+/// The path of the packed web app, which is built first if necessary.
+fn built() -> Result<PathBuf, Box<dyn Error>> {
+    let sources = Path::new(SOURCES);
+    // Cargo keeps each commit that it installs from in a folder of its own, so the path identifies the version.
+    let cache = dirs::cache_dir().unwrap_or_else(std::env::temp_dir).join("quorarium");
+    let cached = cache.join(format!("page-{:016x}.zip", Digest::of(SOURCES)));
+    if cached.is_file() {
+        return Ok(cached);
+    }
+    if !sources.join("xtask").is_dir() {
+        return Err(
+            format!("its sources are not in {SOURCES} any more. Install quorarium again").into()
+        );
+    }
+    // Cargo marks its own checkouts with this file. Any other folder is a working copy, which knows what is up to date.
+    if !sources.join(".cargo-ok").exists() {
+        return pack(sources);
+    }
+    warn("Building the web app. This happens only once, and takes several minutes.");
+    let copy = cached.with_extension("build");
+    copy_folder(sources, &copy)?;
+    fs::rename(pack(&copy)?, &cached)?;
+    // The build takes gigabytes, and only its result is needed.
+    fs::remove_dir_all(&copy)?;
+    warn(format!("Saved the web app as {}", cached.display()));
+    Ok(cached)
+}
+
+/// Builds the web app in a copy of the repository. Cargo shows the progress.
+fn pack(root: &Path) -> Result<PathBuf, Box<dyn Error>> {
+    let mut cargo = Command::new("cargo");
+    cargo
+        .args(["run", "--locked", "-p", "xtask", "--", "pack-page"])
+        .current_dir(root)
+        .stdout(io::stderr());
+    let status = cargo
+        .status()
+        .map_err(|error| format!("could not start cargo ({error}). Install Rust with rustup"))?;
+    if status.success() { Ok(root.join(PACKED)) } else { Err("see the messages above".into()) }
+}
+
+fn copy_folder(from: &Path, to: &Path) -> io::Result<()> {
+    fs::create_dir_all(to)?;
+    for entry in folder::entries(from)?.iter().filter(|entry| !entry.ends_with("target")) {
+        let target = to.join(folder::file_name(entry));
+        if entry.is_dir() {
+            copy_folder(entry, &target)?
+        } else {
+            fs::copy(entry, target).map(drop)?
+        }
+    }
+    Ok(())
+}
