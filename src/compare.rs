@@ -33,6 +33,7 @@ use crate::protocol::time::Micros;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
+use crate::scenario::vocabulary::{Introduced, Vocabulary};
 use crate::session::command_outcome::CommandOutcome;
 use crate::session::cost::Cost;
 use crate::session::{Session, setup};
@@ -121,6 +122,7 @@ impl Comparison {
         for column in columns {
             opened.push(column.open().map_err(|error| vec![error])?);
         }
+        check_words(&scenario, &opened).map_err(|error| vec![error])?;
         let script = play(&scenario, &mut opened).map_err(|error| vec![error])?;
         let end = opened.first().map_or(Micros::ZERO, |(_, session)| session.now());
         let watched = scenario.statements().find_map(|(_, statement)| match statement {
@@ -194,6 +196,20 @@ fn said(scenario: &Scenario, kind: AnnotationKind) -> String {
     let set_up = &scenario.lines[..column::end_of_set_up(scenario)];
     let said = set_up.iter().find_map(|line| line.statement.as_ref()?.annotation(kind));
     said.unwrap_or_default().to_string()
+}
+
+/// Checks the words of each condition. One condition serves several protocols, so it is enough if it suits one of them.
+fn check_words(scenario: &Scenario, opened: &[(Column, Session)]) -> Result<(), Diagnostic> {
+    let introduced = Introduced::by(&scenario.to_string());
+    for (line, statement) in scenario.statements() {
+        let outcomes = opened.iter().filter_map(|(column, session)| {
+            let vocabulary = Vocabulary::new(session.facts(), Some(&introduced));
+            let outcome = vocabulary.check_statement(column.statement_for(statement)?);
+            Some(outcome.map_err(|error| column.complaint(session, line, error)))
+        });
+        outcomes.reduce(|first, later| first.or_else(|error| later.or(Err(error)))).transpose()?;
+    }
+    Ok(())
 }
 
 /// The moves and notes of all columns, with their times.

@@ -39,7 +39,7 @@ pub fn columns(scenario: &Scenario) -> Result<Vec<Column<'_>>, Diagnostic> {
 impl Column<'_> {
     /// The session at its first step.
     pub fn open(self) -> Result<(Self, Session), Diagnostic> {
-        match Session::open_checked(&self.scenario) {
+        match Session::open(&self.scenario) {
             Ok(mut session) => {
                 session.limit(Some(STEPS_MAX));
                 Ok((self, session))

@@ -10,7 +10,7 @@ use super::word::{did_you_mean, unknown};
 use crate::protocol::domain::Domain;
 use crate::protocol::value::Value;
 
-/// ZooKeeper's names for two roles, each after the name that other protocols use. Conditions accept both.
+/// Two roles, each under its usual name and under ZooKeeper's. Conditions accept both names on every protocol with that role.
 pub(crate) const ROLE_ALIASES: [(&str, &str); 2] =
     [("leader", "leading"), ("follower", "following")];
 
@@ -244,7 +244,8 @@ pub(super) fn is_role_alias(variable: &Expr, actual: &Value, typed: &Value) -> b
     else {
         return false;
     };
-    has_own_words(path) && ROLE_ALIASES.contains(&(typed, actual))
+    has_own_words(path)
+        && ROLE_ALIASES.iter().any(|names| *names == (typed, actual) || *names == (actual, typed))
 }
 
 /// The error about a variable that no node has.

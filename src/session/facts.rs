@@ -222,13 +222,15 @@ pub(super) fn domain(profile: &Profile, name: &str) -> Option<Domain<Vec<&'stati
 }
 
 /// The roles of a protocol's members, followed by their aliases.
-fn roles(profile: &Profile) -> Vec<&'static str> {
+pub(super) fn roles(profile: &Profile) -> Vec<&'static str> {
     let mut roles = match domain(profile, "role") {
         Some(Domain::Word(roles)) => roles,
         _ => profile.roles.iter().map(|(_, role)| *role).collect(),
     };
-    for (alias, role) in ROLE_ALIASES {
-        roles.extend(roles.contains(&role).then_some(alias));
+    for names in ROLE_ALIASES.map(<[&str; 2]>::from) {
+        if names.iter().any(|name| roles.contains(name)) {
+            roles.extend(names.into_iter().find(|name| !roles.contains(name)));
+        }
     }
     roles
 }

@@ -11,7 +11,7 @@ use crate::protocol::domain::Domain;
 use crate::protocol::value::Value;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::word::unknown;
-use crate::session::facts::{LINEARIZE_BUDGET, domain, is_linearizable, unknown_among};
+use crate::session::facts::{LINEARIZE_BUDGET, domain, is_linearizable, roles, unknown_among};
 use crate::session::resolve::client_of;
 use crate::sim::linearize;
 
@@ -103,12 +103,14 @@ impl Facts for Fleet {
 
     fn domain(&self, name: &str) -> Option<Domain<Vec<&'static str>>> {
         let invariants = || self.invariants().iter().map(|it| it.name).collect();
+        let raft = || Some(find_protocol("raft")?.protocol()?.profile());
         match name {
             "violated" => Some(Domain::Word(invariants())),
             "broken" => Some(Domain::Words(invariants())),
             "leader" => Some(Domain::Node),
             "members" | "learners" | "replicas" | "lagging" => Some(Domain::Nodes),
-            "role" | "disk" => domain(find_protocol("raft")?.protocol()?.profile(), name),
+            "role" => Some(Domain::Word(roles(raft()?))),
+            "disk" => domain(raft()?, name),
             _ => None,
         }
     }

@@ -8,6 +8,7 @@ use super::stances::STANCES;
 use crate::machine::key_value::written_key;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::{Command, Origin};
+use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
@@ -57,6 +58,7 @@ impl Protocol for Register {
             decided: "stored",
         },
         roles: &[(Glyph::Circle, "node")],
+        domains: &[("role", Domain::Word(&["replica"]))],
         transport: Transport::Datagram,
         guarantee: Guarantee::Nothing,
         rules: RULES,
