@@ -43,10 +43,9 @@ pub(super) fn complete(
     let latest = disks.iter().map(|disk| disk.current_epoch).max().unwrap_or(0);
     let has_promised = |node: &NodeId| disks[node.index()].accepted_epoch >= latest;
     let unknown = servers.iter().filter(|node| !stated.has(*node, "acceptedEpoch")).collect();
-    let presumed = top_up(servers.iter().filter(has_promised).collect(), unknown, servers)
-        .ok_or_else(|| {
-            format!("A server has reached epoch {latest}, but no quorum has promised that epoch.")
-        })?;
+    // The stated values may rule that out. Such a state is still useful for comparing votes, so it is allowed.
+    let presumed =
+        top_up(servers.iter().filter(has_promised).collect(), unknown, servers).unwrap_or_default();
     presumed.iter().for_each(|node| disks[node.index()].accepted_epoch = latest);
     Ok(())
 }
