@@ -112,7 +112,11 @@ fn lowercase_keywords(verb: &str, words: &mut [Token]) {
             _ => false,
         };
         if is_keyword {
-            *word = respelled(word.clone(), lowercase);
+            // A quantity already has its standard unit, which may be in capitals.
+            let digit = word.word.text.find(|c: char| c.is_ascii_digit());
+            let is_quantity = |at: &usize| *at == 0 || word.word.text[..*at].ends_with('=');
+            let end = digit.filter(is_quantity).unwrap_or(word.word.text.len());
+            *word = respelled(word.clone(), |text| lowercase(&text[..end]) + &text[end..]);
         }
     }
 }

@@ -6,12 +6,14 @@ use crate::scenario::token::{Token, TokenKind};
 use crate::scenario::word::Word;
 
 /// Each standard unit, followed by its other spellings.
-const UNITS: [&[&str]; 5] = [
+const UNITS: [&[&str]; 7] = [
     &["us", "µs", "μs", "microseconds"],
     &["ms", "msec", "milliseconds"],
     &["s", "sec", "secs", "second", "seconds"],
     &["%", "percent"],
     &["/s"],
+    &["KB", "kb"],
+    &["MB", "mb"],
 ];
 
 /// The standard spelling of a unit.
