@@ -173,7 +173,7 @@ fn given_disks_do_not_contradict_each_other() {
         (
             "cluster multi-paxos 3\ngiven A log=[1.A:x=1]\ngiven B log=[1.A:x=2]\n",
             2,
-            "f:3:1: the given disks contradict each other: In ballot 1.A, both x=1 and x=2 are accepted in slot 1. No run can violate One Value a Ballot and Slot, so change one of the disks",
+            "f:3:1: the given disks contradict each other: In slot 1, A has accepted x=1 and B has accepted x=2, both in proposal 1.A. A proposal has only one value. No run can lead to this state, so change one of the disks",
         ),
     ]);
 }

@@ -1,8 +1,9 @@
 //! The command line `run` and `render`: exit codes and what they print.
 #![cfg(not(target_arch = "wasm32"))]
 
-use std::path::Path;
-use std::process::Command;
+mod program;
+
+use program::file;
 
 fn run(arguments: &[&str]) -> (Option<i32>, String, String) {
     quorarium("run", arguments)
@@ -13,16 +14,7 @@ fn render(arguments: &[&str]) -> (Option<i32>, String, String) {
 }
 
 fn quorarium(command: &str, arguments: &[&str]) -> (Option<i32>, String, String) {
-    let program = env!("CARGO_BIN_EXE_quorarium");
-    let output = Command::new(program).arg(command).args(arguments).output().unwrap();
-    let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
-    (output.status.code(), text(&output.stdout), text(&output.stderr))
-}
-
-fn file(name: &str, text: &str) -> String {
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
-    std::fs::write(&path, text).unwrap();
-    path.display().to_string()
+    program::quorarium(&[&[command], arguments].concat())
 }
 
 #[test]
@@ -33,7 +25,7 @@ fn the_exit_code_is_the_highest_of_all_files() {
     assert_eq!(run(&[&good]).0, Some(0));
     let (code, _, complaint) = run(&[&unmet, &good]);
     assert_eq!(code, Some(1));
-    assert_eq!(complaint, format!("{unmet}:2: expected A.counter = 1; A.counter is 0\n"));
+    assert!(complaint.starts_with(&format!("{unmet}:2: expected A.counter = 1; A.counter is 0\n")));
     let (code, _, complaint) = run(&[&unmet, &wrong]);
     assert_eq!(code, Some(2));
     assert!(complaint.contains(&format!("{wrong}:2:1: unknown statement")), "{complaint}");
@@ -149,7 +141,7 @@ fn a_scenario_that_fails_has_no_still() {
     let unmet = file("no-still.scenario", "cluster register 2\nexpect A.counter = 1\n");
     let (code, printed, complaint) = render(&[&unmet]);
     assert_eq!((code, &printed[..]), (Some(1), ""));
-    assert_eq!(complaint, format!("{unmet}:2: expected A.counter = 1; A.counter is 0\n"));
+    assert!(complaint.starts_with(&format!("{unmet}:2: expected A.counter = 1; A.counter is 0\n")));
     assert_eq!(render(&["no such file"]).0, Some(2));
     assert_eq!(render(&[&unmet, "--format", "pdf"]).0, Some(2));
 }
@@ -166,7 +158,9 @@ fn a_comparison_prints_when_its_command_is_safe_and_what_commands_cost() {
     assert_eq!((code, &printed[..]), (Some(2), ""));
     assert_eq!(
         complaint,
-        format!("{wrong}:3:7: Raft: unknown node \"D\": expected one of A, B, C\n")
+        format!(
+            "{wrong}:3:7: Raft: unknown node \"D\": expected one of A, B, C\n  3 | crash D\n    |       ^\n"
+        )
     );
     let (code, _, complaint) = run(&["scenarios/compare/one-command.scenario"]);
     assert_eq!(code, Some(2));

@@ -147,11 +147,11 @@ const QUESTIONS: &[Break] = &[
         "raft.grant-vot",
     ),
     put("answer = [\"C.votedFor = A\"", "answer = [\"C.votedFor is A\"", "\"C.votedFor is A\": "),
-    at("```predict", "\"C.votedFor = A\"", "\"C.votes = A\"", "\"C.votes = A\": unknown variable"),
+    put("\"C.votedFor = A\"", "\"C.votes = A\"", "unknown variable \"votes\""),
     put(
         "cited raft.refuse-voted",
         "cited raft.refuse-vot",
-        "no rule \"raft.refuse-vot\" in docs/rules.md, did you mean",
+        "unknown rule \"raft.refuse-vot\", did you mean",
     ),
     put(
         ", \"Refuse it\"]\nuntil = \"deliver A->C RequestVote\"\nanswer = [\"C.votedFor = A\", \"cited raft.refuse-voted\"]\nwhy = [\"C has voted for {C.votedFor}.\", \"C has one vote a term.\"]",
@@ -202,7 +202,7 @@ const GOALS: &[Break] = &[
         "missing field `hints`",
     ),
     put("check = \"leader = none\"", "check = \"leader none\"", "\"leader none\": "),
-    put("check = \"leader = none\"", "check = \"cited raft.none\"", "no rule \"raft.none\""),
+    put("check = \"leader = none\"", "check = \"cited raft.none\"", "unknown rule \"raft.none\""),
     put("request x=1", "reqest x=1", "unknown statement \"reqest\", did you mean \"request\"?"),
     put("solution = \"crash A\"", "solution = \"crash D\"", "D"),
     put("solution = \"crash A\"", "solution = \"\"", "this block has no statements"),

@@ -1,31 +1,8 @@
 //! `quorarium check` and `new-lesson`, by their program.
 
 use super::{COURSE, OTHER, SMALL};
+use crate::program::{file, folder, quorarium, written};
 use std::fs;
-use std::path::{Path, PathBuf};
-use std::process::Command;
-
-/// The exit code, what is printed, and what is complained of.
-pub fn quorarium(arguments: &[&str]) -> (Option<i32>, String, String) {
-    let output = Command::new(env!("CARGO_BIN_EXE_quorarium")).args(arguments).output().unwrap();
-    let text = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
-    (output.status.code(), text(&output.stdout), text(&output.stderr))
-}
-
-/// A folder of its own that is empty.
-pub fn folder(name: &str) -> PathBuf {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("lessons").join(name);
-    let _ = fs::remove_dir_all(&folder);
-    fs::create_dir_all(&folder).unwrap();
-    folder
-}
-
-/// A file in a folder, and its path as the program prints it.
-pub fn written(folder: &Path, path: &str, text: &str) -> String {
-    let path = folder.join(path.rsplit('/').next().unwrap());
-    fs::write(&path, text).unwrap();
-    path.to_string_lossy().replace('\\', "/")
-}
 
 #[test]
 fn check_counts_what_holds() {
@@ -54,7 +31,11 @@ fn check_names_the_file_and_the_line() {
     assert_eq!((code, printed.as_str()), (Some(1), ""));
     let line = 1 + SMALL.1.lines().position(|line| line.contains("crash A")).unwrap();
     assert!(complaints.starts_with(&format!("{small}:{line}: unknown statement")), "{complaints}");
-    assert_eq!(complaints.lines().count(), 1, "{complaints}");
+    assert_eq!(
+        complaints.lines().skip(2).map(str::trim).collect::<Vec<_>>(),
+        ["|             ^^^^"],
+        "{complaints}"
+    );
 
     // What is played and does not hold is told in the same way.
     let small =
@@ -62,7 +43,7 @@ fn check_names_the_file_and_the_line() {
     let (code, _, complaints) = quorarium(&["check", &folder.to_string_lossy()]);
     let line = 1 + SMALL.1.lines().position(|line| line == "expect leader = A").unwrap();
     assert_eq!(code, Some(1));
-    assert_eq!(complaints, format!("{small}:{line}: expected leader = B; leader is A\n"));
+    assert!(complaints.starts_with(&format!("{small}:{line}: expected leader = B; leader is A\n")));
 
     written(&folder, SMALL.0, &SMALL.1.replace('\n', "\r\n"));
     let (code, printed, complaints) = quorarium(&["check", &folder.to_string_lossy()]);
@@ -109,4 +90,21 @@ fn a_new_lesson_holds_and_overwrites_nothing() {
     assert_eq!(code, Some(2));
     assert!(complaints.starts_with(&*name), "{complaints}");
     assert_eq!(fs::read_to_string(&path).unwrap(), "mine");
+}
+
+#[test]
+fn a_new_lesson_passes_under_any_reasonable_name() {
+    for (typed, created) in
+        [("My Lesson.md", "My Lesson.md"), ("mine", "mine.md"), ("2_Votes.MD", "2_Votes.MD")]
+    {
+        let folder = folder("named");
+        assert_eq!(quorarium(&["new-lesson", &folder.join(typed).to_string_lossy()]).0, Some(0));
+        let (code, _, complaints) = quorarium(&["check", &folder.join(created).to_string_lossy()]);
+        assert_eq!(code, Some(0), "{typed}: {complaints}");
+    }
+    let (code, _, complaint) = quorarium(&["check", &file("mine.txt", SMALL.1)]);
+    assert!(
+        code == Some(2) && complaint.contains("mine.txt: this looks like a lesson"),
+        "{complaint}"
+    );
 }

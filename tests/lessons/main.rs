@@ -7,6 +7,8 @@ mod command;
 mod course;
 mod order;
 mod playing;
+#[path = "../program/mod.rs"]
+mod program;
 mod solutions;
 mod wording;
 mod writing;

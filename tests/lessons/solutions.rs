@@ -1,7 +1,7 @@
 //! Solutions that are handed in, honest and otherwise; and lessons in other languages and courses.
 
-use super::command::{folder, quorarium, written};
 use super::{OTHER, SMALL, file};
+use crate::program::{folder, quorarium, written};
 use quorarium::lesson::collection::assemble;
 
 const HONEST: &str =

@@ -315,13 +315,13 @@ mod tests {
         let of = |tool| lines(tool, "raft/figure-8", "k=20&controls=step&size=480x420");
         let open = "<quorarium-stage scenario=\"raft/figure-8\" step=\"20\" controls=\"step\" height=\"420\">";
         let link = "https://example.org/q/#/lab/raft?scenario=figure-8&k=20";
-        let picture = format!("[![S1 leads.](./raft-figure-8-20.svg)]({link})");
+        let picture = format!("[![S1 &#91;leads&#93;.](./raft-figure-8-20.svg)]({link})");
         assert_eq!(of(Tool::Readme), picture);
         assert_eq!(of(Tool::MkDocs), format!("{open}{picture}</quorarium-stage>"));
         assert_eq!(
             of(Tool::Html),
             format!(
-                "{open}<a href=\"{}\"><img src=\"raft-figure-8-20.svg\" alt=\"S1 leads.\" width=\"100%\"></a></quorarium-stage>",
+                "{open}<a href=\"{}\"><img src=\"raft-figure-8-20.svg\" alt=\"S1 &#91;leads&#93;.\" width=\"100%\"></a></quorarium-stage>",
                 escaped(link)
             )
         );
