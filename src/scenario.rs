@@ -1,7 +1,7 @@
 //! The scenario language: one text grammar for everything that can be done to a cluster.
 //!
 //! A click in the page, a lesson, a test, a share link and the command line all use the same form: a list of
-//! statements, one a line. This room turns text into typed statements and back.
+//! statements, one per line. This module turns text into typed statements and back.
 //!
 //! ```text
 //! title A vote survives a crash
@@ -13,21 +13,17 @@
 //! expect B.votedFor = A
 //! ```
 //!
-//! There are three sorts of statement. *Set-up* describes the cluster before anything moves. *Moves* change it, and
-//! *expectations* say what must be true, in conditions over what the inspector shows.
+//! There are three kinds of statement. *Setup* describes the cluster before anything happens, *actions* change it, and
+//! *expectations* say what must be true, as conditions on the variables that the inspector shows.
 //!
-//! The path of a line: `token` splits it into words with their columns, `spelling` rewrites them to their standard
-//! spelling, [`parse`] finds its form in the table of `grammar`, and the result is a [`statement`], made of [`phrase`]s, which also prints itself. Printing is the inverse
-//! of reading: `parse(print(s)) == s`. A [`condition`] is read here too; [`evaluate`] checks it against any
-//! [`evaluate::Facts`].
+//! A line is read in three steps. `token` splits it into words with their columns, `spelling` rewrites them to their
+//! standard spelling, and [`parse`] finds the line's form in the table of `grammar`. The result is a [`statement`], made of
+//! [`phrase`]s. Printing is the inverse of parsing: `parse(print(s)) == s`. A [`condition`] is parsed here too. `vocabulary`
+//! checks its words against the protocol, and [`evaluate`] evaluates it on any [`evaluate::Facts`].
 //!
-//! Beyond the first version of the handbook, `cut` and `heal` take several links, `cut A-B C->D`, all in one event, so
-//! that a history with a partition in it can be exported link by link and stay the same history.
-//!
-//! `switch "main" at 50` goes to a step of a branch where `switch "main"` goes to its end. The branch may be the
-//! current one, so this is also how a scenario ends in the past.
-//! A move may say `leader` for a node. `aside` and `lesson` take the rest of their line, as `note` does.
-//! `docs/scenarios.md` is the reference, printed from the table of `grammar`.
+//! `cut` and `heal` apply to several links in one event, so a partition can be exported link by link without changing the
+//! history. `switch` can go to a step of the current branch, which is how a scenario ends in the past.
+//! `docs/scenarios.md` is the reference, and is generated from the table of `grammar`.
 //!
 //! A comparison has no `cluster` line: `compare raft 5` and `compare multi-paxos 5 with stable-leader=off` are its
 //! columns, each with options of its own, and `watch z=3` is the command that it follows ([`crate::compare`]). A line

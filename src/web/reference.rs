@@ -19,7 +19,8 @@ A scenario is a text file, `NAME.scenario`, that describes what happens to a clu
 per line: first the setup, then actions and expectations. A `#` starts a comment unless it is followed by a digit. Durations need a unit, \
 as in `250us`, `1.5ms` or `2s`. Wherever an action takes a node name, you can write `leader` for the current leader.
 
-To check a scenario, run `quorarium run FILE`. To open it in the browser, drop the file onto a lab page.";
+To check a scenario, run `quorarium run FILE`. To open it in the browser, run `quorarium open FILE` or drop the file onto a lab page. \
+Common variations such as `150 ms`, `A, B, C` and `x := 1` are accepted too.";
 
 /// A cluster with a leader and one committed write: the examples of conditions are true of it.
 const WRITTEN: &str = "timeout A\nsettle\nrequest x=1\nsettle";

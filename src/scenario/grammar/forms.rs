@@ -61,13 +61,13 @@ pub const GROUPS: [&str; FORMS.len()] = [
 pub const FORMS: &[&[Form]] = &[
     &[
         form("cluster PROTOCOL 5, cluster PROTOCOL A B C or cluster PROTOCOL ROLE=2 ROLE=5", |words| Ok(Statement::Cluster(cluster::cluster(words)?)),
-            "Chooses the protocol and its nodes (1 to 9). By default, the nodes are named A, B, C and so on. Basic Paxos takes counts of `proposers`, `acceptors` and `learners`, and `multi-raft` takes counts of `stores`, `ranges`, `replicas` and `zones`.",
+            "Chooses the protocol and its nodes (1 to 9, and in Basic Paxos up to 9 for each role). By default, the nodes are named A, B, C and so on. Basic Paxos takes counts of `proposers`, `acceptors` and `learners`, and `multi-raft` takes counts of `stores`, `ranges`, `replicas` and `zones`.",
             "cluster raft S1 S2 S3\nrun until leader != none"),
         form("seed 7", |words| Ok(Statement::Seed(number(words, "a seed", 0)?)),
             "Sets the random seed. The same file with the same seed produces the same run on every machine. The default seed is 1.",
             "seed 7\nrun until leader != none"),
         form("given A VARIABLE=VALUE LIST=[VALUE VALUE]", given,
-            "Sets the initial contents of A's disk. A starts from this state as if it had just restarted. Only persistent variables can be set.",
+            "Sets the initial contents of A's disk. A starts from this state as if it had just restarted. Only persistent variables can be set. Values that contradict each other are rejected, and values that you leave out are filled in if the others imply them.",
             "given A currentTerm=2 log=[1:x=1 2:y=2]\ntimeout A\nsettle\nexpect A.currentTerm = 3"),
         form("kubernetes nodes=2 apis=1 controllers=1 schedulers=1", |words| Ok(Statement::Kubernetes(cluster::roles(words, u8::MAX)?)),
             "Runs a small Kubernetes cluster on top of etcd.",
@@ -137,7 +137,7 @@ pub const FORMS: &[&[Form]] = &[
     ],
     &[
         form("crash A", |words| on_node(NodeVerb::Crash, words),
-            "Crashes A. It loses all state that is not on its disk.",
+            "Crashes A. It loses all state that is not on its disk. `crash A B C` crashes several nodes in turn.",
             "run until leader != none\ncrash leader\nrun until leader != none"),
         form("restart A", |words| on_node(NodeVerb::Restart, words),
             "Restarts A from the state on its disk.",
