@@ -8,6 +8,7 @@ use super::word::worded;
 use crate::protocol::domain::Domain;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
+use crate::text::closing_quotes;
 
 /// The facts that a condition can ask for; nodes are counted from 0 in the order of `names`.
 pub trait Facts {
@@ -381,6 +382,13 @@ fn coerce(reading: &ExprValue, value: &Value, other: &Value) -> Value {
         (ExprValue::Typed(Literal { text, quoted: false }), Value::Duration(_)) => {
             let parse = |text: &str| text.parse::<Micros>().ok();
             parse(text).or_else(|| parse(&quantity::standard(text)?.ok()?)).map(Value::Duration)
+        }
+        // `request x=“a”` stores the typographic quotes too, and a condition repeats the value as it was typed.
+        (ExprValue::Typed(Literal { text, quoted: true }), Value::Word(stored)) => {
+            let inside = stored.chars().next().and_then(|opening| {
+                stored.strip_prefix(opening)?.strip_suffix(closing_quotes(opening))
+            });
+            (inside == Some(text)).then(|| other.clone())
         }
         _ => None,
     };

@@ -1,13 +1,13 @@
 //! Checks the words of a condition before it is evaluated. A comparison with a word that a variable can never hold always has
 //! the same result, so a misspelled `never` would pass without checking anything.
 
-use super::condition::{Condition, Expr, Literal, Operator, Path};
+use super::condition::{Condition, Expr, Literal, Operator, Path, PathSegment};
 use super::diagnostic::Diagnostic;
 use super::evaluate::{Facts, Quantifier};
 use super::parse::{first_word, parse_line};
 use super::statement::{KUBECTL, LEADER, Scenario, Statement};
 use super::word::{did_you_mean, unknown};
-use crate::protocol::domain::Domain;
+use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::value::Value;
 
 /// Two roles, each under its usual name and under ZooKeeper's. Conditions accept both names on every protocol with that role.
@@ -176,11 +176,28 @@ impl<'a> Vocabulary<'a> {
             _ => return Err(unknown_path(self.facts, path)),
         }
         let last = path.tail.last().unwrap_or(&path.head);
-        match (&last.index, self.facts.domain(&last.name)) {
+        match (&last.index, self.domain(path)) {
             (Some(key), Some(Domain::ByNode)) if !self.is_node(key) => {
                 Err(unknown("node", key, &self.names))
             }
             _ => Ok(()),
+        }
+    }
+
+    /// The values of the variable that a path ends in. In `A.state.role`, the last name is a user's key and has no domain.
+    fn domain(&self, path: &Path) -> Option<Domain<Vec<&'static str>>> {
+        let segments: Vec<&PathSegment> = [&path.head].into_iter().chain(&path.tail).collect();
+        let is_map = |name: &String| {
+            let variables = [self.facts.variable_names(), self.facts.global_names()].concat();
+            name == "state" || (name != LEADER && variables.contains(name))
+        };
+        match segments[..] {
+            [.., log, last] if last.name == "terms" => match self.facts.domain(&log.name)? {
+                Domain::Entries(numbering) => Some(Domain::Number(numbering)),
+                _ => None,
+            },
+            [.., owner, _] if owner.index.is_some() || is_map(&owner.name) => None,
+            _ => self.facts.domain(&segments.last()?.name),
         }
     }
 
@@ -200,25 +217,28 @@ impl<'a> Vocabulary<'a> {
             known == word || (operator == Operator::Contains && known.contains(&word))
         };
         let nodes = || self.names.iter().map(String::as_str).collect();
-        let known: Vec<&str> =
-            match self.facts.domain(&variable.tail.last().unwrap_or(&variable.head).name) {
-                Some(Domain::Word(words)) if !words.iter().any(|it| matches(it)) => words,
-                Some(Domain::Words(words)) if !words.contains(&&*word) => words,
-                Some(Domain::Node)
-                    if !self.is_node(&word) && !self.names.iter().any(|it| matches(it)) =>
-                {
-                    nodes()
-                }
-                Some(Domain::Nodes) if !self.is_node(&word) => nodes(),
-                Some(Domain::Clients) if !is_client(&word) => vec!["c1", "c2", "c3", "c4", "c5"],
-                None if is_null
-                    && !literal.quoted
-                    && self.introduced.is_some_and(|it| !it.nulls.contains(&&*word)) =>
-                {
-                    Vec::new()
-                }
-                _ => return Ok(()),
-            };
+        let known: Vec<&str> = match self.domain(variable) {
+            Some(Domain::Number(_) | Domain::Entry(_) | Domain::Entries(_)) if !is_null => {
+                return self.numbered(variable, operator, &word);
+            }
+            Some(Domain::Number(_) | Domain::Entry(_) | Domain::Entries(_)) => Vec::new(),
+            Some(Domain::Word(words)) if !words.iter().any(|it| matches(it)) => words,
+            Some(Domain::Words(words)) if !words.contains(&&*word) => words,
+            Some(Domain::Node)
+                if !self.is_node(&word) && !self.names.iter().any(|it| matches(it)) =>
+            {
+                nodes()
+            }
+            Some(Domain::Nodes) if !self.is_node(&word) => nodes(),
+            Some(Domain::Clients) if !is_client(&word) => vec!["c1", "c2", "c3", "c4", "c5"],
+            None if is_null
+                && !literal.quoted
+                && self.introduced.is_some_and(|it| !it.nulls.contains(&&*word)) =>
+            {
+                Vec::new()
+            }
+            _ => return Ok(()),
+        };
         let advice = match did_you_mean(&word, known.iter().chain(&["none"])) {
             _ if is_null => ", did you mean \"none\"?".to_string(),
             meant if !meant.is_empty() => meant,
@@ -226,6 +246,32 @@ impl<'a> Vocabulary<'a> {
             _ => format!(": its values are {}", known.join(", ")),
         };
         Err(format!("{variable} can never hold \"{word}\"{advice}"))
+    }
+
+    /// Checks that a word has the form of a variable's ballots, zxids or log entries.
+    fn numbered(&self, variable: &Path, operator: Operator, word: &str) -> Result<(), String> {
+        let last = variable.tail.last().unwrap_or(&variable.head);
+        let is_list = last.index.is_none()
+            && (last.name == "terms" || matches!(self.domain(variable), Some(Domain::Entries(_))));
+        // Within a single word, `contains` looks for a substring. `<` and `>` report a malformed number themselves.
+        let is_exact = matches!(operator, Operator::Equal | Operator::NotEqual)
+            || (is_list && operator == Operator::Contains);
+        let (numbering, number, command) = match self.domain(variable) {
+            _ if !is_exact || word == "-" => return Ok(()),
+            Some(Domain::Number(numbering)) => (numbering, word, ""),
+            Some(Domain::Entry(numbering) | Domain::Entries(numbering)) => {
+                (numbering, word.split_once(':').map_or("", |(number, _)| number), ":COMMAND")
+            }
+            _ => return Ok(()),
+        };
+        if numbering.matches(number, |node| self.is_node(node)) {
+            return Ok(());
+        }
+        let form = numbering.form();
+        Err(match number.split_once('.').filter(|_| numbering == Numbering::Ballot) {
+            Some((_, node)) if !self.is_node(node) => unknown("node", node, &self.names),
+            _ => format!("{variable} can never hold \"{word}\": write it as {form}{command}"),
+        })
     }
 }
 

@@ -31,7 +31,7 @@ const CONDITIONS: &[(&str, &str, &str)] = &[
     ("NODE.VARIABLE", "Reads a node's variable, using its name in the paper. The node can also be `leader`. A crashed node has only the variables that are on its disk.", "B.votedFor = A and leader.currentTerm = 1"),
     ("VARIABLE[INDEX], log.length, log.terms", "Reads one element of a variable, the length of a log, or the terms of its entries. Log indexes start at 1.", "A.log[2] = 1:x=1 and A.nextIndex[B] = 3 and A.state[x] = 1 and A.log.terms = [1 1]"),
     ("any.VARIABLE, all.VARIABLE, majority.VARIABLE", "Tests a variable on several nodes. `any` needs at least one node that is up, `all` needs every node that is up, and `majority` needs more than half of all nodes.", "any.role = leader and all.currentTerm = 1 and majority.log.length = 2"),
-    ("= != < <= > >=", "Compares numbers, durations, words or lists. `none` means that there is no value. It is an error to compare a variable with a word that it can never hold: each protocol below lists the values of such variables. The other variables hold numbers, durations, `true` or `false`, proposal numbers, or your own commands and values.", "leader != none and A.commitIndex > 1 and A.commitIndex >= 2 and B.commitIndex < 3 and time <= 1ms"),
+    ("= != < <= > >=", "Compares numbers, durations, words or lists. `none` means that there is no value. It is an error to compare a variable with a word that it can never hold: each protocol below lists the values of such variables. The other variables hold numbers, durations, `true` or `false`, or your own commands and values.", "leader != none and A.commitIndex > 1 and A.commitIndex >= 2 and B.commitIndex < 3 and time <= 1ms"),
     ("LIST contains ELEMENT", "True if a list contains the element, or if a string contains the substring.", "A.log contains 1:x=1"),
     ("count(CONDITION)", "Counts the nodes that are up and satisfy the condition.", "count(role = follower) = 2"),
     ("not, and, or, ( )", "Combines conditions. `not` binds tightest, then `and`, then `or`.", "not (leader = B or leader = C)"),
@@ -199,6 +199,9 @@ fn describe_values(session: &Session, text: &mut String) {
             Some(Domain::Nodes) => "a list of nodes".to_string(),
             Some(Domain::ByNode) => "a number for each node".to_string(),
             Some(Domain::Clients) => "a list of clients".to_string(),
+            Some(Domain::Number(number)) => format!("`{}`", number.form()),
+            Some(Domain::Entry(number)) => format!("`{}:VALUE`", number.form()),
+            Some(Domain::Entries(number)) => format!("a list of `{}:COMMAND`", number.form()),
             None => continue,
         };
         let _ = writeln!(text, "| `{name}` | {values} |");

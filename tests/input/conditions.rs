@@ -27,6 +27,12 @@ fn a_word_that_a_variable_never_holds_is_an_error_with_a_suggestion() {
         ("raft 3", "A.state[x] = null", "\"none\""),
         ("raft 3", "waiting contains C1", "\"c1\""),
         ("raft 3", "count(disk = synched) = 3", "\"synced\""),
+        ("raft 3", "A.log contains x=1", "write it as TERM:COMMAND"),
+        ("raft 3", "A.log.terms contains two", "write it as TERM"),
+        ("paxos 3", "A1.promised = 1.p1", "did you mean \"P1\"?"),
+        ("paxos 3", "A1.accepted = x", "write it as ROUND.NODE:COMMAND"),
+        ("multi-paxos 3", "A.ballot = A", "write it as ROUND.NODE"),
+        ("zab 3", "A.lastZxid = foo", "write it as EPOCH.COUNTER"),
         ("paxos 3", "P1.phase = Prepare", "\"prepare\""),
         ("paxos 3", "leader = P1", "always none"),
         ("multi-paxos 3", "A.role = acceptor", "its values are leader, candidate, follower"),
@@ -46,6 +52,8 @@ fn a_word_that_a_variable_never_holds_is_an_error_with_a_suggestion() {
         let (code, _, error) = quorarium(&["run", &file("words.scenario", text)]);
         assert!(code == Some(2) && error.contains("can never hold"), "{never}: {error}");
     }
+    let later = file("later.scenario", "cluster multi-raft stores=3 ranges=2\nnever r9.leadr = s1");
+    assert!(quorarium(&["run", &later]).2.contains("did you mean \"leader\"?"));
 }
 
 #[test]
@@ -56,6 +64,14 @@ fn words_that_the_scenario_itself_introduces_are_allowed() {
         &[
             (format!("{elected}\nnever leader = D\nadd D\nsettle\nexpect D.role != none"), ""),
             (format!("{elected}\nrequest x=null\nsettle\nexpect A.state[x] = null"), ""),
+            (format!("{elected}\nrequest role=admin\nsettle\nexpect A.state.role = admin"), ""),
+            (format!("{elected}\nrequest leader=bob\nsettle\nexpect A.state.leader = bob"), ""),
+            (
+                format!(
+                    "{elected}\nrequest x=“a”\nsettle\nexpect A.state[x] = “a” and A.log[2] contains x="
+                ),
+                "",
+            ),
             (format!("{elected}\nexpect not violated contains Safety and time < 1,5ms"), ""),
         ],
     );
@@ -122,7 +138,9 @@ fn every_word_that_a_variable_holds_in_a_run_is_allowed() {
                     };
                     let node = &facts.names()[node];
                     conditions.extend(
-                        values.iter().map(|value| format!("{node}.{name} {operator} {value}")),
+                        values.iter().map(|value| {
+                            format!("{node}.{name} {operator} {:?}", value.to_string())
+                        }),
                     );
                 }
             }

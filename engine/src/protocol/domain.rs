@@ -15,6 +15,45 @@ pub enum Domain<W = &'static [&'static str]> {
     ByNode,
     /// A list of client names.
     Clients,
+    /// A ballot or a zxid.
+    Number(Numbering),
+    /// A command after its number, such as `1.P1:x`.
+    Entry(Numbering),
+    /// A list of such entries, with `-` for a gap.
+    Entries(Numbering),
+}
+
+/// The kind of number that orders a protocol's proposals.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Numbering {
+    /// A term, such as `2`.
+    Term,
+    /// A round and the node that proposed in it, such as `2.A`.
+    Ballot,
+    /// An epoch and a counter, such as `2.1`.
+    Zxid,
+}
+
+impl Numbering {
+    /// The form of such a number, for error messages and the reference.
+    pub fn form(self) -> &'static str {
+        match self {
+            Numbering::Term => "TERM",
+            Numbering::Ballot => "ROUND.NODE",
+            Numbering::Zxid => "EPOCH.COUNTER",
+        }
+    }
+
+    /// True if a text has that form.
+    pub fn matches(self, text: &str, is_node: impl Fn(&str) -> bool) -> bool {
+        let is_count = |text: &str| text.parse::<u64>().is_ok();
+        match (self, text.split_once('.')) {
+            (Numbering::Term, None) => is_count(text),
+            (Numbering::Ballot, Some((round, node))) => is_count(round) && is_node(node),
+            (Numbering::Zxid, Some((epoch, counter))) => is_count(epoch) && is_count(counter),
+            _ => false,
+        }
+    }
 }
 
 impl Domain {
@@ -27,6 +66,9 @@ impl Domain {
             Domain::Nodes => Domain::Nodes,
             Domain::ByNode => Domain::ByNode,
             Domain::Clients => Domain::Clients,
+            Domain::Number(numbering) => Domain::Number(numbering),
+            Domain::Entry(numbering) => Domain::Entry(numbering),
+            Domain::Entries(numbering) => Domain::Entries(numbering),
         }
     }
 }

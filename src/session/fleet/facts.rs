@@ -74,17 +74,21 @@ impl Facts for Fleet {
             );
         }
         let range = RangeId::parse(owner)?;
+        let known = || [names(OF_RANGES), self.names()].concat();
         if range.index() >= self.history().present.ranges.len() {
-            return Some(Ok(Value::None));
+            let value = known().iter().any(|it| it == name).then_some(Value::None);
+            return Some(value.ok_or_else(|| unknown("range variable", name, &known())));
         }
         let on_store = || {
             stores(self).node(name).map(|store| {
                 self.node_on(range, store).map_or(Value::None, |node| replica(self, range, node))
             })
         };
-        Some(read(self, OF_RANGES, name, range).or_else(on_store).ok_or_else(|| {
-            unknown("range variable", name, &[names(OF_RANGES), self.names()].concat())
-        }))
+        Some(
+            read(self, OF_RANGES, name, range)
+                .or_else(on_store)
+                .ok_or_else(|| unknown("range variable", name, &known())),
+        )
     }
 
     fn holds(&self, property: &str) -> Result<bool, String> {
@@ -110,7 +114,7 @@ impl Facts for Fleet {
             "leader" => Some(Domain::Node),
             "members" | "learners" | "replicas" | "lagging" => Some(Domain::Nodes),
             "role" => Some(Domain::Word(roles(raft()?))),
-            "disk" => domain(raft()?, name),
+            "disk" | "log" => domain(raft()?, name),
             _ => None,
         }
     }

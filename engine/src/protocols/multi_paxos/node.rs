@@ -9,7 +9,7 @@ use super::slots::{Decree, Slots, Vote};
 use super::stances::STANCES;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
-use crate::protocol::domain::Domain;
+use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
@@ -140,7 +140,12 @@ impl Protocol for MultiPaxos {
         transport: Transport::Datagram,
         rules: RULES,
         options: OPTIONS,
-        domains: &[("promises", Domain::Nodes)],
+        domains: &[
+            ("promised", Domain::Number(Numbering::Ballot)),
+            ("ballot", Domain::Number(Numbering::Ballot)),
+            ("log", Domain::Entries(Numbering::Ballot)),
+            ("promises", Domain::Nodes),
+        ],
         stances: STANCES,
         ..Profile::PLAIN
     };

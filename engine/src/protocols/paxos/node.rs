@@ -12,7 +12,7 @@ use super::rules::*;
 use super::stances::STANCES;
 use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
 use crate::protocol::command::Command;
-use crate::protocol::domain::Domain;
+use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
@@ -127,6 +127,9 @@ impl Protocol for Paxos {
         rules: RULES,
         options: OPTIONS,
         domains: &[
+            ("n", Domain::Number(Numbering::Ballot)),
+            ("promised", Domain::Number(Numbering::Ballot)),
+            ("accepted", Domain::Entry(Numbering::Ballot)),
             ("phase", Domain::Word(&["idle", "prepare", "accept", "done"])),
             ("promises", Domain::Nodes),
             ("accepts", Domain::Nodes),

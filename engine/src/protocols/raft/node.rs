@@ -12,7 +12,7 @@ use super::snapshot::{Received, Snapshot};
 use super::stances::STANCES;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
-use crate::protocol::domain::Domain;
+use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
@@ -244,6 +244,7 @@ impl Protocol for Raft {
                 Domain::Word(&["leader", "candidate", "pre-candidate", "follower", "learner"]),
             ),
             ("votedFor", Domain::Node),
+            ("log", Domain::Entries(Numbering::Term)),
             ("config", Domain::Nodes),
             ("oldConfig", Domain::Nodes),
             ("learners", Domain::Nodes),

@@ -10,7 +10,7 @@ use super::stances::STANCES;
 use super::state::{Following, Looking, OnSynced, Phase, Role, Summary};
 use super::vote::{ServerState, Vote};
 use crate::protocol::cluster::{Cluster, NodeId};
-use crate::protocol::domain::Domain;
+use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
@@ -102,6 +102,9 @@ impl Protocol for Zab {
         options: OPTIONS,
         domains: &[
             ("phase", Domain::Word(&["election", "discovery", "synchronization", "broadcast"])),
+            ("history", Domain::Entries(Numbering::Zxid)),
+            ("lastZxid", Domain::Number(Numbering::Zxid)),
+            ("lastCommitted", Domain::Number(Numbering::Zxid)),
             ("vote", Domain::Node),
             ("cepochs", Domain::Nodes),
             ("ackEpochs", Domain::Nodes),
