@@ -162,18 +162,18 @@ fn given_disks_do_not_contradict_each_other() {
         (
             &format!("cluster raft 3\n{raft}"),
             2,
-            "f:3:1: the given disks contradict each other: A and B both have an entry from term 1 at index 1, but their logs differ at or before that index. No run can violate Log Matching, so change one of the disks",
+            "f:3:1: the given values contradict each other. A and B both have an entry from term 1 at index 1, but their logs differ at or before that index. No run can violate Log Matching, so change one of the values",
         ),
         (&format!("cluster raft 3\nrule off raft.consistency-check\n{raft}"), 0, ""),
         (
             "cluster zab 3\ngiven A history=[1.1:x=1]\ngiven B history=[1.1:x=2]\n",
             2,
-            "f:3:1: the given disks contradict each other: B has x=2 at zxid 1.1, but that zxid was already used for x=1. No run can violate One Transaction a Zxid, so change one of the disks",
+            "f:3:1: the given values contradict each other. B has x=2 at zxid 1.1, but that zxid was already used for x=1. No run can violate One Transaction a Zxid, so change one of the values",
         ),
         (
             "cluster multi-paxos 3\ngiven A log=[1.A:x=1]\ngiven B log=[1.A:x=2]\n",
             2,
-            "f:3:1: the given disks contradict each other: In slot 1, A has accepted x=1 and B has accepted x=2, both in proposal 1.A. A proposal has only one value. No run can lead to this state, so change one of the disks",
+            "f:3:1: the given values contradict each other. In slot 1, A has accepted x=1 and B has accepted x=2, both in proposal 1.A. A proposal has only one value. No run can lead to this state, so change one of the values",
         ),
     ]);
 }

@@ -57,7 +57,7 @@ pub(super) fn check_invariants(world: &World, lines: &[GivenLine]) -> Result<(),
 
 fn contradiction(reason: &str, lines: &[GivenLine]) -> Diagnostic {
     let message =
-        format!("the given disks contradict each other: {reason}, so change one of the disks");
+        format!("the given values contradict each other. {reason}, so change one of the values");
     Diagnostic::invalid(message).on_line(lines.last().map_or(1, |(line, ..)| *line))
 }
 

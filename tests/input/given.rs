@@ -19,6 +19,11 @@ fn contradictions_are_rejected_with_their_reason() {
         ("raft 3", "A log=[2:a] currentTerm=1", "its currentTerm is 1"),
         ("raft 3", "A log=[1:a 2:b]; B log=[1:a 1:c 2:d]", "first entry of term 2"),
         ("raft 3", "A log=[1:a 2:b]; C log=[1:x 2:b]", "Log Matching"),
+        (
+            "raft 3",
+            "B snapshotIndex=1 snapshotTerm=2; C log=[3:x=3]",
+            "conflicts with B's snapshot",
+        ),
         ("etcd 3", "A log=[1:a=1 2:b=1]; B log=[2:d=1]", "first entry of term 2"),
         ("paxos 3", "A1 accepted=2.P1:x; A2 accepted=2.P1:y", "only one value"),
         (

@@ -14,7 +14,7 @@ pub(super) fn complete(
     check(disks, stated, cluster)?;
     keep_committed(disks, stated, cluster);
     keep_elected(disks, stated, cluster);
-    Ok(())
+    check_snapshots(disks, cluster)
 }
 
 fn check(disks: &[Persistent], stated: &Stated, cluster: &Cluster) -> Result<(), String> {
@@ -41,6 +41,23 @@ fn check(disks: &[Persistent], stated: &Stated, cluster: &Cluster) -> Result<(),
                 ));
             }
             first_entries.push((term, index, name));
+        }
+    }
+    Ok(())
+}
+
+/// Checks that no server whose log conflicts with a snapshot can be elected.
+fn check_snapshots(disks: &[Persistent], cluster: &Cluster) -> Result<(), String> {
+    let servers = cluster.founders();
+    for (holder, node) in servers.iter().flat_map(|it| servers.iter().map(move |node| (it, node))) {
+        let (last, log) = (disks[holder.index()].log.start(), &disks[node.index()].log);
+        let index = last.index.min(log.last_index());
+        let conflicts = |term: u64| term > last.term || (index == last.index && term != last.term);
+        if log.term(index).is_some_and(conflicts) && could_win(disks, cluster, node, |_| true) {
+            let (name, holder) = (cluster.name(node), cluster.name(holder));
+            return Err(format!(
+                "{name} could be elected, but its log conflicts with {holder}'s snapshot at index {index}. Every leader has all committed entries (Leader Completeness)."
+            ));
         }
     }
     Ok(())
@@ -104,7 +121,7 @@ fn keep_committed(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) 
     });
 }
 
-/// Lets enough servers have voted in the latest term with an entry that no server can still win that term or an earlier one.
+/// Finds the latest term that has an entry, and fills in votes until no server can win that term or an earlier one.
 fn keep_elected(disks: &mut [Persistent], stated: &Stated, cluster: &Cluster) {
     let Some(holder) = cluster.founders().iter().max_by_key(|node| disks[node.index()].log.end())
     else {
