@@ -7,6 +7,7 @@ use super::prose::{LinkTarget, Text, plain, resolve_target, targets};
 use super::solution::Solution;
 use crate::experiment::Experiment;
 use crate::experiment::measurement::Measurement;
+use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 
 use std::rc::Rc;
@@ -162,13 +163,35 @@ fn play(
         look(player, session, &mut looked, wrong);
         let done = match player.pending() {
             Pending::Moves(_) | Pending::Question(_) => player.go_on(session),
-            Pending::Goals => player.solve(session),
+            Pending::Goals => solve(player, session, wrong),
             Pending::Nothing => return None,
         };
         if let Err(stuck) = done {
             return Some(stuck);
         }
     }
+}
+
+/// Plays the solution of a goal, and notes a `lost` condition that cannot be evaluated either before or after it.
+fn solve(
+    player: &mut Player,
+    session: &mut dyn Simulation,
+    wrong: &mut Vec<PlayError>,
+) -> Result<(), PlayError> {
+    let errors = |player: &Player, session: &dyn Simulation| -> Vec<(usize, String)> {
+        let error =
+            |goal: &Goal| goal.task.lost.parse::<Condition>().ok()?.holds(session.facts()).err();
+        player.goals().filter_map(|(block, goal)| Some((block, error(goal)?))).collect()
+    };
+    let before = errors(player, session);
+    player.solve(session)?;
+    for (block, message) in errors(player, session) {
+        if before.iter().any(|(earlier, _)| *earlier == block) {
+            let error = Diagnostic::at(0, format!("cannot evaluate `lost`: {message}"));
+            wrong.push(PlayError { part: player.part(), block: Some(block), error });
+        }
+    }
+    Ok(())
 }
 
 /// Checks that every target of a reader's attention is there when the words are shown.

@@ -42,6 +42,17 @@ pub(super) fn is_statement(word: &str) -> bool {
     forms().any(|form| form.word() == word)
 }
 
+/// Checks that a statement begins with this word in its standard spelling.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn check_verb(word: &str) -> Result<(), String> {
+    let meant = || super::word::did_you_mean(word, forms().map(Form::word));
+    if is_statement(word) {
+        Ok(())
+    } else {
+        Err(format!("unknown statement \"{word}\"{}", meant()))
+    }
+}
+
 fn on_node(verb: NodeVerb, words: &mut TokenReader) -> Result<Statement, Diagnostic> {
     Ok(Statement::Node(verb, words.node()?))
 }

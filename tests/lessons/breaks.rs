@@ -203,6 +203,17 @@ const GOALS: &[Break] = &[
     ),
     put("check = \"leader = none\"", "check = \"leader none\"", "\"leader none\": "),
     put("check = \"leader = none\"", "check = \"cited raft.none\"", "unknown rule \"raft.none\""),
+    put(
+        "check = \"leader = none\"",
+        "allows = [\"crahs\", \"crash\"]\ncheck = \"leader = none\"",
+        "did you mean \"crash\"?",
+    ),
+    put(
+        SEE_IT_FAIL,
+        "```do\nlost = \"A.log.lenght > 5\"\ngoal = \"See it fail\"\ncheck = \"leader = none\"",
+        "cannot evaluate `lost`",
+    ),
+    put("See it fail", "See {count(role = canidate)} fail", "did you mean \"candidate\"?"),
     put("request x=1", "reqest x=1", "unknown statement \"reqest\", did you mean \"request\"?"),
     put("solution = \"crash A\"", "solution = \"crash D\"", "D"),
     put("solution = \"crash A\"", "solution = \"\"", "this block has no statements"),
@@ -231,10 +242,11 @@ const FENCES: &[Break] = &[
         "```do\ngoal = \"See it fail\"\ncheck = \"leader = none\"\nhints = [\"[Who](look:D) leads?\"",
         "cannot highlight \"D\"",
     ),
-    put(
+    at(
+        "A.nonsense",
         SEE_IT_FAIL,
         "```do\ngoal = \"See it fail\"\ncheck = \"A.nonsense = 1\"",
-        "the solution does not reach the goal",
+        "unknown variable \"nonsense\"",
     ),
     put(
         SEE_IT_FAIL,

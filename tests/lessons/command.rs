@@ -26,7 +26,7 @@ fn check_counts_what_holds() {
 fn check_names_the_file_and_the_line() {
     let folder = folder("broken");
     let other = written(&folder, OTHER.0, OTHER.1);
-    let small = written(&folder, SMALL.0, &SMALL.1.replace("crash A", "crsh A"));
+    let small = written(&folder, SMALL.0, SMALL.1.replace("crash A", "crsh A"));
     let (code, printed, complaints) = quorarium(&["check", &small, &other]);
     assert_eq!((code, printed.as_str()), (Some(1), ""));
     let line = 1 + SMALL.1.lines().position(|line| line.contains("crash A")).unwrap();
@@ -39,13 +39,13 @@ fn check_names_the_file_and_the_line() {
 
     // What is played and does not hold is told in the same way.
     let small =
-        written(&folder, SMALL.0, &SMALL.1.replace("expect leader = A", "expect leader = B"));
+        written(&folder, SMALL.0, SMALL.1.replace("expect leader = A", "expect leader = B"));
     let (code, _, complaints) = quorarium(&["check", &folder.to_string_lossy()]);
     let line = 1 + SMALL.1.lines().position(|line| line == "expect leader = A").unwrap();
     assert_eq!(code, Some(1));
     assert!(complaints.starts_with(&format!("{small}:{line}: expected leader = B; leader is A\n")));
 
-    written(&folder, SMALL.0, &SMALL.1.replace('\n', "\r\n"));
+    written(&folder, SMALL.0, SMALL.1.replace('\n', "\r\n"));
     let (code, printed, complaints) = quorarium(&["check", &folder.to_string_lossy()]);
     assert_eq!((code, complaints.as_str()), (Some(0), ""));
     assert_eq!(printed, "2 lessons, 3 parts, 1 question, 2 goals: all checks passed\n");

@@ -55,7 +55,7 @@ fn only_the_moves_of_a_file_are_believed_and_only_those_that_the_part_allows() {
     written(
         &lessons,
         SMALL.0,
-        &SMALL.1.replace("hints = [\"Who", "allows = [\"request\"]\nhints = [\"Who"),
+        SMALL.1.replace("hints = [\"Who", "allows = [\"request\"]\nhints = [\"Who"),
     );
     assert!(grade(&honest).1.contains("does not allow `crash A`"));
     assert!(

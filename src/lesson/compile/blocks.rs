@@ -11,6 +11,7 @@ use crate::experiment::Experiment;
 use crate::protocol::digest::Digest;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::grammar;
 use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::phrase::CheckVerb;
 use crate::scenario::statement::{Place, Statement};
@@ -52,7 +53,7 @@ struct DoText {
     #[serde(default)]
     buttons: Vec<(String, Spanned<String>)>,
     #[serde(default)]
-    allows: Vec<String>,
+    allows: Vec<Spanned<String>>,
     reading: Option<Spanned<String>>,
 }
 
@@ -286,6 +287,11 @@ impl Reader<'_> {
         }
     }
 
+    /// The same for a condition on its own.
+    pub(super) fn check_condition(&mut self, condition: Condition, line: u32) {
+        self.check_words(&Statement::Check(CheckVerb::Expect, condition), line);
+    }
+
     fn predict(&mut self, read: PredictText, text: &str, line: u32) -> (Block, u32) {
         let at = |span: Range<usize>| line + 1 + lines(text, span.start);
         let count = read.choices.get_ref().len();
@@ -344,6 +350,12 @@ impl Reader<'_> {
         for (_, moves) in &read.buttons {
             self.moves(moves.get_ref(), before_statements(moves, text, line));
         }
+        for allowed in &read.allows {
+            let verb = allowed.get_ref().split(' ').next().unwrap_or_default();
+            if let Err(message) = grammar::check_verb(verb) {
+                self.complain(at(allowed.span()), message);
+            }
+        }
         let buttons =
             read.buttons.into_iter().map(|(says, moves)| (says, moves.into_inner())).collect();
         let reading =
@@ -357,7 +369,7 @@ impl Reader<'_> {
             focus: read.focus,
             delivers: read.delivers,
             buttons,
-            allows: read.allows,
+            allows: read.allows.into_iter().map(Spanned::into_inner).collect(),
             reading,
         };
         (Block::Do(task), before)
@@ -365,9 +377,7 @@ impl Reader<'_> {
 
     fn condition(&mut self, text: &str, line: u32) {
         match text.parse::<Condition>() {
-            Ok(condition) => {
-                self.check_words(&Statement::Check(CheckVerb::Expect, condition), line)
-            }
+            Ok(condition) => self.check_condition(condition, line),
             Err(fault) => self.complain(line, format!("\"{text}\": {}", fault.message)),
         }
     }

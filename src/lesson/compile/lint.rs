@@ -2,7 +2,7 @@
 
 use super::super::prose::{Inline, LinkTarget, Prose, Text, targets};
 use super::blocks::Reader;
-use crate::scenario::condition::Expr as Value;
+use crate::scenario::condition::{Condition, Expr};
 
 impl Reader<'_> {
     /// Reads a piece of prose that begins on a line.
@@ -45,12 +45,17 @@ impl Reader<'_> {
         for part in text {
             match part {
                 Inline::Words(_) => {}
-                Inline::Value(asked) => {
-                    if let Err(fault) = asked.parse::<Value>() {
+                Inline::Value(asked) => match asked.parse::<Expr>() {
+                    // Any other mistake in a value shows when the lesson is played.
+                    Ok(count @ Expr::Count(_)) => {
+                        self.check_condition(Condition::Truth(count), self.line_of(asked, line))
+                    }
+                    Ok(_) => {}
+                    Err(fault) => {
                         let at = self.line_of(asked, line);
                         self.complain(at, format!("{{{asked}}}: {}", fault.message));
                     }
-                }
+                },
                 Inline::Strong(inside) => {
                     if let [Inline::Words(name)] = &inside[..]
                         && self.names.contains(name)
