@@ -36,7 +36,7 @@ fn the_exit_code_is_the_highest_of_all_files() {
 #[test]
 fn a_scenario_without_an_end_is_stopped() {
     let watched = "never time > 999999s\n".repeat(1_000);
-    let long = file("long.scenario", &format!("cluster raft 3\n{watched}run 1000000s\n"));
+    let long = file("long.scenario", format!("cluster raft 3\n{watched}run 1000000s\n"));
     let (code, _, complaint) = run(&[&long]);
     assert_eq!(code, Some(1));
     assert!(complaint.starts_with(&format!("{long}:1002: stopped at ")), "{complaint}");
@@ -185,7 +185,7 @@ fn a_swarm_says_what_was_the_same_in_every_run_and_refuses_what_there_is_not() {
 #[test]
 fn an_experiment_is_printed_as_csv_json_or_one_run() {
     let text = "cluster raft 3\nset latency 0.5ms\nvary disk 0ms..1ms by 1ms\nmeasure latency\n";
-    let good = file("disk.scenario", &format!("{text}curve 2*disk + rtt"));
+    let good = file("disk.scenario", format!("{text}curve 2*disk + rtt"));
     let csv = "series,disk (ms),seed,latency (ms),curve (ms)\n,0,,1,1\n,1,,3,3\n";
     assert_eq!(quorarium("measure", &[&good]), (Some(0), csv.to_string(), String::new()));
     assert!(
@@ -201,7 +201,7 @@ fn an_experiment_is_printed_as_csv_json_or_one_run() {
         ("series alone down=2", 1, "produced no measurement"),
     ] {
         let (ended, _, complaint) =
-            quorarium("measure", &[&file("bad.scenario", &format!("{text}{line}"))]);
+            quorarium("measure", &[&file("bad.scenario", format!("{text}{line}"))]);
         assert!(ended == Some(code) && complaint.contains(said), "{complaint}");
     }
 }
@@ -277,7 +277,7 @@ fn explore_claims_no_more_than_it_has_tried() {
             "there is no counterexample of up to",
         ),
     ] {
-        let path = file("claims.scenario", &format!("cluster raft {set_up}\n"));
+        let path = file("claims.scenario", format!("cluster raft {set_up}\n"));
         let words: Vec<&str> = [&*path].into_iter().chain(options.split(',')).collect();
         let (ended, said, _) = quorarium("explore", &words);
         assert!(ended == Some(code) && said.contains(says), "{set_up}: {said}");

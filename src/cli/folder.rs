@@ -9,7 +9,12 @@ use std::path::{Path, PathBuf};
 pub fn is_litter(name: &str) -> bool {
     let is_known =
         ["__MACOSX", "Thumbs.db", "desktop.ini"].iter().any(|it| it.eq_ignore_ascii_case(name));
-    is_known || name.starts_with('.') || name.starts_with("~$") || name.ends_with('~')
+    let is_copy = ["._", ".#", "~$"].iter().any(|it| name.starts_with(it)) || name.ends_with('~');
+    // A name that begins with a dot hides a file, but a file of one of our own kinds is still someone's work.
+    let is_work = [".scenario", ".txt", ".md", ".zip"]
+        .iter()
+        .any(|it| name.to_ascii_lowercase().ends_with(it));
+    is_known || is_copy || (name.starts_with('.') && !is_work)
 }
 
 /// The last part of a path.

@@ -20,7 +20,7 @@ const EXPERIMENTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/experim
 #[derive(clap::Args, Clone, Copy)]
 #[command(next_help_heading = "Limits")]
 pub struct Limits {
-    /// The most events in a whole scenario [default: 10000000, or 100000000 for Multi-Raft].
+    /// The most events in a whole scenario, for run, render, range and explore [default: 10000000, or 100000000 for Multi-Raft].
     #[arg(long, global = true, value_name = "EVENTS")]
     pub max_events: Option<u64>,
     /// The largest input file, in bytes [default: 1000000 for a lesson, otherwise 64000000].

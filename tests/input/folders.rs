@@ -114,6 +114,21 @@ fn every_student_of_a_moodle_download_is_graded() {
 }
 
 #[test]
+fn a_hidden_solution_and_a_lesson_with_another_extension_are_listed() {
+    let handed_in = folder("hidden");
+    for name in [".bob.scenario", "._bob.scenario", ".DS_Store"] {
+        fs::copy(format!("{CASES}/solutions/clean.scenario"), handed_in.join(name)).unwrap();
+    }
+    let (_, rows) = graded(&handed_in.to_string_lossy());
+    assert!(rows.len() == 1 && rows[0].contains(".bob.scenario"), "{rows:?}");
+    let lessons = folder("extensions");
+    for name in ["mine.md", "other.mdx"] {
+        written(&lessons, name, lesson());
+    }
+    assert!(quorarium(&["check", &lessons.to_string_lossy()]).1.contains("other.mdx: skipped"));
+}
+
+#[test]
 fn every_file_of_an_archive_gets_a_row_except_litter() {
     let solution = fs::read(format!("{CASES}/solutions/clean.scenario")).unwrap();
     let download = zip(&[
@@ -129,7 +144,7 @@ fn every_file_of_an_archive_gets_a_row_except_litter() {
         "office document",
         "no `lesson` line",
         "not a text file",
-        "cannot open this zip",
+        "damaged or incomplete",
         "10/work.zip/solution quorums 5 2 2",
     ];
     assert!(code == Some(1) && rows.len() == says.len(), "{rows:?}");

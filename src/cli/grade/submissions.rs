@@ -44,7 +44,7 @@ pub fn visit(path: &Path, limits: Limits, on_file: OnFile) {
     match folder::entries(path) {
         Ok(entries) => {
             for entry in entries {
-                // A link in a student's folder could lead anywhere on the teacher's machine.
+                // A link to a folder could lead in a circle, or through all of the teacher's files.
                 if entry.is_symlink() && !entry.is_file() {
                     let why = "this is a link to a folder or to nothing".to_string();
                     on_file(entry.display().to_string(), Err(Unreadable::Unusable(why)));
@@ -82,6 +82,9 @@ impl Unpacker<'_> {
             Err(NotText::Zip) if depth < NESTING_MAX => {
                 self.archive(name, Cursor::new(bytes), depth + 1)
             }
+            Err(NotText::Zip) => {
+                self.reject(name, format!("zip archives can be nested at most {NESTING_MAX} deep"))
+            }
             Err(why) => self.reject(name, why),
         }
     }
@@ -90,7 +93,8 @@ impl Unpacker<'_> {
         let mut archive = match ZipArchive::new(source) {
             Ok(archive) => archive,
             Err(error) => {
-                return self.reject(name, format!("cannot open this zip archive: {error}"));
+                return self
+                    .reject(name, format!("this zip archive is damaged or incomplete ({error})"));
             }
         };
         let names = (0..archive.len()).filter_map(|at| {

@@ -24,7 +24,7 @@ pub struct Arguments {
     watch: bool,
 }
 
-/// The least number of questions of which it is told how often a guess is right.
+/// The number of questions from which the report says how often a blind guess would be right.
 const MANY: usize = 30;
 
 /// Checks the files, and returns the exit code.
@@ -89,7 +89,7 @@ fn check_lessons(paths: &[PathBuf], prints_answers: bool, limits: Limits) -> Res
     lessons
         .skipped
         .iter()
-        .for_each(|path| say(format!("{path}: skipped, because it is not a lesson")));
+        .for_each(|path| say(format!("{path}: skipped, because it is not named like a lesson")));
     errors.iter().for_each(warn);
     let (mut total, mut failed) = (CheckReport::default(), !errors.is_empty());
     for (path, source) in assembled.all() {
@@ -101,7 +101,7 @@ fn check_lessons(paths: &[PathBuf], prints_answers: bool, limits: Limits) -> Res
                         say(format!("  {ask}\n    {right}"));
                     }
                 }
-                // A translation asks the same once more.
+                // A translation repeats the questions of its original, so they are not counted twice.
                 if assembled.translations.iter().any(|(known, _)| known == path) {
                     continue;
                 }
@@ -129,7 +129,7 @@ fn check_lessons(paths: &[PathBuf], prints_answers: bool, limits: Limits) -> Res
         say(format!("{path}: the translation passed and matches the original"));
     }
     untranslated(assembled);
-    // Of a few questions the figures say nothing.
+    // These percentages mean nothing for only a few questions.
     if total.answers.len() >= MANY {
         let Guesses { first, shortest, longest, any } = Guesses::over(&total.answers);
         say(format!(

@@ -14,7 +14,7 @@ const DOCUMENTS: [&str; 6] =
 /// Lessons, with the files that they were read from.
 pub struct Lessons {
     pub collection: Collection,
-    /// The Markdown files that are not lessons.
+    /// The files that could be taken for lessons, but are not read.
     pub skipped: Vec<String>,
     files: Vec<File>,
 }
@@ -87,7 +87,7 @@ impl Lessons {
 enum Found {
     /// A lesson, or a course's `course.toml`.
     File(File),
-    /// A README or a similar document.
+    /// A README, or a file such as `mine.md.bak` that may be a copy of a lesson.
     Document,
     /// A lesson whose name does not say so.
     Misnamed,
@@ -99,8 +99,11 @@ fn read_file(path: &Path, limits: Limits) -> Result<Found, Failure> {
     let stem = lesson_stem(&name);
     if stem.is_none() && !is_course_file(&name) && !is_stdin(path) {
         let is_plain = path.extension().is_none_or(|ending| ending.eq_ignore_ascii_case("txt"));
-        let is_lesson = is_plain && read().is_ok_and(|input| has_front_matter(&input.text));
-        return Ok(if is_lesson { Found::Misnamed } else { Found::Other });
+        return Ok(match read().is_ok_and(|input| has_front_matter(&input.text)) {
+            true if is_plain => Found::Misnamed,
+            true => Found::Document,
+            false => Found::Other,
+        });
     }
     let Input { name, text } = read()?;
     let is_document = stem.is_some_and(|stem| DOCUMENTS.iter().any(|it| stem.starts_with(it)));

@@ -68,7 +68,7 @@ fn built() -> Result<PathBuf, Box<dyn Error>> {
     }
     if !sources.join("xtask").is_dir() {
         return Err(
-            format!("its sources are not in {SOURCES} any more. Install quorarium again").into()
+            format!("this program does not contain it, and its sources are not in {SOURCES}. Install quorarium from a release or a git URL").into()
         );
     }
     // Cargo marks its own checkouts with this file. Any other folder is a working copy, which knows what is up to date.
