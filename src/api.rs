@@ -42,8 +42,9 @@ pub fn open(text: &str) -> ApiResult<OpenedScenario> {
 
 /// The same with a named scenario, such as `raft/figure-8`.
 pub fn named(name: &str) -> ApiResult<OpenedScenario> {
-    let found =
-        measured(name)?.split_once('/').and_then(|(protocol, name)| presets::named(protocol, name));
+    let found = measured(name)?
+        .split_once('/')
+        .and_then(|(protocol, name)| presets::named(&protocol.to_ascii_lowercase(), name));
     match found {
         Some(preset) => open(preset.text),
         None => {

@@ -55,10 +55,8 @@
 //! on a broken connection whose link is whole is answered with a reset, and a node that closes a connection tells the
 //! other end: then both ends have noticed at once. Otherwise they notice by their timers.
 //!
-//! Every text has an end and a beginning. Timers have some length; numbers that protocols count up are at most a
-//! thousand million; disks that contradict each other are refused, unless a rule is off that would have prevented it;
-//! and a move has at most a million events. A condition that is checked after an event counts like one more, once for
-//! each comparison in it, and so do a hundred messages in flight. What happened before a move was stopped stays.
+//! Every scenario ends: timers must have a length, counters are at most a billion, and `docs/input.md` lists the limits on
+//! events. If a statement is stopped at a limit, the events before that point remain in the history.
 //!
 //! Nothing in here knows a protocol, its options, its variables or its messages. Such names stay [`word::Word`]s, which
 //! remember their column, so that later errors can still point at `file:line:column`.

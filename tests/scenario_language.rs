@@ -254,7 +254,7 @@ fn every_bad_line_says_what_is_wrong_and_where() {
         ),
         (
             "run 5",
-            "1:5: \"5\" is not a duration: write a number with a unit, such as 250us, 1.5ms or 2s",
+            "1:5: \"5\" is not a duration: write a number with a unit of us, ms or s, such as 1.5ms",
         ),
         ("partition A B | B", "1:17: B is listed twice"),
         ("note", "1:1: expected text after `note`"),

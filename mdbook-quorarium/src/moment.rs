@@ -52,6 +52,7 @@ pub fn open(block: &Block) -> Result<Moment, String> {
     match &block.subject {
         Subject::Lesson(name) => lesson(name),
         Subject::Named(protocol, name) => {
+            let protocol = &protocol.to_ascii_lowercase();
             let titles: Vec<&str> = catalog::entries().map(|entry| entry.name).collect();
             find_protocol(protocol).ok_or_else(|| unknown("protocol", protocol, &titles))?;
             let Some(preset) = presets::named(protocol, name) else {

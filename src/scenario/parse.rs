@@ -20,8 +20,13 @@ const ERRORS_MAX: usize = 20;
 
 const NOT_A_SCENARIO: &str = "this does not look like a scenario, which has one statement per line and starts with a line such as `cluster raft 3`";
 
+const IS_A_LESSON: &str = "this is a lesson, not a scenario: use `quorarium check` to test it, or `quorarium serve` to view it";
+
 /// Reads a whole scenario. The errors are those of the bad lines, in order, and never none.
 pub fn parse(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
+    if first_word(text).0 == "+++" {
+        return Err(vec![Diagnostic::of_line(1, IS_A_LESSON)]);
+    }
     let mut scenario = Scenario::default();
     let mut order = Order::default();
     let (mut errors, mut bad_lines, mut unknown_lines) = (Vec::new(), 0, 0);
@@ -93,7 +98,16 @@ fn lines(number: u32, text: &str) -> Result<Vec<Line>, Diagnostic> {
     let line = |statement| Line { number, statement, comment: None };
     let (word, rest) = first_word(text);
     if word.starts_with("```") || word.starts_with("~~~") {
-        return Ok(vec![line(None)]);
+        let after = first_word(text.trim_start().trim_start_matches(['`', '~'])).0;
+        return match grammar::is_statement(&after) {
+            true => Err(Diagnostic::invalid("a code fence must be on a line of its own")),
+            false => Ok(vec![line(None)]),
+        };
+    }
+    if word.starts_with(char::is_control) {
+        let message =
+            "this line begins with a control character, such as a terminal's color code: remove it";
+        return Err(Diagnostic::invalid(message));
     }
     // An annotation takes the rest of its line as it is, including any `#`.
     if let Some(kind) = AnnotationKind::ALL.into_iter().find(|kind| kind.word() == word) {

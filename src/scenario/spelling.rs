@@ -69,11 +69,13 @@ fn arguments(verb: &str, words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
         "branch" | "switch" | "split" => words,
         "series" if !words.is_empty() => [&words[..1], &settings(words[1..].to_vec())?].concat(),
         "cluster" | "compare" | "kubernetes" | "vary" => settings(words)?,
-        "set" | "run" | "delay" => quantity::standardize(links(plain(words)))?,
+        "set" => quantity::standardize(links(without_equals(plain(words))))?,
+        "run" | "delay" => quantity::standardize(links(plain(words)))?,
         "cut" | "heal" | "deliver" | "drop" | "duplicate" | "move" => {
             links(lists::names(plain(words)))
         }
         "curve" => plain(words),
+        "partition" => lists::check_groups(&words).map(|()| lists::names(plain(words)))?,
         _ => lists::names(plain(words)),
     };
     lowercase_keywords(verb, &mut words);
@@ -89,6 +91,12 @@ fn settings(words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
     let words = quantity::standardize(words)?;
     words.iter().try_for_each(|word| quantity::check_grouping(&word.word))?;
     Ok(lists::names(words))
+}
+
+/// Reads `OPTION = VALUE` as `OPTION VALUE`.
+fn without_equals(words: Vec<Token>) -> Vec<Token> {
+    let words = words.into_iter().flat_map(|word| lists::split(word, &['=']));
+    words.filter(|word| !word.is("=")).collect()
 }
 
 /// Lowercases the words that are keywords in their position. Node names and message types keep their case.

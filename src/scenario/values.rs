@@ -21,6 +21,9 @@ pub(super) fn compare(
         }
         _ if none => Ok(false),
         Operator::Contains => contains(left, right),
+        _ if matches!((left, right), (Value::Bool(_), Value::Word(_))) => {
+            Err(format!("expected true or false, but found \"{right}\""))
+        }
         _ if left.kind() != right.kind() => Err(format!(
             "{left} is {} and {right} is {}, so they cannot be compared",
             left.kind(),

@@ -70,6 +70,8 @@ fn a_clear_spelling_is_read_as_the_standard_one() {
         ("SET Latency A → B 1 ms … 5 ms", "set latency A->B 1ms..5ms"),
         ("set Pre-Vote ON", "set pre-vote on"),
         ("set value-size 32 kb", "set value-size 32KB"),
+        ("set latency = 5 ms", "set latency 5ms"),
+        ("expect leader =\u{200b}none", "expect leader = none"),
         ("set clock A 1,5", "set clock A 1.5"),
         ("cut A <- B, C ↔ D", "cut B->A C-D"),
         ("partition A,B|C", "partition A B | C"),
@@ -109,6 +111,8 @@ fn keys_values_and_names_stay_as_they_are() {
         "request \"x+=1\"",
         "request \"user:1\"",
         "propose P1 a→b",
+        "request greeting=hello,",
+        "given A log=[1:t=10:00,11:00]",
         "given A log=[1:z=1,5 1:y=1–2 \"1:w=1,\"]",
         "expect A.state[a–b] = 1,5 and committed = [z=1,5 y=1–2]",
         "branch \"“a” – b\" at 0",
@@ -127,6 +131,15 @@ fn an_unclear_spelling_names_its_cause() {
         ("request x++", "cannot do arithmetic"),
         ("request x:1", "write x=1"),
         ("request x>=1", "cannot compare"),
+        ("request x == 1", "write x=1"),
+        ("request x→1", "write x=1"),
+        ("request 'x=1'", "single quotes"),
+        ("request x=1, to A", "the comma would be part of the value"),
+        ("partition A B, C", "write `|`"),
+        ("```expect leader = A", "on a line of its own"),
+        ("\u{1b}[32mstep", "control character"),
+        ("run 1 min", "a unit of us, ms or s"),
+        ("expect A.up = flase", "expected true or false"),
         ("run 1,000ms", "thousands separator"),
         ("vary clients 1,000", "thousands separators"),
         ("crash all", "list the nodes by name"),
@@ -158,6 +171,8 @@ fn an_unclear_spelling_names_its_cause() {
 fn another_kind_of_file_gets_one_sentence_and_many_errors_are_counted() {
     let errors = parse(&"{:process 0, :type :invoke, :f :read}\n".repeat(208)).unwrap_err();
     assert!(errors.len() == 1 && errors[0].message.contains("does not look like a scenario"));
+    let errors = parse(include_str!("cases/lessons/clean/mine.md")).unwrap_err();
+    assert!(errors.len() == 1 && errors[0].message.contains("this is a lesson"));
     let errors = parse(&format!("cluster raft 3\n{}", "crsh A\n".repeat(500))).unwrap_err();
     assert_eq!(
         (errors.len(), &*errors[20].message),

@@ -75,7 +75,7 @@ impl FromStr for Micros {
     fn from_str(text: &str) -> Result<Self, String> {
         let wrong = || {
             format!(
-                "\"{text}\" is not a duration: write a number with a unit, such as 250us, 1.5ms or 2s"
+                "\"{text}\" is not a duration: write a number with a unit of us, ms or s, such as 1.5ms"
             )
         };
         let unit_at = text.find(|c: char| c.is_ascii_alphabetic()).ok_or_else(wrong)?;

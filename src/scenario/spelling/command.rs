@@ -60,6 +60,16 @@ pub(in crate::scenario) fn ambiguity(command: &str) -> Option<String> {
         .is_some_and(|(number, rest)| is_number(number) && rest.starts_with(char::is_alphabetic))
     {
         "the # would be part of the value: put a space before it to start a comment".to_string()
+    } else if let Some((key, value)) = ["→", "->", "=="]
+        .iter()
+        .find_map(|sign| command.split_once(sign))
+        .filter(|(key, value)| is_name(key) && is_number(value))
+    {
+        format!("this sign does not assign a value: write {key}={value}")
+    } else if command.len() > 2 && command.starts_with('\'') && command.ends_with('\'') {
+        "single quotes would be part of the command: remove them".to_string()
+    } else if value.strip_suffix(',').is_some_and(is_number) {
+        "the comma would be part of the value: remove it".to_string()
     } else {
         return None;
     })
@@ -105,12 +115,13 @@ fn of_key_value_store(words: Vec<Token>) -> Option<Vec<Token>> {
     {
         return Some(vec![respelled(get.clone(), lowercase), key.clone()]);
     }
-    // Spaces around `+=` are removed too, so that the error names the cause.
+    // Spaces around `+=` and `==` are removed too, so that the error names the cause.
     let is_sign =
         |text: &str| starts_with_assignment(text.trim_start_matches(['+', '-', '*', '/']));
     let is_plain = words.len() == 1;
     let words = joined(words, |left, right| {
-        (is_sign(right) && first_sign(left).is_none()) || ends_with_assignment(left)
+        let lacks_value = first_sign(left).is_some_and(|(_, value)| matches!(value, "" | "="));
+        (is_sign(right) && first_sign(left).is_none()) || lacks_value
     });
     let [only] = &words[..] else { return None };
     let is_verb = is_plain && only.word.text.chars().all(char::is_alphabetic);

@@ -99,7 +99,9 @@ impl Rewriter {
 
     fn operator(&mut self, word: Token) -> Result<Expected, Diagnostic> {
         if let Some((spelling, standard)) = leading_operator(&word.word.text) {
-            let rest = piece(&word, spelling.len(), word.word.text.len());
+            let text = &word.word.text;
+            let value = text[spelling.len()..].trim_start_matches(is_invisible);
+            let rest = piece(&word, text.len() - value.len(), text.len());
             self.emit(word, standard);
             if rest.word.text.starts_with(opens_quote) {
                 // A typographic quote inside a word did not start a string when the line was split.

@@ -2,6 +2,7 @@
 
 use super::command::{assignment, ends_with_assignment, starts_with_assignment};
 use super::{ascii, joined, keyword, piece, respelled};
+use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::token::{Token, TokenKind};
 
 /// Separates names at commas and around `|`. No name contains either, and no node is called `and`.
@@ -12,6 +13,20 @@ pub(super) fn names(words: Vec<Token>) -> Vec<Token> {
         words.remove(words.len() - 2);
     }
     words
+}
+
+/// Rejects `A B, C D`, in which the comma could separate two groups.
+pub(super) fn check_groups(words: &[Token]) -> Result<(), Diagnostic> {
+    let pieces: Vec<Token> =
+        words.iter().cloned().flat_map(|word| split(word, &[',', '|'])).collect();
+    let is_name = |piece: &Token| !piece.is(",") && !piece.is("and");
+    let has_spaces = pieces.windows(2).any(|pair| pair.iter().all(is_name));
+    match pieces.iter().find(|piece| piece.is(",")) {
+        Some(comma) if has_spaces && !pieces.iter().any(|piece| piece.is("|")) => Err(comma
+            .word
+            .error("a comma does not separate groups: write `|`, as in `partition A B | C D`")),
+        _ => Ok(()),
+    }
 }
 
 /// Separates values at commas, and standardizes the assignments among them.
@@ -40,7 +55,11 @@ pub(super) fn value(text: &str) -> String {
 /// True if a word has a comma that separates items: at its end, or between pieces that all have the same form.
 pub(super) fn has_separator(text: &str) -> bool {
     let is_name = |piece: &str| piece.chars().all(char::is_alphanumeric);
-    let is_entry = |piece: &str| piece.contains(['=', ':', '←']) || piece == "-";
+    // In `1:t=10:00,11:00`, the second piece is part of a value.
+    let is_time =
+        |piece: &str| text.contains('=') && piece.chars().all(|c| c == ':' || c.is_ascii_digit());
+    let is_entry =
+        |piece: &str| (piece.contains(['=', ':', '←']) && !is_time(piece)) || piece == "-";
     let is_list = text.split(',').all(is_name) || text.split(',').all(is_entry);
     text.ends_with(',') || (text.contains(',') && is_list && !text.contains(['(', '[']))
 }
@@ -66,7 +85,7 @@ pub(super) fn pairs(words: Vec<Token>) -> Vec<Token> {
 }
 
 /// Splits a bare word before and after each of these signs.
-fn split(word: Token, signs: &[char]) -> Vec<Token> {
+pub(super) fn split(word: Token, signs: &[char]) -> Vec<Token> {
     if word.kind != TokenKind::Bare {
         return vec![word];
     }
