@@ -50,8 +50,6 @@ impl Introduced {
                 _ => {}
             }
         }
-        found.nodes.sort();
-        found.nodes.dedup();
         found
     }
 }
@@ -77,8 +75,11 @@ pub(crate) fn check_scenario(scenario: &Scenario, facts: &dyn Facts) -> Vec<Diag
 impl<'a> Vocabulary<'a> {
     pub fn new(facts: &'a dyn Facts, introduced: Option<&'a Introduced>) -> Vocabulary<'a> {
         let mut names = facts.names();
-        let added = introduced.iter().flat_map(|it| &it.nodes);
-        names.extend(added.filter(|name| !names.contains(name)).cloned().collect::<Vec<_>>());
+        for name in introduced.iter().flat_map(|it| &it.nodes) {
+            if !names.contains(name) {
+                names.push(name.clone());
+            }
+        }
         Vocabulary { facts, introduced, names }
     }
 
