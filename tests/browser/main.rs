@@ -10,6 +10,8 @@ mod driver;
 mod harness;
 mod page;
 mod parent_site;
+#[path = "../serving/mod.rs"]
+mod serving;
 mod site;
 
 mod accessibility;
@@ -31,6 +33,7 @@ mod frozen;
 mod gestures;
 mod hostile;
 mod hosting;
+mod installed;
 mod keyboard;
 mod lab;
 mod lab_table;
@@ -50,5 +53,6 @@ mod stills;
 mod studio;
 mod style_leaks;
 mod touch;
+mod typed;
 mod uses;
 mod zookeeper;

@@ -37,7 +37,7 @@ impl Page {
     }
 
     /// Gives a file to the page as if the reader had chosen it.
-    async fn open_file(&self, name: &str, text: &str) -> WebDriverResult<()> {
+    pub async fn open_file(&self, name: &str, text: impl AsRef<[u8]>) -> WebDriverResult<()> {
         if self.find(By::Css(".sheet.share")).await.is_err() {
             self.press("[data-do='sheet share']").await?;
         }
