@@ -67,9 +67,16 @@ impl Session {
         Ok(session)
     }
 
-    /// The same, and checks the words of the scenario's conditions.
+    /// The same, and checks the values of the options that the scenario sets later, and the words of its conditions.
     pub(crate) fn open_checked(scenario: &Scenario) -> Result<Session, Diagnostic> {
         let session = Session::open(scenario)?;
+        for (line, statement) in after_setup(scenario) {
+            let Statement::Set { option, value } = statement else { continue };
+            let mut settings = session.world().settings().iter();
+            if let Some((spec, _)) = settings.find(|(spec, _)| spec.name == option.text) {
+                spec.parse(&value.text).map_err(|message| value.error(message).on_line(line))?;
+            }
+        }
         check_scenario(scenario, session.facts()).into_iter().next().map_or(Ok(session), Err)
     }
 

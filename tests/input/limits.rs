@@ -21,6 +21,7 @@ fn a_scenario_past_a_size_limit_does_not_begin() {
         ("\n".repeat(99_999), "the limit is 100000 lines"),
         (format!("note {}", "x".repeat(3_996)), "the limit is 4000 characters"),
         (format!("expect {}safe", "not ".repeat(65)), "the limit is 64 levels"),
+        ("set clients 10001".to_string(), "from 0 to 10000"),
         (" ".repeat(64_000_000), "the limit is 64000000 bytes"),
     ] {
         let path = file("large.scenario", format!("cluster raft 3\nstep\n{rest}"));
