@@ -170,7 +170,7 @@ pub const LABS: [Lab; 5] = [
         mutant: "last_arrival_wins",
         preset: Some(Preset {
             name: "two-writers",
-            title: "No quorum",
+            title: "Without quorums",
             remark: "replies to the client immediately",
         }),
         ..LED
