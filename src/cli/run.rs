@@ -39,7 +39,7 @@ fn run_one(file: &Path, wants_json: bool, limits: Limits) -> Result<u8, Failure>
     Ok(0)
 }
 
-/// Prints each step as soon as it is put into words, so that a long run needs no more memory than without `--json`.
+/// Prints each step as soon as it has run, so that a long run needs no more memory than without `--json`.
 fn stream(input: &Input, limits: Limits) -> Result<(), Failure> {
     let mut print = |step: Step| {
         if !is_closed() {

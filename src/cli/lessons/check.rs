@@ -140,7 +140,7 @@ fn check_lessons(paths: &[PathBuf], prints_answers: bool, limits: Limits) -> Res
     Ok(0)
 }
 
-/// Lists for each language that some lesson has the lessons that lack it.
+/// For each language, lists the lessons that have not been translated.
 fn untranslated(assembled: &Collection) {
     let all = || assembled.lessons.iter().map(|(_, source)| &source.lesson);
     for lang in all().flat_map(|lesson| &lesson.translations).collect::<BTreeSet<_>>() {

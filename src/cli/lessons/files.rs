@@ -89,7 +89,7 @@ enum Found {
     File(File),
     /// A README, or a file such as `mine.md.bak` that may be a copy of a lesson.
     Document,
-    /// A lesson whose name does not say so.
+    /// A lesson without the `.md` extension.
     Misnamed,
     Other,
 }
