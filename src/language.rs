@@ -9,8 +9,10 @@ pub mod file;
 #[cfg(not(target_arch = "wasm32"))]
 mod renamed;
 mod table;
+mod text;
 
 pub use table::{Piece, Table};
+pub(crate) use text::{fill, has_placeholders, lookup, msg, tr};
 
 use std::cell::Cell;
 

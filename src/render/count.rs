@@ -3,7 +3,7 @@
 use super::layout::{Layout, Rows, count, tenths};
 use super::ring::WIDE;
 use super::{Anchor, Form, Frame, Point, Shape};
-use crate::language::TRANSLATE;
+use crate::language::{TRANSLATE, tr};
 use crate::protocol::headline::Count;
 use crate::protocol::inspect::PhaseState;
 use crate::session::scene::Scene;
@@ -32,7 +32,7 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     let before = of(PhaseState::Done).map(|it| line("phase done", &format!("✓ {}", it.name)));
     let before = before.chain(of(PhaseState::Now).map(|it| line("phase now", it.name)));
     let before: Vec<Line> = before.collect();
-    let number = format!("{} of {}", nodes.len(), counted.of);
+    let number = tr!("{have} of {all}", have = nodes.len(), all = counted.of);
     let translated = TRANSLATE.get()(&counted.enough);
     let class = if translated.is_some() { "enough translated" } else { "enough" };
     let after = wrapped(translated.as_ref().unwrap_or(&counted.enough), letters);

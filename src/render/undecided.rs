@@ -2,6 +2,7 @@
 
 use super::pen::Pen;
 use super::{Frame, Shape, hue};
+use crate::language::{lookup, msg};
 use crate::protocol::epoch::Epoch;
 
 /// A moment of the run.
@@ -16,6 +17,9 @@ pub struct Mark {
 /// The steps from an edge to the middle, and the pixels of a step of the past.
 const DEPTH: i32 = 7;
 const PITCH: i32 = 4;
+
+const LEGEND: [&str; 4] =
+    [msg!("Closer to an"), msg!("edge means"), msg!("fewer steps"), msg!("to a decision.")];
 
 /// The picture of a run whose last mark is the present.
 pub fn picture(marks: &[Mark], values: [&str; 2], frame: Frame) -> Vec<Shape> {
@@ -33,9 +37,7 @@ pub fn picture(marks: &[Mark], values: [&str; 2], frame: Frame) -> Vec<Shape> {
         pen.text("value", 0, edge + if left > 0 { 8 } else { [-10, 22][place] }, value);
     }
     if left > 0 {
-        for (line, words) in
-            ["Closer to an", "edge means", "fewer steps", "to a decision."].into_iter().enumerate()
-        {
+        for (line, words) in LEGEND.map(lookup).into_iter().enumerate() {
             pen.text("lab2", 0, height / 2 - 14 + 16 * line as i32, words);
         }
     }
