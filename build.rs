@@ -9,7 +9,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 const LESSONS: &str = "lessons";
-const LANGUAGES: &str = "languages";
+const LANGUAGES: &str = "content/languages";
+const EXPERIMENTS: &str = "content/experiments";
 
 fn main() {
     println!("cargo::rerun-if-changed={LESSONS}");
@@ -95,19 +96,21 @@ fn languages() -> Vec<(String, String)> {
 /// it along. In a checkout, page.zip may be older than the sources, so it is not used.
 fn page() -> Option<PathBuf> {
     println!("cargo::rerun-if-env-changed=QUORARIUM_PAGE");
-    let packaged =
-        || (!Path::new("xtask").exists()).then(|| Path::new("page.zip").canonicalize().ok())?;
+    let packaged = || {
+        (!Path::new("crates/xtask").exists()).then(|| Path::new("page.zip").canonicalize().ok())?
+    };
     env::var_os("QUORARIUM_PAGE").map(PathBuf::from).or_else(packaged)
 }
 
 /// The name and the text of each experiment, so that the command line can run them by name.
 fn experiments() -> Vec<(String, String)> {
-    println!("cargo::rerun-if-changed=experiments");
+    println!("cargo::rerun-if-changed={EXPERIMENTS}");
     let experiment = |path: PathBuf| {
         let (_, name) = path.file_name()?.to_str()?.strip_suffix(".scenario")?.split_once('-')?;
         Some((name.to_string(), fs::read_to_string(&path).ok()?))
     };
-    let files = ["experiments", "experiments/more"].into_iter().flat_map(fs::read_dir).flatten();
+    let folders = [PathBuf::from(EXPERIMENTS), Path::new(EXPERIMENTS).join("more")];
+    let files = folders.into_iter().flat_map(fs::read_dir).flatten();
     let mut all: Vec<_> = files.flatten().filter_map(|entry| experiment(entry.path())).collect();
     all.sort();
     all

@@ -1,6 +1,6 @@
 //! Find a bug: one rule is off, and the shortest way to harm is searched for.
 //!
-//! A [`Case`] is the rule with its harm in plain words, from the texts of `find/`. A [`hunt`] has three stages: the swarm finds
+//! A [`Case`] is the rule with its harm in plain words, from the texts of `content/find/`. A [`hunt`] has three stages: the swarm finds
 //! the harm, the shrinker makes it short, and a search breadth first finds the shortest way or proves that there is no shorter
 //! one. Its result is an ordinary scenario. A [`road`] is that scenario beside the same steps with the rule on.
 //! [`undecided`] is the other side of the coin: no rule is off, nothing breaks, and nothing is ever decided.
@@ -14,9 +14,9 @@ use crate::protocol::erased::AnyProtocol;
 use crate::protocol::rule::{Rule, Switch};
 use crate::sim::swarm::{ByHand, Failure};
 
-const RULES: &str = include_str!("../find/rules.txt");
-const HARMS: &str = include_str!("../find/harms.txt");
-const STORED: &str = include_str!("../find/stored.txt");
+const RULES: &str = include_str!("../content/find/rules.txt");
+const HARMS: &str = include_str!("../content/find/harms.txt");
+const STORED: &str = include_str!("../content/find/stored.txt");
 
 /// The rule whose harm is told at its worst: not only a committed entry is gone, but one whose client was answered.
 const LOSES_A_WRITE: &str = "raft.refuse-log";

@@ -19,7 +19,7 @@ use std::cell::Cell;
 /// The language of the code.
 pub const ENGLISH: &str = "en";
 
-/// The tag and the name of each language of the page: English, and the files of `languages/`.
+/// The tag and the name of each language of the page: English, and the files of `content/languages/`.
 pub const LANGUAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
 
 /// True for a tag such as `de` or `pt-BR`.

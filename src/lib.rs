@@ -39,7 +39,7 @@
 //! | [`fleet`] | Multi-Raft: stores, ranges, the placer; `session`, `render` and `web` each have a part of this name for it |
 //! | [`text`] | encodings and line endings of the files that users give us |
 //! | [`scenario`] | the language: statements, conditions, parser, printer |
-//! | [`presets`] | the named scenarios of `scenarios/`, compiled in |
+//! | [`presets`] | the named scenarios of `content/scenarios/`, compiled in |
 //! | [`services`] | what runs on a protocol in the place of the map: the contract, etcd, Kubernetes, ZooKeeper, recipes |
 //! | [`catalog`] | protocols and services by name |
 //! | [`session`] | statements carried out on a history; scenes, facts, JSON, whole stories |
@@ -47,7 +47,7 @@
 //! | [`experiment`] | one scenario run for many values and seeds: what is measured, the closed form, the plot |
 //! | [`find`] | one rule off: the search for the shortest way to harm, that way beside the rule on; the adversary |
 //! | [`lesson`] | guided lessons: the format, the player, and the proof that a lesson holds |
-//! | [`language`] | other languages: the tables of `languages/`, and how a finished sentence finds its row |
+//! | [`language`] | other languages: the tables of `content/languages/`, and how a finished sentence finds its row |
 //! | [`render`] | a scene as keyed shapes, shapes as SVG text, and a still of both with its words |
 //! | `web` | the page: what it decides, compiled natively too, and how it is drawn (Yew, wasm only) |
 //! | `cli` | the native command line `quorarium` |
@@ -57,7 +57,7 @@
 //! ## Adding a protocol
 //!
 //! Read [`protocols::register`] first: it is the smallest and has every file that one needs.
-//! Then make a folder under `engine/src/protocols/` with the same files in the same order (the chapter, `rules`, `message`, `node`,
+//! Then make a folder under `crates/engine/src/protocols/` with the same files in the same order (the chapter, `rules`, `message`, `node`,
 //! `invariants`, `inspect`), implement [`protocol::Protocol`], and add one line to `protocols.rs`.
 //! The page, the scenario language, the command line and the tests find it there. The page fetches its code when its lab is
 //! opened, so that no protocol weighs on another's lab.

@@ -23,7 +23,7 @@ macro_rules! presets {
         pub static PRESETS: &[Preset] = &[$($(Preset {
             protocol: $protocol,
             name: $name,
-            text: include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/", $protocol, "/", $name, ".scenario")),
+            text: include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/content/scenarios/", $protocol, "/", $name, ".scenario")),
         },)*)*];
     };
 }

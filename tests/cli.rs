@@ -68,7 +68,7 @@ fn json_is_one_object_a_step_and_a_last_one() {
 
 #[test]
 fn a_still_is_a_picture_that_needs_no_style_sheet() {
-    let (code, svg, complaint) = render(&["scenarios/raft/figure-7.scenario"]);
+    let (code, svg, complaint) = render(&["content/scenarios/raft/figure-7.scenario"]);
     assert_eq!((code, &complaint[..]), (Some(0), ""));
     assert!(svg.starts_with("<svg ") && svg.ends_with("</svg>\n"));
     assert_eq!(svg.matches("<svg").count(), 1);
@@ -79,7 +79,7 @@ fn a_still_is_a_picture_that_needs_no_style_sheet() {
 
 #[test]
 fn a_still_has_the_colours_and_the_width_that_were_asked_for() {
-    let figure = "scenarios/raft/figure-7.scenario";
+    let figure = "content/scenarios/raft/figure-7.scenario";
     let (_, auto, _) = render(&[figure, "--theme", "auto", "--width", "750"]);
     assert!(
         auto.contains(
@@ -104,7 +104,7 @@ fn a_diagram_too_long_for_mermaid_is_printed_with_a_warning() {
 
 #[test]
 fn a_sequence_diagram_has_a_first_step_and_other_forms_have_none() {
-    let figure = "scenarios/raft/figure-8.scenario";
+    let figure = "content/scenarios/raft/figure-8.scenario";
     let mermaid = ["--format", "mermaid", "--at", "9"];
     let (code, printed, _) = render(&[&[figure][..], &mermaid, &["--from", "6"]].concat());
     assert_eq!(code, Some(0));
@@ -149,7 +149,7 @@ fn a_scenario_that_fails_has_no_still() {
 #[test]
 fn a_comparison_prints_when_its_command_is_safe_and_what_commands_cost() {
     let (code, printed, complaint) =
-        quorarium("compare", &["scenarios/compare/half-finished-write.scenario"]);
+        quorarium("compare", &["content/scenarios/compare/half-finished-write.scenario"]);
     assert_eq!((code, &complaint[..]), (Some(0), ""));
     assert!(printed.starts_with("When is z←3 committed?\n"), "{printed}");
     assert!(printed.contains("Multi-Paxos: z←3 is committed at "), "{printed}");
@@ -162,7 +162,7 @@ fn a_comparison_prints_when_its_command_is_safe_and_what_commands_cost() {
             "{wrong}:3:7: Raft: unknown node \"D\": expected one of A, B, C\n  3 | crash D\n    |       ^\n"
         )
     );
-    let (code, _, complaint) = run(&["scenarios/compare/one-command.scenario"]);
+    let (code, _, complaint) = run(&["content/scenarios/compare/one-command.scenario"]);
     assert_eq!(code, Some(2));
     assert!(complaint.contains("this is a comparison"), "{complaint}");
 }

@@ -22,7 +22,7 @@ const ROOMS: [(&str, &[&str]); 7] = [
     ("compare-page", &["src/web/compare"]),
     ("services-page", &["src/render/etcd", "src/render/recipes"]),
     ("interface", &["src/web", "src/render", "src/session/why", "src/session/scene.rs", "src/session/branch_name"]),
-    ("simulation", &["engine/src/sim/world/actions", "engine/src/sim/world/effects", "engine/src/sim/world/requests", "engine/src/sim/world/scheduler", "engine/src/sim/trace", "engine/src/sim/world/after_event", "engine/src/protocol/headline", "engine/src/protocol/fact"]),
+    ("simulation", &["crates/engine/src/sim/world/actions", "crates/engine/src/sim/world/effects", "crates/engine/src/sim/world/requests", "crates/engine/src/sim/world/scheduler", "crates/engine/src/sim/trace", "crates/engine/src/sim/world/after_event", "crates/engine/src/protocol/headline", "crates/engine/src/protocol/fact"]),
 ];
 
 /// What is written for files and other people's pages, and stays English.
@@ -178,7 +178,7 @@ fn template() -> String {
         files(Path::new("static")).iter().filter(|it| it.ends_with(".css")).map(read).collect();
     let mut sections: Vec<(&str, Vec<String>)> =
         ROOMS.iter().map(|(name, _)| (*name, Vec::new())).collect();
-    for path in [files(Path::new("src")), files(Path::new("engine/src"))].concat() {
+    for path in [files(Path::new("src")), files(Path::new("crates/engine/src"))].concat() {
         let room = ROOMS.iter().position(|(_, paths)| paths.iter().any(|it| path.starts_with(it)));
         if let Some(room) = room
             .filter(|_| path.ends_with(".rs") && !NEVER_SHOWN.iter().any(|it| path.ends_with(it)))
@@ -202,7 +202,7 @@ fn template() -> String {
         let steps = own.iter().flat_map(|rule| [rule.what, rule.why, first_sentence(rule.why)]);
         let mut sentences: Vec<String> =
             protocol.headlines().into_iter().chain(steps).map(str::to_string).collect();
-        let folder = format!("engine/src/protocols/{}", name.replace('-', "_"));
+        let folder = format!("crates/engine/src/protocols/{}", name.replace('-', "_"));
         for path in files(Path::new(&folder))
             .iter()
             .filter(|it| it.ends_with("headlines.rs") || it.ends_with("inspect.rs"))
@@ -246,11 +246,11 @@ fn template() -> String {
 
 #[test]
 fn the_template_has_the_sentences_of_the_sources() {
-    generated::check("languages/template.toml", &template());
+    generated::check("content/languages/template.toml", &template());
 }
 
 fn file(tag: &str) -> File {
-    File::read(&fs::read_to_string(format!("languages/{tag}.toml")).unwrap()).unwrap()
+    File::read(&fs::read_to_string(format!("content/languages/{tag}.toml")).unwrap()).unwrap()
 }
 
 /// Rows can be there and never fit, so this reads what runs really say.

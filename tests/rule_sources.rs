@@ -1,7 +1,7 @@
 //! Every rule has its lines of source, which the page shows beside what the paper says.
 #![cfg(not(target_arch = "wasm32"))]
 
-#[path = "../xtask/src/rule_source.rs"]
+#[path = "../crates/xtask/src/rule_source.rs"]
 mod rule_source;
 
 use quorarium::catalog;

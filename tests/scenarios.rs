@@ -59,7 +59,7 @@ fn every_preset_runs_and_proves_what_it_tells() {
 #[test]
 fn every_file_under_scenarios_has_a_name() {
     let mut files = Vec::new();
-    scenarios_under(Path::new("scenarios"), &mut files);
+    scenarios_under(Path::new("content/scenarios"), &mut files);
     let named =
         PRESETS.iter().chain(quorarium::session::fleet::presets::PRESETS).map(|preset| preset.text);
     let named: Vec<&str> = named.chain(COMPARISONS.iter().map(|named| named.text)).collect();

@@ -15,7 +15,7 @@ use quorarium::sim::random::{Source, Streams};
 const SEED: &str = "cluster raft 3\nset latency 0.5ms\nset disk 1ms\n";
 
 fn file(name: &str) -> String {
-    std::fs::read_to_string(format!("experiments/{name}.scenario")).unwrap()
+    std::fs::read_to_string(format!("content/experiments/{name}.scenario")).unwrap()
 }
 
 fn points(text: &str) -> Vec<Point> {

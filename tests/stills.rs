@@ -9,7 +9,7 @@ use resvg::tiny_skia::Pixmap;
 use std::collections::BTreeMap;
 use std::process::{Command, Output};
 
-const FIGURE_8: &str = "scenarios/raft/figure-8.scenario";
+const FIGURE_8: &str = "content/scenarios/raft/figure-8.scenario";
 
 // These colors are from `static/tokens.css`.
 const WHITE: u32 = 0xFFFFFF;
@@ -61,7 +61,7 @@ fn the_svg_of_figure_8_has_its_colors_outside_a_browser() {
 
 #[test]
 fn a_multi_raft_still_tells_leaders_from_followers() {
-    let picture = png(&["scenarios/multi-raft/losing-a-store.scenario"]);
+    let picture = png(&["content/scenarios/multi-raft/losing-a-store.scenario"]);
     let colors = colors(&picture, picture.height());
     for square in [INK, FOLLOWER, LEADERLESS] {
         assert!(colors.get(&square) > Some(&10_000), "{square:06X}: {:?}", colors.get(&square));

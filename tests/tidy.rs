@@ -27,7 +27,7 @@ const FLOORS: &[&[&str]] = &[
 ];
 
 /// The engine, and what is above it.
-const FOLDERS: [&str; 2] = ["engine/src", "src"];
+const FOLDERS: [&str; 2] = ["crates/engine/src", "src"];
 
 /// The longest function and the largest type. A file may be as long as its subject: a table of rules is one thing.
 const FUNCTION_LINES_MAX: usize = 90;

@@ -13,7 +13,7 @@ use std::io::{self, Read};
 use std::path::Path;
 use unicode_width::UnicodeWidthChar;
 
-/// The name and the text of each experiment in `experiments/`.
+/// The name and the text of each experiment in `content/experiments/`.
 const EXPERIMENTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/experiments.rs"));
 
 /// The limits that keep a mistake from using up the machine's memory.

@@ -14,7 +14,7 @@ macro_rules! comparisons {
         /// All of them, in the order in which they are best looked at.
         pub static COMPARISONS: &[ComparisonPreset] = &[$(ComparisonPreset {
             name: $name,
-            text: include_str!(concat!("../../scenarios/compare/", $name, ".scenario")),
+            text: include_str!(concat!("../../content/scenarios/compare/", $name, ".scenario")),
         },)*];
     };
 }

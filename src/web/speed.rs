@@ -1,4 +1,4 @@
-//! The page of experiments: one write as a strip and the plots of `experiments/`, or one experiment beside its text.
+//! The page of experiments: one write as a strip and the plots of `content/experiments/`, or one experiment beside its text.
 
 mod figure;
 mod job;

@@ -2,10 +2,10 @@
 
 // Included from xtask, which uses more of them than the tests do.
 #[allow(dead_code)]
-#[path = "../../xtask/src/files.rs"]
+#[path = "../../crates/xtask/src/files.rs"]
 pub mod files;
 #[allow(dead_code)]
-#[path = "../../xtask/src/sources.rs"]
+#[path = "../../crates/xtask/src/sources.rs"]
 mod sources;
 
 use std::fs;
@@ -79,7 +79,7 @@ pub fn book() -> &'static str {
 pub fn with_experiment(name: &str, text: &str) -> String {
     with_files("one-more", |folder| {
         let files = folder.join("experiments");
-        copy(&root().join("experiments"), &files)
+        copy(&root().join("content/experiments"), &files)
             .and_then(|()| fs::write(files.join(name), text))
             .expect("a copy");
         quorarium(folder, &["list-experiments", "experiments", "experiments/list.bin"]);

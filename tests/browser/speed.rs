@@ -91,8 +91,9 @@ fn a_worker_gives_the_native_numbers_and_an_outlier_opens() {
         page.evaluate(WATCH_WORKERS).await?;
         let mut outlier = 0;
         for name in ["2-batch", "3-regions", "more/03-pipeline", "more/09-loss"] {
-            let text =
-                std::fs::read_to_string(site::root().join(format!("experiments/{name}.scenario")))?;
+            let text = std::fs::read_to_string(
+                site::root().join(format!("content/experiments/{name}.scenario")),
+            )?;
             page.evaluate("heard = 0").await?;
             page.run_experiment(&text).await?;
             let experiment = Experiment::open(&text).expect(name);

@@ -41,10 +41,10 @@ fn every_safety_rule_has_a_title_and_a_harm_in_plain_words() {
         for rule in catalog::own_rules(protocol) {
             let Switch::Safety { breaks, .. } = rule.switch else { continue };
             let case = Case::named(protocol, rule.id)
-                .unwrap_or_else(|| panic!("{} is not in find/rules.txt", rule.id));
+                .unwrap_or_else(|| panic!("{} is not in content/find/rules.txt", rule.id));
             assert!(
                 harm(protocol.profile().name, breaks).is_some(),
-                "{breaks} is not in find/harms.txt"
+                "{breaks} is not in content/find/harms.txt"
             );
             assert_eq!(
                 case.guesses().iter().filter(|it| **it == case.harm()).count(),
@@ -59,7 +59,10 @@ fn every_safety_rule_has_a_title_and_a_harm_in_plain_words() {
 #[test]
 fn stored_schedules_do_their_harm() {
     let stored = cases().iter().filter_map(|case| Some(road(case, case.stored()?))).count();
-    assert_eq!(stored, include_str!("../../find/stored.txt").matches("\nrule off ").count());
+    assert_eq!(
+        stored,
+        include_str!("../../content/find/stored.txt").matches("\nrule off ").count()
+    );
 }
 
 #[test]

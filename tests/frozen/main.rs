@@ -101,15 +101,18 @@ fn shape(key: &str) -> String {
 
 /// The shapes of the current keys. The German file adds the phrases that the code assembles, which the template lacks.
 fn current_shapes() -> BTreeSet<String> {
-    [include_str!("../../languages/template.toml"), include_str!("../../languages/de.toml")]
-        .into_iter()
-        .flat_map(|text| written_rows(text).into_keys())
-        .map(|key| shape(&key))
-        .collect()
+    [
+        include_str!("../../content/languages/template.toml"),
+        include_str!("../../content/languages/de.toml"),
+    ]
+    .into_iter()
+    .flat_map(|text| written_rows(text).into_keys())
+    .map(|key| shape(&key))
+    .collect()
 }
 
 fn renamed() -> BTreeMap<String, Vec<String>> {
-    toml::from_str(include_str!("../../languages/renamed.toml")).unwrap()
+    toml::from_str(include_str!("../../content/languages/renamed.toml")).unwrap()
 }
 
 /// Language files are keyed by English sentences, so rewording one without a migration would lose its translation.

@@ -165,8 +165,9 @@ fn scenarios(folder: &Path) -> Vec<String> {
 
 #[test]
 fn a_respelled_scenario_has_the_same_statements() {
-    let texts =
-        ["scenarios", "experiments", "tests/scenarios"].map(|it| scenarios(Path::new(it))).concat();
+    let texts = ["content/scenarios", "content/experiments", "tests/scenarios"]
+        .map(|it| scenarios(Path::new(it)))
+        .concat();
     assert!(texts.len() > 400);
     let mut typist = Typist(ChaCha8Rng::seed_from_u64(1));
     for text in texts {

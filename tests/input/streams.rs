@@ -71,7 +71,7 @@ fn a_dash_reads_standard_input() {
 #[test]
 fn a_built_in_name_stands_for_its_file() {
     let text = |name: &str| quorarium(&["render", "--format", "text", name]);
-    assert_eq!(text("raft/figure-8"), text("scenarios/raft/figure-8.scenario"));
+    assert_eq!(text("raft/figure-8"), text("content/scenarios/raft/figure-8.scenario"));
     for typed in ["raft/figure8", "figure-8"] {
         assert!(text(typed).2.ends_with("did you mean \"raft/figure-8\"?\n"), "{typed}");
     }

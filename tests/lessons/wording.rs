@@ -122,7 +122,7 @@ fn no_denied_phrase_is_in_a_lesson_or_on_the_page() {
         }
     }
     // The template of the language files has every sentence of the page, except for the captions of scenarios.
-    let template = include_str!("../../languages/template.toml");
+    let template = include_str!("../../content/languages/template.toml");
     let page = PRESETS.iter().map(|preset| preset.text).chain([template]);
     all.extend(page.flat_map(str::lines).map(str::to_string));
     let mut wrong = Vec::new();

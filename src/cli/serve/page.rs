@@ -66,7 +66,7 @@ fn built() -> Result<PathBuf, Box<dyn Error>> {
     if cached.is_file() {
         return Ok(cached);
     }
-    if !sources.join("xtask").is_dir() {
+    if !sources.join("crates/xtask").is_dir() {
         return Err(
             format!("this program does not contain it, and its sources are not in {SOURCES}. Install quorarium from a release or a git URL").into()
         );

@@ -99,7 +99,7 @@ mod tests {
 
     #[test]
     fn our_own_page_is_one_that_xtask_builds() {
-        let links = read(include_str!("../../index.html")).unwrap();
+        let links = read(include_str!("../../../index.html")).unwrap();
         let rust = links.iter().filter(|link| matches!(link.kind, Kind::Rust { .. }));
         assert_eq!(rust.count(), 1);
     }

@@ -52,7 +52,7 @@ pub fn freeze(project: &Project) -> Result<()> {
         .with_context(|| format!("could not write {FROZEN}"))?;
     println!("wrote {FROZEN}");
     check(project).map_err(|_| {
-        anyhow!("the generated file does not compile: restore {FROZEN} with git, and fix the generator in xtask/src/public_api/")
+        anyhow!("the generated file does not compile: restore {FROZEN} with git, and fix the generator in crates/xtask/src/public_api/")
     })
 }
 

@@ -17,12 +17,12 @@ pub struct Project {
 }
 
 impl Project {
-    /// Finds the workspace: the folder above xtask's own.
+    /// Finds the workspace: the folder that holds `crates/xtask`.
     pub fn find() -> Result<Project> {
         // Cargo sets the variable when it runs xtask; the constant serves a copy called by hand.
         let own = env::var_os("CARGO_MANIFEST_DIR")
             .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
-        let root = own.parent().map(Path::to_owned).unwrap_or_default();
+        let root = own.ancestors().nth(2).map(Path::to_owned).unwrap_or_default();
         if !root.join("index.html").is_file() {
             bail!("no index.html in {}: run `cargo xtask` inside the project", root.display());
         }

@@ -44,7 +44,8 @@ impl Libraries {
         run(cargo.env("RUSTC_BOOTSTRAP", "1"))?;
 
         let docs = folder.join(target.unwrap_or_default()).join("doc");
-        let advice = "update rustdoc-types in xtask/Cargo.toml to the format that rustdoc writes";
+        let advice =
+            "update rustdoc-types in crates/xtask/Cargo.toml to the format that rustdoc writes";
         let mut crates = Vec::new();
         for package in packages {
             let json = build::read(&docs.join(format!("{}.json", package.replace('-', "_"))))?;

@@ -16,11 +16,11 @@ pub fn write(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     written.extend(compiled(project, ["compile", "lessons", "--out"], &folder.join("lessons"))?);
     written.extend(write_scenarios(project, folder)?);
     let experiments = write_into(folder, "experiments/list.bin", &[])?;
-    run(project.quorarium().args(["list-experiments", "experiments"]).arg(&experiments))?;
+    run(project.quorarium().args(["list-experiments", "content/experiments"]).arg(&experiments))?;
     written.push(experiments);
     written.extend(compiled(
         project,
-        ["compile-languages", "languages"],
+        ["compile-languages", "content/languages"],
         &folder.join("languages"),
     )?);
     for (format, name) in [("html", "reference.html"), ("llms", "llms.txt")] {
@@ -51,8 +51,8 @@ fn write_scenarios(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     let mut written = Vec::new();
     for module in rule_source::protocols(&project.root).context("could not list the protocols")? {
         let inside = format!("scenarios/{}", module.replace('_', "-"));
-        for entry in fs::read_dir(project.root.join(&inside))
-            .with_context(|| format!("could not list {inside}"))?
+        for entry in fs::read_dir(project.root.join("content").join(&inside))
+            .with_context(|| format!("could not list content/{inside}"))?
         {
             let entry = entry?;
             written.push(write_into(

@@ -1,6 +1,6 @@
 //! Serves the page on this machine only, and builds it again whenever a source changes.
 
-#[path = "../../src/cli/serve/live.rs"]
+#[path = "../../../src/cli/serve/live.rs"]
 mod live;
 
 use std::fs;

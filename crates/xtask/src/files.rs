@@ -2,7 +2,7 @@
 //!
 //! The browser tests include this file too, to serve `dist/` under a sub-path.
 
-#[path = "../../src/cli/serve/http.rs"]
+#[path = "../../../src/cli/serve/http.rs"]
 mod http;
 
 use std::fs::{self, File};

@@ -10,7 +10,8 @@ use crate::build;
 use crate::project::Project;
 use crate::project_urls::ProjectUrls;
 
-const MANIFESTS: [&str; 3] = ["Cargo.toml", "engine/Cargo.toml", "mdbook-quorarium/Cargo.toml"];
+const MANIFESTS: [&str; 3] =
+    ["Cargo.toml", "crates/engine/Cargo.toml", "crates/mdbook-quorarium/Cargo.toml"];
 
 /// Edits the manifests in place.
 pub fn link_crates(project: &Project) -> Result<()> {

@@ -24,7 +24,7 @@ pub struct Excerpt {
 }
 
 /// The folders in which each protocol and each service has one of its own.
-const FOLDERS: [&str; 2] = ["engine/src/protocols", "src/services"];
+const FOLDERS: [&str; 2] = ["crates/engine/src/protocols", "src/services"];
 
 /// The folder of what all services have, which is no service itself.
 const SHARED: &str = "recipe";

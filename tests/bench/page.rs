@@ -6,22 +6,22 @@
 #![allow(clippy::disallowed_types)]
 
 #[allow(dead_code)]
-#[path = "../tests/browser/actions.rs"]
+#[path = "../browser/actions.rs"]
 mod actions;
 #[allow(dead_code)]
-#[path = "../tests/browser/controls.rs"]
+#[path = "../browser/controls.rs"]
 mod controls;
 #[allow(dead_code)]
-#[path = "../tests/browser/driver.rs"]
+#[path = "../browser/driver.rs"]
 mod driver;
 #[allow(dead_code)]
-#[path = "../tests/browser/harness.rs"]
+#[path = "../browser/harness.rs"]
 mod harness;
 #[allow(dead_code)]
-#[path = "../tests/browser/page.rs"]
+#[path = "../browser/page.rs"]
 mod page;
 #[allow(dead_code)]
-#[path = "../tests/browser/site.rs"]
+#[path = "../browser/site.rs"]
 mod site;
 
 use std::collections::BTreeMap;

@@ -7,15 +7,13 @@ use std::path::Path;
 use std::time::SystemTime;
 
 /// Files and folders of the workspace that a change of the page can come from.
-const SOURCES: [&str; 11] = [
-    "engine",
+const SOURCES: [&str; 9] = [
+    "crates/engine",
+    "crates/xtask",
     "src",
     "static",
-    "scenarios",
+    "content",
     "lessons",
-    "experiments",
-    "languages",
-    "xtask",
     "index.html",
     "Cargo.toml",
     "Cargo.lock",

@@ -56,7 +56,7 @@ pub fn release(project: &Project, out: &Path, only_programs: bool) -> Result<()>
 /// The programs for this machine, with their licences and the example of a book.
 fn programs(project: &Project, version: &str) -> Result<Entry> {
     let name = format!("quorarium-{version}-{OS}-{ARCH}");
-    let example = project.root.join("mdbook-quorarium/examples/book");
+    let example = project.root.join("crates/mdbook-quorarium/examples/book");
     let mut files = archive::entries(&example.join("src"), &format!("{name}/example-book/src/"))?;
     // A developer may have copied the page into the example. The release has it in the site zip.
     files.retain(|file| !file.name.contains("/example-book/src/play/"));
