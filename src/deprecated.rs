@@ -1,8 +1,9 @@
-//! The names that release 97bc6ca had for items that have since moved, kept as deprecated aliases.
+//! The names that earlier releases had for items that have since moved, kept as deprecated aliases.
 //!
 //! Each module here holds the aliases of one public module, which re-exports it with a glob. `#[deprecated]` has no effect
 //! on `pub use`, so the aliases are type aliases, wrapper functions and modules. The engine has a file like this one.
 
+pub mod find;
 pub mod render;
 pub mod root;
 pub mod scenario;

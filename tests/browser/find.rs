@@ -1,7 +1,7 @@
 //! The pages of "Find a bug".
 
 use quorarium::catalog::find_protocol;
-use quorarium::find::hunt::{Census, sizes};
+use quorarium::find::search::{ExhaustiveSearch, sizes};
 use quorarium::protocol::value::grouped;
 use thirtyfour::prelude::*;
 
@@ -65,7 +65,7 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         page.sees(".status", "saved counterexample").await?;
 
         let raft = find_protocol("raft").unwrap().protocol().unwrap();
-        let mut census = Census::new(raft, sizes(raft)[1]).unwrap();
+        let mut census = ExhaustiveSearch::new(raft, sizes(raft)[1]).unwrap();
         while !census.step().is_done {}
         let native = census.progress.searched.unwrap();
         page.open("#/find/raft?rule=none").await?;

@@ -1,12 +1,12 @@
-//! Find a bug: the search breadth first, the hunts for harm, and the adversary.
+//! Find a bug: the breadth-first search, the counterexamples and the adversary.
 //!
-//! What takes long is ignored here, and run by `cargo xtask test --only find`.
+//! Slow tests are ignored here, and run by `cargo xtask test --only find`.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod adversary;
 mod by_hand;
 mod counts;
-mod hunts;
+mod searches;
 mod stateright_paxos;
 
 use quorarium::sim::explore::{End, Limits, Search};

@@ -3,7 +3,7 @@
 use super::job::{Report, Search, Searching};
 use super::top;
 use crate::catalog::find_protocol;
-use crate::find::hunt::sizes;
+use crate::find::search::sizes;
 use crate::protocol::value::grouped;
 use crate::protocols::theory;
 use crate::web::language::translated;

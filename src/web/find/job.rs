@@ -2,7 +2,7 @@
 
 use super::fetch;
 use crate::find::Case;
-use crate::find::hunt::{Census, Hunt, Progress, sizes};
+use crate::find::search::{CounterexampleSearch, ExhaustiveSearch, Progress, sizes};
 use crate::web::worker::{Hear, Job, Running};
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Date;
@@ -29,12 +29,13 @@ impl Search {
     async fn begin(&self) -> Option<Box<dyn FnMut() -> Progress>> {
         Some(match self {
             Search::Without(protocol, rule) => {
-                let mut hunt = Hunt::new(Case::named(fetch(protocol).await.ok()?, rule)?);
+                let mut hunt =
+                    CounterexampleSearch::new(Case::named(fetch(protocol).await.ok()?, rule)?);
                 Box::new(move || hunt.step().clone())
             }
             Search::All(protocol, size) => {
                 let protocol = fetch(protocol).await.ok()?;
-                let mut census = Census::new(protocol, *sizes(protocol).get(*size)?)?;
+                let mut census = ExhaustiveSearch::new(protocol, *sizes(protocol).get(*size)?)?;
                 Box::new(move || census.step().clone())
             }
         })

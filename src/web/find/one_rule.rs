@@ -3,8 +3,8 @@
 use super::job::{Report, Search, Searching};
 use super::{dock, open_in_lab, road, top, transport_key, window_width};
 use crate::find::Case;
-use crate::find::hunt::{Progress, milestones};
 use crate::find::road::Road;
+use crate::find::search::{Progress, milestones};
 use crate::protocol::value::grouped;
 use crate::scenario::statement::MACHINE;
 use crate::sim::swarm::Failure;

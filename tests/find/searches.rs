@@ -1,8 +1,8 @@
-//! The cases, and the hunts for their harms.
+//! The cases, and the searches for their counterexamples.
 
 use quorarium::catalog::{self, find_protocol};
-use quorarium::find::hunt::{Hunt, Progress, milestones};
 use quorarium::find::road::Road;
+use quorarium::find::search::{CounterexampleSearch, Progress, milestones};
 use quorarium::find::{Case, harm};
 use quorarium::protocol::rule::Switch;
 use quorarium::session::open::open_scenario;
@@ -11,10 +11,10 @@ fn cases() -> Vec<Case> {
     catalog::loaded().flat_map(Case::all).collect()
 }
 
-fn hunt(case: &Case) -> Progress {
-    let mut hunt = Hunt::new(case.clone());
-    while !hunt.step().is_done {}
-    hunt.progress
+fn search(case: &Case) -> Progress {
+    let mut search = CounterexampleSearch::new(case.clone());
+    while !search.step().is_done {}
+    search.progress
 }
 
 fn case(rule: &str) -> Case {
@@ -22,7 +22,7 @@ fn case(rule: &str) -> Case {
         .unwrap()
 }
 
-/// The scenario does the harm, and the same steps with the rule on do none.
+/// Checks that the scenario fails, and that the same steps are safe with the rule on.
 fn road(case: &Case, text: &str) -> Road {
     let (opened, id) = (open_scenario(text).unwrap(), case.rule.id);
     assert!(
@@ -68,7 +68,7 @@ fn stored_schedules_do_their_harm() {
 #[test]
 fn an_answered_write_is_gone_after_eleven_steps_and_no_fewer() {
     let case = case("raft.refuse-log");
-    let progress = hunt(&case);
+    let progress = search(&case);
     assert!(progress.lengths.is_sorted_by(|one, other| one > other) && progress.lengths.len() > 3);
     assert_eq!(
         (progress.lengths.last(), progress.is_shortest(), progress.no_return),
@@ -81,17 +81,17 @@ fn an_answered_write_is_gone_after_eleven_steps_and_no_fewer() {
     );
 }
 
-/// "No shorter way exists" is not said while the search is under way, nor of a harm that it cannot look for.
+/// A counterexample is not called minimal while the proof is running, or if the proof cannot detect its failure.
 #[test]
 fn the_shortest_is_claimed_only_when_it_is_proved() {
-    let mut hunt = Hunt::new(case("raft.persist-vote"));
-    while !hunt.progress.is_done {
-        let progress = hunt.step();
+    let mut search = CounterexampleSearch::new(case("raft.persist-vote"));
+    while !search.progress.is_done {
+        let progress = search.step();
         assert!(!progress.is_shortest() || progress.lengths.last() == Some(&8));
     }
-    assert!(hunt.progress.is_shortest());
+    assert!(search.progress.is_shortest());
     let case = case("zab.refuse-behind");
-    let progress = self::hunt(&case);
+    let progress = self::search(&case);
     assert!(!progress.is_shortest() && !progress.is_stored);
     road(&case, &progress.scenario.unwrap());
 }
@@ -101,7 +101,7 @@ fn the_shortest_is_claimed_only_when_it_is_proved() {
 fn every_harm_is_found_or_stored() {
     let mut found = 0;
     for case in cases() {
-        let progress = hunt(&case);
+        let progress = search(&case);
         let road = road(
             &case,
             progress
@@ -116,10 +116,10 @@ fn every_harm_is_found_or_stored() {
     println!("{found} of {} harms were found", cases().len());
 }
 
-/// The swarm tells Figure 8 in more than thirty steps; a search within narrow bounds does better.
+/// The swarm needs more than 30 steps for Figure 8, and a search within narrow bounds finds a shorter schedule.
 #[test]
 #[ignore = "takes a minute unless it is optimised"]
 fn figure_8_takes_twenty_steps() {
-    let progress = hunt(&case("raft.commit-current-term"));
+    let progress = search(&case("raft.commit-current-term"));
     assert_eq!(progress.lengths.last(), Some(&20), "{}", progress.scenario.unwrap());
 }

@@ -1,4 +1,5 @@
-//! The search for the harm of a case, a slice at a time. It counts work and never time, so it ends the same on every machine.
+//! The search for a minimal counterexample, in short slices. It counts work instead of time, so every machine gets the
+//! same result.
 
 use super::Case;
 use super::road::harm_step;
@@ -16,74 +17,75 @@ use crate::sim::swarm::{self, Failure, SwarmOptions};
 use crate::sim::world::World;
 use serde::{Deserialize, Serialize};
 
-/// The events of random runs after which the swarm gives up, and those that it goes on for once it has found the harm: seeds
-/// differ more than shrinking can make good.
+/// The number of events after which the swarm gives up.
 pub const EVENTS_MAX: u64 = 450_000;
+
+/// The number of events that the swarm still runs after the first failure. Seeds differ more than shrinking can make up for.
 const EVENTS_MORE: u64 = 100_000;
 
-/// The number of runs with the harm that are enough to choose from.
+/// The swarm stops after this many failing runs.
 const ENOUGH: u32 = 8;
 
-/// An event of a service takes as long as so many of a protocol.
+/// An event of a service takes about as long as this many events of a protocol.
 const SERVICE_COST: u64 = 3;
 
-/// The events of runs that are taken by hand, in turn, and of one that runs by its clock.
+/// The lengths, in events, that manually scheduled runs cycle through, and the length of a timed run.
 const BY_HAND: [u64; 3] = [50, 100, 200];
 const BY_CLOCK: u64 = 1_500;
 
-/// If so many runs by hand find nothing, some go by their clocks, on any cluster and with any fault: one in so many.
+/// If `BY_HAND_FIRST` manually scheduled runs find nothing, one run in `TURNS` is timed, with any cluster and any fault.
 const BY_HAND_FIRST: u32 = 600;
 const TURNS: u32 = 50;
 
-/// Where a search in a tab gives up. A search that copies worlds is slower, and gets a part of it.
+/// The limits of a search in a browser tab. A search that copies whole worlds is slower, so it gets a fraction of them.
 pub const LIMITS: Limits = Limits { depth: usize::MAX, situations: 3_000_000, bytes: 256 << 20 };
 const SLOWER: usize = 60;
 
-/// The most situations of a search within narrow bounds.
+/// The maximum number of states in a search with narrow bounds.
 const NARROW_MAX: usize = 400_000;
 
-/// The longest schedule for which a proof is tried.
+/// The longest counterexample that we try to prove minimal.
 const PROVABLE: u64 = 15;
 
-/// The situations that are expanded in a slice.
+/// The number of states that one slice expands.
 const SLICE: usize = 256;
 
-/// The most situations that are tried to see whether the harm can still be avoided after a step.
+/// The maximum number of states to explore when checking whether the failure can still be avoided.
 const AVOIDING_MAX: usize = 2_000;
 
-/// How far a hunt has come.
+/// What a search has found so far.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Progress {
     /// The number of random runs.
     pub runs: u32,
-    /// The steps of each schedule that was the shortest when it was found.
+    /// The length of each counterexample that was the shortest when it was found.
     pub lengths: Vec<u64>,
-    /// The last of them.
+    /// The shortest counterexample so far.
     pub scenario: Option<String>,
-    /// That scenario was stored: the swarm found none, or none as short.
+    /// True if the scenario is a stored one, because the search found none that is as short.
     pub is_stored: bool,
-    /// The search breadth first, once it has begun.
+    /// The progress of the breadth-first search, once it has begun.
     pub searched: Option<Searched>,
-    /// The step from which on every order of the messages ends in the harm, if it is not the last.
+    /// The step after which every delivery order ends in the failure, unless that is the last step.
     pub no_return: Option<u64>,
-    /// Nothing more will come.
+    /// True if the search has finished.
     pub is_done: bool,
 }
 
-/// How far a search breadth first has come.
+/// The progress of a breadth-first search.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Searched {
-    /// The situations that it has seen.
+    /// The number of states visited.
     pub situations: u64,
-    /// No schedule of at most so many steps does the harm.
+    /// No schedule of up to this many steps reaches the failure.
     pub depth: u64,
-    /// The sum of the digests of the situations.
+    /// The sum of the digests of the visited states.
     pub checksum: u64,
-    /// Every situation within its bounds was seen.
+    /// True if every state within the bounds was visited.
     pub is_exhausted: bool,
-    /// It stopped before the memory ran out.
+    /// True if the search stopped at its memory limit.
     pub is_out_of_memory: bool,
-    /// Its cluster and its kinds of step, in words.
+    /// The cluster and the kinds of step that the search covers, in words.
     pub scope: String,
 }
 
@@ -96,7 +98,7 @@ impl Searched {
     }
 }
 
-/// Of falling lengths a few that are far apart: the first, at most two more, and the last.
+/// Picks a few well-separated values from a list of decreasing lengths: the first, at most two more, and the last.
 pub fn milestones(lengths: &[u64]) -> Vec<u64> {
     let Some((last, earlier)) = lengths.split_last() else { return Vec::new() };
     let mut kept: Vec<u64> = Vec::new();
@@ -109,7 +111,7 @@ pub fn milestones(lengths: &[u64]) -> Vec<u64> {
 }
 
 impl Progress {
-    /// Before the first slice.
+    /// The progress before the first slice.
     pub const NOT_BEGUN: Progress = Progress {
         runs: 0,
         lengths: Vec::new(),
@@ -120,7 +122,7 @@ impl Progress {
         is_done: false,
     };
 
-    /// True if it is proved that no schedule is shorter than the last.
+    /// True if the search has proved that no counterexample is shorter than the current one.
     pub fn is_shortest(&self) -> bool {
         self.searched
             .as_ref()
@@ -129,7 +131,7 @@ impl Progress {
     }
 }
 
-/// Random runs number their values as they come, and most of those were left out: the rest get the first names.
+/// Renumbers the values from the start, because shrinking has removed most of those that the random run used.
 fn rename_values(actions: &mut [Action]) {
     let mut count = 0;
     for action in actions {
@@ -149,31 +151,31 @@ fn rename_values(actions: &mut [Action]) {
 enum Stage {
     Swarm,
     Shrink(Box<Shrinker>),
-    /// A search within narrow bounds, and the number of the next ones.
+    /// A search within narrow bounds, and the index of the bounds to try next.
     Narrow(Box<Search>, Limits, usize),
     Prove(Box<Search>, Limits),
     Done,
 }
 
-/// A search for the harm of a case.
-pub struct Hunt {
+/// A search for a minimal counterexample of a [`Case`].
+pub struct CounterexampleSearch {
     case: Case,
     stage: Stage,
     best: Option<ShrunkRun>,
-    /// The runs with the harm so far, the events so far, and those after which the swarm ends.
+    /// The number of failing runs so far.
     hits: u32,
     events: u64,
     events_max: u64,
-    /// How far it has come.
+    /// What the search has found so far.
     pub progress: Progress,
 }
 
-impl Hunt {
-    /// A hunt that has not begun.
-    pub fn new(case: Case) -> Hunt {
-        // Where a schedule is stored, nobody should wait long for another.
+impl CounterexampleSearch {
+    /// Prepares the search, which [`step`](Self::step) then runs.
+    pub fn new(case: Case) -> CounterexampleSearch {
+        // A stored counterexample is available as a fallback, so the swarm gives up sooner.
         let events_max = EVENTS_MAX / if case.stored().is_some() { 2 } else { 1 };
-        Hunt {
+        CounterexampleSearch {
             case,
             stage: Stage::Swarm,
             best: None,
@@ -193,7 +195,7 @@ impl Hunt {
             Stage::Narrow(mut search, limits, next) => match self.search(&mut search, &limits) {
                 None => Stage::Narrow(search, limits, next),
                 Some(End::Exhausted | End::Depth) => self.next_search(next),
-                // Wider bounds have more situations still.
+                // Wider bounds would have even more states.
                 Some(_) => self.next_search(usize::MAX),
             },
             Stage::Prove(mut search, limits) => {
@@ -210,7 +212,7 @@ impl Hunt {
         events * if self.case.protocol.service().is_some() { SERVICE_COST } else { 1 }
     }
 
-    /// One random run.
+    /// Runs the next seed, and starts shrinking it if it fails.
     fn run(&mut self) -> Stage {
         self.progress.runs += 1;
         let (Case { protocol, rule, failure, set, cluster, .. }, seed) =
@@ -243,11 +245,11 @@ impl Hunt {
 
     fn shrink(&mut self, mut shrinker: Box<Shrinker>) -> Stage {
         let before = shrinker.work();
-        let goes_on = shrinker.step();
+        let can_continue = shrinker.step();
         self.events += self.cost(shrinker.work() - before);
         self.offer_shrunk(&shrinker);
-        // The first may take longer: it could be the only one.
-        if goes_on && self.events < self.events_max * if self.hits == 1 { 2 } else { 1 } {
+        // The first failing run gets more time, because it may be the only one.
+        if can_continue && self.events < self.events_max * if self.hits == 1 { 2 } else { 1 } {
             return Stage::Shrink(shrinker);
         }
         if self.hits == 1 {
@@ -277,12 +279,12 @@ impl Hunt {
         self.best = Some(run);
     }
 
-    /// The search within the narrow bounds of this number; after the last, the one that proves.
-    fn next_search(&mut self, number: usize) -> Stage {
-        self.narrow(number).or_else(|| self.prove()).unwrap_or_else(|| self.finish())
+    /// Starts the search with the narrow bounds at `index`, or the proof if there are no more.
+    fn next_search(&mut self, index: usize) -> Stage {
+        self.narrow(index).or_else(|| self.prove()).unwrap_or_else(|| self.finish())
     }
 
-    /// The cluster of the best schedule and that schedule, if a search could find it.
+    /// The initial world and the actions of the best counterexample, if a breadth-first search could find it.
     fn searchable(&self) -> Option<(World, &[Action], Theory)> {
         let (best, theory) = (self.best.as_ref()?, theory(self.case.protocol.profile().name)?);
         let world = World::new(&best.setup).ok()?;
@@ -291,9 +293,9 @@ impl Hunt {
             .then_some((world, &best.acts, theory))
     }
 
-    /// Narrow bounds reach deeper than a proof: they widen to those of the best schedule, by timeouts, then requests, then
-    /// heartbeats.
-    fn narrow(&self, number: usize) -> Option<Stage> {
+    /// A search with narrow bounds reaches deeper than the proof. The bounds widen to those of the best counterexample:
+    /// first timeouts, then requests, then heartbeats.
+    fn narrow(&self, index: usize) -> Option<Stage> {
         let (world, acts, theory) =
             self.searchable().filter(|(world, ..)| !explore::has_slow_disks(world))?;
         let all = Bounds::of(&world, acts);
@@ -303,16 +305,16 @@ impl Hunt {
         bounds.dedup();
         let question = Question {
             harms: vec![self.case.failure],
-            bounds: *bounds.get(number)?,
+            bounds: *bounds.get(index)?,
             is_coarse: acts.len() as u64 > PROVABLE,
             ..Question::default()
         };
         let search = Box::new(Search::new(&world, theory, &question));
         let limits = Limits { depth: acts.len() - 1, situations: NARROW_MAX, ..LIMITS };
-        search.is_fast().then(|| Stage::Narrow(search, limits, number + 1))
+        search.is_fast().then(|| Stage::Narrow(search, limits, index + 1))
     }
 
-    /// Begins the search for a shorter schedule with any number of steps of each kind; none if that could prove nothing.
+    /// Starts the unbounded search for a shorter counterexample, unless it could prove nothing.
     fn prove(&mut self) -> Option<Stage> {
         let (world, acts, theory) =
             self.searchable().filter(|(_, acts, _)| acts.len() as u64 <= PROVABLE)?;
@@ -330,7 +332,7 @@ impl Hunt {
         Some(Stage::Prove(Box::new(search), limits))
     }
 
-    /// A slice of a search. What it finds is taken if it is shorter.
+    /// Runs one slice of a breadth-first search, and keeps any shorter counterexample that it finds.
     fn search(&mut self, search: &mut Search, limits: &Limits) -> Option<End> {
         let end = search.advance(if search.is_fast() { SLICE } else { SLICE / SLOWER }, limits)?;
         if let End::Found(_, acts) = &end
@@ -357,7 +359,7 @@ impl Hunt {
         Stage::Done
     }
 
-    /// Goes back from the end for as long as every order of the messages ends in the harm.
+    /// The earliest step after which every delivery order ends in the failure.
     fn no_return(&self) -> Option<u64> {
         let (best, theory) = (self.best.as_ref()?, theory(self.case.protocol.profile().name)?);
         let mut worlds = vec![World::new(&best.setup).ok()?];
@@ -372,15 +374,15 @@ impl Hunt {
     }
 }
 
-/// A search with all rules on, on the usual cluster of three.
-pub struct Census {
+/// An exhaustive search with all rules on, in the default cluster of three nodes.
+pub struct ExhaustiveSearch {
     search: Search,
     limits: Limits,
-    /// How far it has come; with a length if a theorem broke after all.
+    /// What the search has found so far. It has a length only if an invariant was violated.
     pub progress: Progress,
 }
 
-/// The bounds that a reader may choose from. Proposers need two values to disagree, and no timeout to begin.
+/// The bounds that the page offers. Proposers need two values to disagree, and start without a timeout.
 pub fn sizes(protocol: &dyn AnyProtocol) -> [Bounds; 4] {
     match protocol.profile().workload {
         Workload::Requests => {
@@ -402,9 +404,10 @@ const fn size(timeouts: u8, requests: u8, heartbeats: u8, crashes: u8) -> Bounds
     }
 }
 
-impl Census {
-    /// A search for a breach of the protocol's main theorems; none if the protocol cannot be searched.
-    pub fn new(protocol: &'static dyn AnyProtocol, bounds: Bounds) -> Option<Census> {
+impl ExhaustiveSearch {
+    /// Prepares a search for violations of the protocol's main invariants. Returns `None` if the protocol cannot be
+    /// searched.
+    pub fn new(protocol: &'static dyn AnyProtocol, bounds: Bounds) -> Option<ExhaustiveSearch> {
         let world = World::new(&explore::usual(protocol)).ok()?;
         let theory = theory(protocol.profile().name)?;
         let question = Question {
@@ -418,7 +421,11 @@ impl Census {
             ..LIMITS
         };
         let searched = Some(Searched { scope: question.scope(&world), ..Searched::default() });
-        Some(Census { search, limits, progress: Progress { searched, ..Progress::NOT_BEGUN } })
+        Some(ExhaustiveSearch {
+            search,
+            limits,
+            progress: Progress { searched, ..Progress::NOT_BEGUN },
+        })
     }
 
     /// Does a few milliseconds of work.
