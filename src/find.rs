@@ -2,10 +2,10 @@
 //!
 //! A [`Case`] is the rule with its harm in plain words, from the texts of `content/find/`. A [`search`] has three stages: the swarm finds
 //! the harm, the shrinker makes it short, and a search breadth first finds the shortest way or proves that there is no shorter
-//! one. Its result is an ordinary scenario. A [`road`] is that scenario beside the same steps with the rule on.
+//! one. Its result is an ordinary scenario. A [`counterexample`] is that scenario beside the same steps with the rule on.
 //! [`undecided`] is the other side of the coin: no rule is off, nothing breaks, and nothing is ever decided.
 
-pub mod road;
+pub mod counterexample;
 pub mod search;
 pub mod undecided;
 

@@ -2,7 +2,7 @@
 //! same result.
 
 use super::Case;
-use super::road::harm_step;
+use super::counterexample::failure_step;
 use crate::protocol::command::Operation;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::profile::Workload;
@@ -345,7 +345,7 @@ impl CounterexampleSearch {
 
     fn finish(&mut self) -> Stage {
         let stored = self.case.stored().and_then(|text| {
-            Some((text, harm_step(&open_scenario(text).ok()?.session, self.case.failure)))
+            Some((text, failure_step(&open_scenario(text).ok()?.session, self.case.failure)))
         });
         if let Some((text, steps)) = stored
             .filter(|(_, steps)| self.progress.lengths.last().is_none_or(|found| steps < found))

@@ -1,7 +1,7 @@
 //! The cases, and the searches for their counterexamples.
 
 use quorarium::catalog::{self, find_protocol};
-use quorarium::find::road::Road;
+use quorarium::find::counterexample::Counterexample;
 use quorarium::find::search::{CounterexampleSearch, Progress, milestones};
 use quorarium::find::{Case, harm};
 use quorarium::protocol::rule::Switch;
@@ -23,16 +23,16 @@ fn case(rule: &str) -> Case {
 }
 
 /// Checks that the scenario fails, and that the same steps are safe with the rule on.
-fn road(case: &Case, text: &str) -> Road {
+fn counterexample(case: &Case, text: &str) -> Counterexample {
     let (opened, id) = (open_scenario(text).unwrap(), case.rule.id);
     assert!(
         opened.problems.is_empty() && case.failure.has_happened(opened.session.world()),
         "{id}:\n{text}"
     );
-    let road = Road::new(case, text).unwrap();
-    assert!(road.is_safe_with_rule, "{id}:\n{text}");
-    assert!(!road.because.is_empty(), "{id}");
-    road
+    let counterexample = Counterexample::new(case, text).unwrap();
+    assert!(counterexample.is_safe_with_rule, "{id}:\n{text}");
+    assert!(!counterexample.because.is_empty(), "{id}");
+    counterexample
 }
 
 #[test]
@@ -58,7 +58,8 @@ fn every_safety_rule_has_a_title_and_a_harm_in_plain_words() {
 
 #[test]
 fn stored_schedules_do_their_harm() {
-    let stored = cases().iter().filter_map(|case| Some(road(case, case.stored()?))).count();
+    let stored =
+        cases().iter().filter_map(|case| Some(counterexample(case, case.stored()?))).count();
     assert_eq!(
         stored,
         include_str!("../../content/find/stored.txt").matches("\nrule off ").count()
@@ -74,10 +75,11 @@ fn an_answered_write_is_gone_after_eleven_steps_and_no_fewer() {
         (progress.lengths.last(), progress.is_shortest(), progress.no_return),
         (Some(&11), true, Some(9))
     );
-    let road = road(&case, &progress.scenario.unwrap());
-    assert_eq!((road.parts, road.on.len()), (10, 11));
+    let counterexample = counterexample(&case, &progress.scenario.unwrap());
+    assert_eq!((counterexample.parts, counterexample.on.len()), (10, 11));
     assert!(
-        road.at_parting(true).unwrap().what.contains("rejects") && road.because.contains("x←1")
+        counterexample.at_divergence(true).unwrap().what.contains("rejects")
+            && counterexample.because.contains("x←1")
     );
 }
 
@@ -93,7 +95,7 @@ fn the_shortest_is_claimed_only_when_it_is_proved() {
     let case = case("zab.refuse-behind");
     let progress = self::search(&case);
     assert!(!progress.is_shortest() && !progress.is_stored);
-    road(&case, &progress.scenario.unwrap());
+    counterexample(&case, &progress.scenario.unwrap());
 }
 
 #[test]
@@ -102,14 +104,19 @@ fn every_harm_is_found_or_stored() {
     let mut found = 0;
     for case in cases() {
         let progress = search(&case);
-        let road = road(
+        let counterexample = counterexample(
             &case,
             progress
                 .scenario
                 .as_ref()
                 .unwrap_or_else(|| panic!("{} needs a stored schedule", case.rule.id)),
         );
-        assert_eq!(Some(&(road.off.len() as u64)), progress.lengths.last(), "{}", case.rule.id);
+        assert_eq!(
+            Some(&(counterexample.off.len() as u64)),
+            progress.lengths.last(),
+            "{}",
+            case.rule.id
+        );
         println!("{}: {:?}", case.rule.id, milestones(&progress.lengths));
         found += usize::from(!progress.is_stored || progress.lengths.len() > 1);
     }

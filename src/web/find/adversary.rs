@@ -2,7 +2,7 @@
 
 use super::road::figure;
 use super::{dock, open_in_lab, top, transport_key, window_width};
-use crate::find::road::Figure;
+use crate::find::counterexample::Figure;
 use crate::find::undecided::{Hand, Moment, PROTOCOL, STEPS_MAX, Undecided};
 use crate::protocol::value::grouped;
 use crate::render::undecided::{Mark, picture};

@@ -3,7 +3,7 @@
 use super::job::{Report, Search, Searching};
 use super::{dock, open_in_lab, road, top, transport_key, window_width};
 use crate::find::Case;
-use crate::find::road::Road;
+use crate::find::counterexample::Counterexample;
 use crate::find::search::{Progress, milestones};
 use crate::protocol::value::grouped;
 use crate::scenario::statement::MACHINE;
@@ -35,7 +35,7 @@ pub struct OneRule {
     /// The number of lengths that were shown, and what shows the next.
     shown: usize,
     falling: Option<Interval>,
-    road: Option<Road>,
+    road: Option<Counterexample>,
     step: u64,
     playing: Option<Interval>,
     is_side_by_side: bool,
@@ -205,8 +205,11 @@ impl OneRule {
             return;
         };
         if self.falling.take().is_some() {
-            self.road =
-                searching.progress().scenario.as_ref().and_then(|text| Road::new(case, text).ok());
+            self.road = searching
+                .progress()
+                .scenario
+                .as_ref()
+                .and_then(|text| Counterexample::new(case, text).ok());
             self.step = self.road.as_ref().map_or(0, |road| road.parts);
         }
     }

@@ -1,7 +1,7 @@
 //! The steps to a harm: as one road that parts where the rule acts, or one of them on two stages.
 
 use super::window_width;
-use crate::find::road::{Figure, Road, Stop};
+use crate::find::counterexample::{Counterexample, Figure, TraceStep};
 use crate::find::{Case, harm};
 use crate::protocol::inspect::Glyph;
 use crate::render::layout::Beside;
@@ -52,19 +52,19 @@ pub fn figure(figure: Option<&Figure>) -> Html {
 
 struct Drawing<'a> {
     case: &'a Case,
-    road: &'a Road,
+    road: &'a Counterexample,
     no_return: Option<u64>,
     step: u64,
     open: &'a Callback<u64>,
 }
 
 impl Drawing<'_> {
-    fn stop(&self, stop: &Stop, is_on: bool) -> Html {
+    fn stop(&self, stop: &TraceStep, is_on: bool) -> Html {
         let (step, road) = (stop.line.event.step, self.road);
         let says = match stop.line.sentences.first() {
             // What its role is then, the figure shows.
             Some(first) if stop.line.event.kind == EventKind::Restart => &first.what,
-            _ if step == road.parts => road.at_parting(is_on).map_or("", |it| &it.what),
+            _ if step == road.parts => road.at_divergence(is_on).map_or("", |it| &it.what),
             _ => stop.line.brief().0,
         };
         let is_bound = !is_on && self.no_return.is_some_and(|from| step >= from);
@@ -90,8 +90,9 @@ impl Drawing<'_> {
         }
     }
 
-    fn stretch(&self, stops: &[Stop], is_on: bool) -> Html {
-        let each = |stops: &[Stop]| stops.iter().map(|it| self.stop(it, is_on)).collect::<Html>();
+    fn stretch(&self, stops: &[TraceStep], is_on: bool) -> Html {
+        let each =
+            |stops: &[TraceStep]| stops.iter().map(|it| self.stop(it, is_on)).collect::<Html>();
         if stops.len() <= STRETCH_MAX {
             return each(stops);
         }
@@ -115,8 +116,8 @@ impl Drawing<'_> {
     fn difference(&self) -> Html {
         let road = self.road;
         let why = road
-            .at_parting(true)
-            .filter(|on| Some(&on.what) != road.at_parting(false).map(|it| &it.what));
+            .at_divergence(true)
+            .filter(|on| Some(&on.what) != road.at_divergence(false).map(|it| &it.what));
         html! {
             <div class="acts-here">
                 <b>{ format!("The rule first makes a difference at step {}.", road.parts) }</b>
@@ -131,7 +132,7 @@ impl Drawing<'_> {
 }
 
 /// How the run with the rule on ends.
-fn ending(road: &Road) -> String {
+fn ending(road: &Counterexample) -> String {
     match road.on.len() {
         _ if !road.is_safe_with_rule => {
             "An invariant is violated even with the rule on. This violation is a bug in Quorarium."
@@ -152,7 +153,7 @@ fn ending(road: &Road) -> String {
 /// The road; a stop opens its step.
 pub fn road(
     case: &Case,
-    road: &Road,
+    road: &Counterexample,
     no_return: Option<u64>,
     step: u64,
     open: &Callback<u64>,
@@ -187,7 +188,7 @@ pub fn road(
 }
 
 /// A step on two stages, each with a way to the lab.
-pub fn stages(road: &Road, step: u64, open: &Callback<bool>) -> Html {
+pub fn stages(road: &Counterexample, step: u64, open: &Callback<bool>) -> Html {
     let width = match window_width() {
         narrow @ ..=900 => narrow - 32,
         wide => (wide - 420) / 2,
@@ -196,7 +197,7 @@ pub fn stages(road: &Road, step: u64, open: &Callback<bool>) -> Html {
     let column = |is_on: bool| {
         let (stops, title) = if is_on { (&road.on, "Rule on") } else { (&road.off, "Rule off") };
         let at = |step: u64| stops.get((step as usize).checked_sub(1)?);
-        let picture = |stop: &Stop| {
+        let picture = |stop: &TraceStep| {
             let (scene, frame) = (&stop.scene, Frame { width: width.unsigned_abs(), height });
             let params =
                 StageParams { frame, clock: scene.now, selected: None, beside: Beside::Logs };

@@ -1,4 +1,4 @@
-//! A schedule that does harm, step by step, beside the same schedule with the rule on.
+//! A counterexample step by step, next to the same schedule with the rule on.
 
 use super::Case;
 use crate::protocol::epoch::Epoch;
@@ -12,53 +12,53 @@ use crate::session::{Session, setup};
 use crate::sim::swarm::Failure;
 use crate::sim::trace::{Sentence, TraceLine};
 
-/// The node of a step, as it is after it.
+/// The node that took a step, in its state after that step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Figure {
-    /// Its name.
+    /// The node's name.
     pub name: String,
-    /// Its role; none if it is down.
+    /// The node's role, or `None` if it is down.
     pub glyph: Option<Glyph>,
-    /// Its term, ballot or epoch.
+    /// The node's term, ballot or epoch.
     pub epoch: Epoch,
-    /// That in words, if no earlier step has come so high.
+    /// The epoch as text, if it is higher than in all earlier steps.
     pub badge: Option<String>,
 }
 
-/// One step.
+/// One step of a counterexample.
 #[derive(Clone, Debug)]
-pub struct Stop {
+pub struct TraceStep {
     /// What happened, and why.
     pub line: TraceLine,
-    /// Its node; none if it befell the network or a client.
+    /// The node that took the step, or `None` for a step of the network or of a client.
     pub figure: Option<Figure>,
-    /// The scene after it.
+    /// The scene after the step.
     pub scene: Scene,
 }
 
-/// The steps with the rule off, and with the rule on.
-pub struct Road {
-    /// With the rule off, from step 1 to the harm.
-    pub off: Vec<Stop>,
-    /// With the rule on, for as long as the same things can happen.
-    pub on: Vec<Stop>,
-    /// The first step after which the two differ.
+/// The steps of a counterexample with the rule off, and the same steps with the rule on.
+pub struct Counterexample {
+    /// The steps with the rule off, from step 1 to the failure.
+    pub off: Vec<TraceStep>,
+    /// The steps with the rule on, for as long as the same events are possible.
+    pub on: Vec<TraceStep>,
+    /// The first step after which the two runs differ.
     pub parts: u64,
-    /// What the theorem's observer saw.
+    /// What the invariant's check observed.
     pub because: String,
     /// The scenario of the steps with the rule on.
     pub with_rule: String,
-    /// True if the theorem holds after them.
+    /// True if no invariant is violated with the rule on.
     pub is_safe_with_rule: bool,
 }
 
-/// The step of a session's harm.
-pub fn harm_step(session: &Session, failure: Failure) -> u64 {
+/// The step at which the failure occurred in a session.
+pub fn failure_step(session: &Session, failure: Failure) -> u64 {
     let breach = session.world().breaches().iter().find(|it| it.invariant == failure.theorem());
     breach.filter(|_| failure != Failure::LostWrite).map_or(session.last_step(), |it| it.step)
 }
 
-/// The scenario with all rules on, up to its first move that is not possible then.
+/// Runs the scenario with all rules on, up to the first action that is no longer possible.
 fn with_rule(text: &str) -> Result<Session, Diagnostic> {
     let mut scenario = parse(text).map_err(|mut errors| errors.remove(0))?;
     scenario.lines.retain(|line| {
@@ -72,10 +72,10 @@ fn with_rule(text: &str) -> Result<Session, Diagnostic> {
     Ok(session)
 }
 
-fn stops(session: &mut Session, last: u64) -> Vec<Stop> {
+fn trace(session: &mut Session, last: u64) -> Vec<TraceStep> {
     let mut highest = Epoch::default();
     let lines = session.tell(1, last.min(session.last_step()));
-    let stop = |line: TraceLine| {
+    let step = |line: TraceLine| {
         session.seek(line.event.step);
         let scene = session.scene();
         let figure = line.event.node.and_then(|node| scene.nodes.get(node.index())).map(|node| {
@@ -87,15 +87,15 @@ fn stops(session: &mut Session, last: u64) -> Vec<Stop> {
             highest = highest.max(epoch);
             Figure { name: node.name.clone(), glyph: view.map(|it| it.glyph), epoch, badge }
         });
-        Stop { line, figure, scene }
+        TraceStep { line, figure, scene }
     };
-    lines.into_iter().map(stop).collect()
+    lines.into_iter().map(step).collect()
 }
 
-impl Stop {
-    /// True if the same thing befell the same node.
-    fn is_like(&self, other: &Stop) -> bool {
-        let cause = |it: &Stop| {
+impl TraceStep {
+    /// True if both steps are the same event at the same node.
+    fn has_same_event(&self, other: &TraceStep) -> bool {
+        let cause = |it: &TraceStep| {
             let event = &it.line.event;
             (
                 event.kind,
@@ -107,14 +107,14 @@ impl Stop {
         cause(self) == cause(other)
     }
 
-    /// True if nobody could tell the two apart afterwards. What a disk holds shows when its node restarts.
-    fn ends_like(&self, other: &Stop) -> bool {
+    /// True if both steps leave the same visible state. A difference on disk shows only when the node restarts.
+    fn has_same_result(&self, other: &TraceStep) -> bool {
         let (other_messages, one, other) = (other.messages(), &self.scene, &other.scene);
         let nodes = one.nodes.iter().zip(&other.nodes).all(|(one, other)| one.view == other.view);
         nodes && self.messages() == other_messages && one.clients == other.clients
     }
 
-    /// The messages under way, in words.
+    /// The messages in flight, as text.
     fn messages(&self) -> Vec<String> {
         let words = |it: &MessageScene| {
             let fields: Vec<String> =
@@ -125,20 +125,20 @@ impl Stop {
     }
 }
 
-impl Road {
-    /// The road of a scenario that a hunt has found.
-    pub fn new(case: &Case, text: &str) -> Result<Road, Diagnostic> {
+impl Counterexample {
+    /// Replays the scenario that a search has found, with the rule off and on.
+    pub fn new(case: &Case, text: &str) -> Result<Counterexample, Diagnostic> {
         let (mut session, mut other) = (open_scenario(text)?.session, with_rule(text)?);
-        let last = harm_step(&session, case.failure);
+        let last = failure_step(&session, case.failure);
         let because = case.failure.observation(session.world()).unwrap_or_default();
-        let (off, mut on) = (stops(&mut session, last), stops(&mut other, last));
-        on.truncate(off.iter().zip(&on).take_while(|(off, on)| off.is_like(on)).count());
-        let alike = off.iter().zip(&on).take_while(|(off, on)| off.ends_like(on)).count();
+        let (off, mut on) = (trace(&mut session, last), trace(&mut other, last));
+        on.truncate(off.iter().zip(&on).take_while(|(off, on)| off.has_same_event(on)).count());
+        let same = off.iter().zip(&on).take_while(|(off, on)| off.has_same_result(on)).count();
         other.seek(on.len() as u64);
         let is_safe_with_rule =
             other.world().breaches().is_empty() && !case.failure.has_happened(other.world());
-        Ok(Road {
-            parts: (alike as u64 + 1).min(last),
+        Ok(Counterexample {
+            parts: (same as u64 + 1).min(last),
             off,
             on,
             because,
@@ -147,8 +147,9 @@ impl Road {
         })
     }
 
-    /// The sentence of the parting step, with the rule on or off: one that the other run does not have, if there is one.
-    pub fn at_parting(&self, is_on: bool) -> Option<&Sentence> {
+    /// A sentence about the step where the runs diverge, with the rule on or off. It prefers one that the other run
+    /// lacks.
+    pub fn at_divergence(&self, is_on: bool) -> Option<&Sentence> {
         let (own, other) = if is_on { (&self.on, &self.off) } else { (&self.off, &self.on) };
         let (own, other) =
             (&own.get(self.parts as usize - 1)?.line, other.get(self.parts as usize - 1));
@@ -162,10 +163,11 @@ impl Road {
             .or(brief)
     }
 
-    /// What differs after the parting step, with the rule off and on: the first few variables, or else the messages.
+    /// What differs once the runs diverge, as a name and its values with the rule off and on. It lists the first few
+    /// variables, or else a message.
     pub fn differences(&self) -> Vec<(String, String, String)> {
-        let place = self.parts as usize - 1;
-        let Some((off, on)) = self.off.get(place).zip(self.on.get(place)) else {
+        let index = self.parts as usize - 1;
+        let Some((off, on)) = self.off.get(index).zip(self.on.get(index)) else {
             return vec![(
                 "This step".to_string(),
                 "possible".to_string(),
@@ -186,7 +188,7 @@ impl Road {
                 }));
             }
         }
-        let only = |one: &Stop, other: &Stop| {
+        let only = |one: &TraceStep, other: &TraceStep| {
             one.messages().into_iter().find(|it| !other.messages().contains(it))
         };
         if all.is_empty() && (only(off, on).is_some() || only(on, off).is_some()) {
