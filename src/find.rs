@@ -1,9 +1,9 @@
-//! Find a bug: one rule is off, and the shortest way to harm is searched for.
+//! Find a bug: turn one safety rule off, and search for a minimal counterexample.
 //!
-//! A [`Case`] is the rule with its harm in plain words, from the texts of `content/find/`. A [`search`] has three stages: the swarm finds
-//! the harm, the shrinker makes it short, and a search breadth first finds the shortest way or proves that there is no shorter
-//! one. Its result is an ordinary scenario. A [`counterexample`] is that scenario beside the same steps with the rule on.
-//! [`undecided`] is the other side of the coin: no rule is off, nothing breaks, and nothing is ever decided.
+//! A [`Case`] is a rule together with the failure that it prevents. A [`search`] has three stages: the swarm finds a
+//! failing run, the shrinker shortens it, and a breadth-first search finds a shorter one or proves that there is none.
+//! The result is an ordinary scenario, which [`counterexample`] replays with the rule off and on. In [`undecided`] all
+//! rules are on, and an adversary prevents progress instead.
 
 pub mod counterexample;
 pub mod search;
@@ -20,13 +20,13 @@ const RULES: &str = include_str!("../content/find/rules.txt");
 const HARMS: &str = include_str!("../content/find/harms.txt");
 const STORED: &str = include_str!("../content/find/stored.txt");
 
-/// The rule whose harm is told at its worst: not only a committed entry is gone, but one whose client was answered.
+/// For this rule, the search looks for the worst case: the lost entry is a write that was acknowledged to its client.
 const LOSES_A_WRITE: &str = "raft.refuse-log";
 
-/// The name of the adversary's page, in the place of a protocol's.
+/// The name of the adversary's page, which takes the position of a protocol's name in the URL.
 pub const ADVERSARY: &str = "adversary";
 
-/// The address of the search for the harm of a rule of one of the protocols, or that of the adversary.
+/// The URL fragment of the search for a rule, or of the adversary's page.
 pub fn address(name: &str) -> String {
     match name.split_once('.') {
         Some((protocol, _)) => format!("#/find/{protocol}?rule={name}"),
@@ -34,7 +34,7 @@ pub fn address(name: &str) -> String {
     }
 }
 
-/// True if that address leads somewhere.
+/// True if `name` is a safety rule or the adversary.
 pub fn is_known(name: &str) -> bool {
     let protocol =
         name.split_once('.').and_then(|(protocol, _)| find_protocol(protocol)?.protocol());
@@ -47,8 +47,8 @@ fn rows(text: &'static str) -> impl Iterator<Item = Vec<&'static str>> {
     lines.map(|line| line.split(" | ").collect())
 }
 
-/// What it means when a theorem of a protocol breaks.
-pub fn harm(protocol: &str, theorem: &str) -> Option<&'static str> {
+/// Describes a violation of a protocol's invariant in plain words.
+pub fn describe_violation(protocol: &str, theorem: &str) -> Option<&'static str> {
     let row = |key: &str| rows(HARMS).find(|row| row[0] == key).map(|row| row[1]);
     row(&format!("{protocol} {theorem}")).or_else(|| row(theorem))
 }
@@ -62,11 +62,11 @@ pub struct Case {
     pub rule: &'static Rule,
     /// The rule in a few words.
     pub title: &'static str,
-    /// What breaks without it.
+    /// The failure that the rule prevents.
     pub failure: Failure,
     /// The options that every run has.
     pub set: Vec<(String, String)>,
-    /// The cluster of the runs without a clock.
+    /// The cluster for manually scheduled runs.
     pub cluster: ByHand,
 }
 
@@ -77,7 +77,7 @@ impl PartialEq for Case {
 }
 
 impl Case {
-    /// Those of a protocol, the most telling first.
+    /// The cases of a protocol, the most instructive first.
     pub fn all(protocol: &'static dyn AnyProtocol) -> Vec<Case> {
         let rules = own_rules(protocol);
         let case = |row: Vec<&'static str>| {
@@ -108,28 +108,28 @@ impl Case {
         rows(RULES).filter_map(case).collect()
     }
 
-    /// That of a rule, by any of its names.
+    /// The case of a rule, which may be given by any of its names.
     pub fn named(protocol: &'static dyn AnyProtocol, rule: &str) -> Option<Case> {
         Case::all(protocol).into_iter().find(|case| case.rule.is_named(rule))
     }
 
-    /// The harm in plain words.
-    pub fn harm(&self) -> &'static str {
+    /// Describes the failure in plain words.
+    pub fn description(&self) -> &'static str {
         match self.failure {
             Failure::LostWrite => "An acknowledged write is lost",
-            failure => {
-                harm(self.protocol.profile().name, failure.theorem()).unwrap_or(failure.theorem())
-            }
+            failure => describe_violation(self.protocol.profile().name, failure.theorem())
+                .unwrap_or(failure.theorem()),
         }
     }
 
-    /// What a reader may guess: the harm, and those of two other theorems of the protocol. Its place depends on the rule alone.
+    /// The answers that the reader can guess from: the real failure, and violations of two other invariants. Their order
+    /// depends only on the rule.
     pub fn guesses(&self) -> Vec<&'static str> {
         let others = Case::all(self.protocol)
             .into_iter()
             .filter(|it| it.failure.theorem() != self.failure.theorem());
-        let others: Vec<&str> = others.map(|it| it.harm()).collect();
-        // The first and the last of the list are far apart.
+        let others: Vec<&str> = others.map(|it| it.description()).collect();
+        // The two ends of the list are the least alike.
         let mut all: Vec<&str> = others
             .first()
             .into_iter()
@@ -141,11 +141,11 @@ impl Case {
         }
         let row = rows(RULES).find(|row| row[0] == self.rule.id);
         let position: usize = row.and_then(|row| row[1].parse().ok()).unwrap_or_default();
-        all.insert(position % (all.len() + 1), self.harm());
+        all.insert(position % (all.len() + 1), self.description());
         all
     }
 
-    /// A schedule that was found earlier, for a harm that takes too long to find.
+    /// A stored counterexample, for a failure that takes too long to find.
     pub fn stored(&self) -> Option<&'static str> {
         let lines = [
             format!("# {}\n", self.protocol.profile().name),

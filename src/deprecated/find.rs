@@ -1,6 +1,8 @@
 //! The old names in `find`.
 
 use crate::find::counterexample::Counterexample;
+use crate::find::undecided::{Moment, Undecided};
+use crate::find::{Case, describe_violation};
 use crate::sim::trace::Sentence;
 
 /// The old name of [`crate::find::search`].
@@ -35,5 +37,36 @@ impl Counterexample {
     #[deprecated(note = "use `Counterexample::at_divergence`")]
     pub fn at_parting(&self, is_on: bool) -> Option<&Sentence> {
         self.at_divergence(is_on)
+    }
+}
+
+#[deprecated(note = "use `quorarium::find::describe_violation`")]
+pub fn harm(protocol: &str, theorem: &str) -> Option<&'static str> {
+    describe_violation(protocol, theorem)
+}
+
+impl Case {
+    #[deprecated(note = "use `Case::description`")]
+    pub fn harm(&self) -> &'static str {
+        self.description()
+    }
+}
+
+impl Moment {
+    #[deprecated(note = "use `Moment::steps_to`")]
+    pub fn short_of(&self, value: &str) -> Option<usize> {
+        self.steps_to(value)
+    }
+}
+
+impl Undecided {
+    #[deprecated(note = "use `Undecided::continue_randomly`")]
+    pub fn let_go(&mut self, step: usize) {
+        self.continue_randomly(step);
+    }
+
+    #[deprecated(note = "use `Undecided::resume_adversary`")]
+    pub fn hold_on(&mut self, step: usize) {
+        self.resume_adversary(step);
     }
 }

@@ -273,7 +273,7 @@ impl CounterexampleSearch {
         }
         self.progress.scenario = Some(format!(
             "title {}\n{}",
-            self.case.harm(),
+            self.case.description(),
             swarm_export::scenario(&run, self.case.failure)
         ));
         self.best = Some(run);
@@ -352,7 +352,7 @@ impl CounterexampleSearch {
         {
             self.progress.lengths.push(steps);
             (self.progress.scenario, self.progress.is_stored) =
-                (Some(format!("title {}\n{text}\n", self.case.harm())), true);
+                (Some(format!("title {}\n{text}\n", self.case.description())), true);
             (self.best, self.progress.searched) = (None, None);
         }
         (self.progress.no_return, self.progress.is_done) = (self.no_return(), true);

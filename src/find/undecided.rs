@@ -1,4 +1,4 @@
-//! A run of Basic Paxos in the hands of the adversary, which a reader may take over, and give back.
+//! A run of Basic Paxos that an adversary schedules, so that no value is chosen. The reader can take over at any step.
 
 use crate::protocol::command::Operation;
 use crate::protocol::epoch::Epoch;
@@ -12,12 +12,12 @@ use crate::sim::trace::TraceLine;
 use crate::sim::world::World;
 use std::collections::VecDeque;
 
-/// The protocol.
+/// The name of the protocol that runs.
 pub const PROTOCOL: &str = "paxos";
 
-const SET_UP: &str = "cluster paxos proposers=2 acceptors=3 learners=0\nset backoff off\ntimers manual\nnetwork manual\n";
+const SETUP: &str = "cluster paxos proposers=2 acceptors=3 learners=0\nset backoff off\ntimers manual\nnetwork manual\n";
 
-/// The most steps that are kept: some 400 ballots.
+/// The maximum length of a run, which is about 400 ballots.
 pub const STEPS_MAX: usize = 5_000;
 
 /// Who picks the next step.
@@ -25,23 +25,21 @@ pub const STEPS_MAX: usize = 5_000;
 pub enum Hand {
     /// The adversary.
     Adversary,
-    /// One proposer is left alone with the acceptors.
+    /// One proposer runs without competition.
     Future,
-    /// Chance.
+    /// A random scheduler.
     Chance,
 }
 
-/// The run after one step.
+/// The state of the run after one step.
 pub struct Moment {
-    /// The world.
     pub world: World,
-    /// The step, and its words.
     action: Action,
     /// What happened.
     pub line: Option<TraceLine>,
-    /// Who picked it.
+    /// Who picked the step.
     pub hand: Hand,
-    /// What each proposer would get chosen if it were left alone.
+    /// The value that each proposer would get chosen without competition, and the steps to it.
     pub futures: [Option<Future>; 2],
     /// The highest ballot so far.
     pub ballot: Epoch,
@@ -52,8 +50,8 @@ pub struct Moment {
 }
 
 impl Moment {
-    /// The steps that are missing to a value; none if no future chooses it.
-    pub fn short_of(&self, value: &str) -> Option<usize> {
+    /// The number of steps until a value is chosen, or `None` if no future chooses it.
+    pub fn steps_to(&self, value: &str) -> Option<usize> {
         self.future(value).map(|it| it.actions.len())
     }
 
@@ -71,33 +69,33 @@ impl Moment {
         VALUES[..2].iter().all(|value| self.future(value).is_some())
     }
 
-    /// The value that is chosen.
+    /// The chosen value, if there is one.
     pub fn chosen(&self) -> Option<String> {
         adversary::chosen(&self.world).map(|it| it.to_string())
     }
 
-    /// Its scene.
+    /// The scene after this step.
     pub fn scene(&self) -> Scene {
         scene(&self.world, false)
     }
 }
 
-/// The run.
+/// The run, with the state after each of its steps.
 pub struct Undecided {
     start: World,
-    /// One for each step, from step 1.
+    /// The state after each step, from step 1.
     pub moments: Vec<Moment>,
-    /// Who picks the steps after the last, and those that are picked already.
+    /// Who picks the steps after the last one.
     pub hand: Hand,
     planned: VecDeque<Action>,
-    /// The number of times that chance took over.
+    /// The seed of the random scheduler, which changes each time that it takes over.
     seed: u32,
 }
 
 impl Undecided {
-    /// Both proposers have begun. None if the protocol's code is not here.
+    /// Starts a run in which both proposers have begun. Returns `None` if the protocol's code is not loaded.
     pub fn new() -> Option<Undecided> {
-        let start = open_scenario(SET_UP).ok()?.session.world().clone();
+        let start = open_scenario(SETUP).ok()?.session.world().clone();
         let proposers = adversary::proposers(&start);
         let mut run = Undecided {
             start,
@@ -140,7 +138,7 @@ impl Undecided {
         self.moments.push(Moment {
             line: event.map(|event| TraceLine::new(event, world.cluster())),
             hand: self.hand,
-            futures: [0, 1].map(|place| adversary::future(&world, proposers[place])),
+            futures: [0, 1].map(|index| adversary::future(&world, proposers[index])),
             ballot: own(&world).into_iter().max().unwrap_or_default(),
             ballots: last.map_or(0, |it| it.ballots) + u64::from(is_new),
             longest_wait: last.map_or(0, |it| it.longest_wait).max(adversary::longest_wait(&world)),
@@ -150,55 +148,56 @@ impl Undecided {
         Some(())
     }
 
-    /// Adds a step; false if the run is over. Where the adversary sees no way on, chance takes over.
+    /// Adds a step, or returns false if the run is over. If the adversary cannot continue, the random scheduler takes
+    /// over.
     pub fn advance(&mut self) -> bool {
         let last = self.moments.len();
         if self.planned.is_empty() && self.hand == Hand::Adversary {
             match adversary::plan(&self.at(last).world).filter(|_| self.at(last).is_open()) {
                 Some(plan) => self.planned = plan.into(),
-                None => self.let_go(last),
+                None => self.continue_randomly(last),
             }
         }
         last < STEPS_MAX
             && self.planned.pop_front().and_then(|action| self.perform(action)).is_some()
     }
 
-    fn go_on_from(&mut self, step: usize, hand: Hand, planned: Vec<Action>) {
+    fn continue_from(&mut self, step: usize, hand: Hand, planned: Vec<Action>) {
         self.moments.truncate(step.max(Self::FIRST));
         (self.hand, self.planned) = (hand, planned.into());
     }
 
-    /// From a step on, the future that chooses a value.
+    /// Continues from a step with the shortest future that chooses `value`.
     pub fn play(&mut self, step: usize, value: &str) {
         if let Some(future) = self.at(step).future(value).cloned() {
-            self.go_on_from(step, Hand::Future, future.actions);
+            self.continue_from(step, Hand::Future, future.actions);
         }
     }
 
-    /// From a step on, chance.
-    pub fn let_go(&mut self, step: usize) {
+    /// Continues from a step with the random scheduler.
+    pub fn continue_randomly(&mut self, step: usize) {
         self.seed += 1;
         let actions = adversary::by_chance(&self.at(step).world, self.seed).map(|it| it.actions);
-        self.go_on_from(step, Hand::Chance, actions.unwrap_or_default());
+        self.continue_from(step, Hand::Chance, actions.unwrap_or_default());
     }
 
-    /// The adversary takes over again, at the last step up to this one that it had picked and that is open.
-    pub fn hold_on(&mut self, step: usize) {
+    /// Hands control back to the adversary, at its last step up to `step` after which both values were still possible.
+    pub fn resume_adversary(&mut self, step: usize) {
         let is_held =
             |step: &usize| self.at(*step).hand == Hand::Adversary && self.at(*step).is_open();
         let held =
             (Self::FIRST..=step.min(self.moments.len())).rev().find(is_held).unwrap_or(Self::FIRST);
-        self.go_on_from(held, Hand::Adversary, Vec::new());
+        self.continue_from(held, Hand::Adversary, Vec::new());
     }
 
-    /// After a step the reader picks the next message, and the adversary goes on from there if it can.
+    /// Delivers the message that the reader picked after a step. The adversary continues from there if it can.
     pub fn pick(&mut self, step: usize, message: u64) {
-        self.go_on_from(step, Hand::Adversary, Vec::new());
+        self.continue_from(step, Hand::Adversary, Vec::new());
         self.perform(Action::Deliver(message));
     }
 
-    /// The numbers of the messages that are under way after a step, in the order in which they arrive. The run is continued
-    /// for that.
+    /// The numbers of the messages in flight after a step, in the order of their arrival. It extends the run as far as
+    /// necessary.
     pub fn order(&mut self, step: usize) -> Vec<u64> {
         let waiting = self.at(step).world.in_flight().iter().map(|it| it.number);
         let mut order: Vec<(usize, u64)> = waiting.map(|number| (usize::MAX, number)).collect();
@@ -220,6 +219,6 @@ impl Undecided {
     pub fn scenario(&self, step: usize) -> String {
         let actions: Vec<Action> =
             self.moments.iter().take(step).map(|it| it.action.clone()).collect();
-        format!("{SET_UP}{}\n", swarm_export::moves(&mut self.start.clone(), &actions).join("\n"))
+        format!("{SETUP}{}\n", swarm_export::moves(&mut self.start.clone(), &actions).join("\n"))
     }
 }

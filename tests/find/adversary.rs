@@ -58,7 +58,7 @@ fn a_reader_plays_a_future_holds_on_again_and_picks_any_message() {
     run.play(step, "coffee");
     while run.advance() {}
     assert_eq!(run.at(usize::MAX).chosen().as_deref(), Some("coffee"));
-    run.hold_on(usize::MAX);
+    run.resume_adversary(usize::MAX);
     assert_eq!((run.moments.len(), run.hand), (step, Hand::Adversary));
     for step in (Undecided::FIRST..step).rev() {
         let last = *run.order(step).last().unwrap();

@@ -3,7 +3,7 @@
 use quorarium::catalog::{self, find_protocol};
 use quorarium::find::counterexample::Counterexample;
 use quorarium::find::search::{CounterexampleSearch, Progress, milestones};
-use quorarium::find::{Case, harm};
+use quorarium::find::{Case, describe_violation};
 use quorarium::protocol::rule::Switch;
 use quorarium::session::open::open_scenario;
 
@@ -36,18 +36,18 @@ fn counterexample(case: &Case, text: &str) -> Counterexample {
 }
 
 #[test]
-fn every_safety_rule_has_a_title_and_a_harm_in_plain_words() {
+fn every_safety_rule_has_a_title_and_a_description() {
     for protocol in catalog::loaded() {
         for rule in catalog::own_rules(protocol) {
             let Switch::Safety { breaks, .. } = rule.switch else { continue };
             let case = Case::named(protocol, rule.id)
                 .unwrap_or_else(|| panic!("{} is not in content/find/rules.txt", rule.id));
             assert!(
-                harm(protocol.profile().name, breaks).is_some(),
+                describe_violation(protocol.profile().name, breaks).is_some(),
                 "{breaks} is not in content/find/harms.txt"
             );
             assert_eq!(
-                case.guesses().iter().filter(|it| **it == case.harm()).count(),
+                case.guesses().iter().filter(|it| **it == case.description()).count(),
                 1,
                 "{}",
                 rule.id
@@ -57,7 +57,7 @@ fn every_safety_rule_has_a_title_and_a_harm_in_plain_words() {
 }
 
 #[test]
-fn stored_schedules_do_their_harm() {
+fn stored_counterexamples_fail() {
     let stored =
         cases().iter().filter_map(|case| Some(counterexample(case, case.stored()?))).count();
     assert_eq!(
@@ -67,7 +67,7 @@ fn stored_schedules_do_their_harm() {
 }
 
 #[test]
-fn an_answered_write_is_gone_after_eleven_steps_and_no_fewer() {
+fn an_acknowledged_write_is_lost_after_eleven_steps_and_no_fewer() {
     let case = case("raft.refuse-log");
     let progress = search(&case);
     assert!(progress.lengths.is_sorted_by(|one, other| one > other) && progress.lengths.len() > 3);
@@ -99,8 +99,8 @@ fn the_shortest_is_claimed_only_when_it_is_proved() {
 }
 
 #[test]
-#[ignore = "takes a minute if it is optimised"]
-fn every_harm_is_found_or_stored() {
+#[ignore = "takes a minute if it is optimized"]
+fn every_counterexample_is_found_or_stored() {
     let mut found = 0;
     for case in cases() {
         let progress = search(&case);
@@ -120,12 +120,12 @@ fn every_harm_is_found_or_stored() {
         println!("{}: {:?}", case.rule.id, milestones(&progress.lengths));
         found += usize::from(!progress.is_stored || progress.lengths.len() > 1);
     }
-    println!("{found} of {} harms were found", cases().len());
+    println!("{found} of {} counterexamples were found", cases().len());
 }
 
 /// The swarm needs more than 30 steps for Figure 8, and a search within narrow bounds finds a shorter schedule.
 #[test]
-#[ignore = "takes a minute unless it is optimised"]
+#[ignore = "takes a minute unless it is optimized"]
 fn figure_8_takes_twenty_steps() {
     let progress = search(&case("raft.commit-current-term"));
     assert_eq!(progress.lengths.last(), Some(&20), "{}", progress.scenario.unwrap());

@@ -126,13 +126,13 @@ impl Component for Adversary {
                 self.go_to(self.step + 1);
             }
             Message::LetGo => {
-                self.run.let_go(self.step);
+                self.run.continue_randomly(self.step);
                 self.tries = Some(Tries { from: self.step, steps: Vec::new(), _next: None });
                 self.try_more(ctx);
                 self.play(ctx);
             }
             Message::HoldOn => {
-                self.run.hold_on(self.step);
+                self.run.resume_adversary(self.step);
                 (self.step, self.tries) = (self.run.moments.len(), None);
                 self.play(ctx);
             }
@@ -220,13 +220,13 @@ impl Adversary {
             height: if is_low() || width <= 900 { 220 } else { 320 },
         };
         let mark =
-            |it: &Moment| Mark { short: values.map(|value| it.short_of(value)), ballot: it.ballot };
+            |it: &Moment| Mark { short: values.map(|value| it.steps_to(value)), ballot: it.ballot };
         let marks: Vec<Mark> = self.run.moments[self.step.saturating_sub(600).max(1)..self.step]
             .iter()
             .map(mark)
             .collect();
         let future = |value: &'static str| {
-            let steps = self.run.at(self.step).short_of(value).filter(|it| *it > 0);
+            let steps = self.run.at(self.step).steps_to(value).filter(|it| *it > 0);
             html! {
                 <button type="button" class="btn" disabled={steps.is_none()} onclick={ctx.link().callback(move |_| Message::Play(value))}>
                     { icon(icon::PLAY) }

@@ -223,13 +223,13 @@ impl OneRule {
             .map_or(&[][..], |it| &it.scene.broken);
         let choice = |harm: &'static str| {
             let (is_guessed, happens) =
-                (self.guess == Some(harm), self.shown > 0 && harm == case.harm());
+                (self.guess == Some(harm), self.shown > 0 && harm == case.description());
             html! {
                 <button type="button" class={classes!("choice", happens.then_some("happens"))} aria-pressed={is_guessed.to_string()} onclick={ctx.link().callback(move |_| Message::Guess(harm))}>
                     <span>{ harm }</span>
                     if happens {
                         <small>{ icon(icon::TICK) }{ "this happens" }</small>
-                    } else if broken.iter().any(|it| crate::find::harm(case.protocol.profile().name, it) == Some(harm)) {
+                    } else if broken.iter().any(|it| crate::find::describe_violation(case.protocol.profile().name, it) == Some(harm)) {
                         <small>{ icon(icon::TICK) }{ "this happens too" }</small>
                     } else if is_guessed {
                         <small>{ if self.road.is_some() { "your guess, not seen in this run" } else { "your guess" } }</small>
@@ -259,7 +259,7 @@ impl OneRule {
         let headline = match self.shown {
             0 if searching.is_running() => "Searching…".to_string(),
             0 => "No violation found so far.".to_string(),
-            _ => format!("{}.", case.harm()),
+            _ => format!("{}.", case.description()),
         };
         let lengths = milestones(&progress.lengths[..self.shown]);
         let longest_bar = u64::from(window_width().clamp(0, 1_440).unsigned_abs()) / 5;

@@ -2,7 +2,7 @@
 
 use super::window_width;
 use crate::find::counterexample::{Counterexample, Figure, TraceStep};
-use crate::find::{Case, harm};
+use crate::find::{Case, describe_violation};
 use crate::protocol::inspect::Glyph;
 use crate::render::layout::Beside;
 use crate::render::node::{kind_of, outline};
@@ -82,7 +82,7 @@ impl Drawing<'_> {
                     <span class="what">
                         { says }
                         { for earlier.map(|theorem| html! {
-                            <em title={harm(self.case.protocol.profile().name, theorem)}>{ format!("The invariant {theorem} is violated.") }</em>
+                            <em title={describe_violation(self.case.protocol.profile().name, theorem)}>{ format!("The invariant {theorem} is violated.") }</em>
                         }) }
                     </span>
                 </button>
