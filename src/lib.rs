@@ -63,8 +63,8 @@
 //! opened, so that no protocol weighs on another's lab.
 //! What can be said of it without running it is its [`protocol::profile::Profile`]: the roles of its members if they are not
 //! all alike, how they stand on the stage, where their work comes from. [`protocols::paxos`] says all three.
-//! Its stories go to `tests/scenarios/<name>/`, and for each rule that can be switched off one to
-//! `tests/scenarios/mutants/<name>/`.
+//! Its stories go to `tests/data/scenarios/<name>/`, and for each rule that can be switched off one to
+//! `tests/data/scenarios/mutants/<name>/`.
 //!
 //! ## Invariants of the architecture
 //!

@@ -268,7 +268,7 @@ fn every_file_says_what_belongs_in_it_and_keeps_to_one_subject() {
 #[test]
 fn every_rule_is_listed_once_cited_in_code_and_reached_by_a_scenario() {
     let mut files = Vec::new();
-    files_below(Path::new("tests/scenarios"), "scenario", &mut files);
+    files_below(Path::new("tests/data/scenarios"), "scenario", &mut files);
     let reached: BTreeSet<String> = files.iter().flat_map(|file| cited(file)).collect();
     let mut wrong = Vec::new();
     for entry in catalog::entries() {

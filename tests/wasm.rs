@@ -1,8 +1,8 @@
 //! What must hold in wasm as it does natively: run in Chromium by `cargo xtask test --only wasm`.
 #![cfg(target_arch = "wasm32")]
 
-#[path = "golden/mod.rs"]
-mod golden;
+#[path = "support/json_digests.rs"]
+mod json_digests;
 
 use quorarium::protocol::time::Micros;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -16,10 +16,10 @@ fn a_time_beyond_32_bits_survives_printing_and_reading() {
     assert_eq!(time.to_string().parse(), Ok(time));
 }
 
-/// The same scenario and seed give the same bytes here and natively (`tests/json.rs`).
+/// The same scenario and seed give the same bytes here and natively (`tests/protocols/transcripts/json.rs`).
 #[wasm_bindgen_test]
 fn json_is_the_same_as_natively() {
-    assert_eq!(golden::digests(), golden::GOLDEN);
+    assert_eq!(json_digests::digests(), json_digests::GOLDEN);
 }
 
 /// What a reader can send us tells how to come to the same panic.

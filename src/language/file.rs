@@ -6,7 +6,7 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::text::{normalize, straighten_toml};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Every English sentence, as a file whose translations are empty. `tests/languages.rs` writes it from the sources.
+/// Every English sentence, as a file whose translations are empty. `tests/content/languages.rs` writes it from the sources.
 const TEMPLATE: &str = include_str!("../../content/languages/template.toml");
 
 /// The rows of a file by section, as far as they are translated.

@@ -166,7 +166,7 @@ fn what_happens_is_spoken() {
 #[test]
 fn a_broken_invariant_is_spoken_at_once() {
     in_every_lab(async |page, lab| {
-        let file = format!("tests/scenarios/mutants/{}/{}.scenario", lab.name, lab.mutant);
+        let file = format!("tests/data/scenarios/mutants/{}/{}.scenario", lab.name, lab.mutant);
         let scenario = fs::read_to_string(site::root().join(file))?;
         let after = |words| scenario.lines().find_map(|line: &str| line.strip_prefix(words));
         let broken = after("expect broken contains ").expect("something breaks").trim_matches('"');

@@ -38,8 +38,8 @@ fn base() -> String {
             ("host.html", HOST),
             ("monday.scenario", STORY),
             ("written/course.toml", "title = \"Distributed Systems 101\""),
-            ("written/1-other.md", include_str!("../lessons/other.md")),
-            ("written/2-small.md", include_str!("../lessons/small.md")),
+            ("written/1-other.md", include_str!("../data/lessons/other.md")),
+            ("written/2-small.md", include_str!("../data/lessons/small.md")),
         ] {
             fs::write(folder.join(path), text).unwrap();
         }

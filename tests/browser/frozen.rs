@@ -1,5 +1,5 @@
 //! The links, progress and compiled lessons of earlier releases still open in the page. The samples are in
-//! `tests/frozen/`.
+//! `tests/data/frozen/`.
 
 use std::fs;
 
@@ -98,7 +98,7 @@ const MOMENT: &str = "const all = selector => [...document.querySelectorAll(sele
 const COMPARED: [&str; 7] = ["step", "last", "branch", "view", "nodes", "text", "runs"];
 
 fn sample(name: &str) -> Value {
-    let text = fs::read_to_string(site::root().join("tests/frozen").join(name)).expect(name);
+    let text = fs::read_to_string(site::root().join("tests/data/frozen").join(name)).expect(name);
     serde_json::from_str(&text).expect(name)
 }
 
@@ -192,7 +192,7 @@ fn compiled_lessons_of_both_formats_are_played() {
     let with_lessons = || {
         site::with_files("frozen", |folder| {
             for file in FILES {
-                fs::copy(site::root().join("tests/frozen").join(file), folder.join(file))
+                fs::copy(site::root().join("tests/data/frozen").join(file), folder.join(file))
                     .expect(file);
             }
         })

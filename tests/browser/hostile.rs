@@ -1,7 +1,7 @@
-//! Two hundred of the inputs that `tests/hostile.rs` tries natively, in a real page: nothing of them runs, nothing
+//! Two hundred of the inputs that `tests/session/hostile.rs` tries natively, in a real page: nothing of them runs, nothing
 //! panics, and errors are shown.
 
-#[path = "../hostile/noise.rs"]
+#[path = "../support/noise.rs"]
 mod noise;
 
 use noise::{FRAME, HOSTILE, LINK, Noise, PLACES};

@@ -7,7 +7,7 @@ use crate::harness::Browser;
 use crate::serving::Serving;
 use crate::site;
 
-const LESSON: &str = include_str!("../input/cases/lessons/clean/mine.md");
+const LESSON: &str = include_str!("../data/input/lessons/clean/mine.md");
 
 /// Starts the program, and returns it with the root of its site and the rest of the address that it printed.
 fn start(arguments: &[&str]) -> (Serving, String, String) {

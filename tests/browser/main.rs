@@ -10,7 +10,7 @@ mod driver;
 mod harness;
 mod page;
 mod parent_site;
-#[path = "../serving/mod.rs"]
+#[path = "../support/serving.rs"]
 mod serving;
 mod site;
 

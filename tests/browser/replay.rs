@@ -1,6 +1,6 @@
 //! After random presses of the controls that a lab offers, its link opens the same state.
 //!
-//! The presses are made by a script in the page, so that there can be many. `tests/replay.rs` makes far more actions
+//! The presses are made by a script in the page, so that there can be many. `tests/session/replay.rs` makes far more actions
 //! without a browser. Set `REPLAY_SEEDS` to try more seeds.
 
 use quorarium::catalog;

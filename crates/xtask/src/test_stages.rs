@@ -200,9 +200,10 @@ fn find(project: &Project) -> Result<()> {
         "quorarium",
         "--release",
         "--test",
-        "find",
+        "session",
         "--",
         "--ignored",
+        "find::",
     ]))
 }
 

@@ -75,7 +75,7 @@ macro_rules! facts {
 pub use facts;
 
 /// Puts facts into a sentence: `{term}` becomes the value of `term`, and `{leader|nobody}` that of `leader`, or
-/// "nobody" if there is none. A name without a fact stays as it is, braces and all, which `tests/sentences.rs` does not
+/// "nobody" if there is none. A name without a fact stays as it is, braces and all, which `tests/protocols/sentences.rs` does not
 /// let pass.
 pub fn fill(sentence: &str, facts: &[(&'static str, Value)]) -> String {
     let mut filled = String::new();

@@ -1,0 +1,15 @@
+//! Tests of what ships with the program: lessons, built-in scenarios, languages and generated docs, and the files of earlier releases.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[path = "../support/generated.rs"]
+mod generated;
+#[path = "../support/program.rs"]
+mod program;
+
+mod frozen;
+mod headlines;
+mod languages;
+mod lessons;
+mod reference;
+mod rule_sources;
+mod rule_table;

@@ -1,0 +1,56 @@
+//! The reference of the scenario language: it has everything, and its examples run.
+
+use crate::generated;
+use quorarium::compare::Comparison;
+use quorarium::experiment::Experiment;
+use quorarium::experiment::measurement::Measurement;
+use quorarium::scenario::condition::Operator;
+use quorarium::session::fleet::FleetSession;
+use quorarium::session::runner::run_scenario;
+use quorarium::sim::world::queries::GLOBALS;
+use quorarium::web::reference::{address, entries, llms, markdown};
+
+#[test]
+fn every_example_runs_where_its_link_leads_and_has_its_statement() {
+    for (group, entries) in entries() {
+        for entry in entries {
+            let text = &entry.example;
+            let complaint = match address(text).split_once('?').unwrap().0 {
+                "#/multi-raft" => FleetSession::run(text, None).err().map(|it| it.message),
+                "#/compare" => Comparison::open(text).err().map(|it| format!("{it:?}")),
+                "#/speed" => Experiment::open(text)
+                    .and_then(|it| Measurement::whole(&it).map(drop))
+                    .err()
+                    .map(|it| it.message),
+                _ => {
+                    Some(run_scenario(text, "example", false).complaint).filter(|it| !it.is_empty())
+                }
+            };
+            assert_eq!(complaint, None, "{text}");
+            let word = entry.usage.split([' ', ',']).next();
+            assert!(
+                group == "Conditions" || text.lines().any(|line| line.split(' ').next() == word),
+                "{text}"
+            );
+        }
+    }
+}
+
+#[test]
+fn no_global_and_no_comparison_is_left_out() {
+    let (_, conditions) = entries().pop().unwrap();
+    let words: Vec<&str> =
+        conditions.iter().flat_map(|it| it.usage.split([' ', ',', '.'])).collect();
+    for name in GLOBALS.iter().copied().chain(Operator::ALL.iter().map(|it| it.word())) {
+        assert!(words.contains(&name), "{name}");
+    }
+}
+
+#[test]
+fn the_documentation_has_it_and_llms_txt_ten_stories_more() {
+    generated::check("docs/scenarios.md", &markdown());
+    assert_eq!(
+        llms().matches("```scenario").count(),
+        markdown().matches("```scenario").count() + 10
+    );
+}

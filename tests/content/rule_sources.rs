@@ -1,0 +1,30 @@
+//! Every rule has its lines of source, which the page shows beside what the paper says.
+
+#[path = "../../crates/xtask/src/rule_source.rs"]
+mod rule_source;
+
+use quorarium::catalog;
+use std::path::Path;
+
+#[test]
+fn every_rule_of_every_protocol_has_source_lines() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let folders = rule_source::protocols(root).unwrap();
+    for kind in catalog::loaded() {
+        let module = kind.profile().name.replace('-', "_");
+        assert!(folders.contains(&module), "{module} has no folder");
+        let found = rule_source::of_protocol(root, &module).unwrap();
+        for rule in kind.profile().rules {
+            let excerpt = found.get(rule.id).unwrap_or_else(|| panic!("{} has no source", rule.id));
+            let lines: Vec<&str> = excerpt.text.lines().collect();
+            assert!((2..=60).contains(&lines.len()), "{}: {excerpt:?}", rule.id);
+            let file = std::fs::read_to_string(root.join(&excerpt.file)).unwrap();
+            let there = file.lines().nth(excerpt.first - 1).unwrap();
+            assert_eq!(there.trim(), lines[0].trim(), "{}", rule.id);
+        }
+        let is_rule = |id: &&String| {
+            catalog::loaded().any(|it| it.profile().rules.iter().any(|rule| rule.id == *id))
+        };
+        assert_eq!(found.keys().find(|id| !is_rule(id)), None);
+    }
+}

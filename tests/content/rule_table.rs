@@ -1,0 +1,75 @@
+//! The table of rules in `docs/rules.md` is written from the rules themselves, and so is what is said of differing sources.
+
+use crate::generated;
+use quorarium::catalog;
+use quorarium::protocol::rule::Switch;
+use std::fmt::Write;
+
+const FILE: &str = "docs/rules.md";
+
+fn table() -> String {
+    let mut text = String::from(
+        "# Rules\n\nEvery step on the page cites a rule. `rule off ID` switches one off, where that is possible; the name of a \
+         mutant, after the protocol's name, means the same.\n\nThis file is written by `UPDATE_GOLDEN=1 cargo test --test content rule_table`.\n",
+    );
+    let protocols = catalog::loaded().map(|it| {
+        (it.profile().name, it.profile().title, catalog::own_rules(it), it.profile().stances)
+    });
+    let fleet = ("fleet", "Multi-Raft", quorarium::fleet::rules::RULES.to_vec(), &[][..]);
+    for (name, title, rules, stances) in protocols.chain([fleet]) {
+        write!(
+            text,
+            "\n## {}\n\n| id | source | what it says | switched off |\n|---|---|---|---|\n",
+            title
+        )
+        .unwrap();
+        for rule in rules {
+            let flags = rule
+                .flags()
+                .iter()
+                .map(|flag| format!("`{name}.{flag}`"))
+                .collect::<Vec<_>>()
+                .join(", ");
+            let off = match rule.switch {
+                Switch::Fixed => "cannot be".to_string(),
+                Switch::Efficiency { costs } => format!("stays safe; {costs}"),
+                Switch::Safety { breaks, flags: [] } => format!("breaks {breaks}"),
+                Switch::Safety { breaks, .. } => format!("breaks {breaks} ({flags})"),
+                Switch::Liveness { flags: [] } => "stays safe and may make no progress".to_string(),
+                Switch::Liveness { .. } => format!("stays safe and may decide nothing ({flags})"),
+            };
+            writeln!(
+                text,
+                "| `{}` | {} | {} | {off} |",
+                rule.id,
+                rule.section,
+                rule.says.replace('|', "\\|")
+            )
+            .unwrap();
+        }
+        if !stances.is_empty() {
+            text.push_str("\nWhere sources differ or are silent:\n\n");
+        }
+        for stance in stances {
+            writeln!(text, "- {} {} ({})", stance.asks, stance.says, stance.section).unwrap();
+        }
+    }
+    text
+}
+
+#[test]
+fn the_table_of_rules_is_up_to_date() {
+    generated::check(FILE, &table());
+}
+
+#[test]
+fn every_protocol_says_where_its_sources_differ() {
+    for entry in catalog::entries() {
+        let stances = entry.protocol().unwrap().profile().stances;
+        assert!(!stances.is_empty(), "{} says nothing", entry.title);
+        for stance in stances {
+            assert!(stance.asks.ends_with('?') && stance.says.ends_with('.'), "{}", stance.asks);
+            assert!(!stance.section.is_empty(), "{} names no source", stance.asks);
+        }
+    }
+}

@@ -1,0 +1,22 @@
+//! Tests of the protocols and services: against their papers, in scenarios, and in random runs.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[path = "../support/json_digests.rs"]
+mod json_digests;
+
+mod connections;
+mod etcd;
+mod fleet;
+mod linearize;
+mod multi_paxos;
+mod mutants;
+mod paxos;
+mod raft;
+mod scenarios;
+mod sentences;
+mod single_node;
+mod storm;
+mod swarm;
+mod transcripts;
+mod zab;
+mod zookeeper;

@@ -1,0 +1,51 @@
+//! Steps and rules fit together: every name in a rule's sentences has a value, and every fact of a step is used by a rule
+//! that is cited with it.
+
+use quorarium::protocol::fact::names;
+use quorarium::session::runner::end_of_scenario;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+fn scenarios(folder: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    paths.flat_map(|path| if path.is_dir() { scenarios(&path) } else { vec![path] }).collect()
+}
+
+#[test]
+fn every_name_has_a_value_and_every_fact_is_used() {
+    let mut wrong = BTreeSet::new();
+    // A step that cites one of several rules hands all of them the same facts: so facts are told apart by their protocol
+    // and by what stands beside them.
+    let mut unused: BTreeMap<Vec<&str>, BTreeSet<&str>> = BTreeMap::new();
+    for file in scenarios(Path::new("tests/data/scenarios")) {
+        let name = file.display().to_string();
+        let session = end_of_scenario(&fs::read_to_string(&file).unwrap(), &name)
+            .unwrap_or_else(|outcome| panic!("{}", outcome.complaint));
+        for line in session.tell(1, u64::MAX) {
+            for citation in &line.event.citations {
+                let rule = citation.rule;
+                let sentences =
+                    [rule.what, rule.why, rule.counts.map_or("", |counts| counts.decides)];
+                let counted = rule.counts.map(|counts| counts.nodes);
+                let used: BTreeSet<&str> =
+                    sentences.into_iter().flat_map(names).chain(counted).collect();
+                let facts: Vec<&str> = citation.facts.iter().map(|(name, _)| *name).collect();
+                if facts.is_empty() {
+                    continue;
+                }
+                let lacking = used.iter().filter(|name| !facts.contains(name));
+                wrong.extend(lacking.map(|name| format!("{}: {{{name}}} has no value", rule.id)));
+                let protocol = rule.id.split('.').next().unwrap();
+                let place = [protocol].into_iter().chain(facts[1..].iter().copied()).collect();
+                let left =
+                    unused.entry(place).or_insert_with(|| facts[1..].iter().copied().collect());
+                left.retain(|name| !used.contains(name));
+            }
+        }
+    }
+    for (place, names) in unused {
+        wrong.extend(names.iter().map(|name| format!("no rule uses `{name}` of {place:?}")));
+    }
+    assert!(wrong.is_empty(), "{}", wrong.into_iter().collect::<Vec<_>>().join("\n"));
+}

@@ -1,0 +1,353 @@
+//! Every scenario under `tests/data/scenarios` takes the steps that its transcript under `tests/data/transcripts` tells, in its words.
+//!
+//! A step is a line: its number, its time, what happened, and the rules that it cites. The line below has a fingerprint of
+//! what it changed, the messages that left in it, and the variables that have another value. The fingerprint also covers
+//! timers, clocks, cut links, clients, and the fields and ways of messages. Four spaces in stand the sentence and its reason.
+//! A transcript begins with the whole state, so two that are equal tell of equal states after every step. It ends with the
+//! fingerprint that a shared link carries, and with the invariants that broke.
+//!
+//! A service runs for thousands of steps in which Leases are renewed, with long logs. Its transcript has no states, and tells only
+//! the first step that cites each of its rules; the fingerprint at its end covers the rest.
+//!
+//! - `git diff -I '^    ' tests/data/transcripts` leaves out where only words changed.
+//! - `UPDATE_GOLDEN=words cargo test --test protocols transcripts` takes new words over, and still fails if anything else
+//!   changed. The digests of `tests/protocols/transcripts/json.rs` change with every word, and what changed can be read here.
+//! - `UPDATE_GOLDEN=1` in the same place takes everything over.
+
+mod json;
+
+use quorarium::catalog::find_protocol;
+use quorarium::protocol::digest::Digest;
+use quorarium::scenario::parse::parse;
+use quorarium::scenario::statement::Statement;
+use quorarium::session::runner::end_of_scenario;
+use quorarium::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
+use quorarium::session::{self, Session, setup};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write;
+use std::path::{Path, PathBuf};
+use std::sync::Mutex;
+use std::{env, fs, thread};
+
+const SCENARIOS: &str = "tests/data/scenarios";
+const TRANSCRIPTS: &str = "tests/data/transcripts";
+
+/// The longest transcript that is stored.
+const BYTES_MAX: usize = 2 << 20;
+
+/// What a line of words begins with, and no other.
+const WORDS: &str = "    ";
+
+/// Something that can be seen of a state.
+#[derive(Clone, PartialEq, Eq, Hash)]
+struct Fact {
+    /// What a transcript says of it; empty where the fingerprint alone covers it.
+    told: String,
+    /// What only the fingerprint covers.
+    covered: String,
+}
+
+/// Facts of a state, by what they are about.
+type Facts = BTreeMap<(&'static str, String), Fact>;
+
+/// What can be seen, by the names that scenarios know: no type, module or order of fields has a part in it.
+/// Nodes and messages that are just so in another scene are left out: what is the same need not be worded.
+fn facts(scene: &Scene, other: Option<&Scene>) -> Facts {
+    let mut facts = Facts::new();
+    let mut add = |kind, about: String, told: String, covered: String| {
+        facts.insert((kind, about), Fact { told, covered });
+    };
+    let node = |place: usize| scene.nodes[place].name.as_str();
+    let is_new = |node: &&NodeScene| other.is_none_or(|other| !other.nodes.contains(node));
+    for node in scene.nodes.iter().filter(is_new) {
+        let name = &node.name;
+        for shown in &node.variables {
+            let variable = format!("{name}.{}", shown.name);
+            let told = format!("{variable} = {}", shown.value);
+            add("variable", variable, told, String::new());
+        }
+        for timer in &node.timers {
+            let due = timer.due.to_string();
+            add("timer", format!("{name} {}", timer.name), String::new(), due);
+        }
+        let condition = format!("{} {} {} {}", node.up, node.paused, node.synced, node.clock);
+        add("node", name.clone(), String::new(), condition);
+    }
+    let is_new = |it: &&MessageScene| other.is_none_or(|other| !other.messages.contains(it));
+    for message in scene.messages.iter().filter(is_new) {
+        let (told, covered) = describe(message, &node);
+        add("message", format!("{:09}", message.number), told, covered);
+    }
+    for (from, to) in &scene.cuts {
+        add("cut", format!("{}->{}", node(*from), node(*to)), String::new(), String::new());
+    }
+    for client in &scene.clients {
+        let heard = client.heard.as_deref().unwrap_or_default();
+        let asked = format!("{} {} {heard}", client.sequence, client.command);
+        add("client", client.name.clone(), String::new(), asked);
+    }
+    facts
+}
+
+/// What is told of a message, and what only the fingerprint covers.
+fn describe<'s>(message: &'s MessageScene, node: &impl Fn(usize) -> &'s str) -> (String, String) {
+    let end = |end: &'s MessageEnd| match end {
+        MessageEnd::Node(place) => node(*place),
+        MessageEnd::Client(name) => name,
+    };
+    let told = format!("{}->{} {}", end(&message.from), end(&message.to), message.kind);
+    let mut covered = format!("{} {}", message.sent, message.due);
+    for (name, value) in &message.fields {
+        write!(covered, " {name}={value}").unwrap();
+    }
+    (told, covered)
+}
+
+/// What a step made of a state. Messages go without their numbers, so that one more does not change all that follow.
+struct Change {
+    step: u64,
+    told: Vec<String>,
+    fingerprint: u32,
+}
+
+impl Change {
+    fn between(before: Option<&Scene>, after: &Scene) -> Change {
+        let old = before.map_or_else(Facts::new, |before| facts(before, Some(after)));
+        let now = facts(after, before);
+        let new = |(about, fact): &(&_, &Fact)| old.get(*about) != Some(*fact);
+        let new: Vec<_> = now.iter().filter(new).collect();
+        let gone = old.iter().filter(|(about, _)| !now.contains_key(*about));
+        let nameless = |((kind, about), fact): (&(&'static str, String), &Fact)| {
+            let about = if *kind == "message" { String::new() } else { about.clone() };
+            (*kind, about, fact.clone())
+        };
+        let told = new.iter().map(|(_, fact)| fact.told.clone()).filter(|told| !told.is_empty());
+        let told = told.collect();
+        let new: Vec<_> = new.into_iter().map(nameless).collect();
+        let gone: Vec<_> = gone.map(nameless).collect();
+        Change { step: after.step, told, fingerprint: Digest::of(&(new, gone)) as u32 }
+    }
+}
+
+/// A scenario that is played, as its transcript tells it.
+fn transcript(text: &str, file: &str) -> String {
+    let scenario = parse(text).unwrap_or_else(|errors| panic!("{file}: {errors:?}"));
+    let mut session =
+        Session::open(&scenario).unwrap_or_else(|error| panic!("{}", error.in_file(file)));
+    if session.scene().service.is_some() {
+        return excerpt(text, file);
+    }
+    let start = Change::between(None, &session.scene());
+    let mut text = format!("start {:08x}\n", start.fingerprint);
+    for fact in start.told {
+        writeln!(text, "  {fact}").unwrap();
+    }
+    // A second session goes back over the steps, which the first must not: `cited` would be forgotten, and what the second
+    // refuses for that reason the first has passed.
+    let mut seen = Session::open(&scenario).expect("it was opened once");
+    let mut last = seen.scene();
+    for (line, statement) in setup::after_setup(&scenario) {
+        let told = session.position();
+        let outcome = session.perform(statement);
+        outcome.unwrap_or_else(|refusal| panic!("{file}:{line}: {}", refusal.message));
+        let _ = seen.perform(statement);
+        if matches!(statement, Statement::Branch { .. } | Statement::Switch { .. }) {
+            writeln!(text, "{statement}").unwrap();
+            last = session.scene();
+            continue;
+        }
+        let end = session.position();
+        let changes = (told + 1..=end).map(|step| {
+            seen.seek(step);
+            let now = seen.scene();
+            let change = Change::between(Some(&last), &now);
+            last = now;
+            change
+        });
+        let changes: Vec<Change> = changes.collect();
+        tell(&session, told, &changes, &mut text);
+    }
+    with_end(&session, text)
+}
+
+/// The transcript of a service.
+fn excerpt(scenario: &str, file: &str) -> String {
+    let session =
+        end_of_scenario(scenario, file).unwrap_or_else(|outcome| panic!("{}", outcome.complaint));
+    let below = find_protocol(session.protocol()).and_then(|entry| entry.on).expect("a protocol");
+    let (mut text, mut cited) = (String::new(), BTreeSet::new());
+    for line in session.tell(1, session.position()) {
+        let ids = line.event.citations.iter().map(|citation| citation.rule.id);
+        let new: Vec<&str> = ids.filter(|id| !id.starts_with(below) && cited.insert(*id)).collect();
+        if !new.is_empty() {
+            writeln!(
+                text,
+                "{} {} [{}]\n{WORDS}{}",
+                line.event.step,
+                line.event.time,
+                new.join(" "),
+                line.text()
+            )
+            .unwrap();
+        }
+    }
+    with_end(&session, text)
+}
+
+fn with_end(session: &Session, mut text: String) -> String {
+    // Shared links carry this number, and one that was made long ago must find it again.
+    writeln!(text, "fingerprint {:016x}", session.fingerprint()).unwrap();
+    for invariant in session.invariants() {
+        if let Some((step, because)) = invariant.broken {
+            writeln!(text, "{} broke in step {step}\n{WORDS}{because}", invariant.name).unwrap();
+        }
+    }
+    text
+}
+
+/// The steps that a statement made, after those that had been told.
+fn tell(session: &Session, told: u64, changes: &[Change], text: &mut String) {
+    let lines = session.tell(told + 1, session.position());
+    assert_eq!(lines.len(), changes.len(), "steps after {told} that are not told, or not seen");
+    for (line, change) in lines.iter().zip(changes) {
+        let step = session::json::step(session, line);
+        assert_eq!(step.step, change.step);
+        write!(text, "{} {} {}", step.step, line.event.time, step.event).unwrap();
+        match (step.from, step.to) {
+            (Some(from), Some(to)) => write!(text, " {from}->{to}").unwrap(),
+            (_, to) => to.iter().for_each(|node| write!(text, " {node}").unwrap()),
+        }
+        step.kind.iter().for_each(|kind| write!(text, " {kind}").unwrap());
+        writeln!(text, " [{}]", step.cited.join(" ")).unwrap();
+        let changed = format!("  {:08x} {}", change.fingerprint, change.told.join(", "));
+        writeln!(text, "{}", changed.trim_end()).unwrap();
+        for sentence in [step.says, step.why] {
+            if !sentence.is_empty() {
+                writeln!(text, "{WORDS}{sentence}").unwrap();
+            }
+        }
+    }
+}
+
+/// The files below a folder, without the folder and their ending.
+fn names_below(folder: &Path, top: &Path, found: &mut BTreeSet<PathBuf>) {
+    for entry in fs::read_dir(folder).into_iter().flatten() {
+        let path = entry.unwrap().path();
+        if path.is_dir() {
+            names_below(&path, top, found);
+        } else {
+            found.insert(path.strip_prefix(top).unwrap().with_extension(""));
+        }
+    }
+}
+
+/// A transcript as it is stored and as it would be now; one that is not there is empty.
+struct Pair {
+    file: PathBuf,
+    stored: String,
+    now: String,
+}
+
+impl Pair {
+    fn of(name: &Path) -> Pair {
+        let file_of = |folder: &str, ending: &str| {
+            let name = format!("{}.{ending}", name.display());
+            Path::new(folder).join(name)
+        };
+        let (file, scenario) = (file_of(TRANSCRIPTS, "txt"), file_of(SCENARIOS, "scenario"));
+        let stored = fs::read_to_string(&file).unwrap_or_default();
+        let now = fs::read_to_string(&scenario).map_or_else(
+            |_| String::new(),
+            |text| transcript(&text, &scenario.display().to_string()),
+        );
+        Pair { file, stored, now }
+    }
+
+    /// Whether something else than words differs.
+    fn acts_otherwise(&self) -> bool {
+        self.difference(is_behaviour).is_some()
+    }
+
+    /// The first difference among the lines that count, with the stored one's place.
+    fn difference(&self, counts: fn(&str) -> bool) -> Option<String> {
+        let lines = |text| str::lines(text).zip(1..).filter(move |(line, _)| counts(line));
+        let (mut stored, mut now) = (lines(&self.stored), lines(&self.now));
+        loop {
+            let (before, after) = (stored.next(), now.next());
+            let (old, new) = (before.map(|(line, _)| line), after.map(|(line, _)| line));
+            let (_, place) = before.or(after)?;
+            if old != new {
+                let [old, new] = [old, new].map(|line| line.unwrap_or("(nothing)").trim());
+                let file = self.file.display();
+                return Some(format!("{file}:{place}:\n  stored: {old}\n  now:    {new}"));
+            }
+        }
+    }
+
+    /// Stores what is now; the transcript of a scenario that is gone goes too.
+    fn store(&self) {
+        assert!(
+            self.now.len() <= BYTES_MAX,
+            "{} would be too long to be read: shorten its scenario",
+            self.file.display()
+        );
+        if self.now.is_empty() {
+            fs::remove_file(&self.file).unwrap();
+        } else {
+            fs::create_dir_all(self.file.parent().unwrap()).unwrap();
+            fs::write(&self.file, &self.now).unwrap();
+        }
+    }
+}
+
+fn is_behaviour(line: &str) -> bool {
+    !line.starts_with(WORDS)
+}
+
+/// Plays all scenarios and returns those of which the stored transcript is another one.
+fn differing() -> Vec<Pair> {
+    let mut names = BTreeSet::new();
+    for folder in [SCENARIOS, TRANSCRIPTS] {
+        names_below(Path::new(folder), Path::new(folder), &mut names);
+    }
+    let names = Mutex::new(names.into_iter());
+    let next = || names.lock().unwrap().next();
+    let play = || {
+        let pairs = std::iter::from_fn(next).map(|name| Pair::of(&name));
+        pairs.filter(|pair| pair.stored != pair.now).collect::<Vec<_>>()
+    };
+    let mut pairs: Vec<Pair> = thread::scope(|scope| {
+        let count = thread::available_parallelism().map_or(1, |count| count.get());
+        let threads: Vec<_> = (0..count).map(|_| scope.spawn(play)).collect();
+        threads.into_iter().flat_map(|thread| thread.join().unwrap()).collect()
+    });
+    pairs.sort_by(|one, other| one.file.cmp(&other.file));
+    pairs
+}
+
+#[test]
+fn every_scenario_goes_as_its_transcript_tells() {
+    let update = env::var("UPDATE_GOLDEN").ok();
+    let (mut acting, mut worded): (Vec<Pair>, Vec<Pair>) =
+        differing().into_iter().partition(Pair::acts_otherwise);
+    if update.is_some() {
+        worded.drain(..).for_each(|pair| pair.store());
+    }
+    if update.is_some_and(|what| what != "words") {
+        acting.drain(..).for_each(|pair| pair.store());
+    }
+    let mut report = String::new();
+    if let Some(first) = acting.first() {
+        let (count, difference) = (acting.len(), first.difference(is_behaviour).unwrap());
+        writeln!(report, "{count} scenarios take other steps. The first: {difference}").unwrap();
+    }
+    if let Some(first) = worded.first() {
+        let (count, difference) = (worded.len(), first.difference(|_| true).unwrap());
+        writeln!(report, "{count} differ in words alone. The first: {difference}").unwrap();
+    }
+    assert!(
+        report.is_empty(),
+        "\n{report}`UPDATE_GOLDEN=words cargo test --test protocols transcripts` takes over what differs in words alone, \
+         UPDATE_GOLDEN=1 everything."
+    );
+}

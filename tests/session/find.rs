@@ -1,0 +1,21 @@
+//! Find a bug: the breadth-first search, the counterexamples and the adversary.
+//!
+//! Slow tests are ignored here, and run by `cargo xtask test --only find`.
+
+mod adversary;
+mod by_hand;
+mod counts;
+mod searches;
+mod stateright_paxos;
+
+use quorarium::sim::explore::{End, Limits, Search};
+
+/// Searches to the end.
+fn finish(search: &mut Search) -> End {
+    search
+        .advance(
+            usize::MAX,
+            &Limits { depth: usize::MAX, situations: usize::MAX, bytes: usize::MAX },
+        )
+        .unwrap()
+}

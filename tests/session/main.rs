@@ -1,0 +1,19 @@
+//! Tests of what the library does with a run: the scenario language, history, links, comparisons, experiments and searches.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[path = "../support/noise.rs"]
+mod noise;
+
+mod bounds;
+mod branches;
+mod compare;
+mod find;
+mod history;
+mod hostile;
+mod link;
+mod mermaid;
+mod replay;
+mod scenario_language;
+mod sharing;
+mod speed;
+mod why;

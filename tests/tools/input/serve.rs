@@ -1,0 +1,59 @@
+//! What `serve` and `open` respond with. The browser tests use them with the real web app.
+
+use super::CASES;
+use crate::program::{file, folder, quorarium, written};
+use crate::serving::Serving;
+
+fn start(arguments: &[&str], name: &str) -> Serving {
+    let page = folder(name);
+    written(&page, "index.html", "<head></head>");
+    Serving::start(arguments, &page.to_string_lossy())
+}
+
+fn get(serving: &Serving, path: &str) -> Option<Vec<u8>> {
+    let root = serving.address.split('#').next().unwrap();
+    let agent: ureq::Agent = ureq::Agent::config_builder().proxy(None).build().into();
+    agent.get(format!("{root}{path}")).call().ok()?.body_mut().read_to_vec().ok()
+}
+
+#[test]
+fn a_preview_has_the_compiled_lessons_and_no_other_file() {
+    let serving = start(&["serve", &format!("{CASES}/lessons/with-readme")], "page-of-preview");
+    assert!(
+        serving.address.starts_with("http://127.0.0.1:")
+            && serving.address.ends_with("/#/learn?course=preview")
+    );
+    assert!(String::from_utf8(get(&serving, "").unwrap()).unwrap().contains("__reload.js"));
+    let is_served = |path| get(&serving, path).is_some();
+    assert_eq!(["preview/course.list", "preview/mine.lesson"].map(is_served), [true; 2]);
+    assert_eq!(["preview/README.md", "Cargo.toml", "%2e%2e/Cargo.toml"].map(is_served), [false; 3]);
+}
+
+#[test]
+fn open_leads_to_the_page_for_its_kind_of_scenario() {
+    for (name, place) in [
+        ("zab/truncate", "lab/zab"),
+        ("compare/one-command", "compare"),
+        ("speed/disk", "speed"),
+        ("multi-raft/calm", "multi-raft"),
+    ] {
+        let serving = start(&["open", name, "--no-browser"], "page-of-open");
+        assert!(serving.address.contains(&format!("/#/{place}?s=1")), "{}", serving.address);
+    }
+    let requests: String =
+        (0..4_000_u64).map(|at| format!("request x={}\n", at * at * 7_919 % 1_000_003)).collect();
+    let text = format!("cluster raft 3\n{requests}");
+    let serving = start(&["open", &file("long.scenario", &text), "--no-browser"], "page-of-open");
+    assert!(serving.address.ends_with("#/lab/raft?file=preview/opened.scenario"));
+    assert_eq!(get(&serving, "preview/opened.scenario"), Some(text.into_bytes()));
+}
+
+#[test]
+fn a_wrong_argument_is_reported_before_the_web_app_is_built() {
+    let wrong = file("unopened.scenario", "cluster raft 3\ncrsh A");
+    for call in [&["open", &*wrong][..], &["serve", "no such folder"], &["serve", "--page", "docs"]]
+    {
+        let (code, printed, _) = quorarium(call);
+        assert_eq!((code, &*printed), (Some(2), ""), "{call:?}");
+    }
+}

@@ -1,0 +1,181 @@
+//! Every scenario of the repository, rewritten with random spellings and saved in a random encoding, has the same statements.
+
+use quorarium::scenario::parse::parse;
+use quorarium::scenario::statement::Statement;
+use quorarium::text::decode;
+use rand::{RngExt, SeedableRng};
+use rand_chacha::ChaCha8Rng;
+use std::fs;
+use std::path::Path;
+
+struct Typist(ChaCha8Rng);
+
+impl Typist {
+    fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
+        choices[self.0.random_range(0..choices.len())]
+    }
+
+    /// Replaces each occurrence with one of the alternatives, or leaves it.
+    fn vary(&mut self, text: &str, standard: &str, others: &[&str]) -> String {
+        let choices = [&[standard], others].concat();
+        let pieces = text.split(standard).map(str::to_string);
+        pieces.reduce(|all, piece| all + self.pick(&choices) + &piece).unwrap()
+    }
+
+    fn case(&mut self, word: &str) -> String {
+        let capitalized = word[..1].to_uppercase() + &word[1..];
+        self.pick(&[word, &word.to_uppercase(), &capitalized]).to_string()
+    }
+
+    /// Respells the durations and percentages among some words.
+    fn quantities(&mut self, words: &str) -> String {
+        let mut quantity = |text: &str| {
+            let unit = text.trim_start_matches(|c: char| c.is_ascii_digit() || c == '.');
+            let number = &text[..text.len() - unit.len()];
+            if number.is_empty() || !["us", "ms", "s", "%"].contains(&unit) {
+                return text.to_string();
+            }
+            // A comma before three digits is ambiguous.
+            let has_three = number.split_once('.').is_some_and(|(_, part)| part.len() == 3);
+            let number =
+                if has_three { number.to_string() } else { self.vary(number, ".", &[","]) };
+            number + self.pick(&["", " "]) + &self.vary(unit, "us", &["µs"])
+        };
+        let words = words
+            .split(' ')
+            .map(|word| word.split("..").map(&mut quantity).collect::<Vec<_>>().join(".."));
+        let words = words.collect::<Vec<_>>().join(" ");
+        self.vary(&words, "..", &["…", " .. "])
+    }
+
+    /// Respells a piece of a statement that has no quotes in it.
+    fn arguments(&mut self, verb: &str, text: &str) -> String {
+        match verb {
+            "expect" | "always" | "never" | "until" => {
+                let mut text = match text.split_once(" within ") {
+                    Some((condition, limit)) => {
+                        format!("{condition} within {}", self.quantities(limit))
+                    }
+                    None => text.to_string(),
+                };
+                for (standard, others) in [
+                    (" = ", &["=", " == "][..]),
+                    (" != ", &["≠", " ≠ ", "!="]),
+                    (" >= ", &["≥", ">="]),
+                    (" <= ", &[" ≤ ", "<="]),
+                    (" and ", &[" AND "]),
+                    (" contains ", &[" Contains "]),
+                ] {
+                    text = self.vary(&text, standard, others);
+                }
+                text
+            }
+            "run" | "set" | "vary" => self.quantities(text),
+            "deliver" | "drop" | "duplicate" | "move" => {
+                self.vary(text, "->", &["→", " -> ", " → "])
+            }
+            "cut" | "heal" if text.contains("->") => self.vary(text, "->", &["→", " -> "]),
+            "cut" | "heal" => self.vary(text, "-", &["–", " — "]),
+            "partition" => self.vary(text, " | ", &["|"]),
+            "reconfigure" | "given" => self.vary(text, " ", &[", "]).replacen(", ", " ", 1),
+            "cluster" => {
+                let (protocol, nodes) = text.split_once(' ').unwrap();
+                format!("{} {}", self.case(protocol), self.vary(nodes, " ", &[", ", ","]))
+            }
+            "request" | "watch" if text.split(' ').next().unwrap().contains('=') => {
+                text.replacen('=', self.pick(&["=", ":=", "←", "<-", " = ", " := ", " ← "]), 1)
+            }
+            "curve" => self.vary(text, "*", &["×"]),
+            _ => text.to_string(),
+        }
+    }
+
+    fn line(&mut self, statement: &Statement) -> String {
+        let text = statement.to_string();
+        let (verb, rest) = text.split_once(' ').unwrap_or((&text, ""));
+        let synonym = match verb {
+            "crash" => self.pick(&["crash", "kill"]),
+            "run" => self.pick(&["run", "wait"]),
+            _ => verb,
+        };
+        let start = self.pick(&["", " ", "\u{200b}"]).to_string() + &self.case(synonym);
+        if matches!(statement, Statement::Annotation(..)) || text.contains('\\') {
+            return format!("{start} {rest}");
+        }
+        let kind = if rest.starts_with("until ") { "until" } else { verb };
+        let (open, close) = self.pick(&[("\"", "\""), ("“", "”"), ("„", "“")]);
+        let mut typed = format!("{start} ");
+        for (at, piece) in rest.split('"').enumerate() {
+            typed += &match at % 2 {
+                0 => {
+                    let piece = self.arguments(kind, piece);
+                    self.vary(&piece, " ", &["\t", "\u{a0}", " \u{200b}"])
+                }
+                _ => format!("{open}{piece}{close}"),
+            };
+        }
+        typed + self.pick(&["", " ", "\u{200b}"])
+    }
+
+    fn file(&mut self, lines: &[String]) -> Vec<u8> {
+        let (before, after) =
+            self.pick(&[("", ""), ("```scenario\n", "\n```"), ("\u{feff}~~~\n", "\n~~~\n")]);
+        let text = format!("{before}{}{after}", lines.join("\n"))
+            .replace('\n', self.pick(&["\n", "\r\n", "\r"]));
+        let utf16 = |bytes: fn(u16) -> [u8; 2]| {
+            format!("\u{feff}{text}").encode_utf16().flat_map(bytes).collect()
+        };
+        match self.0.random_range(0..4) {
+            0 => utf16(u16::to_le_bytes),
+            1 => utf16(u16::to_be_bytes),
+            2 => windows_1252(&text).unwrap_or_else(|| text.clone().into_bytes()),
+            _ => text.into_bytes(),
+        }
+    }
+}
+
+/// The text in Windows-1252, without its invisible characters; none if it has a sign that the encoding lacks.
+fn windows_1252(text: &str) -> Option<Vec<u8>> {
+    let signs = [('„', 0x84), ('…', 0x85), ('“', 0x93), ('”', 0x94), ('–', 0x96), ('—', 0x97)];
+    let byte = |c: char| signs.iter().find(|it| it.0 == c).map(|it| it.1).or(u8::try_from(c).ok());
+    text.chars().filter(|c| !matches!(c, '\u{200b}' | '\u{feff}')).map(byte).collect()
+}
+
+/// The statements of a text. An experiment's line keeps its spacing, which means nothing.
+fn statements(text: &str) -> Vec<String> {
+    let scenario = parse(text).unwrap_or_else(|errors| panic!("{text}\n{errors:?}"));
+    scenario
+        .statements()
+        .map(|(_, it)| it.to_string().split_whitespace().collect::<Vec<_>>().join(" "))
+        .collect()
+}
+
+fn scenarios(folder: &Path) -> Vec<String> {
+    let mut paths: Vec<_> =
+        fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
+    paths.sort();
+    let read = |path: &Path| match path.extension() {
+        None => scenarios(path),
+        Some(ending) => {
+            Vec::from_iter((ending == "scenario").then(|| fs::read_to_string(path).unwrap()))
+        }
+    };
+    paths.iter().flat_map(|path| read(path)).collect()
+}
+
+#[test]
+fn a_respelled_scenario_has_the_same_statements() {
+    let texts = ["content/scenarios", "content/experiments", "tests/data/scenarios"]
+        .map(|it| scenarios(Path::new(it)))
+        .concat();
+    assert!(texts.len() > 400);
+    let mut typist = Typist(ChaCha8Rng::seed_from_u64(1));
+    for text in texts {
+        let (scenario, expected) = (parse(&text).unwrap(), statements(&text));
+        for _ in 0..5 {
+            let lines: Vec<String> = scenario.statements().map(|(_, it)| typist.line(it)).collect();
+            let typed = decode(&typist.file(&lines)).unwrap();
+            assert_eq!(statements(&typed), expected, "{typed}");
+        }
+    }
+}

@@ -1,0 +1,12 @@
+//! Tests of the command line, and of the deprecated Rust API.
+#![cfg(not(target_arch = "wasm32"))]
+
+#[path = "../support/program.rs"]
+mod program;
+#[path = "../support/serving.rs"]
+mod serving;
+
+mod cli;
+mod deprecated;
+mod input;
+mod stills;
