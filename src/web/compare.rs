@@ -41,8 +41,11 @@ pub struct CompareProps {
 }
 
 /// The styles.
-pub const STYLE: &str =
-    concat!(include_str!("../../static/compare.css"), include_str!("../../static/cards.css"));
+pub const STYLE: &str = concat!(
+    include_str!("../../static/compare-pictures.css"),
+    include_str!("../../static/compare.css"),
+    include_str!("../../static/cards.css")
+);
 
 /// The place of an address.
 pub fn page(_page: &Page, script: &str, query: &str) -> Html {

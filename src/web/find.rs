@@ -22,8 +22,11 @@ use crate::web::language::translated;
 use yew::prelude::*;
 
 /// The styles.
-pub const STYLE: &str =
-    concat!(include_str!("../../static/cards.css"), include_str!("../../static/find.css"));
+pub const STYLE: &str = concat!(
+    include_str!("../../static/cards.css"),
+    include_str!("../../static/find-pictures.css"),
+    include_str!("../../static/find.css")
+);
 
 /// What the chunk brings.
 #[derive(Clone, Copy)]

@@ -14,8 +14,11 @@ use figure::{Figure, Room};
 use yew::prelude::*;
 
 /// The styles.
-pub const STYLE: &str =
-    concat!(include_str!("../../static/cards.css"), include_str!("../../static/speed.css"));
+pub const STYLE: &str = concat!(
+    include_str!("../../static/cards.css"),
+    include_str!("../../static/speed-pictures.css"),
+    include_str!("../../static/speed.css")
+);
 
 /// What the chunk brings.
 #[derive(Clone, Copy)]
