@@ -1,5 +1,5 @@
-//! What each node has, in a row at the node's own height: its log, solid as far as the node itself knows it to be
-//! committed, and a mark if the headline counts it.
+//! Each node's log, in a row next to the node. An entry is solid if the node knows that it is committed, and the row has
+//! a mark if the headline counts the node.
 
 use super::layout::{Beside, Layout, Rows, count, tenths};
 use super::node::latest_view;
@@ -16,26 +16,26 @@ use crate::session::scene::{NodeScene, Scene};
 const LETTER: i32 = 76;
 const SMALL: i32 = 74;
 
-/// The room around both, and between them.
+/// The padding around both, and between them.
 const AROUND: i32 = 170;
 
 /// The gap between two entries.
 const GAP: i32 = 30;
 
-/// The greatest width of an entry with its gap, and the fewest for which there is room if there can be.
+/// The maximum width of an entry with its gap, and the number of entries that should fit if possible.
 const WIDEST: i32 = 900;
 const FEWEST: i32 = 3;
 
-/// The least width of an entry without its number, with its gap.
+/// The minimum width of an entry without its number, including its gap.
 const PACKED: i32 = 420;
 
-/// The most letters for which an entry is made wider.
+/// The number of letters beyond which an entry gets no wider.
 const LETTERS: i32 = 9;
 
 /// The radius of a mark.
 const MARK: i32 = 160;
 
-/// The entries that are drawn, and their places.
+/// The entries that are drawn, and their positions.
 struct Columns {
     first: u64,
     last: u64,
@@ -79,13 +79,13 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
 const SQUARE: i32 = 170;
 const APART: i32 = 220;
 
-/// The last writes of each node as squares, solid as far as the node itself knows them to be safe.
+/// Each node's last writes as squares, which are solid if the node knows that they are committed.
 fn writes(scene: &Scene, rows: Rows) -> Vec<Shape> {
     let (left, right) = rows.log;
     let fit = usize::try_from((right - left) / APART).unwrap_or_default();
     let longest = scene.nodes.iter().map(|node| log(node).len()).max().unwrap_or_default();
     let row = |(place, node): (usize, &NodeScene)| {
-        let log = log(node).iter().filter(|cell| cell.label != "noop");
+        let log = log(node).iter().filter(|cell| !cell.is_noop());
         let square = |(column, cell): (usize, &LogCell)| {
             let side = Length(SQUARE);
             let form = Form::Rect { width: side, height: side, corner: Length(40) };
@@ -125,12 +125,12 @@ pub fn describe(scene: &Scene) -> String {
     format!("Logs. {}", rows.join(" "))
 }
 
-/// The last place for which a snapshot stands.
+/// The last index that a snapshot covers.
 fn covered(node: &NodeScene) -> u64 {
     latest_view(node).map_or(0, |view| view.covered)
 }
 
-/// The last place of a log.
+/// The last index of a log.
 fn end(node: &NodeScene) -> u64 {
     log(node).last().map_or(0, |cell| cell.index).max(covered(node))
 }

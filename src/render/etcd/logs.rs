@@ -1,4 +1,5 @@
-//! The lower half: the entry in question on each member, those before it, and how many disks have it.
+//! The lower half of etcd's stage: the focused log entry on each member, the entries before it, and how many disks have
+//! it.
 
 use super::{LINE, Pen, Plan, fitted, id};
 use crate::protocol::command::written;
@@ -9,14 +10,14 @@ use crate::render::layout::{Rows, count};
 use crate::render::node::{self, latest_view};
 use crate::render::target::Target;
 use crate::render::{hue, px};
-use crate::services::etcd::kubernetes::object::Kind;
+use crate::services::etcd::kubernetes::object::{Kind, ObjectWrite};
 use crate::session::scene::NodeScene;
 
 /// The widths of an earlier entry with its gap, and of a member's role.
 const EARLIER: i32 = 104;
 const ROLE: i32 = 104;
 
-/// The entry in question is the selected one, or else the last that is more than the renewal of a Lease.
+/// Draws the logs. The focused entry is the selected one, or else the last one that is not routine.
 pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, pen: &mut Pen) {
     let nodes = &plan.scene.nodes;
     let has_roles = plan.gutter.0 - plan.ring >= ROLE && plan.pitch >= 2 * LINE;
@@ -44,9 +45,9 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, pen: &mut P
     else {
         return;
     };
-    let is_news = |cell: &&LogCell| cell.label != "noop" && !cell.label.contains(" Lease ");
-    let entry =
-        selected.and_then(|index| find(newest, index)).or_else(|| newest.log.iter().rfind(is_news));
+    let entry = selected
+        .and_then(|index| find(newest, index))
+        .or_else(|| newest.log.iter().rfind(|it| !is_routine(it)));
     let Some((entry, last)) = entry.or(newest.log.last()).zip(newest.log.last()) else { return };
     let first = plan.ring + if has_roles { ROLE + 16 } else { 0 };
     for before in (1..=(plan.gutter.0 - first) / EARLIER).filter(|it| (*it as u64) < entry.index) {
@@ -70,19 +71,27 @@ fn find(view: &NodeView, index: u64) -> Option<&LogCell> {
     view.log.get(index.checked_sub(view.covered + 1)? as usize)
 }
 
-/// As much of an entry as there is room for. Of "bind Pod web-x7k2p" the name goes first, and of a transaction the middle.
-fn said(label: &str, room: i32) -> String {
-    let fits = |text: &str| fitted(text, room) == text;
-    let words: Vec<&str> = label.split(' ').collect();
-    match words[..] {
-        _ if fits(label) => written(label),
-        [verb, kind, name] if Kind::ALL.iter().any(|it| it.name() == kind) => {
-            let two = if kind == Kind::Pod.name() { [verb, kind] } else { [kind, name] }.join(" ");
-            fitted([&*two, kind].into_iter().find(|text| fits(text)).unwrap_or(name), room)
-        }
-        ["txn", .., last] => fitted(&format!("txn … {last}"), room),
-        _ => fitted(&written(label), room),
+/// As much of an entry's label as fits in `width`. A Kubernetes write keeps its most telling words, and a transaction its end.
+fn short_label(entry: &LogCell, width: i32) -> String {
+    let fits = |text: &str| fitted(text, width) == text;
+    let label = &entry.label;
+    if fits(label) {
+        return written(label);
     }
+    if let Some(ObjectWrite { verb, kind, name }) = ObjectWrite::of(entry) {
+        let two_words = if kind == Kind::Pod { [verb, kind.name()] } else { [kind.name(), name] };
+        let choices = [&two_words.join(" "), kind.name()];
+        return fitted(choices.into_iter().find(|text| fits(text)).unwrap_or(name), width);
+    }
+    match label.strip_prefix("txn ").and_then(|rest| rest.rsplit(' ').next()) {
+        Some(last) => fitted(&format!("txn … {last}"), width),
+        None => fitted(&written(label), width),
+    }
+}
+
+/// True for a no-op or a write to a Kubernetes Lease, which are too frequent to be of interest.
+fn is_routine(entry: &LogCell) -> bool {
+    entry.is_noop() || ObjectWrite::of(entry).is_some_and(|write| write.kind == Kind::Lease)
 }
 
 fn is_on_disk(node: &NodeScene, entry: &LogCell) -> bool {
@@ -93,11 +102,11 @@ fn is_on_disk(node: &NodeScene, entry: &LogCell) -> bool {
     })
 }
 
-/// One index on all members. An entry is solid where the member itself knows it to be committed.
-fn column(plan: &Plan, index: u64, (left, width): (i32, i32), is_in_question: bool, pen: &mut Pen) {
+/// Draws one index on all members. An entry is solid if the member knows that it is committed.
+fn column(plan: &Plan, index: u64, (left, width): (i32, i32), is_focused: bool, pen: &mut Pen) {
     let (middle, height) = (left + width / 2, (plan.pitch * 7 / 8).min(52));
     pen.centred("axis m", middle, plan.row(0) - height / 2 - 5, &index.to_string());
-    let mut needs_stop = is_in_question;
+    let mut needs_stop = is_focused;
     for (row, member) in plan.members.iter().enumerate() {
         let (node, y, mut parts) = (&plan.scene.nodes[*member], plan.row(row), Pen::default());
         let Some(view) = latest_view(node) else { continue };
@@ -116,10 +125,10 @@ fn column(plan: &Plan, index: u64, (left, width): (i32, i32), is_in_question: bo
             continue;
         };
         let room = width - 24;
-        let says = said(&cell.label, room);
+        let says = short_label(cell, room);
         if height >= 14 {
             parts.text("n", left + 5, y + 4, &cell.number);
-            let is_large = is_in_question && height >= 30 && 10 * count(says.len()) <= room;
+            let is_large = is_focused && height >= 30 && 10 * count(says.len()) <= room;
             parts.centred(if is_large { "v large" } else { "v" }, middle + 7, y + 5, &says);
         }
         let (sure, known) =
@@ -136,7 +145,7 @@ fn column(plan: &Plan, index: u64, (left, width): (i32, i32), is_in_question: bo
     }
 }
 
-/// The bracket around the voters that have an entry on disk, and what that means.
+/// Draws a bracket around the voters that have an entry on disk, and says whether they are a quorum.
 fn tally(plan: &Plan, newest: &NodeView, entry: &LogCell, later: u64, left: i32, pen: &mut Pen) {
     let Some(members) = &newest.members else { return };
     let (voters, mut holding, mut running) = (members.voters(), Vec::new(), Vec::new());
@@ -152,7 +161,7 @@ fn tally(plan: &Plan, newest: &NodeView, entry: &LogCell, later: u64, left: i32,
             .and_then(|view| find(view, entry.index))
             .is_some_and(|it| it.committed);
     }
-    // Once the entry is safe, what matters is whether enough are left for the next one.
+    // Once the entry is committed, what matters is whether enough members are up to commit the next one.
     let counts_members = is_committed && running.len() < voters.len();
     let (rows, what) = if counts_members { (running, "up") } else { (holding, "on disk") };
     pen.0.extend(bracket(

@@ -53,13 +53,16 @@ impl Operation {
     }
 }
 
+/// The text of [`Operation::Noop`].
+pub(super) const NOOP: &str = "noop";
+
 impl fmt::Display for Operation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Operation::Put { key, value } => write!(f, "{key}={value}"),
             Operation::Get { key } => write!(f, "get {key}"),
             Operation::Word(word) => f.write_str(word),
-            Operation::Noop => f.write_str("noop"),
+            Operation::Noop => f.write_str(NOOP),
             Operation::Config(config) => write!(f, "config({config})"),
             Operation::Service(command) => command.fmt(f),
             Operation::Range(words) => write!(f, "range:{words}"),
@@ -80,7 +83,7 @@ impl FromStr for Operation {
             (None, Some((key, value))) if is_word(key) && is_word(value) => {
                 Operation::Put { key: key.to_string(), value: value.to_string() }
             }
-            (None, None) if text == "noop" => Operation::Noop,
+            (None, None) if text == NOOP => Operation::Noop,
             (None, None) if is_word(text) && text != "get" => match text.strip_prefix("range:") {
                 Some(words) => Operation::Range(words.to_string()),
                 None => Operation::Word(text.to_string()),
@@ -182,7 +185,7 @@ impl fmt::Debug for Command {
 /// stays as it is.
 pub fn written(command: &str) -> String {
     match command {
-        "noop" => "no-op".to_string(),
+        NOOP => "no-op".to_string(),
         _ if command.contains([' ', '@']) => command.to_string(),
         _ => command.replacen('=', "←", 1),
     }

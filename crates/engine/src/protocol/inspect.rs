@@ -2,6 +2,7 @@
 
 use super::NodeStatus;
 use super::cluster::{ClientId, Cluster, NodeId, NodeSet};
+use super::command::NOOP;
 use super::command::{Command, Origin};
 use super::digest::{Digest, Extension, UNUSED};
 use super::time::Micros;
@@ -391,4 +392,11 @@ pub struct LogCell {
     pub label: String,
     /// True if this node itself knows it to be committed.
     pub committed: bool,
+}
+
+impl LogCell {
+    /// True if the entry is a no-op.
+    pub fn is_noop(&self) -> bool {
+        self.label == NOOP
+    }
 }

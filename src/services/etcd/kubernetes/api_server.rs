@@ -1,7 +1,7 @@
 //! The API server: it makes a transaction of every write, answers when etcd has, and keeps nothing that lasts.
 
 use super::api::{Change, Selector, Status, Verb};
-use super::object::{Object, Objects};
+use super::object::{Object, ObjectWrite, Objects};
 use super::rules::*;
 use super::watch_cache::{WatchCache, respond};
 use crate::protocol::cluster::NodeId;
@@ -163,7 +163,8 @@ impl ApiServer {
     fn write(&mut self, task: Task, new: Object, out: &mut Outbox) {
         let (key, value, version) = (new.id.key(), new.encode(), new.version.to_string());
         let op: &[&str] = if new.is_gone { &["delete", &key] } else { &["put", &key, &value] };
-        let what = format!("{} {}", task.verb.words().0, new.id);
+        let (verb, kind, name) = (task.verb.words().0, new.id.kind, &*new.id.name);
+        let what = ObjectWrite { verb, kind, name }.to_string();
         let rule = if new.version == 0 { &CREATE } else { &UPDATE };
         out.cite(rule, facts![member = self.calls.server, what, version]);
         let words =

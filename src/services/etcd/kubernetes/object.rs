@@ -1,5 +1,6 @@
-//! The objects of Kubernetes, and how they lie in etcd.
+//! The objects of Kubernetes, and how they are stored in etcd.
 
+use crate::protocol::inspect::LogCell;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
 use crate::services::contract::table;
@@ -7,7 +8,7 @@ use crate::services::etcd::store::KeyValue;
 use std::fmt;
 use std::rc::Rc;
 
-/// The most replicas of a deployment.
+/// The maximum number of replicas of a Deployment.
 pub const REPLICAS_MAX: u64 = 20;
 
 /// The kinds of objects.
@@ -26,12 +27,12 @@ impl Kind {
     pub const ALL: [Kind; 5] =
         [Kind::Deployment, Kind::ReplicaSet, Kind::Pod, Kind::Node, Kind::Lease];
 
-    /// Its name.
+    /// The kind's name in the Kubernetes API.
     pub fn name(self) -> &'static str {
         ["Deployment", "ReplicaSet", "Pod", "Node", "Lease"][self as usize]
     }
 
-    /// The beginning of its keys. Nodes were once called minions.
+    /// The prefix of the kind's keys. Nodes were once called minions.
     pub fn prefix(self) -> &'static str {
         [
             "/registry/deployments/default/",
@@ -48,13 +49,13 @@ impl Kind {
     }
 }
 
-/// True for small letters and digits, with single hyphens between them.
+/// True for lowercase letters and digits, with single hyphens between them.
 pub fn is_name(name: &str) -> bool {
     let is_letter = |it: u8| it.is_ascii_lowercase() || it.is_ascii_digit();
     name.split('-').all(|part| !part.is_empty() && part.bytes().all(is_letter))
 }
 
-/// What names an object.
+/// The identity of an object.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Id {
     pub kind: Kind,
@@ -69,7 +70,7 @@ impl Id {
         })
     }
 
-    /// Its key.
+    /// The object's key in etcd.
     pub fn key(&self) -> String {
         format!("{}{}", self.kind.prefix(), self.name)
     }
@@ -78,6 +79,29 @@ impl Id {
 impl fmt::Display for Id {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.kind.name(), self.name)
+    }
+}
+
+/// A write by the API server, such as `bind Pod web-x7k2p`. Its text is the label of the write's entry in etcd's log.
+pub(crate) struct ObjectWrite<'a> {
+    pub verb: &'a str,
+    pub kind: Kind,
+    pub name: &'a str,
+}
+
+impl ObjectWrite<'_> {
+    /// The write that a log entry stands for, or `None` if the entry is not from the API server.
+    pub fn of(entry: &LogCell) -> Option<ObjectWrite<'_>> {
+        let [verb, kind, name] = entry.label.split(' ').collect::<Vec<_>>()[..] else {
+            return None;
+        };
+        Some(ObjectWrite { verb, kind: Kind::ALL.into_iter().find(|it| it.name() == kind)?, name })
+    }
+}
+
+impl fmt::Display for ObjectWrite<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {} {}", self.verb, self.kind.name(), self.name)
     }
 }
 
