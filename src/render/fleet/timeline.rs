@@ -1,4 +1,4 @@
-//! The number of ranges without a leader over time, with the reason for each stretch.
+//! The number of ranges without a leader over time, with the phases of each failover.
 
 use super::{Moment, state};
 use crate::fleet::history::{GRAIN, Health};
@@ -10,14 +10,14 @@ use crate::render::Shape;
 use crate::render::pen::Pen;
 use std::fmt::Write;
 
-/// Its height, and the margins beside the curve.
+/// The height of the plot, and the margins around the curve.
 pub const HEIGHT: i32 = 104;
 const LEFT: i32 = 64;
 const RIGHT: i32 = 20;
 const TOP: i32 = 20;
 const BOTTOM: i32 = 84;
 
-/// The stretch of time that is drawn.
+/// The interval that is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Window {
     pub start: Micros,
@@ -25,10 +25,10 @@ pub struct Window {
 }
 
 impl Window {
-    /// The usual length: a store's death and all that follows fit in.
+    /// The default length, which is enough for a store's failure and the recovery from it.
     pub const USUAL: Micros = Micros(16 * SECOND.0);
 
-    /// The usual one, with about so many seconds before an instant.
+    /// A window of the default length that starts about `before` seconds before an instant.
     pub fn around(instant: Micros, before: u64) -> Window {
         Window {
             start: Micros((instant.0 / SECOND.0).saturating_sub(before) * SECOND.0),
@@ -36,7 +36,7 @@ impl Window {
         }
     }
 
-    /// One from the beginning to behind an instant.
+    /// A window from time 0 that includes `end`.
     pub fn whole(end: Micros) -> Window {
         Window {
             start: Micros::ZERO,
@@ -79,17 +79,35 @@ pub fn shapes(moment: &Moment, window: Window, width: i32) -> Vec<Shape> {
     for tick in (window.start.0.div_ceil(step)..=window.end().0 / step).map(|it| it * step) {
         pen.centred("lab2 m", x(Micros(tick)), HEIGHT - 4, &format!("{} s", tick / SECOND.0));
     }
-    reasons(&mut pen, moment, window, most, &x);
+    annotate(&mut pen, moment, window, most, &x);
     pen.path("needle", x(moment.at), 0, &format!("M-4 {TOP}h8l-4 6zM0 {TOP}V{BOTTOM}"));
     pen.0
 }
 
-/// Marks what befell stores, and names the stretches that follow a loss.
-fn reasons(pen: &mut Pen, moment: &Moment, window: Window, most: u32, x: &dyn Fn(Micros) -> i32) {
+/// A phase of a failover, which explains why ranges have no leader.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Phase {
+    Undetected,
+    AwaitingTimeout,
+    Electing,
+}
+
+impl Phase {
+    fn caption(self) -> &'static str {
+        match self {
+            Phase::Undetected => "not yet detected",
+            Phase::AwaitingTimeout => "no timeout yet",
+            Phase::Electing => "independent elections",
+        }
+    }
+}
+
+/// Marks the changes in the stores' health, and labels the phases that follow the loss of a store.
+fn annotate(pen: &mut Pen, moment: &Moment, window: Window, most: u32, x: &dyn Fn(Micros) -> i32) {
     let fleet = moment.session.fleet();
     let (history, timeout) = (fleet.history(), fleet.options().election_timeout());
     let mut free = 0;
-    let mut stretches = vec![(Micros::ZERO, *timeout.start(), "no timeout yet")];
+    let mut phases = vec![(Micros::ZERO, *timeout.start(), Phase::AwaitingTimeout)];
     for pair in history.stores.windows(2) {
         let [(_, before), (at, after)] = pair else { continue };
         for ((store, old), new) in
@@ -97,13 +115,13 @@ fn reasons(pen: &mut Pen, moment: &Moment, window: Window, most: u32, x: &dyn Fn
         {
             if old.health == new.health {
                 let (first, last) = (*at + *timeout.start(), *at + *timeout.end());
-                stretches.extend([
-                    (new.since, *at, "not yet detected"),
-                    (*at, first, "no timeout yet"),
+                phases.extend([
+                    (new.since, *at, Phase::Undetected),
+                    (*at, first, Phase::AwaitingTimeout),
                     (
                         first + Micros((last - first).0 / 2),
                         last + *timeout.start(),
-                        "independent elections",
+                        Phase::Electing,
                     ),
                 ]);
             } else if (window.start..=window.end()).contains(at) {
@@ -120,8 +138,9 @@ fn reasons(pen: &mut Pen, moment: &Moment, window: Window, most: u32, x: &dyn Fn
         }
     }
     let mut free = Micros::ZERO;
-    for (from, to, says) in stretches {
-        // A reason holds for its stretch only if nothing else befell a store in it.
+    for (from, to, phase) in phases {
+        let says = phase.caption();
+        // A label is accurate only if no other store changed during its phase.
         let is_disturbed = history.stores.iter().any(|(at, _)| from < *at && *at < to);
         let count = |at: Micros| {
             history
@@ -129,8 +148,8 @@ fn reasons(pen: &mut Pen, moment: &Moment, window: Window, most: u32, x: &dyn Fn
                 .get(history.leaderless.partition_point(|it| it.0 <= at).saturating_sub(1))
                 .map(|it| it.1)
         };
-        // Ranges that were awake do not wait to be woken, and those without a majority never elect.
-        let is_wait = says.starts_with("no");
+        // Ranges that were not quiesced do not wait to be woken, and those without a majority never elect a leader.
+        let is_wait = phase != Phase::Electing;
         let is_true = if is_wait {
             count(from) == count(to.saturating_sub(Micros(GRAIN)))
         } else {
