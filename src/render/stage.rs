@@ -1,12 +1,14 @@
 //! The stage: the nodes of a cluster, the links between them, and the messages in flight, at one instant.
 
+mod services;
+
+pub use services::{default_server, fetch};
+
 use super::ballots::BALLOTS;
-use super::etcd::ETCD;
 use super::layout::{Beside, Bounds, Layout, along, count, tenths};
 use super::members::MEMBERS;
 use super::message::Flight;
 use super::node::{self, Attention};
-use super::recipes::RECIPES;
 use super::ring::RING;
 use super::target::Target;
 use super::timeline::Lane;
@@ -16,24 +18,22 @@ use crate::protocol::command::written;
 use crate::protocol::headline::in_words;
 use crate::protocol::sort::sort_by_number;
 use crate::protocol::time::Micros;
-use crate::protocols::{Missing, ProtocolEntry};
 use crate::session::scene::{ClientScene, MessageEnd, MessageScene, NodeScene, Scene};
-use std::sync::OnceLock;
 
 /// The view options of the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StageParams {
-    /// Its size.
+    /// The size of the stage.
     pub frame: Frame,
     /// The instant that is shown, at or after the scene's own; messages and timers are drawn for it.
     pub clock: Micros,
-    /// The node that the panel is about.
+    /// The node that the panel describes.
     pub selected: Option<usize>,
-    /// What stands beside the nodes.
+    /// What is drawn beside the nodes.
     pub beside: Beside,
 }
 
-/// What is known of the reader: the selected target, and the scene that was seen before; what differs from it is new.
+/// The reader's context: the selected target, and the previous scene, whose differences are highlighted.
 #[derive(Clone, Copy, Default)]
 pub struct Seen<'a> {
     /// The selected target.
@@ -44,46 +44,19 @@ pub struct Seen<'a> {
 
 /// The drawing of a protocol's cluster.
 pub struct Stage {
-    /// The places of everything.
+    /// Computes the position of everything.
     pub layout: fn(&Scene, Frame, Beside) -> Layout,
-    /// What the nodes have, beside them, and what counts. It changes with a step only.
+    /// Draws the nodes' logs and the count of the headline, which change only with a step.
     pub beside: fn(&Scene, &Layout, Seen) -> Vec<Shape>,
-    /// The same in words.
+    /// Describes the same as text.
     pub describe: fn(&Scene) -> String,
-    /// Its own lanes of the timeline.
+    /// The lanes that this stage adds to the timeline.
     pub lanes: fn(&Scene) -> Vec<Lane>,
-    /// Members stand at its right end too, which no panel may cover.
+    /// True if members are drawn at the right edge too, so that no panel may cover it.
     pub has_members_on_the_right: bool,
 }
 
-/// The stages of recipes and of etcd, once the page has fetched them. They come in the files of the services.
-static FETCHED: [OnceLock<&Stage>; 2] = [const { OnceLock::new() }; 2];
-
-/// Fetches the code of a protocol or a service, with what draws it.
-pub async fn fetch(entry: &ProtocolEntry) -> Result<(), Missing> {
-    #[cfg(feature = "split")]
-    {
-        #[wasm_split_helpers::wasm_split(etcd, fallible)]
-        fn of_etcd() -> Result<Vec<&'static Stage>, Missing> {
-            Ok(vec![&RECIPES, &ETCD])
-        }
-        #[wasm_split_helpers::wasm_split(zookeeper, fallible)]
-        fn of_zookeeper() -> Result<Vec<&'static Stage>, Missing> {
-            Ok(vec![&RECIPES])
-        }
-        let stages = match entry.name {
-            "etcd" => of_etcd().await?,
-            "zookeeper" => of_zookeeper().await?,
-            _ => Vec::new(),
-        };
-        for (place, stage) in FETCHED.iter().zip(stages) {
-            let _ = place.set(stage);
-        }
-    }
-    entry.fetch().await
-}
-
-/// The stage of a service in words, which the service has made.
+/// The description of a service's stage, which the service provides.
 pub(super) fn describe_service(scene: &Scene) -> String {
     scene.service.as_ref().map_or_else(String::new, ToString::to_string)
 }
@@ -91,12 +64,7 @@ pub(super) fn describe_service(scene: &Scene) -> String {
 /// The stage on which a scene is drawn: that of a service, of the acceptors, or of nodes that are all alike.
 pub fn of(scene: &Scene) -> &'static Stage {
     if scene.service.is_some() {
-        let place = usize::from(scene.recipes().is_none());
-        return if cfg!(feature = "split") {
-            FETCHED[place].get().copied().unwrap_or(&RING)
-        } else {
-            [&RECIPES, &ETCD][place]
-        };
+        return services::stage(scene);
     }
     match scene.nodes.iter().any(|node| node.part.is_some()) {
         true => &BALLOTS,
@@ -106,7 +74,7 @@ pub fn of(scene: &Scene) -> &'static Stage {
 }
 
 impl Stage {
-    /// The nodes that send each other messages, the lower place first: the same in every frame.
+    /// The pairs of nodes that exchange messages, lower index first. They do not depend on the frame.
     pub fn links(&self, scene: &Scene) -> Vec<(usize, usize)> {
         (self.layout)(scene, Frame { width: 1_056, height: 440 }, Beside::All).links
     }
@@ -130,7 +98,7 @@ impl Stage {
         all.extend(nodes().filter_map(|(at, it)| node::timer_arc(at, it, &layout, look.clock)));
         let clients = scene.clients.iter().enumerate();
         all.extend(clients.map(|(at, it)| client(at, it, &layout)));
-        // It shares the last line with the clients.
+        // The speed meter shares the last line with the clients.
         let Frame { width, height } = look.frame;
         let fits = |text: &&String| 180 * scene.clients.len() + 9 * text.len() < width as usize;
         let class = if scene.speed.as_ref() == Some(&scene.headline) {
@@ -159,7 +127,7 @@ impl Stage {
     }
 }
 
-/// The nodes that are drawn as figures, with their places.
+/// The nodes that are drawn as figures, with their indexes.
 fn figures<'s>(scene: &'s Scene, layout: &Layout) -> impl Iterator<Item = (usize, &'s NodeScene)> {
     scene
         .nodes
@@ -170,24 +138,24 @@ fn figures<'s>(scene: &'s Scene, layout: &Layout) -> impl Iterator<Item = (usize
 
 /// The votes of nodes that look for a leader, as arrows to the node that each votes for.
 fn votes(scene: &Scene, layout: &Layout) -> Vec<Shape> {
-    let vote = |(place, node): (usize, &NodeScene)| {
+    let vote = |(index, node): (usize, &NodeScene)| {
         let view = node.view.as_ref().filter(|_| node.up)?;
-        let whom = view.votes_for.filter(|whom| *whom != place && *whom < scene.nodes.len())?;
-        let (from, to) = (layout.edge(place, whom), layout.edge(whom, place));
+        let whom = view.votes_for.filter(|whom| *whom != index && *whom < scene.nodes.len())?;
+        let (from, to) = (layout.edge(index, whom), layout.edge(whom, index));
         let back = |length: i32| along(to, from, length);
         let (neck, tip) = (back(160), back(0));
         let (x, y) = ((tip.x.0 - neck.x.0) / 2, (tip.y.0 - neck.y.0) / 2);
         let [one, other] = [1, -1].map(|side| Point::new(neck.x.0 - side * y, neck.y.0 + side * x));
         let data = format!("M{from}L{neck}M{one}L{tip}L{other}z");
         let class = format!("vote {}", hue(view.epoch));
-        Some(Shape::new(format!("vote-{place}"), class, Point::default(), Form::Path { data }))
+        Some(Shape::new(format!("vote-{index}"), class, Point::default(), Form::Path { data }))
     };
     scene.nodes.iter().enumerate().filter_map(vote).collect()
 }
 
 /// Makes the Tab key stop at the selected target, if it is on the stage; otherwise at the selected node.
-pub fn set_tab_stop(shapes: &mut [Shape], thing: Option<Target>) {
-    let key = thing.map(|thing| thing.to_string()).unwrap_or_default();
+pub fn set_tab_stop(shapes: &mut [Shape], target: Option<Target>) {
+    let key = target.map(|target| target.to_string()).unwrap_or_default();
     if shapes.iter().any(|shape| shape.key == key && shape.label.is_some()) {
         for shape in shapes {
             if let Some(label) = &mut shape.label {
@@ -204,12 +172,12 @@ pub fn title(scene: &Scene, protocol: &str) -> String {
     format!("Cluster of {count} {protocol} {nodes}")
 }
 
-fn attention(place: usize, node: &NodeScene, scene: &Scene, look: StageParams) -> Attention {
+fn attention(index: usize, node: &NodeScene, scene: &Scene, look: StageParams) -> Attention {
     let is_touched = |node: &NodeScene| node.variables.iter().any(|it| it.written_in == scene.step);
     Attention {
-        is_selected: look.selected == Some(place),
+        is_selected: look.selected == Some(index),
         is_touched: scene.step > 0 && is_touched(node),
-        is_tab_stop: look.selected.unwrap_or_default() == place,
+        is_tab_stop: look.selected.unwrap_or_default() == index,
     }
 }
 
@@ -218,7 +186,7 @@ fn cut(scene: &Scene, from: usize, to: usize) -> (bool, bool) {
     (scene.cuts.contains(&(from, to)), scene.cuts.contains(&(to, from)))
 }
 
-/// A thin line that is seen, and a thick one that is not, so that it can be met with a pointer.
+/// Each link is a thin visible line, and a thick invisible one that is easier to click.
 fn links(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
     layout.links.iter().map(|&(from, to)| {
         let (start, end) = (layout.edge(from, to), layout.edge(to, from));
@@ -242,7 +210,7 @@ fn link_words(scene: &Scene, from: usize, to: usize) -> String {
     }
 }
 
-/// The marks of cut links: in the middle, or near the end that hears nothing.
+/// The marks of cut links: in the middle, or near the end that receives nothing.
 fn cut_marks(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
     layout.links.iter().filter_map(|&(from, to)| {
         let share = match cut(scene, from, to) {
@@ -256,7 +224,7 @@ fn cut_marks(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
     })
 }
 
-/// A pair of scissors on black: the colour of what you did.
+/// A pair of scissors on black, the color of the reader's own actions.
 fn cut_mark(key: String, at: Point) -> Shape {
     let data =
         "M-3.6 -3.4 6 3.6M-3.6 3.4 6 -3.6M-4.4 -5.6a1.8 1.8 0 1 0 .1 0zM-4.4 2a1.8 1.8 0 1 0 .1 0z";
@@ -267,52 +235,52 @@ fn cut_mark(key: String, at: Point) -> Shape {
     Shape::new(key, "hand", at, Form::Group { parts })
 }
 
-/// The places of the clients, one over the other in the lower left corner. Under a row of nodes they stand side by side:
-/// what is counted has the room above them.
-fn client_place(place: usize, layout: &Layout) -> Point {
+/// The position of a client. Clients are stacked in the lower left corner, or side by side under a row of nodes, where
+/// the count takes the space above them.
+fn client_position(index: usize, layout: &Layout) -> Point {
     let corner = Point::new(260, tenths(layout.frame.height) - 200);
     let width = (layout.places[0].x.0 - layout.rows.pitch / 2).max(400);
     let fit = if layout.is_row { (tenths(layout.frame.width) / width).max(1) } else { 1 };
-    let place = count(place);
-    Point::new(corner.x.0 + width * (place % fit), corner.y.0 - 400 * (place / fit))
+    let index = count(index);
+    Point::new(corner.x.0 + width * (index % fit), corner.y.0 - 400 * (index / fit))
 }
 
 /// The client's last command, and the reply.
-fn heard(client: &ClientScene) -> String {
+fn exchange(client: &ClientScene) -> String {
     format!("{}: {}", written(&client.command), client.heard.as_deref().unwrap_or("waiting"))
 }
 
-/// What of it fits before the lowest node: all, the reply, or nothing.
-fn heard_in_room(client: &ClientScene, layout: &Layout) -> String {
+/// The part of the exchange that fits before the lowest node: all of it, the reply, or nothing.
+fn fitting_exchange(client: &ClientScene, layout: &Layout) -> String {
     let is_above =
-        layout.places.iter().all(|it| it.y.0 + layout.outer() < client_place(3, layout).y.0);
+        layout.places.iter().all(|it| it.y.0 + layout.outer() < client_position(3, layout).y.0);
     let end = match layout.is_row {
         true => layout.places[0].x.0 - layout.rows.pitch / 2,
         false if layout.rows.role.is_some() && is_above => layout.rows.log.0,
-        false => layout.places.last().map_or(0, |place| place.x.0 - layout.outer()),
+        false => layout.places.last().map_or(0, |it| it.x.0 - layout.outer()),
     };
     let fits = |text: &String| count(text.chars().count()) * LETTER <= end - 460;
     let reply = client.heard.as_deref().unwrap_or("waiting").to_string();
-    [heard(client), reply].into_iter().find(fits).unwrap_or_default()
+    [exchange(client), reply].into_iter().find(fits).unwrap_or_default()
 }
 
-/// The width of a letter of it.
+/// The width of a letter in a client's text.
 const LETTER: i32 = 74;
 
-/// The room of a client and of the text beside it.
+/// The bounds of a client and of the text beside it.
 fn client_bounds(client: &ClientScene, at: Point, layout: &Layout) -> Bounds {
-    let letters = count(heard_in_room(client, layout).chars().count());
+    let letters = count(fitting_exchange(client, layout).chars().count());
     Bounds { right: at.x.0 + 200 + LETTER * letters, ..Bounds::around(at, 260, 280) }
 }
 
-fn client(place: usize, client: &ClientScene, layout: &Layout) -> Shape {
+fn client(index: usize, client: &ClientScene, layout: &Layout) -> Shape {
     let square = Form::Rect { width: px(26), height: px(26), corner: px(4) };
     let mut parts = vec![
         Shape::new("square", "body", Point::new(-130, -130), square),
         Shape::text("name", "nm", Point::new(0, 42), Anchor::Middle, &*client.name),
     ];
-    let (seen, whole) = (heard_in_room(client, layout), heard(client));
-    // Speech control goes by the visible words, so they come first.
+    let (seen, whole) = (fitting_exchange(client, layout), exchange(client));
+    // Speech control matches the visible words, so they come first.
     let words = match seen.is_empty() || seen == whole {
         true => whole,
         false => format!("{seen}, {}", written(&client.command)),
@@ -320,25 +288,25 @@ fn client(place: usize, client: &ClientScene, layout: &Layout) -> Shape {
     if !seen.is_empty() {
         parts.push(Shape::text("heard", "lab2 m", Point::new(200, 42), Anchor::Start, seen));
     }
-    let at = client_place(place, layout);
-    Shape::new(format!("client-{place}"), "client", at, Form::Group { parts })
+    let at = client_position(index, layout);
+    Shape::new(format!("client-{index}"), "client", at, Form::Group { parts })
         .labelled("button", format!("{} {words}, client", client.name))
 }
 
 /// The trails, which lie under the nodes, and the messages, which lie over them.
 fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Vec<Shape>) {
     let clients = scene.clients.iter().enumerate();
-    let clients = clients.map(|(at, it)| client_bounds(it, client_place(at, layout), layout));
+    let clients = clients.map(|(at, it)| client_bounds(it, client_position(at, layout), layout));
     let nodes = figures(scene, layout).flat_map(|(at, node)| {
         std::iter::once(layout.body(at)).chain(node::labels(at, node, layout))
     });
     let mut taken: Vec<Bounds> = nodes.chain(clients).collect();
-    // While somebody leads and nothing is counted, answers only say that their senders are there.
+    // While there is a leader and nothing is counted, replies only show that their senders are up.
     let is_counting = scene.count.is_some() || scene.leader().is_none();
     let drawn = by_direction(scene).into_iter().filter_map(|(from, to, messages)| {
         let (start, end) = (center(from, scene, layout)?, center(to, scene, layout)?);
         let exit = |of: &MessageEnd, at: Point, to: Point| match of {
-            MessageEnd::Node(place) => layout.exit(*place, to),
+            MessageEnd::Node(index) => layout.exit(*index, to),
             MessageEnd::Client(_) => along(at, to, 200),
         };
         let (from_edge, to_edge) = match (from, to) {
@@ -347,19 +315,19 @@ fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Ve
             }
             _ => (exit(from, start, end), exit(to, end, start)),
         };
-        let is_told = is_counting
+        let is_labeled = is_counting
             || matches!(to, MessageEnd::Client(_))
             || messages.iter().all(|it| !it.is_reply);
-        // Around a service, words are for what programs say and hear, where there is room.
+        // In a service, only the messages of programs get labels, and only on a wide stage.
         let is_program = |end: &MessageEnd| match end {
             MessageEnd::Node(at) => scene.nodes[*at].program.is_some(),
             MessageEnd::Client(_) => false,
         };
-        let is_told = match scene.service {
+        let is_labeled = match scene.service {
             Some(_) => look.frame.width >= 800 && (is_program(from) || is_program(to)),
-            None => is_told,
+            None => is_labeled,
         };
-        let flight = Flight { messages, from: from_edge, to: to_edge, is_told, layout };
+        let flight = Flight { messages, from: from_edge, to: to_edge, is_told: is_labeled, layout };
         let spot = flight.spot(look.clock, &taken);
         taken.push(flight.bounds(spot));
         let way = format!("from {} to {}", scene.name_of(from), scene.name_of(to));
@@ -368,7 +336,7 @@ fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Ve
     drawn.unzip()
 }
 
-/// The messages in flight by their direction, that of the oldest first.
+/// The messages in flight, grouped by direction, starting with the direction of the oldest.
 fn by_direction(scene: &Scene) -> Vec<(&MessageEnd, &MessageEnd, Vec<&MessageScene>)> {
     let mut ways: Vec<(&MessageEnd, &MessageEnd, Vec<&MessageScene>)> = Vec::new();
     for message in &scene.messages {
@@ -386,10 +354,10 @@ fn by_direction(scene: &Scene) -> Vec<(&MessageEnd, &MessageEnd, Vec<&MessageSce
 
 fn center(end: &MessageEnd, scene: &Scene, layout: &Layout) -> Option<Point> {
     match end {
-        MessageEnd::Node(place) => layout.places.get(*place).copied(),
+        MessageEnd::Node(index) => layout.places.get(*index).copied(),
         MessageEnd::Client(name) => {
-            let place = scene.clients.iter().position(|client| client.name == *name)?;
-            Some(client_place(place, layout))
+            let index = scene.clients.iter().position(|client| client.name == *name)?;
+            Some(client_position(index, layout))
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::catalog::find_protocol;
 use crate::protocol::service::Program;
+use crate::render::stage::default_server;
 use crate::render::target::Target;
 use crate::scenario::statement::RECIPE;
 use crate::web::action::fill;
@@ -27,11 +28,7 @@ pub fn request(state: &LabState) -> Html {
     let client =
         asked.and_then(|place| scene.nodes.get(place)).filter(|node| node.program.is_some());
     let (asked, client) = client.map_or((asked, "c1"), |node| (None, &node.name));
-    let usual = if state.run.session().protocol() == "zookeeper" {
-        "the client's server"
-    } else {
-        "the leader"
-    };
+    let usual = default_server(state.run.session().protocol());
     html! {
         <>
             <form data-do="do request {command}{to} as {client}">
