@@ -1,8 +1,9 @@
-//! Solutions that students hand in. One is a scenario with a line `lesson ID/PART`, and nothing before that line is
-//! believed: the cluster and the goals come from the lesson, and the moves after the line are made again on them.
+//! Solutions that students hand in. A solution is a scenario with a line `lesson ID/PART`. Everything before that line
+//! is ignored: the cluster and the goals come from the lesson, and only the later actions are replayed.
 
 use super::player::{Pending, PlayError, Player, Simulation, statements};
 use super::{Do, Lesson};
+use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::{first_word, parse, parse_line};
 use crate::scenario::phrase::{MessageVerb, NodeVerb};
@@ -10,7 +11,7 @@ use crate::scenario::statement::{AnnotationKind, Place, Statement};
 use crate::text::normalize;
 use std::rc::Rc;
 
-/// What a file says of itself.
+/// A solution file, before it is graded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Solution {
     /// The id of the lesson.
@@ -21,7 +22,7 @@ pub struct Solution {
     moves: Vec<(u32, Statement)>,
 }
 
-/// For each goal of the part, true if a solution reaches it; or why it does not count.
+/// Whether the solution reaches each goal of the part, or why the solution is invalid.
 pub type Grade = Result<Vec<bool>, Diagnostic>;
 
 impl Solution {
@@ -58,7 +59,7 @@ impl Solution {
         })
     }
 
-    /// Plays the part up to its goals as its author wrote it, and then makes the moves.
+    /// Plays the part up to its goals as the author wrote it, and then replays the student's actions.
     pub fn grade<S: Simulation>(&self, lesson: Rc<Lesson>) -> Grade {
         let no_goal = || {
             Diagnostic::invalid(format!("{} has no goal in part {}", self.lesson, self.part + 1))
@@ -85,7 +86,7 @@ impl Solution {
         Ok(session.goals_reached())
     }
 
-    /// The same for any part, whether it has one cluster or a fleet.
+    /// Grades a part of either kind, whether it runs one cluster or Multi-Raft.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn grade_any(&self, lesson: Rc<Lesson>) -> Grade {
         use crate::session::{Session, fleet::FleetSession};
@@ -96,18 +97,18 @@ impl Solution {
     }
 }
 
-/// Letting things happen is always allowed. Beyond that a goal may list what it allows. If it does not, that is every
-/// move; but an option, a rule or a wiped disk can make any goal easy, so these only where its author does the like.
+/// True if a solution may use the statement. Letting time pass is always allowed. A goal may list the other statements
+/// that it allows, and otherwise allows every action. An option, a rule or a wiped disk can make any goal easy, so these
+/// are allowed only if the author uses them too.
 fn allows(goal: &Do, statement: &Statement) -> bool {
     match statement {
         Statement::Step(_) | Statement::Run(_) | Statement::RunUntil { .. } | Statement::Settle => {
             true
         }
         Statement::Message(MessageVerb::Deliver, _) | Statement::Node(NodeVerb::Sync, _) => {
-            // By hand both take no time, which would reach any goal of speed. `settle` is saved as such deliveries.
-            let is_timed =
-                ["latency", "throughput"].iter().any(|measure| goal.check.contains(measure));
-            !is_timed || statements(&goal.solution).any(|(_, line)| line == "settle")
+            // A manual delivery or fsync takes no time, so it would reach any speed goal. The exception is `settle`,
+            // which is saved as such deliveries.
+            !measures_speed(goal) || parsed(&goal.solution).any(|it| it == Statement::Settle)
         }
         Statement::Branch { .. } | Statement::Switch { .. } => false,
         _ if statement.place() == Place::SetUp => false,
@@ -117,15 +118,21 @@ fn allows(goal: &Do, statement: &Statement) -> bool {
         }
         _ => subject(statement).is_none_or(|changed| {
             let own = goal.buttons.iter().map(|(_, moves)| moves).chain([&goal.solution]);
-            let mut own = own
-                .flat_map(|text| statements(text))
-                .flat_map(|(_, line)| parse_line(line).unwrap_or_default());
-            own.any(|it| subject(&it).as_ref() == Some(&changed))
+            own.flat_map(|text| parsed(text)).any(|it| subject(&it).as_ref() == Some(&changed))
         }),
     }
 }
 
-/// What a statement changes of the conditions under which a goal was set; none if it is an ordinary move.
+fn measures_speed(goal: &Do) -> bool {
+    let check = goal.check.parse::<Condition>();
+    check.is_ok_and(|it| it.reads_global("latency") || it.reads_global("throughput"))
+}
+
+fn parsed(text: &str) -> impl Iterator<Item = Statement> {
+    statements(text).flat_map(|(_, line)| parse_line(line).unwrap_or_default())
+}
+
+/// The option or rule that a statement changes, or `wipe`. It is `None` for an ordinary action.
 fn subject(statement: &Statement) -> Option<String> {
     match statement {
         Statement::Set { .. } | Statement::SetLocal(..) | Statement::SetClock { .. } => {
@@ -134,5 +141,17 @@ fn subject(statement: &Statement) -> Option<String> {
         Statement::Rule(_, rule) => Some(rule.text.clone()),
         Statement::Node(verb @ NodeVerb::Wipe, _) => Some(verb.to_string()),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_key_or_a_value_named_latency_is_not_the_measurement() {
+        let reads = |check: &str| check.parse::<Condition>().unwrap().reads_global("latency");
+        assert!(reads("safe and not (2ms < latency)"));
+        assert!(!reads("A.state[latency] = 1 or A.state[x] = \"latency\""));
     }
 }

@@ -236,6 +236,24 @@ impl FromStr for Expr {
 pub const DEPTH_MAX: usize = 64;
 
 impl Condition {
+    /// True if the condition reads this global, such as `latency`.
+    pub(crate) fn reads_global(&self, name: &str) -> bool {
+        let reads = |term: &Expr| match term {
+            Expr::Path(path) => path.head.name == name,
+            Expr::Count(counted) => counted.reads_global(name),
+            Expr::Holds(_) | Expr::Literal(_) | Expr::List(_) => false,
+        };
+        match self {
+            Condition::And(parts) | Condition::Or(parts) => {
+                parts.iter().any(|part| part.reads_global(name))
+            }
+            Condition::Not(part) => part.reads_global(name),
+            Condition::Cited(_) => false,
+            Condition::Compare { left, right, .. } => reads(left) || reads(right),
+            Condition::Truth(term) => reads(term),
+        }
+    }
+
     /// Reads as much of a condition as there is.
     pub(super) fn read(words: &mut TokenReader) -> Result<Condition, Diagnostic> {
         Reader { words, depth: 0, in_count: false }.either()
