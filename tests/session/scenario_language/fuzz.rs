@@ -1,0 +1,117 @@
+//! The parser does not panic on random bytes, mutated statements, or very deep or long input.
+
+use super::conditions::{Fake, Nobody, ask};
+use super::statements::STATEMENTS;
+use quorarium::scenario::parse::parse;
+use quorarium::scenario::statement::Statement;
+
+/// Letters that mean something somewhere.
+const LETTERS: &[char] = &[
+    '#', '"', '(', ')', '[', ']', '=', '.', '-', '>', ' ', '\t', '\n', '\r', '|', '*', '\\', ',',
+    ':', '1', 'a', 'ä',
+];
+
+/// Reads a text, and whatever can be made of it must print stably and be answerable.
+fn survives(text: &str) {
+    let Ok(scenario) = parse(text) else { return };
+    let printed = scenario.to_string();
+    assert_eq!(parse(&printed).as_ref(), Ok(&scenario), "{text}\n{printed}");
+    for (_, statement) in scenario.statements() {
+        if let Statement::Check(_, condition) | Statement::RunUntil { condition, .. } = statement {
+            let _ = condition.holds(&Fake);
+            condition.explain(&Nobody);
+        }
+    }
+}
+
+/// Enough chance for a fuzzer, and the same on every machine (SplitMix64, Steele et al. 2014).
+struct Dice(u64);
+
+impl Dice {
+    fn below(&mut self, bound: usize) -> usize {
+        self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let mut z = self.0;
+        z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+        (z ^ (z >> 31)) as usize % bound
+    }
+
+    fn pick<T: Copy>(&mut self, from: &[T]) -> T {
+        from[self.below(from.len())]
+    }
+}
+
+#[test]
+fn no_bytes_make_it_panic() {
+    let mut dice = Dice(1);
+    for _ in 0..50_000 {
+        let bytes: Vec<u8> = (0..dice.below(60)).map(|_| dice.below(256) as u8).collect();
+        survives(&String::from_utf8_lossy(&bytes));
+        let letters: String = (0..dice.below(40)).map(|_| dice.pick(LETTERS)).collect();
+        survives(&format!("expect {letters}"));
+    }
+}
+
+#[test]
+fn no_mutation_makes_it_panic() {
+    let mut dice = Dice(2);
+    for _ in 0..50_000 {
+        let lines = [dice.pick(STATEMENTS), dice.pick(STATEMENTS)];
+        let mut text: Vec<char> = lines[..=dice.below(2)].join("\n").chars().collect();
+        for _ in 0..=dice.below(4) {
+            let (at, letter) = (dice.below(text.len().max(1)), dice.pick(LETTERS));
+            match dice.below(8) {
+                0 => text.truncate(at),
+                1 | 2 if at < text.len() => drop(text.remove(at)),
+                3 | 4 if at < text.len() => text[at] = letter,
+                _ => text.insert(at, letter),
+            }
+        }
+        survives(&text.into_iter().collect::<String>());
+    }
+}
+
+#[test]
+fn nothing_deep_or_long_makes_it_panic() {
+    for part in [
+        "(",
+        "not ",
+        "count(",
+        "[",
+        "a[",
+        "\"",
+        "holds(",
+        "safe and ",
+        "a.",
+        "config(",
+        "#",
+        "-",
+        "(not ",
+    ] {
+        for length in [60, 70, 1_000, 100_000] {
+            survives(&format!("expect {}safe", part.repeat(length)));
+            survives(&part.repeat(length));
+        }
+    }
+    survives(&"\n".repeat(100_001));
+    assert!(parse(&"\n".repeat(100_001)).is_err());
+    assert_eq!(ask(&Fake, &format!("{}safe{}", "(".repeat(64), ")".repeat(64))), Ok(true));
+    assert!(
+        parse(&format!("note {}", "x".repeat(4_000))).unwrap_err()[0]
+            .message
+            .contains("the limit is 4000 characters")
+    );
+    for number in ["99999999999999999999999", "-1", "18446744073709551616", "0"] {
+        for form in [
+            "step N",
+            "seed N",
+            "deliver #N",
+            "propose P1 v n=N",
+            "branch \"b\" at N",
+            "run Ns",
+            "expect A.log[N] = N",
+        ] {
+            survives(&form.replace('N', number));
+        }
+    }
+}
