@@ -1,6 +1,8 @@
 //! Tests of what ships with the program: lessons, built-in scenarios, languages and generated docs, and the files of earlier releases.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../support/files.rs"]
+mod files;
 #[path = "../support/generated.rs"]
 mod generated;
 #[path = "../support/program.rs"]
@@ -10,6 +12,7 @@ mod frozen;
 mod headlines;
 mod languages;
 mod lessons;
+mod presets;
 mod reference;
 mod rule_sources;
 mod rule_table;

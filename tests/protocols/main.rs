@@ -1,6 +1,8 @@
 //! Tests of the protocols and services: against their papers, in scenarios, and in random runs.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../support/files.rs"]
+mod files;
 #[path = "../support/json_digests.rs"]
 mod json_digests;
 

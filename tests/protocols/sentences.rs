@@ -1,16 +1,11 @@
 //! Steps and rules fit together: every name in a rule's sentences has a value, and every fact of a step is used by a rule
 //! that is cited with it.
 
+use crate::files::files_below;
 use quorarium::protocol::fact::names;
 use quorarium::session::runner::end_of_scenario;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::{Path, PathBuf};
-
-fn scenarios(folder: &Path) -> Vec<PathBuf> {
-    let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
-    paths.flat_map(|path| if path.is_dir() { scenarios(&path) } else { vec![path] }).collect()
-}
 
 #[test]
 fn every_name_has_a_value_and_every_fact_is_used() {
@@ -18,7 +13,7 @@ fn every_name_has_a_value_and_every_fact_is_used() {
     // A step that cites one of several rules hands all of them the same facts: so facts are told apart by their protocol
     // and by what stands beside them.
     let mut unused: BTreeMap<Vec<&str>, BTreeSet<&str>> = BTreeMap::new();
-    for file in scenarios(Path::new("tests/data/scenarios")) {
+    for file in files_below("tests/data/scenarios", "scenario") {
         let name = file.display().to_string();
         let session = end_of_scenario(&fs::read_to_string(&file).unwrap(), &name)
             .unwrap_or_else(|outcome| panic!("{}", outcome.complaint));

@@ -16,6 +16,7 @@
 
 mod json;
 
+use crate::files::files_below;
 use quorarium::catalog::find_protocol;
 use quorarium::protocol::digest::Digest;
 use quorarium::scenario::parse::parse;
@@ -229,16 +230,10 @@ fn tell(session: &Session, told: u64, changes: &[Change], text: &mut String) {
     }
 }
 
-/// The files below a folder, without the folder and their ending.
-fn names_below(folder: &Path, top: &Path, found: &mut BTreeSet<PathBuf>) {
-    for entry in fs::read_dir(folder).into_iter().flatten() {
-        let path = entry.unwrap().path();
-        if path.is_dir() {
-            names_below(&path, top, found);
-        } else {
-            found.insert(path.strip_prefix(top).unwrap().with_extension(""));
-        }
-    }
+/// The files below a folder, without the folder and their extension.
+fn names_below(folder: &str, extension: &str) -> impl Iterator<Item = PathBuf> {
+    let files = files_below(folder, extension).into_iter();
+    files.map(move |file| file.strip_prefix(folder).unwrap().with_extension(""))
 }
 
 /// A transcript as it is stored and as it would be now; one that is not there is empty.
@@ -306,10 +301,8 @@ fn is_behaviour(line: &str) -> bool {
 
 /// Plays all scenarios and returns those of which the stored transcript is another one.
 fn differing() -> Vec<Pair> {
-    let mut names = BTreeSet::new();
-    for folder in [SCENARIOS, TRANSCRIPTS] {
-        names_below(Path::new(folder), Path::new(folder), &mut names);
-    }
+    let names: BTreeSet<PathBuf> =
+        names_below(SCENARIOS, "scenario").chain(names_below(TRANSCRIPTS, "txt")).collect();
     let names = Mutex::new(names.into_iter());
     let next = || names.lock().unwrap().next();
     let play = || {

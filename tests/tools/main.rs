@@ -1,6 +1,8 @@
 //! Tests of the command line, and of the deprecated Rust API.
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "../support/files.rs"]
+mod files;
 #[path = "../support/program.rs"]
 mod program;
 #[path = "../support/serving.rs"]

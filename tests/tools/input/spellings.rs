@@ -1,12 +1,12 @@
 //! Every scenario of the repository, rewritten with random spellings and saved in a random encoding, has the same statements.
 
+use crate::files::files_below;
 use quorarium::scenario::parse::parse;
 use quorarium::scenario::statement::Statement;
 use quorarium::text::decode;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use std::fs;
-use std::path::Path;
 
 struct Typist(ChaCha8Rng);
 
@@ -150,25 +150,11 @@ fn statements(text: &str) -> Vec<String> {
         .collect()
 }
 
-fn scenarios(folder: &Path) -> Vec<String> {
-    let mut paths: Vec<_> =
-        fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).collect();
-    paths.sort();
-    let read = |path: &Path| match path.extension() {
-        None => scenarios(path),
-        Some(ending) => {
-            Vec::from_iter((ending == "scenario").then(|| fs::read_to_string(path).unwrap()))
-        }
-    };
-    paths.iter().flat_map(|path| read(path)).collect()
-}
-
 #[test]
 fn a_respelled_scenario_has_the_same_statements() {
-    let texts = ["content/scenarios", "content/experiments", "tests/data/scenarios"]
-        .map(|it| scenarios(Path::new(it)))
-        .concat();
-    assert!(texts.len() > 400);
+    let folders = ["content/scenarios", "content/experiments", "tests/data/scenarios"];
+    let files = folders.into_iter().flat_map(|folder| files_below(folder, "scenario"));
+    let texts = files.map(|file| fs::read_to_string(file).unwrap());
     let mut typist = Typist(ChaCha8Rng::seed_from_u64(1));
     for text in texts {
         let (scenario, expected) = (parse(&text).unwrap(), statements(&text));

@@ -1,0 +1,42 @@
+//! The built-in scenarios run, and their lists match the files in `content/scenarios`.
+
+use crate::files::files_below;
+use quorarium::catalog;
+use quorarium::compare::COMPARISONS;
+use quorarium::presets::{self, PRESETS, named};
+use quorarium::session::runner::run_scenario;
+use std::fs;
+
+/// A preset has a title, a description, captions, expectations and a fixed seed.
+#[test]
+fn every_preset_runs_and_proves_what_it_tells() {
+    for preset in PRESETS {
+        let outcome = run_scenario(preset.text, preset.name, false);
+        assert_eq!(outcome.code, 0, "{}", outcome.complaint);
+        assert!(!preset.title().is_empty() && !preset.about().is_empty(), "{}", preset.name);
+        let count = |word: &str| preset.text.lines().filter(|line| line.starts_with(word)).count();
+        assert!(count("note ") >= 4 && count("expect ") >= 5, "{} tells too little", preset.name);
+        assert_eq!((count("title "), count("seed ")), (1, 1), "{}", preset.name);
+        assert!(catalog::find_protocol(preset.protocol).is_some());
+        assert_eq!(named(preset.protocol, preset.name), Some(preset));
+    }
+    assert_eq!(named("raft", "figure-9"), None);
+    for entry in catalog::entries() {
+        let files = files_below(format!("content/scenarios/{}", entry.name), "scenario");
+        assert_eq!(presets::of(entry.name).count(), files.len(), "{}", entry.name);
+    }
+}
+
+/// A file that is in no list could not be opened by name.
+#[test]
+fn every_file_under_scenarios_has_a_name() {
+    let files = files_below("content/scenarios", "scenario");
+    let named =
+        PRESETS.iter().chain(quorarium::session::fleet::presets::PRESETS).map(|preset| preset.text);
+    let named: Vec<&str> = named.chain(COMPARISONS.iter().map(|named| named.text)).collect();
+    for file in &files {
+        let text = fs::read_to_string(file).unwrap();
+        assert!(named.contains(&&*text), "{}", file.display());
+    }
+    assert_eq!(files.len(), named.len());
+}
