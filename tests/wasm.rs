@@ -19,7 +19,7 @@ fn a_time_beyond_32_bits_survives_printing_and_reading() {
 /// The same scenario and seed give the same bytes here and natively (`tests/protocols/transcripts/json.rs`).
 #[wasm_bindgen_test]
 fn json_is_the_same_as_natively() {
-    assert_eq!(json_digests::digests(), json_digests::GOLDEN);
+    assert_eq!(json_digests::digests(), include_str!("data/json-digests.txt"));
 }
 
 /// What a reader can send us tells how to come to the same panic.

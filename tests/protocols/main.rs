@@ -3,6 +3,8 @@
 
 #[path = "../support/files.rs"]
 mod files;
+#[path = "../support/generated.rs"]
+mod generated;
 #[path = "../support/json_digests.rs"]
 mod json_digests;
 

@@ -17,6 +17,7 @@
 mod json;
 
 use crate::files::files_below;
+use crate::generated;
 use quorarium::catalog::find_protocol;
 use quorarium::protocol::digest::Digest;
 use quorarium::scenario::parse::parse;
@@ -258,25 +259,13 @@ impl Pair {
         Pair { file, stored, now }
     }
 
-    /// Whether something else than words differs.
+    /// Whether anything other than the wording differs.
     fn acts_otherwise(&self) -> bool {
-        self.difference(is_behaviour).is_some()
+        behavior(&self.stored).ne(behavior(&self.now))
     }
 
-    /// The first difference among the lines that count, with the stored one's place.
-    fn difference(&self, counts: fn(&str) -> bool) -> Option<String> {
-        let lines = |text| str::lines(text).zip(1..).filter(move |(line, _)| counts(line));
-        let (mut stored, mut now) = (lines(&self.stored), lines(&self.now));
-        loop {
-            let (before, after) = (stored.next(), now.next());
-            let (old, new) = (before.map(|(line, _)| line), after.map(|(line, _)| line));
-            let (_, place) = before.or(after)?;
-            if old != new {
-                let [old, new] = [old, new].map(|line| line.unwrap_or("(nothing)").trim());
-                let file = self.file.display();
-                return Some(format!("{file}:{place}:\n  stored: {old}\n  now:    {new}"));
-            }
-        }
+    fn diff(&self) -> String {
+        generated::diff(&self.file, &self.stored, &self.now)
     }
 
     /// Stores what is now; the transcript of a scenario that is gone goes too.
@@ -295,8 +284,9 @@ impl Pair {
     }
 }
 
-fn is_behaviour(line: &str) -> bool {
-    !line.starts_with(WORDS)
+/// The lines of a transcript without its sentences.
+fn behavior(transcript: &str) -> impl Iterator<Item = &str> {
+    transcript.lines().filter(|line| !line.starts_with(WORDS))
 }
 
 /// Plays all scenarios and returns those of which the stored transcript is another one.
@@ -330,13 +320,11 @@ fn every_scenario_goes_as_its_transcript_tells() {
         acting.drain(..).for_each(|pair| pair.store());
     }
     let mut report = String::new();
-    if let Some(first) = acting.first() {
-        let (count, difference) = (acting.len(), first.difference(is_behaviour).unwrap());
-        writeln!(report, "{count} scenarios take other steps. The first: {difference}").unwrap();
-    }
-    if let Some(first) = worded.first() {
-        let (count, difference) = (worded.len(), first.difference(|_| true).unwrap());
-        writeln!(report, "{count} differ in words alone. The first: {difference}").unwrap();
+    for (pairs, how) in [(acting, "take other steps"), (worded, "differ only in wording")] {
+        if let Some(first) = pairs.first() {
+            writeln!(report, "{} scenarios {how}. The first:\n{}", pairs.len(), first.diff())
+                .unwrap();
+        }
     }
     assert!(
         report.is_empty(),

@@ -30,6 +30,3 @@ pub fn digests() -> String {
     };
     CASES.iter().map(line).collect()
 }
-
-/// What both must give, written by the native test when `UPDATE_GOLDEN` is set, and read before it is committed.
-pub const GOLDEN: &str = include_str!("../data/json-digests.txt");
