@@ -1,4 +1,4 @@
-//! Statements carried out: each one as the moves and steps that `scenario.md` says it is.
+//! Performs each statement as the moves and steps that `docs/scenarios.md` describes.
 
 use super::Session;
 use super::advance::values;

@@ -1,4 +1,4 @@
-//! Raft held against its paper: one test a statement of Figure 2, in its order, and the tables of the checklist.
+//! Raft compared with its paper: one test for each statement of Figure 2, in order, and the tables of etcd's tests.
 //!
 //! Sections are those of "In Search of an Understandable Consensus Algorithm (Extended Version)". A server is started from
 //! a disk and handed messages, or a whole world is acted on; nobody assigns a server's state. Where a rule can be switched

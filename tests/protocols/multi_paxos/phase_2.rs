@@ -7,7 +7,7 @@ use quorarium::protocols::multi_paxos::message::PaxosMessage;
 use quorarium::protocols::multi_paxos::node::PaxosTimer;
 use quorarium::protocols::multi_paxos::rules::*;
 
-/// Phase 2 (b): no Prepare needs to have come before (the checklist's PX7); to accept is to promise.
+/// Phase 2 (b): no Prepare needs to have come before; to accept is to promise.
 #[test]
 fn an_acceptor_accepts_what_it_was_never_prepared_for() {
     let mut node = start().go();

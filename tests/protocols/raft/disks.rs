@@ -1,4 +1,4 @@
-//! What Figure 2 leaves to the reader about disks that take their time (Ongaro's dissertation, §10.2.1; checklist RF29).
+//! What Figure 2 leaves to the reader about disks that take their time (Ongaro's dissertation, §10.2.1).
 
 use super::cluster::lab;
 use super::harness::*;
@@ -75,7 +75,7 @@ fn a_leader_without_the_rule_sends_before_its_disk_has_the_entry() {
         lab.broken().contains(&"Leader Completeness")
     };
     assert!(!breaks(&[]), "the entry waits for A's disk");
-    assert!(breaks(&[&SYNC_BEFORE_REPLY]), "the checklist's five steps");
+    assert!(breaks(&[&SYNC_BEFORE_REPLY]), "replying before the fsync must break an invariant");
 }
 
 /// RF29, with five servers: B writes an entry of term 1, and one of term 2 takes its place before the disk is done.

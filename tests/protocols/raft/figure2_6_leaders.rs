@@ -142,7 +142,7 @@ fn success_counts_what_was_sent() {
     assert_eq!(after(&[]), ("{B:0 C:0}".into(), "0".into()));
     assert_eq!(after(&[&MATCH_WHAT_WAS_SENT]), ("{B:1 C:0}".into(), "1".into()));
 
-    // The checklist's four steps: elected, asked, the empty first message answered, another elected.
+    // The leader is elected, gets a request, and gets a reply to its empty first message. Then another node is elected.
     let breaks = |off: &[_]| {
         let mut lab = lab(3, vec![], off);
         lab.times_out(A);

@@ -1,4 +1,4 @@
-//! Tables that other implementations hold themselves to (etcd's raft_test.go, by the checklist's numbers), row by row.
+//! The tables of etcd's raft_test.go, row by row. Labels such as RF11 are the prefixes of the test names here.
 //!
 //! A server is started from a disk and handed messages. Left out, since no run of the protocol reaches it:
 //!

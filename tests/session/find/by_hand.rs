@@ -1,5 +1,5 @@
-//! One election and one write on three Raft servers, written down without any of the engine. It has to count as the search
-//! does, and with later changes undone as the design's trial did.
+//! One election and one write on three Raft servers, written down without any of the engine. It must count the same
+//! states as the search.
 
 use std::collections::BTreeSet;
 
@@ -33,18 +33,19 @@ struct Situation {
     peers: [Peer; 2],
 }
 
-/// The Raft of the trial kept no list of who has answered, and did not remember where an unanswered message ends.
+/// A simpler Raft has fewer states, because it keeps no list of who has replied and does not remember where an unacknowledged
+/// message ends.
 #[derive(Clone, Copy, PartialEq)]
 enum Raft {
-    Today,
-    Trial,
+    Ours,
+    Simpler,
 }
 
 impl Situation {
     fn send(&mut self, to: usize, raft: Raft) {
         let peer = &mut self.peers[to];
         let last = peer.in_flight.filter(|end| *end > peer.matches).unwrap_or(self.last);
-        peer.in_flight = Some(if raft == Raft::Today { last } else { 0 });
+        peer.in_flight = Some(if raft == Raft::Ours { last } else { 0 });
         peer.under_way.push(Message::AppendEntries {
             prev: peer.matches,
             last,
@@ -71,13 +72,13 @@ impl Situation {
                 peer.under_way.push(Message::Vote { granted: peer.has_voted });
             }
             Message::Vote { .. } if self.last == 0 => self.append(raft),
-            Message::Vote { .. } => peer.is_active = raft == Raft::Today,
+            Message::Vote { .. } => peer.is_active = raft == Raft::Ours,
             Message::AppendEntries { last, commit, .. } => {
                 (peer.last, peer.commit) = (peer.last.max(last), peer.commit.max(commit.min(last)));
                 peer.under_way.push(Message::Matches(last));
             }
             Message::Matches(index) => {
-                peer.is_active = raft == Raft::Today;
+                peer.is_active = raft == Raft::Ours;
                 peer.matches = peer.matches.max(index);
                 peer.in_flight = peer.in_flight.filter(|end| *end > index);
                 self.commit = self.commit.max(peer.matches);
@@ -129,11 +130,11 @@ fn count(heartbeats: u8, raft: Raft) -> usize {
 #[test]
 fn it_counts_as_the_search_does() {
     for (most, [_, one_by_one]) in &super::counts::RAFT[..2] {
-        assert_eq!(count(most[2], Raft::Today), *one_by_one);
+        assert_eq!(count(most[2], Raft::Ours), *one_by_one);
     }
 }
 
 #[test]
-fn without_later_changes_it_counts_as_the_trial_did() {
-    assert_eq!([0, 1].map(|heartbeats| count(heartbeats, Raft::Trial)), [685, 20_575]);
+fn a_simpler_raft_has_fewer_states() {
+    assert_eq!([0, 1].map(|heartbeats| count(heartbeats, Raft::Simpler)), [685, 20_575]);
 }
