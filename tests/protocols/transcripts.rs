@@ -1,18 +1,17 @@
-//! Every scenario under `tests/data/scenarios` takes the steps that its transcript under `tests/data/transcripts` tells, in its words.
+//! Every scenario under `tests/data/scenarios` must take the steps that its transcript under `tests/data/transcripts` records.
 //!
-//! A step is a line: its number, its time, what happened, and the rules that it cites. The line below has a fingerprint of
-//! what it changed, the messages that left in it, and the variables that have another value. The fingerprint also covers
-//! timers, clocks, cut links, clients, and the fields and ways of messages. Four spaces in stand the sentence and its reason.
-//! A transcript begins with the whole state, so two that are equal tell of equal states after every step. It ends with the
-//! fingerprint that a shared link carries, and with the invariants that broke.
+//! Each step has a line with its number, its time, what happened, and the rules that it cites. The next line has a fingerprint
+//! of what the step changed, the messages that it sent, and the variables that got a new value. The fingerprint also covers
+//! timers, clocks, cut links, clients, and the fields and delivery times of messages. The step's sentence and its reason follow,
+//! indented by four spaces. A transcript begins with the whole state, so equal transcripts mean equal states after every step.
+//! It ends with the fingerprint that a shared link carries, and with the invariants that were violated.
 //!
-//! A service runs for thousands of steps in which Leases are renewed, with long logs. Its transcript has no states, and tells only
-//! the first step that cites each of its rules; the fingerprint at its end covers the rest.
+//! Services and the scenarios in [`LONG`] take too many steps for a reviewer to read, so they have a short form. It shows no
+//! states, and only the first step that cites each rule. The final fingerprint still checks the end state.
 //!
-//! - `git diff -I '^    ' tests/data/transcripts` leaves out where only words changed.
-//! - `UPDATE_GOLDEN=words cargo test --test protocols transcripts` takes new words over, and still fails if anything else
-//!   changed. The digests of `tests/protocols/transcripts/json.rs` change with every word, and what changed can be read here.
-//! - `UPDATE_GOLDEN=1` in the same place takes everything over.
+//! - `git diff -I '^    ' tests/data/transcripts` hides changes in wording.
+//! - `UPDATE_GOLDEN=words cargo test --test protocols transcripts` accepts new wording, and still fails if anything else changed.
+//! - `UPDATE_GOLDEN=1` accepts every change.
 
 mod json;
 
@@ -35,7 +34,34 @@ const SCENARIOS: &str = "tests/data/scenarios";
 const TRANSCRIPTS: &str = "tests/data/transcripts";
 
 /// The longest transcript that is stored.
-const BYTES_MAX: usize = 2 << 20;
+const BYTES_MAX: usize = 50_000;
+
+/// The scenarios whose full transcript would exceed [`BYTES_MAX`]. They are listed, and not measured on each run, because
+/// rewording a sentence must not change the form of a transcript.
+const LONG: &[&str] = &[
+    "multi_paxos/a-bad-day",
+    "multi_paxos/found-lost-accepts",
+    "multi_paxos/lost-accepts",
+    "multi_paxos/mp01-new-leader-fills-gaps",
+    "multi_paxos/mp02b-in-its-own-time",
+    "multi_paxos/wiped-acceptor",
+    "mutants/multi-paxos/no_retransmit",
+    "mutants/raft/reset_timer_on_any_request",
+    "mutants/zab/votes_keep_alive",
+    "raft/a-bad-day",
+    "raft/catch-up-slow",
+    "raft/pre-vote",
+    "raft/removed-server-disturbs-nobody",
+    "raft/rf19a-chain",
+    "raft/rf19b-chain-with-pre-vote",
+    "raft/rf19c-hub-with-pre-vote-alone",
+    "raft/rf19d-hub-with-check-quorum",
+    "raft/wiped-follower",
+    "zab/a-bad-day-paper",
+    "zab/a-bad-day-zookeeper",
+    "zab/found-lost-votes",
+    "zab/wiped-server",
+];
 
 /// What a line of words begins with, and no other.
 const WORDS: &str = "    ";
@@ -136,7 +162,8 @@ fn transcript(text: &str, file: &str) -> String {
     let scenario = parse(text).unwrap_or_else(|errors| panic!("{file}: {errors:?}"));
     let mut session =
         Session::open(&scenario).unwrap_or_else(|error| panic!("{}", error.in_file(file)));
-    if session.scene().service.is_some() {
+    let is_long = LONG.iter().any(|name| Path::new(file) == scenario_file(name));
+    if is_long || session.scene().service.is_some() {
         return excerpt(text, file);
     }
     let start = Change::between(None, &session.scene());
@@ -172,15 +199,16 @@ fn transcript(text: &str, file: &str) -> String {
     with_end(&session, text)
 }
 
-/// The transcript of a service.
+/// The short form of a transcript. For a service, it leaves out the rules of the underlying protocol.
 fn excerpt(scenario: &str, file: &str) -> String {
     let session =
         end_of_scenario(scenario, file).unwrap_or_else(|outcome| panic!("{}", outcome.complaint));
-    let below = find_protocol(session.protocol()).and_then(|entry| entry.on).expect("a protocol");
+    let below = find_protocol(session.protocol()).expect("a protocol").on;
+    let is_own = |id: &&str| below.is_none_or(|below| !id.starts_with(below));
     let (mut text, mut cited) = (String::new(), BTreeSet::new());
     for line in session.tell(1, session.position()) {
         let ids = line.event.citations.iter().map(|citation| citation.rule.id);
-        let new: Vec<&str> = ids.filter(|id| !id.starts_with(below) && cited.insert(*id)).collect();
+        let new: Vec<&str> = ids.filter(is_own).filter(|id| cited.insert(*id)).collect();
         if !new.is_empty() {
             writeln!(
                 text,
@@ -231,6 +259,10 @@ fn tell(session: &Session, told: u64, changes: &[Change], text: &mut String) {
     }
 }
 
+fn scenario_file(name: impl AsRef<Path>) -> PathBuf {
+    Path::new(SCENARIOS).join(name).with_added_extension("scenario")
+}
+
 /// The files below a folder, without the folder and their extension.
 fn names_below(folder: &str, extension: &str) -> impl Iterator<Item = PathBuf> {
     let files = files_below(folder, extension).into_iter();
@@ -246,11 +278,8 @@ struct Pair {
 
 impl Pair {
     fn of(name: &Path) -> Pair {
-        let file_of = |folder: &str, ending: &str| {
-            let name = format!("{}.{ending}", name.display());
-            Path::new(folder).join(name)
-        };
-        let (file, scenario) = (file_of(TRANSCRIPTS, "txt"), file_of(SCENARIOS, "scenario"));
+        let file = Path::new(TRANSCRIPTS).join(name).with_added_extension("txt");
+        let scenario = scenario_file(name);
         let stored = fs::read_to_string(&file).unwrap_or_default();
         let now = fs::read_to_string(&scenario).map_or_else(
             |_| String::new(),
@@ -272,7 +301,7 @@ impl Pair {
     fn store(&self) {
         assert!(
             self.now.len() <= BYTES_MAX,
-            "{} would be too long to be read: shorten its scenario",
+            "{} would be too long to review: shorten its scenario, or add it to LONG",
             self.file.display()
         );
         if self.now.is_empty() {
@@ -328,7 +357,14 @@ fn every_scenario_goes_as_its_transcript_tells() {
     }
     assert!(
         report.is_empty(),
-        "\n{report}`UPDATE_GOLDEN=words cargo test --test protocols transcripts` takes over what differs in words alone, \
-         UPDATE_GOLDEN=1 everything."
+        "\n{report}`UPDATE_GOLDEN=words cargo test --test protocols transcripts` accepts new wording, and \
+         UPDATE_GOLDEN=1 accepts every change."
     );
+}
+
+#[test]
+fn every_long_scenario_exists() {
+    for name in LONG {
+        assert!(scenario_file(name).is_file(), "remove {name} from LONG");
+    }
 }
