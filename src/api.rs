@@ -4,6 +4,7 @@
 
 pub mod lists;
 
+use crate::link::TEXT_MAX;
 use crate::presets;
 use crate::render::still;
 use crate::render::stylesheet::{Theme, stylesheet};
@@ -14,7 +15,6 @@ use crate::scenario::word::did_you_mean;
 use crate::session::json::{self, State, Step};
 use crate::session::open::{self, OpenedScenario, STEPS_MAX};
 use crate::session::{Session, runner};
-use crate::web::link::TEXT_MAX;
 use serde::Serialize;
 use serde_json::Value as Json;
 

@@ -19,7 +19,8 @@ mod watch;
 
 use clap::{CommandFactory, Parser, Subcommand};
 use input::Limits;
-use quorarium::web::{hero, reference};
+use quorarium::reference;
+use quorarium::web::hero;
 use std::path::PathBuf;
 use std::process::ExitCode;
 

@@ -90,7 +90,10 @@ pub mod experiment;
 pub mod find;
 pub mod language;
 pub mod lesson;
+pub mod link;
 pub mod presets;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod reference;
 pub mod render;
 #[warn(missing_docs)]
 pub mod scenario;

@@ -15,13 +15,8 @@ pub mod embed;
 pub mod hero;
 pub mod keys;
 pub mod lab;
-pub mod lesson_source;
-pub mod link;
 pub mod pace;
 pub mod present;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod reference;
-pub mod route;
 pub mod studio;
 
 pub use crate::deprecated::web::root::*;
@@ -89,7 +84,7 @@ pub fn start() {
         Some(host) => yew::platform::spawn_local(async {
             language::speak(&language::chosen().unwrap_or_default()).await;
             // If it does not come, the page asks again and says so.
-            let _ = app::fetch(&route::Route::parse(&location::fragment())).await;
+            let _ = app::fetch(&crate::link::route::Route::parse(&location::fragment())).await;
             yew::Renderer::<app::App>::with_root(host).render();
         }),
         None => web_sys::console::error_1(&"the page has no element #app to run in".into()),

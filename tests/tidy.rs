@@ -22,7 +22,8 @@ const FLOORS: &[&[&str]] = &[
     &["session"],
     &["render"],
     &["compare", "experiment", "find"],
-    &["lesson"],
+    &["lesson", "link"],
+    &["reference.rs"],
     &["web", "cli", "api", "npm", "deprecated", "main.rs", "lib.rs"],
 ];
 

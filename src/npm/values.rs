@@ -2,8 +2,8 @@
 
 use js_sys::JsString;
 use quorarium::api::{ApiResult, too_long};
+use quorarium::link::TEXT_MAX;
 use quorarium::scenario::diagnostic::{Diagnostic, ErrorKind};
-use quorarium::web::link::TEXT_MAX;
 use serde::{Deserialize, Serialize};
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};

@@ -2,17 +2,16 @@
 
 use super::browser::{StyleSheet, listen};
 use super::chunks::{Brings, Came, Chunk};
-use super::embed;
 use super::embed::options::is_lesson;
 use super::hero::HERO;
 use super::home::{self, Hero};
 use super::lab::Lab;
 use super::lab_host::HostProp;
-use super::location;
 use super::page::Page;
-use super::route::Route;
+use super::{embed, location};
 use crate::catalog::find_protocol;
 use crate::lesson::course::lessons;
+use crate::link::route::Route;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::stage;
 use crate::web::language::translated;

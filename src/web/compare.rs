@@ -13,13 +13,12 @@ mod script_editor;
 
 use super::action::UiAction;
 use super::browser::{self, listen};
-use super::lab::view_options::View;
-use super::link::{Link, Source, quotable};
 use super::pace::{Pace, Tween};
 use super::page::Page;
 use super::tasks::REST_MS;
 use super::{dom_events, files, keys, location};
 use crate::compare::{Comparison, find_comparison, with_seed};
+use crate::link::{Link, Source, View, quotable};
 use crate::protocol::time::Micros;
 use crate::render::Frame;
 use crate::web::language::translated;

@@ -1,7 +1,7 @@
 //! Files of the page's host and of the reader, the clipboard, and what the browser keeps for the page.
 
-use super::link::quotable;
 use super::{browser, location};
+use crate::link::quotable;
 use crate::text::decode;
 use gloo_file::{Blob, ObjectUrl};
 use gloo_timers::future::TimeoutFuture;

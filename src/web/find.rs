@@ -7,14 +7,14 @@ mod one_rule;
 mod road;
 
 use super::action::UiAction;
-use super::link::{Link, Source, quotable};
-use super::route::no_protocol;
 use super::widgets::dock::playback_buttons;
 use super::widgets::header::brand;
 use super::widgets::icon::{self, icon};
 use super::{browser, dom_events, files, keys, location, worker};
 use crate::catalog::{entries, find_protocol};
 use crate::find::{ADVERSARY, Case, undecided};
+use crate::link::route::no_protocol;
+use crate::link::{Link, Source, quotable};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocols::theory;
 use crate::render::stage;
@@ -191,7 +191,7 @@ fn open_in_lab(protocol: &'static str, text: String, step: u64) {
     yew::platform::spawn_local(async move {
         let source = files::pack(&text).await.map(Source::Packed);
         let query = Link { source: source.clone(), step: Some(step), ..Link::default() }.print();
-        match source.is_some() && query.len() <= super::link::LINK_MAX {
+        match source.is_some() && query.len() <= crate::link::LINK_MAX {
             true => location::visit(&format!("#/lab/{protocol}?{query}")),
             false => files::save(&format!("{protocol}.scenario"), &text),
         }

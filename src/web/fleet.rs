@@ -12,9 +12,9 @@ mod squares;
 mod views;
 
 use super::learn::score::Grader;
-use super::route::Route;
 use super::studio::stills::Stills;
 use crate::lesson::Lesson;
+use crate::link::route::Route;
 use crate::web::language::translated;
 
 use super::action::UiAction;

@@ -2,7 +2,8 @@
 
 use super::lab::state::LabState;
 use super::lab_host::HostProp;
-use super::lesson_source::LessonSource;
+use crate::link::Query;
+use crate::link::lesson_source::LessonSource;
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -67,8 +68,9 @@ impl Page {
     /// The parameters of a query without those of the embed.
     pub fn without_embedding(&self, query: &str) -> String {
         let own = self.embedding.as_ref().map_or("", |embedding| &embedding.query);
-        let is_own = |pair: &&str| own.split('&').any(|known| known == *pair);
-        query.split('&').filter(|pair| !is_own(pair)).collect::<Vec<_>>().join("&")
+        let (own, mut query) = (Query::parse(own), Query::parse(query));
+        query.take(&|parameter| own.parameters().contains(parameter));
+        query.to_string()
     }
 
     /// The address of a part of a lesson, from 0, in the embed if there is one.

@@ -7,11 +7,12 @@ pub mod variables;
 pub mod why;
 
 use super::lab::state::LabState;
-use super::lab::view_options::{Panel, View};
+use super::lab::view_options::Panel;
 use super::memo::memo;
 use super::rule_source::Sources;
 use super::views::ViewCache;
 use super::widgets::icon::{self, icon};
+use crate::link::View;
 use crate::protocol::command::written;
 use crate::session::scene::Scene;
 use steps::Steps;

@@ -4,11 +4,11 @@ mod figure;
 mod job;
 mod strip;
 
-use super::link::{LINK_MAX, Link, Source, TEXT_MAX, quotable};
 use super::widgets::header::brand;
 use super::widgets::icon::{self, icon};
 use super::{browser, dom_events, files, location};
 use crate::experiment::{Listed, claim};
+use crate::link::{LINK_MAX, Link, Source, TEXT_MAX, quotable};
 use crate::web::language::translated;
 use figure::{Figure, Room};
 use yew::prelude::*;

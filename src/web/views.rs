@@ -5,11 +5,12 @@ pub mod tables;
 
 use super::browser;
 use super::lab::state::LabState;
-use super::lab::view_options::{Spacing, View};
+use super::lab::view_options::Spacing;
 use super::memo::memo;
 use super::panels::{self, past::PastPanel};
 use super::rule_source::Sources;
 use super::svg::Picture;
+use crate::link::View;
 use crate::render::layout::Beside;
 use crate::render::timeline::{self, Timeline};
 use crate::render::{Frame, Shape, quorum, space_time as diagram};

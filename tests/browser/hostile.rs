@@ -6,10 +6,10 @@ mod noise;
 
 use noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
 use quorarium::catalog::find_protocol;
+use quorarium::link::Link;
+use quorarium::link::route::Route;
 use quorarium::protocols::PROTOCOLS;
 use quorarium::web::embed::options::{Options, Subject, is_lesson};
-use quorarium::web::link::Link;
-use quorarium::web::route::Route;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

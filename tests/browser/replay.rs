@@ -4,7 +4,7 @@
 //! without a browser. Set `REPLAY_SEEDS` to try more seeds.
 
 use quorarium::catalog;
-use quorarium::web::link::Link;
+use quorarium::link::Link;
 use serde_json::json;
 use thirtyfour::prelude::*;
 

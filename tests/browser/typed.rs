@@ -3,7 +3,7 @@
 use thirtyfour::prelude::*;
 
 use crate::harness::Browser;
-use quorarium::web::reference;
+use quorarium::reference;
 
 #[test]
 fn a_file_opens_in_any_encoding() {

@@ -4,11 +4,11 @@ use crate::generated;
 use quorarium::compare::Comparison;
 use quorarium::experiment::Experiment;
 use quorarium::experiment::measurement::Measurement;
+use quorarium::reference::{address, entries, llms, markdown};
 use quorarium::scenario::condition::Operator;
 use quorarium::session::fleet::FleetSession;
 use quorarium::session::runner::run_scenario;
 use quorarium::sim::world::queries::GLOBALS;
-use quorarium::web::reference::{address, entries, llms, markdown};
 
 #[test]
 fn every_example_runs_where_its_link_leads_and_has_its_statement() {

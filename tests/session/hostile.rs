@@ -7,9 +7,6 @@ use quorarium::scenario::parse::{parse, parse_statement};
 use quorarium::session::open;
 use quorarium::web::embed::command::{EmbedCommand, Field, read};
 use quorarium::web::embed::options::{Options, Subject};
-use quorarium::web::lab::view_options::View;
-use quorarium::web::link::{LINK_MAX, Link};
-use quorarium::web::route::Route;
 use quorarium::web::studio::spec::Spec;
 
 /// How many of each kind.

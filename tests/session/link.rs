@@ -4,8 +4,8 @@ use proptest::collection::vec;
 use proptest::option::of;
 use proptest::prelude::*;
 use proptest::sample::select;
-use quorarium::web::lab::view_options::View;
-use quorarium::web::link::{LINK_MAX, Link, Source, from_base64url, quotable, to_base64url};
+use quorarium::link::View;
+use quorarium::link::{LINK_MAX, Link, Source, from_base64url, quotable, to_base64url};
 
 fn link() -> impl Strategy<Value = Link> {
     let source = prop_oneof![
@@ -29,6 +29,7 @@ fn link() -> impl Strategy<Value = Link> {
             view,
             is_dark,
             is_presented,
+            from: None,
         })
 }
 
@@ -101,6 +102,10 @@ fn an_address_is_read_strictly() {
         ("v=wall", "In this link, \"v=wall\" is not a valid view."),
         ("f=12", "In this link, \"f=12\" is not a fingerprint of 16 hex digits."),
         ("theme=red", "In this link, \"theme=red\" should be theme=light or theme=dark."),
+        (
+            "from=//example.org",
+            "In this link, \"from=//example.org\" is not a page that opens runs in a lab.",
+        ),
         ("present=yes", "In this link, \"present=yes\" should be present=1."),
         ("b=%ff", "In this link, \"b=%ff\" is not correctly URL-encoded."),
         ("b=", "In this link, \"b=\" does not name a branch."),
@@ -124,7 +129,7 @@ fn an_address_with_thousands_of_mistakes_tells_of_a_few() {
 
 #[test]
 fn what_a_comparison_cannot_show_is_said() {
-    for wrong in ["scenario=pause", "b=main", "f=0123456789abcdef", "theme=dark"] {
+    for wrong in ["scenario=pause", "b=main", "f=0123456789abcdef", "from=/speed"] {
         let (link, problems) = Link::of_comparison(wrong);
         assert_eq!((link, problems.len()), (Link::default(), 1), "{wrong}");
     }

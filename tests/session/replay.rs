@@ -3,12 +3,12 @@
 //! The actions here are a superset of those that the page offers, since an embed's host may send any statement.
 //! `tests/browser/replay.rs` presses the controls themselves. Set `REPLAY_SEEDS` to try more seeds.
 
+use quorarium::link::Link;
 use quorarium::protocol::options::OptionKind;
 use quorarium::session::scene::Scene;
 use quorarium::web::action::{UiAction, fill};
 use quorarium::web::lab::sharing::ScenarioText;
 use quorarium::web::lab::state::{LabState, SEED, fresh_text, open_session};
-use quorarium::web::link::Link;
 use quorarium::{catalog, presets};
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};

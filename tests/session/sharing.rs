@@ -1,11 +1,11 @@
 //! What the page does with links, files, lines and words, without a browser.
 
+use quorarium::link::{Link, Source};
 use quorarium::presets;
 use quorarium::session::open;
 use quorarium::web::action::UiAction;
 use quorarium::web::lab::sharing::{BrowserEffect, ScenarioText};
 use quorarium::web::lab::state::{LabState, open_session};
-use quorarium::web::link::{Link, Source};
 
 const SET_UP: &str = "cluster raft 5\nseed 7\n";
 

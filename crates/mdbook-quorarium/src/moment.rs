@@ -6,12 +6,12 @@ use miniz_oxide::deflate::compress_to_vec;
 use quorarium::catalog;
 use quorarium::catalog::find_protocol;
 use quorarium::lesson::course;
+use quorarium::link::{LINK_MAX, Link, Source, to_base64url};
 use quorarium::presets;
 use quorarium::render::stylesheet::stylesheet;
 use quorarium::render::{mermaid, still};
 use quorarium::scenario::word::unknown;
 use quorarium::session::{Session, runner};
-use quorarium::web::link::{LINK_MAX, Link, Source, to_base64url};
 
 /// The width of a picture where nobody says: that of mdBook's column of text.
 const WIDTH: u32 = 750;

@@ -1,10 +1,10 @@
 //! What a block may say, and what `book.toml` may say for all blocks: names, values, and what is wrong with them.
 
 use quorarium::language::LANGUAGES;
+use quorarium::link::View;
 use quorarium::render::still;
 use quorarium::render::stylesheet::Theme;
 use quorarium::scenario::word::unknown;
-use quorarium::web::lab::view_options::View;
 
 /// What `book.toml` may set for all blocks, and a block for itself.
 #[derive(Clone, Debug, Default)]

@@ -2,10 +2,10 @@
 
 use super::{Compare, Message};
 use crate::compare::Comparison;
+use crate::link::View;
 use crate::protocol::time::Micros;
 use crate::web::action::UiAction;
 use crate::web::browser;
-use crate::web::lab::view_options::View;
 use crate::web::pace::{Advance, Tween};
 use yew::prelude::*;
 

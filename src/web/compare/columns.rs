@@ -4,6 +4,7 @@
 use super::Compare;
 use crate::compare::report::{listed, milliseconds};
 use crate::compare::{Comparison, Run, picture, timeline};
+use crate::link::{Link, Source};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::headline::capitalised;
 use crate::protocol::time::Micros;
@@ -12,7 +13,6 @@ use crate::render::stage::{self, StageParams};
 use crate::render::{Frame, Shape, hue};
 use crate::session::scene::{NodeScene, Scene};
 use crate::sim::trace::TraceLine;
-use crate::web::link::{Link, Source};
 use crate::web::memo::memo;
 use crate::web::svg::Picture;
 use std::rc::Rc;

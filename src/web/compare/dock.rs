@@ -3,8 +3,8 @@
 use super::{Compare, Message, script_editor, value_of};
 use crate::compare::report::milliseconds;
 use crate::compare::{Comparison, picture};
+use crate::link::View;
 use crate::render::Frame;
-use crate::web::lab::view_options::View;
 use crate::web::memo::memo;
 use crate::web::svg::Picture;
 use crate::web::widgets::dock::playback_buttons;

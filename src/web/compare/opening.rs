@@ -3,14 +3,13 @@
 use super::script_editor::Draft;
 use super::{Compare, Message};
 use crate::compare::{COMPARISONS, Comparison, find_comparison};
+use crate::link::route::Route;
+use crate::link::{Link, Source, TEXT_MAX, View, few, quotable};
 use crate::protocol::time::Micros;
 use crate::protocols::Missing;
 use crate::render::stage;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::web::chunks::lacking_protocols;
-use crate::web::lab::view_options::View;
-use crate::web::link::{Link, Source, TEXT_MAX, few, quotable};
-use crate::web::route::Route;
 use crate::web::{browser, files, location};
 use yew::prelude::*;
 

@@ -1,6 +1,7 @@
 //! The options of an embed, as its address gives them: `#/embed/raft/figure-8?k=20&controls=step`.
 
-use crate::web::link::{few, percent_decode, quotable};
+use crate::link::route::Route;
+use crate::link::{Parameter, Query, few, quotable};
 
 /// A part of the embed beside the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,6 +87,13 @@ pub enum Subject {
         /// The parameters that name its file, if it is none of ours.
         query: String,
     },
+    /// Multi-Raft, a comparison, an experiment, a counterexample or the adversary.
+    Page {
+        /// The path of the page without its leading `#/`, such as `compare/lost-leader`.
+        path: String,
+        /// The page's own parameters.
+        query: String,
+    },
 }
 
 /// All options of an embed.
@@ -118,15 +126,11 @@ impl Options {
             theme: Theme::default(),
             fits_content: false,
         };
-        let mut rest: Vec<&str> = Vec::new();
+        let mut rest = Query::parse(query);
+        let own = rest.take(&is_option);
         let mut seen: Vec<&str> = Vec::new();
-        for pair in query.split('&').filter(|pair| !pair.is_empty()) {
-            let (key, raw) = pair.split_once('=').unwrap_or((pair, ""));
-            if !KEYS.contains(&key) {
-                rest.push(pair);
-                continue;
-            }
-            let value = percent_decode(raw).unwrap_or_default();
+        for parameter in own.parameters() {
+            let (key, value) = (parameter.name(), parameter.value().unwrap_or_default());
             let said = match seen.contains(&key) {
                 true => Err("only once".to_string()),
                 false => options.take(key, &value),
@@ -187,20 +191,17 @@ impl Options {
 
     /// True if the address itself holds the history.
     pub fn is_packed(&self) -> bool {
-        matches!(&self.subject, Subject::Lab { query, .. } if query.split('&').any(|it| it.starts_with("s=")))
+        matches!(&self.subject, Subject::Lab { query, .. } if Query::parse(query).get("s").is_some())
     }
 
     /// The address of this embed with other content: the part after `#/embed/` and the content's query.
     pub fn elsewhere(&self, name: &str, query: &str) -> String {
-        let said: Vec<String> = [query.to_string(), self.own(query)].into();
-        let said: Vec<String> = said.into_iter().filter(|it| !it.is_empty()).collect();
-        format!("#/embed/{name}?{}", said.join("&"))
+        format!("#/embed/{name}?{}", Query::parse(query).and(Query::parse(&self.own(query))))
     }
 
     /// The parameters of a query that are the embed's own, as they were given.
     pub fn own_pairs(query: &str) -> String {
-        let is_own = |pair: &&str| pair.split('=').next().is_some_and(|key| KEYS.contains(&key));
-        query.split('&').filter(is_own).collect::<Vec<_>>().join("&")
+        Query::parse(query).take(&is_option).to_string()
     }
 
     /// The parameters that are the embed's own, but for those that a query gives.
@@ -214,14 +215,16 @@ impl Options {
         let listed: Vec<&str> = self.panels.iter().map(|it| name_of(&Panel::ALL, *it)).collect();
         let panels = if listed.is_empty() { "none".to_string() } else { listed.join(",") };
         let own = own.map(|(key, value)| (key, value.to_string())).into_iter();
-        let is_said = |key: &str| query.split('&').any(|pair| pair.split('=').next() == Some(key));
-        let own = own.chain([("panels", panels)]).filter(|(key, _)| !is_said(key));
+        let given = Query::parse(query);
+        let own = own.chain([("panels", panels)]).filter(|(key, _)| given.get(key).is_none());
         own.map(|(key, value)| format!("{key}={value}")).collect::<Vec<_>>().join("&")
     }
 }
 
-/// The parameters that are the embed's own.
-const KEYS: [&str; 5] = ["theme", "controls", "faults", "fit", "panels"];
+/// True for a parameter that configures the embed rather than its content.
+fn is_option(parameter: &Parameter) -> bool {
+    ["theme", "controls", "faults", "fit", "panels"].contains(&parameter.name())
+}
 
 const SWITCH: [(bool, &str); 2] = [(true, "on"), (false, "off")];
 const FIT: [(bool, &str); 2] = [(false, "frame"), (true, "content")];
@@ -231,15 +234,22 @@ pub fn is_lesson(name: &str) -> bool {
     name.split('/').next() == Some(LESSONS)
 }
 
-fn subject(name: &str, rest: Vec<&str>) -> Subject {
+fn subject(name: &str, rest: Query) -> Subject {
     let (first, more) = name.split_once('/').unwrap_or((name, ""));
+    let is_page = |path: &str| Route::parse(path).is_playable();
     if is_lesson(name) {
-        return Subject::Lesson { lesson: more.to_string(), query: rest.join("&") };
+        return Subject::Lesson { lesson: more.to_string(), query: rest.to_string() };
     }
+    if is_page(name) {
+        return Subject::Page { path: name.to_string(), query: rest.to_string() };
+    }
+    // In a lab and in Multi-Raft, the rest of the name is a scenario.
     let scenario = if more.is_empty() { String::new() } else { format!("scenario={more}") };
-    let said = [scenario.as_str()].into_iter().chain(rest).filter(|pair| !pair.is_empty());
-    let query = said.collect::<Vec<_>>().join("&");
-    Subject::Lab { protocol: first.to_string(), query }
+    let (first, query) = (first.to_string(), Query::parse(&scenario).and(rest).to_string());
+    match is_page(&first) {
+        true => Subject::Page { path: first, query },
+        false => Subject::Lab { protocol: first, query },
+    }
 }
 
 /// The beginning of a lesson's address.
@@ -293,6 +303,20 @@ mod tests {
         let (lesson, _) = Options::parse("learn/raft-roles/2", "controls=none");
         let about = Subject::Lesson { lesson: "raft-roles/2".to_string(), query: String::new() };
         assert_eq!(lesson.subject, about);
+    }
+
+    #[test]
+    fn every_page_can_be_the_subject() {
+        for (name, path, query) in [
+            ("multi-raft", "multi-raft", "k=3"),
+            ("multi-raft/calm", "multi-raft", "scenario=calm&k=3"),
+            ("compare/lost-leader", "compare/lost-leader", "k=3"),
+            ("speed", "speed", "k=3"),
+            ("find/adversary", "find/adversary", "k=3"),
+        ] {
+            let page = Subject::Page { path: path.into(), query: query.into() };
+            assert_eq!(Options::parse(name, "faults=off&k=3").0.subject, page);
+        }
     }
 
     #[test]

@@ -2,9 +2,9 @@
 
 use super::host::{EmbedHost, FULL};
 use super::options::{Controls, Panel};
+use crate::link::View;
 use crate::web::lab::LabParts;
 use crate::web::lab::state::LabState;
-use crate::web::lab::view_options::View;
 use crate::web::widgets::header::brand;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! Links to a moment of a fleet: read, and kept in the address bar.
 
 use super::*;
-use crate::web::link::{LINK_MAX, Link, Source, TEXT_MAX, quotable};
+use crate::link::{LINK_MAX, Link, Source, TEXT_MAX, quotable};
 
 /// A moment, as an address names it.
 #[derive(Default)]

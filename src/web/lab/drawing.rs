@@ -2,7 +2,7 @@
 
 use super::pointer::Pointer;
 use super::state::LabState;
-use super::view_options::View;
+use crate::link::View;
 use crate::render::layout::Beside;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::target::Target;

@@ -1,13 +1,14 @@
 //! The layout of a lab.
 
 use super::component::{Lab, Message};
+use super::view_options::Panel;
 use crate::language::TRANSLATE;
+use crate::link::View;
 use crate::render::{Shape, stage};
 use crate::sim::trace::SIMULATION;
 use crate::web::action::UiAction;
 use crate::web::dom_events;
 use crate::web::lab::state::LabState;
-use crate::web::lab::view_options::{Panel, View};
 use crate::web::memo::memo;
 use crate::web::svg::Picture;
 use crate::web::widgets::dock::dock;

@@ -9,7 +9,7 @@ pub mod search;
 
 use super::state::LabState;
 use crate::lesson::player::Player;
-use crate::web::link::Link;
+use crate::link::Link;
 
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;

@@ -1,49 +1,10 @@
 //! The reader's choice of what is shown: never a part of the history, and never in its way.
 
+pub use crate::link::View;
+use crate::link::names;
 use crate::render::target::Target;
 use std::fmt;
 use std::str::FromStr;
-
-macro_rules! names {
-    ($(#[$doc:meta])* $type:ident { $($(#[$variant_doc:meta])* $variant:ident = $name:literal,)* }) => {
-        $(#[$doc])*
-        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        pub enum $type { $($(#[$variant_doc])* $variant,)* }
-
-        impl $type {
-            /// All, in the order in which they are shown.
-            pub const ALL: &[$type] = &[$($type::$variant),*];
-
-            /// Its name in actions and links.
-            pub fn name(self) -> &'static str {
-                match self { $($type::$variant => $name,)* }
-            }
-
-            /// The next one, and after the last the first.
-            pub fn next(self) -> $type {
-                let place = $type::ALL.iter().position(|known| *known == self).unwrap_or_default();
-                $type::ALL[(place + 1) % $type::ALL.len()]
-            }
-
-            /// The one with this name.
-            pub fn parse(name: &str) -> Option<$type> {
-                $type::ALL.iter().copied().find(|known| known.name() == name)
-            }
-        }
-    };
-}
-
-names! {
-    /// A view of a history.
-    View {
-        /// The nodes and what is between them.
-        Stage = "stage",
-        /// A lane for each node, from the past to the future.
-        SpaceTime = "space-time",
-        /// Everything in rows and columns.
-        Tables = "tables",
-    }
-}
 
 names! {
     /// The spacing of the steps in the space-time view.

@@ -6,9 +6,9 @@ use crate::lesson::course::{
     ABOUT, COURSE, CoursePart, Entry, Listed, Outline, TERMS, headword, lessons,
 };
 use crate::lesson::progress::Progress;
+use crate::link::lesson_source::LessonSource;
 use crate::web::browser;
 use crate::web::language::translated;
-use crate::web::lesson_source::LessonSource;
 use crate::web::widgets::header::brand;
 use crate::web::widgets::icon::{self, icon};
 use wasm_bindgen::JsCast;

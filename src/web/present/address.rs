@@ -1,7 +1,7 @@
 //! The address of what is presented, for the phones of the audience: in letters and as a QR code.
 
+use crate::link::Link;
 use crate::web::lab::state::LabState;
-use crate::web::link::Link;
 use crate::web::location;
 use crate::web::memo::{Memo, memo};
 use qrcodegen::{QrCode, QrCodeEcc};

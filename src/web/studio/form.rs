@@ -4,10 +4,10 @@ use super::spec::{HEIGHTS, SIZES, Size, Spec, WIDTHS, language};
 use crate::catalog;
 use crate::language::LANGUAGES;
 use crate::lesson::course::lessons;
+use crate::link::View;
 use crate::presets::PRESETS;
 use crate::web::dom_events;
 use crate::web::embed::options::{Controls, Panel, Theme};
-use crate::web::lab::view_options::View;
 use crate::web::widgets::header::view_label;
 use yew::prelude::*;
 

@@ -1,6 +1,7 @@
 //! The lines that put an embed into a page, for each tool that makes pages.
 
 use super::spec::{Size, Spec};
+use crate::link::Query;
 
 /// A tool that makes pages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -208,10 +209,10 @@ impl Still {
 fn attributes(spec: &Spec) -> Vec<(&'static str, String)> {
     let mut all = Vec::new();
     let frame = spec.frame();
-    let (_, query) = frame.split_once('?').unwrap_or((&frame, ""));
+    let (_, query) = Query::split(&frame);
     let mut rest: Vec<&str> = Vec::new();
-    for pair in query.split('&').filter(|pair| !pair.is_empty()) {
-        let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
+    for parameter in query.parameters() {
+        let (pair, key, value) = (parameter.text(), parameter.name(), parameter.raw());
         match key {
             "k" => all.push(("step", value.to_string())),
             "v" => all.push(("view", value.to_string())),

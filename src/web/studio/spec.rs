@@ -1,9 +1,9 @@
 //! The choice made in the studio, and its addresses.
 
 use crate::language::{ENGLISH, LANGUAGES};
+use crate::link::{Query, quotable};
 use crate::protocol::digest::Digest;
 use crate::web::embed::options::{Options, Subject, is_lesson};
-use crate::web::link::quotable;
 
 /// The size of an embed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,8 +47,7 @@ impl Spec {
     pub fn parse(name: &str, query: &str) -> (Spec, Vec<String>) {
         let name = if name.is_empty() { "raft/figure-8" } else { name };
         let (options, mut problems) = Options::parse(name, query);
-        let own = Options::parse(name, "").0.own("");
-        let is_own = |key: &str| own.split('&').any(|pair| pair.split('=').next() == Some(key));
+        let own = Query::parse(&Options::own_pairs(query));
         let mut spec = Spec {
             name: name.to_string(),
             moment: Vec::new(),
@@ -56,8 +55,8 @@ impl Spec {
             size: Size { width: 720, height: None },
             language: None,
         };
-        for pair in query.split('&').filter(|pair| !pair.is_empty()) {
-            let (key, value) = pair.split_once('=').unwrap_or((pair, ""));
+        for parameter in Query::parse(query).parameters() {
+            let (key, value) = (parameter.name(), parameter.raw());
             match key {
                 "size" => match size(value) {
                     Some(size) => spec.size = size,
@@ -71,7 +70,7 @@ impl Spec {
                     None => problems
                         .push(format!("The language \"{}\" is not available.", quotable(value))),
                 },
-                key if is_own(key) => {}
+                key if own.get(key).is_some() => {}
                 key => spec.moment.push((key.to_string(), value.to_string())),
             }
         }
@@ -113,26 +112,26 @@ impl Spec {
 
     /// The address of the embed, from its `#` on, without the defaults.
     pub fn frame(&self) -> String {
-        let usual = Options::parse(&self.name, "").0.own("");
-        let own = self.options.own("");
-        let differs = |pair: &&str| !usual.split('&').any(|known| known == *pair);
-        let mut pairs: Vec<String> =
-            self.moment.iter().map(|(key, value)| format!("{key}={value}")).collect();
-        pairs.extend(own.split('&').filter(differs).map(str::to_string));
-        let query = if pairs.is_empty() { String::new() } else { format!("?{}", pairs.join("&")) };
-        format!("#/embed/{}{query}", self.name)
+        let defaults = Query::parse(&Options::parse(&self.name, "").0.own(""));
+        let mut own = Query::parse(&self.options.own(""));
+        own.take(&|parameter| defaults.parameters().contains(parameter));
+        self.moment_query().and(own).address(&format!("#/embed/{}", self.name))
+    }
+
+    fn moment_query(&self) -> Query {
+        let parameters = self.moment.iter().map(|(key, raw)| Query::parse(&format!("{key}={raw}")));
+        parameters.fold(Query::default(), Query::and)
     }
 
     /// The address of the same moment outside of a frame, from its `#` on.
     pub fn outside(&self) -> String {
-        let pairs: Vec<String> =
-            self.moment.iter().map(|(key, value)| format!("{key}={value}")).collect();
-        match Options::parse(&self.name, &pairs.join("&")).0.subject {
-            Subject::Lab { protocol, query } => format!("#/lab/{protocol}?{query}"),
-            Subject::Lesson { query, .. } => format!("#/{}?{query}", self.name),
-        }
-        .trim_end_matches('?')
-        .to_string()
+        let (path, query) =
+            match Options::parse(&self.name, &self.moment_query().to_string()).0.subject {
+                Subject::Lab { protocol, query } => (format!("lab/{protocol}"), query),
+                Subject::Lesson { query, .. } => (self.name.clone(), query),
+                Subject::Page { path, query } => (path, query),
+            };
+        Query::parse(&query).address(&format!("#/{path}"))
     }
 
     /// The name of the file of its still.

@@ -2,6 +2,7 @@
 
 use super::spec::Spec;
 use crate::catalog::find_protocol;
+use crate::link::Link;
 use crate::render::{mermaid, stage, still};
 use crate::session::Session;
 use crate::web::chunks::lacking_protocols;
@@ -9,7 +10,6 @@ use crate::web::embed::options::{Options, Subject};
 use crate::web::lab::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, SEED, fresh_text, open_session};
 use crate::web::learn;
-use crate::web::link::Link;
 use crate::web::tasks::text_of;
 
 /// A moment for pages without scripts.
@@ -39,6 +39,7 @@ pub async fn stills(spec: &Spec) -> Option<Stills> {
     let (_, query) = address.split_once('?').unwrap_or_default();
     let (protocol, query) = match Options::parse(&spec.name, query).0.subject {
         Subject::Lesson { lesson, query } => return learn::stills(&lesson, &query).await,
+        Subject::Page { .. } => return None,
         Subject::Lab { protocol, query } => (protocol, query),
     };
     stage::fetch(find_protocol(&protocol)?).await.ok()?;

@@ -1,9 +1,9 @@
 //! The bar at the top: the place, the views, and what holds for all of them.
 
 use super::icon::{self, icon};
+use crate::link::View;
 use crate::session::scene::Scene;
 use crate::web::lab::state::LabState;
-use crate::web::lab::view_options::View;
 use yew::prelude::*;
 
 /// The bar of a lab.

@@ -2,11 +2,11 @@
 
 use super::LabState;
 use crate::catalog::find_protocol;
+use crate::link::{Link, Source, TEXT_MAX, quotable};
 use crate::presets;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::{Session, Written, open};
 use crate::web::crash::{self, Notes};
-use crate::web::link::{Link, Source, TEXT_MAX, quotable};
 
 /// A text to open, by its origin, which decides the step that it opens at.
 #[derive(Clone, Debug, PartialEq)]

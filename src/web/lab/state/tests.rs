@@ -1,7 +1,8 @@
 //! Tests of actions on the state.
 
 use super::*;
-use crate::web::lab::view_options::{Panel, Sheet, View};
+use crate::link::View;
+use crate::web::lab::view_options::{Panel, Sheet};
 use std::collections::BTreeMap;
 
 fn lab() -> LabState {

@@ -1,13 +1,13 @@
-//! Addresses: the part after the `#`, and the place that it names.
+//! Addresses: the part after the `#`, and the page that it names.
 
 mod repair;
 
-pub(super) use repair::repaired;
+pub(crate) use repair::repaired;
 
-use super::link::quotable;
+use super::quotable;
 use crate::catalog::find_protocol;
 
-/// A place of the page.
+/// A page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
     /// The start page.
@@ -16,7 +16,7 @@ pub enum Route {
     Lab {
         /// The protocol's name in scenarios; there may be no such protocol.
         protocol: String,
-        /// The part after the `?`, which names the moment: see [`super::link`].
+        /// The part after the `?`, which selects the run and the step: see [`super::Link`].
         query: String,
     },
     /// A comparison, or the list of them.
@@ -26,7 +26,7 @@ pub enum Route {
         /// The part after the `?`.
         query: String,
     },
-    /// An experiment, or the page of all.
+    /// An experiment, or the overview of experiments.
     Speed {
         /// Its name; empty for all.
         name: String,
@@ -40,7 +40,7 @@ pub enum Route {
         /// The part after the `?`.
         query: String,
     },
-    /// A fleet.
+    /// Multi-Raft.
     Fleet {
         /// The part after the `?`.
         query: String,
@@ -52,9 +52,9 @@ pub enum Route {
         /// The part after the `?`.
         query: String,
     },
-    /// A lab or a lesson in another page.
+    /// A page that is embedded in another site.
     Embed {
-        /// The name of its content: see [`super::embed::options`].
+        /// The name of its content, such as `raft/figure-8` or `compare/lost-leader`.
         name: String,
         /// The part after the `?`.
         query: String,
@@ -68,7 +68,7 @@ pub enum Route {
     },
     /// A lecturer's notes, beside a presentation.
     Notes,
-    /// An address that names no place.
+    /// An address that names no page.
     Unknown(String),
 }
 
@@ -109,6 +109,19 @@ impl Route {
         }
     }
 
+    /// True for the pages that can open one of their runs in a lab.
+    pub(crate) fn opens_labs(&self) -> bool {
+        self.is_playable() || matches!(self, Route::Learn { .. })
+    }
+
+    /// True for the pages, other than labs and lessons, that can be presented and embedded.
+    pub(crate) fn is_playable(&self) -> bool {
+        matches!(
+            self,
+            Route::Compare { .. } | Route::Speed { .. } | Route::Find { .. } | Route::Fleet { .. }
+        )
+    }
+
     /// Why there is nothing at this address, if the address alone shows it.
     pub fn problem(&self) -> Option<String> {
         match self {
@@ -132,7 +145,7 @@ mod tests {
     // Compiled for wasm these tests run in a browser, natively they are ordinary ones.
     #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
     #[cfg_attr(not(target_arch = "wasm32"), test)]
-    fn a_fragment_names_a_place() {
+    fn a_fragment_names_a_page() {
         let lab = |query: &str| Route::Lab { protocol: "raft".into(), query: query.into() };
         let compare = |script: &str, query: &str| Route::Compare {
             script: script.to_string(),

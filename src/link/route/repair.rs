@@ -1,10 +1,10 @@
 //! Addresses as they arrive from mail, chat and web pages: with a sentence's punctuation at the end, escaped for HTML, or
 //! percent-encoded once too often.
 
-use crate::web::link::percent_decode;
+use crate::link::query::{pairs, percent_decode};
 
 /// The parameters whose values are free text. Such a value may contain an encoded `&` or `=`, and may end in a period.
-const FREE_TEXT: [&str; 4] = ["b", "file", "course", "label"];
+const FREE_TEXT: [&str; 5] = ["b", "file", "course", "label", "from"];
 
 /// The fragment that was meant.
 pub fn repaired(fragment: &str) -> String {
@@ -14,7 +14,7 @@ pub fn repaired(fragment: &str) -> String {
     let (path, query) = fragment.split_once('?').unwrap_or((fragment, ""));
     let mut address = path.replace("%2F", "/").replace("%2f", "/");
     if fragment.contains('?') {
-        let pairs: Vec<String> = query.split('&').map(decoded_pair).collect();
+        let pairs: Vec<String> = pairs(query).map(decoded_pair).collect();
         address += "?";
         address += &pairs.join("&");
     }

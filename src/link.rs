@@ -1,38 +1,48 @@
-//! Links to a moment: the part of an address after the `?`, read strictly and printed back.
+//! Links: the addresses of pages, and the parameters that select a run and a position in it. Nothing here needs a browser.
 //!
-//! `s` is `1`, the version of the format, and then the base64url of the raw deflate of the scenario's text. The page packs
-//! and unpacks with the browser's own CompressionStream; here the packed bytes are only carried.
+//! The parameter `s` holds the format version `1`, followed by the scenario text as raw deflate in base64url. The page
+//! compresses and decompresses the text with the browser's CompressionStream.
 
-use super::lab::view_options::View;
-pub use crate::deprecated::web::link::*;
+pub mod lesson_source;
+mod query;
+pub mod route;
+mod view;
 
-/// The most characters of a link. Browsers take far more, but mail programs, chats and proxies cut or refuse addresses
-/// from about 8,000; a longer history is better sent as a file.
+pub use query::{Parameter, Query};
+pub use view::View;
+pub(crate) use view::names;
+
+use route::Route;
+
+/// The maximum length of a link. Browsers accept far more, but mail programs, chats and proxies truncate or reject
+/// addresses longer than about 8,000 characters.
 pub const LINK_MAX: usize = 8_000;
 
-/// The most bytes that the text of a link may unpack to. A few kilobytes of deflate can hold gigabytes of nothing.
+/// The maximum size of a link's text after decompression, because a few kilobytes of deflate can expand to gigabytes.
 pub const TEXT_MAX: usize = 1_000_000;
 
-/// The moment that an address names. A missing field changes nothing.
+/// The run and the position that an address selects.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Link {
-    /// The history, `s`, `scenario` or `file`.
+    /// The scenario: `s`, `scenario` or `file`.
     pub source: Option<Source>,
     /// The branch, `b`.
     pub branch: Option<String>,
     /// The step, `k`.
     pub step: Option<u64>,
-    /// The fingerprint of the world there, `f`: another one means that this version runs the scenario otherwise.
+    /// The fingerprint of the state at that step, `f`. A mismatch means that this version runs the scenario differently.
     pub fingerprint: Option<u64>,
     /// The view, `v`.
     pub view: Option<View>,
     /// Dark or light, `theme`.
     pub is_dark: Option<bool>,
-    /// Opens before an audience, `present`.
+    /// Whether the link opens in presenter mode, `present`.
     pub is_presented: bool,
+    /// The page that the run was opened from, `from`, as an address that begins with `#`.
+    pub from: Option<String>,
 }
 
-/// The origin of a history.
+/// Where the scenario of a link comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Source {
     /// The text of a scenario, as raw deflate.
@@ -59,23 +69,23 @@ impl Link {
             return (link, problems);
         }
         let mut seen: Vec<&str> = Vec::new();
-        for pair in query.split('&').filter(|pair| !pair.is_empty()) {
-            let (name, raw) = pair.split_once('=').unwrap_or((pair, ""));
-            let taken = match percent_decode(raw) {
+        let query = Query::parse(query);
+        for parameter in query.parameters() {
+            let name = parameter.name();
+            let taken = match parameter.value() {
                 _ if seen.contains(&name) => Err("repeats an earlier parameter"),
                 Some(value) => link.take(name, value),
                 None => Err("is not correctly URL-encoded"),
             };
             seen.push(name);
             if let Err(wrong) = taken {
-                problems.push(format!("In this link, \"{}\" {wrong}.", quotable(pair)));
+                problems.push(format!("In this link, \"{}\" {wrong}.", quotable(parameter.text())));
             }
         }
         (link, few(problems))
     }
 
-    /// The same for a comparison: its history is its script, with one branch and no fingerprint; its step is an
-    /// instant.
+    /// Reads the query of a comparison, which has no branches and no fingerprint. Its step is a time in microseconds.
     pub fn of_comparison(query: &str) -> (Link, Vec<String>) {
         let (mut link, mut problems) = Link::parse(query);
         let is_named = matches!(link.source, Some(Source::Named(_) | Source::File(_)));
@@ -83,8 +93,7 @@ impl Link {
             ("scenario", is_named),
             ("b", link.branch.take().is_some()),
             ("f", link.fingerprint.take().is_some()),
-            ("theme", link.is_dark.take().is_some()),
-            ("present", std::mem::take(&mut link.is_presented)),
+            ("from", link.from.take().is_some()),
         ];
         link.source.take_if(|_| is_named);
         let foreign = foreign.iter().filter(|(_, is_said)| *is_said);
@@ -127,6 +136,10 @@ impl Link {
             }
             "present" if value == "1" => self.is_presented = true,
             "present" => return Err("should be present=1"),
+            "from" => {
+                let address = Some(format!("#{value}")).filter(|it| Route::parse(it).opens_labs());
+                self.from = Some(address.ok_or("is not a page that opens runs in a lab")?);
+            }
             _ => return Err("is not a known parameter"),
         }
         Ok(())
@@ -134,24 +147,31 @@ impl Link {
 
     /// The part after the `?`; reading it gives the same link again.
     pub fn print(&self) -> String {
-        let mut pairs: Vec<String> = Vec::new();
-        match &self.source {
-            Some(Source::Packed(bytes)) => pairs.push(format!("s=1{}", to_base64url(bytes))),
-            Some(Source::Named(name)) => pairs.push(format!("scenario={}", percent_encode(name))),
-            Some(Source::File(file)) => pairs.push(format!("file={}", percent_encode(file))),
-            None => {}
-        }
-        let said = [
+        self.query().to_string()
+    }
+
+    /// The parameters of this link.
+    pub fn query(&self) -> Query {
+        let source = self.source.as_ref().map(|source| match source {
+            Source::Packed(bytes) => ("s", Some(format!("1{}", to_base64url(bytes)))),
+            Source::Named(name) => ("scenario", Some(name.clone())),
+            Source::File(file) => ("file", Some(file.clone())),
+        });
+        let parameters = [
+            source.unwrap_or_default(),
             ("k", self.step.map(|step| step.to_string())),
-            ("b", self.branch.as_deref().map(percent_encode)),
+            ("b", self.branch.clone()),
             ("v", self.view.map(|view| view.name().to_string())),
             ("f", self.fingerprint.map(|number| format!("{number:016x}"))),
             ("theme", self.is_dark.map(|dark| if dark { "dark" } else { "light" }.to_string())),
+            ("from", self.from.as_ref().map(|from| from.trim_start_matches('#').to_string())),
             ("present", self.is_presented.then(|| "1".to_string())),
         ];
-        let said = said.into_iter().filter_map(|(name, value)| Some((name, value?)));
-        pairs.extend(said.map(|(name, value)| format!("{name}={value}")));
-        pairs.join("&")
+        let mut query = Query::default();
+        for (name, value) in parameters {
+            value.iter().for_each(|value| query.push(name, value));
+        }
+        query
     }
 }
 
@@ -161,7 +181,7 @@ fn digits(text: &str, radix: u32) -> Option<u64> {
     u64::from_str_radix(text, radix).ok().filter(|_| is_digits)
 }
 
-/// A text from outside, made fit to quote: short, and without characters that change how the sentence is read.
+/// Shortens untrusted text for an error message, and removes control and text-direction characters.
 pub fn quotable(text: &str) -> String {
     const LETTERS: usize = 40;
     let turns = |it: char| matches!(it, '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
@@ -170,7 +190,7 @@ pub fn quotable(text: &str) -> String {
     if shown.next().is_some() { begin + "…" } else { begin }
 }
 
-/// The first problems, and how many more there are: an address can hold thousands.
+/// Keeps the first few problems and counts the rest, because an address can contain thousands.
 pub fn few(mut problems: Vec<String>) -> Vec<String> {
     const SAID: usize = 3;
     let more = problems.len().saturating_sub(SAID);
@@ -179,37 +199,6 @@ pub fn few(mut problems: Vec<String>) -> Vec<String> {
         problems.push(format!("Additional errors not shown: {more}."));
     }
     problems
-}
-
-/// Percent-encodes all bytes of a text but letters, digits and a few signs.
-pub(super) fn percent_encode(text: &str) -> String {
-    let mut all = String::new();
-    for byte in text.bytes() {
-        match byte {
-            b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' | b'-' | b'_' | b'.' | b'~' | b'/' => {
-                all.push(char::from(byte));
-            }
-            _ => all.push_str(&format!("%{byte:02X}")),
-        }
-    }
-    all
-}
-
-/// The inverse; a `+` is a space, as forms write it.
-pub(super) fn percent_decode(text: &str) -> Option<String> {
-    let mut all = Vec::with_capacity(text.len());
-    let mut bytes = text.bytes();
-    while let Some(byte) = bytes.next() {
-        all.push(match byte {
-            b'%' => {
-                let mut digit = || char::from(bytes.next()?).to_digit(16);
-                u8::try_from(digit()? * 16 + digit()?).ok()?
-            }
-            b'+' => b' ',
-            other => other,
-        });
-    }
-    String::from_utf8(all).ok()
 }
 
 const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
@@ -227,7 +216,7 @@ pub fn to_base64url(bytes: &[u8]) -> String {
     text
 }
 
-/// The inverse. Nothing if a letter is none of the 64, or if the bits behind the last byte are not zero.
+/// Decodes base64url. Returns `None` for an invalid character, or if the bits after the last byte are not zero.
 pub fn from_base64url(text: &str) -> Option<Vec<u8>> {
     let (mut bytes, mut bits, mut held) = (Vec::with_capacity(text.len() * 3 / 4), 0_u32, 0_u32);
     for letter in text.bytes() {

@@ -1,6 +1,7 @@
 //! The lesson and the part that an address names, read as strictly as a link to a moment.
 
-use super::link::{percent_decode, percent_encode, quotable};
+use super::query::percent_encode;
+use super::{Query, quotable};
 
 /// The origin of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,10 +26,11 @@ impl LessonSource {
             return LessonSource::of_file(query);
         }
         let course = LessonSource::course(query);
-        if let Some(pair) = said(query).next().filter(|_| course.is_none()) {
+        if let Some(parameter) = parameters(query).parameters().first().filter(|_| course.is_none())
+        {
             return Err(format!(
                 "In this lesson link, \"{}\" is not a valid parameter.",
-                quotable(pair)
+                quotable(parameter.text())
             ));
         }
         if !id.chars().all(|it| it.is_ascii_alphanumeric() || it == '-') {
@@ -43,8 +45,8 @@ impl LessonSource {
 
     /// The folder of a course, if a query names that and nothing else.
     pub fn course(query: &str) -> Option<String> {
-        let [pair] = said(query).collect::<Vec<_>>()[..] else { return None };
-        let folder = percent_decode(pair.strip_prefix("course=")?)?;
+        let query = parameters(query);
+        let folder = query.get("course").filter(|_| query.parameters().len() == 1)?.value()?;
         Some(folder.trim_end_matches('/').to_string()).filter(|it| !it.is_empty())
     }
 
@@ -72,19 +74,21 @@ impl LessonSource {
 
     fn of_file(query: &str) -> Result<(LessonSource, Option<usize>), String> {
         let (mut file, mut number) = (None, None);
-        for pair in said(query) {
-            let (key, raw) = pair.split_once('=').unwrap_or((pair, ""));
-            let place = match key {
+        for parameter in parameters(query).parameters() {
+            let slot = match parameter.name() {
                 "file" => Some(&mut file),
                 "part" => Some(&mut number),
                 _ => None,
             };
-            let value = percent_decode(raw).filter(|value| !value.is_empty());
-            match (place.filter(|place| place.is_none()), value) {
-                (Some(place), Some(value)) => *place = Some(value),
+            let value = parameter.value().filter(|value| !value.is_empty());
+            match (slot.filter(|slot| slot.is_none()), value) {
+                (Some(slot), Some(value)) => *slot = Some(value),
                 _ => {
                     let wrong = "is not valid: the link takes one file= and at most one part=";
-                    return Err(format!("In this lesson link, \"{}\" {wrong}.", quotable(pair)));
+                    return Err(format!(
+                        "In this lesson link, \"{}\" {wrong}.",
+                        quotable(parameter.text())
+                    ));
                 }
             }
         }
@@ -122,11 +126,13 @@ impl LessonSource {
 }
 
 /// The parameters that name the lesson; `present` belongs to the presenter.
-fn said(query: &str) -> impl Iterator<Item = &str> {
-    query.split('&').filter(|pair| !["", "present=1"].contains(pair))
+fn parameters(query: &str) -> Query {
+    let mut query = Query::parse(query);
+    query.take(&|parameter| parameter.text() == "present=1");
+    query
 }
 
-/// The place of a part, from 0, by its number in an address.
+/// The index of a part, from its number in an address.
 fn part(number: &str) -> Result<usize, String> {
     let is_number = number.chars().all(|it| it.is_ascii_digit());
     let place = number.parse::<usize>().ok().filter(|_| is_number);

@@ -1,9 +1,7 @@
 //! The reference of the scenario language, printed from the parser's table and the protocols' own lists: as Markdown, as
 //! a page whose examples open in the lab, and as `llms.txt`.
 
-use super::link::Link;
-use crate::catalog;
-use crate::presets;
+use crate::link::Link;
 use crate::protocol::domain::Domain;
 use crate::protocol::erased::AnyProtocol;
 use crate::scenario::grammar::forms::{FORMS, GROUPS};
@@ -12,6 +10,7 @@ use crate::scenario::statement::Statement;
 use crate::session::Session;
 use crate::sim::observer::PROPERTIES;
 use crate::sim::world::Setup;
+use crate::{catalog, presets};
 use std::fmt::Write;
 
 const INTRODUCTION: &str = "\
