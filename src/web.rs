@@ -10,7 +10,6 @@
 
 pub mod action;
 pub mod crash;
-pub mod drag;
 pub mod embed;
 pub mod hero;
 pub mod keys;
@@ -24,53 +23,25 @@ pub use crate::deprecated::web::root::*;
 #[cfg(target_arch = "wasm32")]
 mod app;
 #[cfg(target_arch = "wasm32")]
-mod browser;
-#[cfg(target_arch = "wasm32")]
-pub mod chunks;
+pub(crate) mod browser;
 #[cfg(target_arch = "wasm32")]
 pub mod compare;
 #[cfg(target_arch = "wasm32")]
 mod dom_events;
 #[cfg(target_arch = "wasm32")]
-mod files;
+pub(crate) mod find;
 #[cfg(target_arch = "wasm32")]
-mod find;
-#[cfg(target_arch = "wasm32")]
-mod fleet;
+pub(crate) mod fleet;
 #[cfg(target_arch = "wasm32")]
 mod home;
 #[cfg(target_arch = "wasm32")]
-mod lab_host;
+pub(crate) mod language;
 #[cfg(target_arch = "wasm32")]
-mod language;
+pub(crate) mod learn;
 #[cfg(target_arch = "wasm32")]
-mod learn;
-#[cfg(target_arch = "wasm32")]
-mod location;
-#[cfg(target_arch = "wasm32")]
-mod memo;
-#[cfg(target_arch = "wasm32")]
-mod page;
-#[cfg(target_arch = "wasm32")]
-mod panels;
-#[cfg(target_arch = "wasm32")]
-mod png;
-#[cfg(target_arch = "wasm32")]
-mod rule_source;
-#[cfg(target_arch = "wasm32")]
-mod sheets;
-#[cfg(target_arch = "wasm32")]
-mod speed;
-#[cfg(target_arch = "wasm32")]
-mod svg;
-#[cfg(target_arch = "wasm32")]
-pub mod tasks;
-#[cfg(target_arch = "wasm32")]
-mod views;
+pub(crate) mod speed;
 #[cfg(target_arch = "wasm32")]
 mod widgets;
-#[cfg(target_arch = "wasm32")]
-mod worker;
 
 /// Replaces the shell that index.html shows until the code of the page is here.
 #[cfg(target_arch = "wasm32")]
@@ -84,20 +55,23 @@ pub fn start() {
         Some(host) => yew::platform::spawn_local(async {
             language::speak(&language::chosen().unwrap_or_default()).await;
             // If it does not come, the page asks again and says so.
-            let _ = app::fetch(&crate::link::route::Route::parse(&location::fragment())).await;
+            let _ =
+                app::load(&crate::link::route::Route::parse(&browser::location::fragment())).await;
             yew::Renderer::<app::App>::with_root(host).render();
         }),
         None => web_sys::console::error_1(&"the page has no element #app to run in".into()),
     }
 }
 
-/// In a worker the same program runs an experiment, or a search.
+/// In a worker, the same program runs an experiment or a search.
 #[cfg(target_arch = "wasm32")]
 async fn work() {
-    let chunk = if worker::name() == "find" { chunks::Chunk::Find } else { chunks::Chunk::Speed };
-    match chunk.fetch().await.map(|came| came.brings) {
-        Ok(chunks::Brings::Speed(speed)) => (speed.work)(),
-        Ok(chunks::Brings::Find(find)) => (find.work)(),
-        _ => wasm_bindgen::throw_str("the worker's code did not come"),
+    let work = match &*browser::worker::name() {
+        "find" => (find::CODE.load)().await.map(|loaded| loaded.code.work),
+        _ => (speed::CODE.load)().await.map(|loaded| loaded.code.work),
+    };
+    match work {
+        Ok(work) => work(),
+        Err(_) => wasm_bindgen::throw_str("could not load the worker's code"),
     }
 }

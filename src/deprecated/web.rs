@@ -1,10 +1,33 @@
 //! The old names in `web`.
 
+#[cfg(target_arch = "wasm32")]
+mod chunks;
+
 pub mod root {
     /// The old name of [`crate::web::lab::view_options`].
     #[deprecated(note = "use `quorarium::web::lab::view_options`")]
     pub mod chosen {
         pub type View = crate::link::View;
+    }
+
+    /// The old table of chunks.
+    #[cfg(target_arch = "wasm32")]
+    #[deprecated(note = "the page loads its own chunks")]
+    pub mod chunks {
+        pub use crate::deprecated::web::chunks::*;
+    }
+
+    /// The lab's asynchronous tasks.
+    #[cfg(target_arch = "wasm32")]
+    #[deprecated(note = "the lab runs its own tasks")]
+    pub mod tasks {
+        pub use crate::web::lab::tasks::{Next, Task, run, text_of};
+    }
+
+    /// The lab's drag gestures.
+    #[deprecated(note = "the lab handles its own gestures")]
+    pub mod drag {
+        pub use crate::web::lab::drag::*;
     }
 
     /// The old path of [`crate::link`].
@@ -43,4 +66,40 @@ pub mod root {
     pub mod reference {
         pub use crate::reference::*;
     }
+}
+
+#[cfg(target_arch = "wasm32")]
+pub mod embed {
+    use crate::web::lab::embedded;
+    use crate::web::lab::page::Embedding;
+
+    #[deprecated(note = "`quorarium::web::start` shows the embed that the address names")]
+    pub fn page(name: &str, query: &str) -> yew::Html {
+        embedded::page(name, query)
+    }
+
+    #[deprecated(note = "`quorarium::web::start` shows the embed that the address names")]
+    pub fn around_lesson(query: &str) -> Embedding {
+        embedded::around_lesson(query)
+    }
+}
+
+#[cfg(target_arch = "wasm32")]
+pub mod present {
+    use crate::web::lab::presenter;
+    use crate::web::present::notes_window;
+
+    #[deprecated(note = "the lab loads its own presenter")]
+    pub type Leads = presenter::NewPresenter;
+
+    /// The functions of presenter mode.
+    #[derive(Clone, Copy)]
+    pub struct Presents {
+        pub lab: presenter::NewPresenter,
+        pub notes: fn() -> yew::Html,
+    }
+
+    #[deprecated(note = "the lab loads its own presenter")]
+    pub const PRESENTS: Presents =
+        Presents { lab: presenter::presenter, notes: notes_window::notes };
 }

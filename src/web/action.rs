@@ -4,7 +4,10 @@
 //! scenario language (`do crash A`). A control puts its value in the place of `{}`, and a form the values of its fields
 //! in the places of their names: `do request {command}{to}`. So clicks, keys and the parent of an embed say the same.
 
-use super::lab::view_options::{EventFilter, Panel, Sheet, Spacing};
+mod choices;
+
+pub use choices::{EventFilter, Panel, Sheet, Spacing};
+
 use super::pace::Speed;
 use crate::link::View;
 use crate::render::target::Target;

@@ -1,46 +1,48 @@
-//! The root: reads the address and shows the place that it names, once the code for it is there.
+//! The router: reads the address, loads the code of the page that it names, and shows that page.
 
-use super::browser::{StyleSheet, listen};
-use super::chunks::{Brings, Came, Chunk};
+use super::browser::lazy::{Lazy, Loaded};
+use super::browser::{StyleSheet, listen, location};
 use super::embed::options::is_lesson;
 use super::hero::HERO;
 use super::home::{self, Hero};
-use super::lab::Lab;
-use super::lab_host::HostProp;
-use super::page::Page;
-use super::{embed, location};
+use super::lab::host::HostProp;
+use super::lab::page::Page;
+use super::lab::{Lab, embedded};
+use super::language::translated;
+use super::widgets::shell::{loading, lost};
+use super::{compare, embed, find, fleet, learn, present, speed, studio};
 use crate::catalog::find_protocol;
+use crate::language::{lookup, tr};
 use crate::lesson::course::lessons;
 use crate::link::route::Route;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::stage;
-use crate::web::language::translated;
 use gloo_events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// Draws a page from the name and the query in its address.
+type Draw = Rc<dyn Fn(&Page, &str, &str) -> Html>;
 
 pub struct App {
     route: Route,
     page: Page,
     /// The host of the start page's cluster.
     hero: HostProp,
-    /// The title of the place whose code did not come.
-    missing: Option<&'static str>,
-    /// The chunks that were fetched.
-    chunks: Vec<(Chunk, Came)>,
-    /// The styles of the present place.
+    /// The chunks of the pages that were opened, by name.
+    chunks: Vec<(&'static str, Loaded<Draw>)>,
+    /// True if the code of the current page could not be downloaded.
+    has_failed: bool,
     styles: Vec<(&'static str, StyleSheet)>,
     _listener: EventListener,
 }
 
-/// News from outside.
 pub enum Message {
     /// The address changed.
     Moved,
-    /// The code of a place came, or did not; the title of the place.
-    Came(&'static str, Result<Option<(Chunk, Came)>, Missing>),
-    /// The reader tries again to fetch what did not come.
-    Again,
+    /// The code for a route finished loading, or failed to.
+    Loaded(Route, Result<Option<Loaded<Draw>>, Missing>),
+    Retry,
 }
 
 impl Component for App {
@@ -53,13 +55,13 @@ impl Component for App {
             page: page_of(&Page::default(), &route),
             route,
             hero: HostProp(Rc::new(Hero)),
-            missing: None,
             chunks: Vec::new(),
+            has_failed: false,
             styles: Vec::new(),
             _listener: listen(ctx, "hashchange", |_| Some(Message::Moved)),
         };
-        app.need(ctx);
-        app.dress();
+        app.load(ctx);
+        app.apply_styles();
         app
     }
 
@@ -72,72 +74,78 @@ impl Component for App {
                 }
                 self.page = page_of(&self.page, &route);
                 self.route = route;
-                self.need(ctx);
+                self.load(ctx);
             }
-            Message::Came(_, Ok(came)) => self.chunks.extend(came),
-            Message::Came(title, Err(Missing)) => self.missing = Some(title),
-            Message::Again => {
-                self.missing = None;
-                self.need(ctx);
+            Message::Loaded(route, Ok(loaded)) => {
+                self.chunks.extend(chunk(&route).map(|chunk| chunk.name).zip(loaded));
             }
+            Message::Loaded(route, Err(Missing)) => self.has_failed |= route == self.route,
+            Message::Retry => self.load(ctx),
         }
-        self.dress();
+        self.apply_styles();
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        translated(self.in_english(ctx))
-    }
-}
-
-impl App {
-    fn in_english(&self, ctx: &Context<Self>) -> Html {
         if let Some(problem) = self.route.problem() {
             return lost(&problem);
         }
-        if !self.is_here() {
-            return self.on_its_way(ctx, title(&self.route));
+        if !self.is_loaded() {
+            return self.placeholder(ctx);
         }
-        match &self.route {
+        let draw = |name, query| self.loaded().map(|it| (it.code)(&self.page, name, query));
+        translated(match &self.route {
             Route::Home => home::page(&self.page, &self.hero),
             Route::Lab { protocol, .. } => html! {
                 <Lab key={protocol.clone()} protocol={protocol.clone()} page={self.page.clone()} />
             },
-            Route::Embed { name, query } if is_lesson(name) => self.fetched_place(name, query),
-            Route::Embed { name, query } => embed::page(name, query),
+            Route::Embed { name, query } => {
+                draw(name, query).unwrap_or_else(|| embedded::page(name, query))
+            }
             Route::Compare { script: name, query }
             | Route::Learn { lesson: name, query }
             | Route::Speed { name, query }
             | Route::Find { name, query }
-            | Route::Studio { name, query } => self.fetched_place(name, query),
-            Route::Fleet { query } => self.fetched_place("", query),
-            Route::Notes => self.fetched_place("", ""),
-            Route::Unknown(_) => Html::default(),
+            | Route::Studio { name, query } => draw(name, query).unwrap_or_default(),
+            Route::Fleet { query } => draw("", query).unwrap_or_default(),
+            Route::Notes | Route::Unknown(_) => draw("", "").unwrap_or_default(),
+        })
+    }
+}
+
+impl App {
+    /// The chunk of the current page, if it needs one and that has arrived.
+    fn loaded(&self) -> Option<&Loaded<Draw>> {
+        let name = chunk(&self.route)?.name;
+        self.chunks.iter().find(|(known, _)| *known == name).map(|(_, loaded)| loaded)
+    }
+
+    fn is_loaded(&self) -> bool {
+        protocol(&self.route).is_none_or(|entry| entry.protocol().is_some())
+            && (chunk(&self.route).is_none() || self.loaded().is_some())
+    }
+
+    fn load(&mut self, ctx: &Context<App>) {
+        self.has_failed = false;
+        if !self.is_loaded() {
+            let route = self.route.clone();
+            ctx.link().send_future(async move {
+                let loaded = load(&route).await;
+                Message::Loaded(route, loaded)
+            });
         }
     }
 
-    /// The chunk that draws the present place.
-    fn chunk(&self) -> Option<Came> {
-        let wanted = chunk(&self.route)?;
-        self.chunks.iter().find(|(known, _)| *known == wanted).map(|(_, came)| *came)
-    }
-
-    /// True if all code of the present place is here.
-    fn is_here(&self) -> bool {
-        wanted(&self.route).is_none_or(|entry| entry.protocol().is_some())
-            && (chunk(&self.route).is_none() || self.chunk().is_some())
-    }
-
-    /// Gives the page the title and the styles of the present place alone.
-    fn dress(&mut self) {
+    /// Sets the document's title, and replaces the styles of the previous page with those of the current one.
+    fn apply_styles(&mut self) {
         gloo_utils::document().set_title(&document_title(&self.route));
         let own = match &self.route {
             Route::Home => home::STYLE,
             Route::Embed { .. } => embed::STYLE,
             _ => "",
         };
-        let fetched = self.chunk().map_or("", |came| came.style);
-        let wanted: Vec<&str> = [own, fetched].into_iter().filter(|it| !it.is_empty()).collect();
+        let loaded = self.loaded().map_or("", |loaded| loaded.style);
+        let wanted: Vec<&str> = [own, loaded].into_iter().filter(|it| !it.is_empty()).collect();
         self.styles.retain(|(style, _)| wanted.contains(style));
         for style in wanted {
             if self.styles.iter().all(|(known, _)| *known != style) {
@@ -146,141 +154,129 @@ impl App {
         }
     }
 
-    /// A place whose chunk was fetched, drawn from its address.
-    fn fetched_place(&self, name: &str, query: &str) -> Html {
-        match self.chunk().map(|came| came.brings) {
-            Some(Brings::Place(draw)) => draw(&self.page, name, query),
-            Some(Brings::Speed(speed)) => (speed.page)(name, query),
-            Some(Brings::Find(find)) => (find.page)(name, query),
-            Some(Brings::Fleet(pages)) => (pages.alone)(&self.page, query),
-            Some(Brings::Present(presents)) => (presents.notes)(),
-            _ => Html::default(),
-        }
-    }
-
-    /// Fetches the code that the place needs.
-    fn need(&self, ctx: &Context<App>) {
-        if !self.is_here() {
-            let route = self.route.clone();
-            ctx.link().send_future(async move {
-                let came = fetch(&route).await;
-                Message::Came(title(&route), came)
-            });
-        }
-    }
-
-    /// Stands for a place whose code is not here.
-    fn on_its_way(&self, ctx: &Context<App>, title: &'static str) -> Html {
-        if self.missing != Some(title) {
-            return html! {
-                <main class="shell" aria-busy="true"><p>{ format!("Loading {title}…") }</p></main>
-            };
+    /// Stands in for a page whose code has not arrived.
+    fn placeholder(&self, ctx: &Context<App>) -> Html {
+        let title = title(&self.route);
+        if !self.has_failed {
+            return loading(&tr!("Loading {title}…", title));
         }
         html! {
             <main class="shell">
-                <h1>{ format!("Couldn't load {title}") }</h1>
-                <p role="alert">{ "The download failed. Try again, or reload the page." }</p>
-                <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Again)}>{ "Try again" }</button>
+                <h1>{ tr!("Couldn't load {title}", title) }</h1>
+                <p role="alert">{ tr!("The download failed. Try again, or reload the page.") }</p>
+                <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Retry)}>{ tr!("Try again") }</button>
             </main>
         }
     }
 }
 
-/// The page at a place: an embed, if a lesson is embedded there.
 fn page_of(page: &Page, route: &Route) -> Page {
     page.embedded(match route {
-        Route::Embed { name, query } if is_lesson(name) => Some(embed::around_lesson(query)),
+        Route::Embed { name, query } if is_lesson(name) => Some(embedded::around_lesson(query)),
         _ => None,
     })
 }
 
-/// Fetches the code of a place: that of its protocol, or the chunk that draws it.
-pub async fn fetch(route: &Route) -> Result<Option<(Chunk, Came)>, Missing> {
-    if let Some(entry) = wanted(route) {
+/// Downloads the code that a route needs: its protocol, and the chunk that draws it.
+pub async fn load(route: &Route) -> Result<Option<Loaded<Draw>>, Missing> {
+    if let Some(entry) = protocol(route) {
         stage::fetch(entry).await?;
     }
     match chunk(route) {
-        Some(chunk) => Ok(Some((chunk, chunk.fetch().await?))),
+        Some(chunk) => (chunk.load)().await.map(Some),
         None => Ok(None),
     }
 }
 
-/// The chunk that draws a place; none if the main program does.
-fn chunk(route: &Route) -> Option<Chunk> {
+/// The chunk that draws a page, or `None` if the main program draws it.
+fn chunk(route: &Route) -> Option<Lazy<Draw>> {
+    /// Adapts the chunk of a page to [`Draw`].
+    macro_rules! page {
+        ($lazy:expr, |$code:ident| $draw:expr) => {
+            Some(Lazy {
+                name: $lazy.name,
+                load: || {
+                    Box::pin(async {
+                        let Loaded { style, code: $code } = ($lazy.load)().await?;
+                        Ok(Loaded { style, code: Rc::new($draw) as Draw })
+                    })
+                },
+            })
+        };
+    }
     match route {
-        Route::Compare { .. } => Some(Chunk::Compare),
-        Route::Speed { .. } => Some(Chunk::Speed),
-        Route::Find { .. } => Some(Chunk::Find),
-        Route::Fleet { .. } => Some(Chunk::Fleet),
-        Route::Learn { .. } => Some(Chunk::Learn),
-        Route::Embed { name, .. } if is_lesson(name) => Some(Chunk::Learn),
-        Route::Studio { .. } => Some(Chunk::Studio),
-        Route::Notes => Some(Chunk::Present),
+        Route::Compare { .. } => page!(compare::CODE, |draw| draw),
+        Route::Speed { .. } => {
+            page!(speed::CODE, |code| move |_: &Page, name: &str, query: &str| (code.page)(
+                name, query
+            ))
+        }
+        Route::Find { .. } => {
+            page!(find::CODE, |code| move |_: &Page, name: &str, query: &str| (code.page)(
+                name, query
+            ))
+        }
+        Route::Fleet { .. } => {
+            page!(fleet::CODE, |code| move |page: &Page, _: &str, query: &str| (code.alone)(
+                page, query
+            ))
+        }
+        Route::Learn { .. } => page!(learn::CODE, |draw| draw),
+        Route::Embed { name, .. } if is_lesson(name) => page!(learn::CODE, |draw| draw),
+        Route::Studio { .. } => page!(studio::CODE, |draw| draw),
+        Route::Notes => {
+            page!(present::notes_window::CODE, |draw| move |_: &Page, _: &str, _: &str| draw())
+        }
         Route::Home | Route::Embed { .. } | Route::Lab { .. } | Route::Unknown(_) => None,
     }
 }
 
-/// The title of the browser's tab at a place.
+/// The title of the browser's tab.
 fn document_title(route: &Route) -> String {
-    let place = match route {
+    let title = match route {
         Route::Home | Route::Unknown(_) => {
-            return "Quorarium: an interactive guide to distributed consensus".to_string();
+            return tr!("Quorarium: an interactive guide to distributed consensus").to_string();
         }
         Route::Learn { lesson, .. } => {
             let (id, part) = lesson.split_once('/').unwrap_or((lesson, ""));
             match (lessons().find(|entry| entry.id == id), part.parse::<u32>()) {
                 (Some(entry), Ok(part)) => {
-                    return format!("{}, part {part} | Quorarium", entry.title);
+                    tr!("{title}, part {part}", title = lookup(entry.title), part)
                 }
-                (Some(entry), Err(_)) => entry.title,
-                (None, _) => "Lessons",
+                (Some(entry), Err(_)) => lookup(entry.title).to_string(),
+                (None, _) => title(route).to_string(),
             }
         }
-        Route::Studio { .. } => "Embed",
-        Route::Notes => "Notes",
-        _ => title(route),
+        _ => title(route).to_string(),
     };
-    format!("{place} | Quorarium")
+    format!("{title} | Quorarium")
 }
 
-/// The title of a place while its code is being fetched.
+/// The name of a page.
 fn title(route: &Route) -> &'static str {
     match route {
         Route::Home => "Quorarium",
-        Route::Compare { .. } => "Compare",
-        Route::Speed { .. } => "Performance",
-        Route::Find { .. } => "Find a bug",
+        Route::Compare { .. } => tr!("Compare"),
+        Route::Speed { .. } => tr!("Performance"),
+        Route::Find { .. } => tr!("Find a bug"),
         Route::Fleet { .. } => "Multi-Raft",
-        Route::Learn { .. } => "Lessons",
-        Route::Embed { .. } | Route::Studio { .. } | Route::Notes => "Quorarium",
-        Route::Lab { .. } | Route::Unknown(_) => wanted(route).map_or("", |entry| entry.title),
+        Route::Learn { .. } => tr!("Lessons"),
+        Route::Embed { name, .. } if is_lesson(name) => tr!("Lessons"),
+        Route::Studio { .. } => tr!("Embed"),
+        Route::Notes => tr!("Notes"),
+        Route::Lab { .. } | Route::Embed { .. } | Route::Unknown(_) => {
+            protocol(route).map_or(tr!("Embed"), |entry| entry.title)
+        }
     }
 }
 
-/// The protocol that runs at a place; on the start page that of its cluster.
-fn wanted(route: &Route) -> Option<&'static ProtocolEntry> {
+/// The protocol whose code has to be there before a page is drawn.
+fn protocol(route: &Route) -> Option<&'static ProtocolEntry> {
     match route {
         Route::Home => find_protocol(HERO),
         Route::Fleet { .. } => find_protocol("raft"),
         Route::Lab { protocol, .. } => find_protocol(protocol),
         Route::Embed { name, .. } => find_protocol(name.split('/').next().unwrap_or_default()),
-        Route::Compare { .. }
-        | Route::Learn { .. }
-        | Route::Speed { .. }
-        | Route::Find { .. }
-        | Route::Studio { .. }
-        | Route::Notes
-        | Route::Unknown(_) => None,
-    }
-}
-
-/// One sentence about a problem, and the ways on.
-pub fn lost(words: &str) -> Html {
-    html! {
-        <main class="shell">
-            <h1>{ "Couldn't open this page" }</h1>
-            <p>{ words }</p>
-            <p><a href="#/">{ "Go to the start page" }</a></p>
-        </main>
+        _ => None,
     }
 }

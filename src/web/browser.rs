@@ -1,6 +1,12 @@
-//! The document for everything but drawing: elements, focus, styles, events, the reader's settings.
+//! The browser's services: elements, focus, style sheets, events, the theme, files, workers and lazy loading.
 
-use super::{crash, files};
+pub mod files;
+pub mod lazy;
+pub mod location;
+pub mod png;
+pub mod worker;
+
+use super::crash;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::{document, window};

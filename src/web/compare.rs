@@ -12,15 +12,16 @@ mod opening;
 mod script_editor;
 
 use super::action::UiAction;
-use super::browser::{self, listen};
+use super::browser::{self, files, listen, location};
+use super::lab::page::Page;
+use super::lab::tasks::REST_MS;
 use super::pace::{Pace, Tween};
-use super::page::Page;
-use super::tasks::REST_MS;
-use super::{dom_events, files, keys, location};
+use super::{dom_events, keys};
 use crate::compare::{Comparison, find_comparison, with_seed};
 use crate::link::{Link, Source, View, quotable};
 use crate::protocol::time::Micros;
 use crate::render::Frame;
+use crate::web::browser::lazy::lazy;
 use crate::web::language::translated;
 use columns::{Column, Room};
 use gloo_events::EventListener;
@@ -45,6 +46,8 @@ pub const STYLE: &str = concat!(
     include_str!("../../static/compare.css"),
     include_str!("../../static/cards.css")
 );
+
+lazy!(CODE: fn(&Page, &str, &str) -> Html, compare, STYLE, page);
 
 /// The place of an address.
 pub fn page(_page: &Page, script: &str, query: &str) -> Html {

@@ -8,15 +8,11 @@ pub mod command;
 pub mod options;
 
 #[cfg(target_arch = "wasm32")]
-mod host;
-#[cfg(target_arch = "wasm32")]
-mod messages;
-#[cfg(target_arch = "wasm32")]
-mod page;
-#[cfg(target_arch = "wasm32")]
 pub mod parent;
-#[cfg(target_arch = "wasm32")]
-mod toolbar;
 
 #[cfg(target_arch = "wasm32")]
-pub use page::{STYLE, around_lesson, page};
+pub use crate::deprecated::web::embed::*;
+
+/// The styles.
+#[cfg(target_arch = "wasm32")]
+pub const STYLE: &str = include_str!("../../static/embed.css");

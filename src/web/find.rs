@@ -7,10 +7,11 @@ mod one_rule;
 mod road;
 
 use super::action::UiAction;
-use super::widgets::dock::playback_buttons;
+use super::browser::{files, location, worker};
+use super::lab::dock::playback_buttons;
 use super::widgets::header::brand;
 use super::widgets::icon::{self, icon};
-use super::{browser, dom_events, files, keys, location, worker};
+use super::{browser, dom_events, keys};
 use crate::catalog::{entries, find_protocol};
 use crate::find::{ADVERSARY, Case, undecided};
 use crate::link::route::no_protocol;
@@ -18,6 +19,7 @@ use crate::link::{Link, Source, quotable};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocols::theory;
 use crate::render::stage;
+use crate::web::browser::lazy::lazy;
 use crate::web::language::translated;
 use yew::prelude::*;
 
@@ -37,7 +39,9 @@ pub struct Find {
     pub work: fn(),
 }
 
-pub const FIND: Find = Find {
+lazy!(CODE: Find, find, STYLE, FIND);
+
+const FIND: Find = Find {
     page: |name, query| {
         let name = if name.is_empty() { entries().next().map_or("", |it| it.name) } else { name };
         html! { <Place key={format!("{name}?{query}")} name={name.to_string()} query={query.to_string()} /> }
@@ -88,7 +92,7 @@ impl Component for Place {
             (None, _) => {
                 html! { <main class="shell" aria-busy="true"><p>{ "Loading the search…" }</p></main> }
             }
-            (Some(Err(problem)), _) => super::app::lost(problem),
+            (Some(Err(problem)), _) => super::widgets::shell::lost(problem),
             (Some(Ok(_)), _) if name == ADVERSARY => html! { <adversary::Adversary /> },
             (Some(Ok(protocol)), None) => list(*protocol, None),
             (Some(Ok(protocol)), Some(NO_RULE)) if theory(name).is_some() => {

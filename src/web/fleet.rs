@@ -12,18 +12,18 @@ mod squares;
 mod views;
 
 use super::learn::score::Grader;
-use super::studio::stills::Stills;
+use super::widgets::still_buttons::Stills;
 use crate::lesson::Lesson;
 use crate::link::route::Route;
+use crate::web::browser::lazy::lazy;
 use crate::web::language::translated;
 
-use super::action::UiAction;
-use super::browser::{self, listen};
+use super::action::{Sheet, UiAction};
+use super::browser::{self, files, listen, location};
+use super::lab::page::{Destination, Page};
 use super::lab::state::LabState;
-use super::lab::view_options::Sheet;
 use super::learn::fleet::{FleetLesson, Place};
-use super::page::{Destination, Page};
-use super::{dom_events, files, keys, location};
+use super::{dom_events, keys};
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::history::{Overview, Standing};
 use crate::fleet::record::Unrecorded;
@@ -62,7 +62,9 @@ pub struct Pages {
     pub stills: fn(Rc<Lesson>, usize) -> Option<Stills>,
 }
 
-pub const PAGES: Pages = Pages {
+lazy!(CODE: Pages, fleet, STYLE, PAGES);
+
+const PAGES: Pages = Pages {
     alone: |page, query| html! { <FleetPage page={page.clone()} query={query.to_string()} /> },
     in_lesson: |page, place| html! { <FleetPage page={page.clone()} lesson={place} /> },
     grade: super::learn::fleet::GRADE,

@@ -1,21 +1,20 @@
 //! The start page: a live cluster that can be broken at once, and the ways on.
 
 use super::action::UiAction;
-use super::browser;
+use super::browser::location;
 use super::hero::{self, HERO};
+use super::lab::host::{Handled, HostProp, LabHost};
+use super::lab::page::Page;
 use super::lab::state::LabState;
 use super::lab::{Lab, LabParts};
-use super::lab_host::{Handled, HostProp, LabHost};
 use super::learn::{continue_link, course_overview};
-use super::page::Page;
 use super::widgets::header::brand;
 use super::widgets::icon::{self, icon};
-use super::{language, location};
-use crate::catalog;
+use super::{browser, language};
 use crate::lesson::course::lessons;
-use crate::presets;
 use crate::protocols::ProtocolEntry;
 use crate::render::layout::Beside;
+use crate::{catalog, presets};
 use yew::prelude::*;
 
 /// Its styles, beyond those in index.html.

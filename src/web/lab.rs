@@ -5,6 +5,7 @@
 //! [`view_options`] the reader's choice of what is shown, [`sharing`] links, files, branches and search. What a press or
 //! a key means depends on all of them, and changes none ([`input`]).
 
+pub(crate) mod drag;
 pub mod explained;
 pub mod input;
 pub mod playback;
@@ -16,21 +17,49 @@ pub mod view_model;
 pub mod view_options;
 
 #[cfg(target_arch = "wasm32")]
-mod component;
+mod acts;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod component;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod dock;
 #[cfg(target_arch = "wasm32")]
 pub mod drawing;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod embedded;
+#[cfg(target_arch = "wasm32")]
 mod focus;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod host;
+#[cfg(target_arch = "wasm32")]
+mod invariants;
 #[cfg(target_arch = "wasm32")]
 mod layout;
 #[cfg(target_arch = "wasm32")]
 mod navigation;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod page;
+#[cfg(target_arch = "wasm32")]
+mod panels;
+#[cfg(target_arch = "wasm32")]
 mod pointer;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod presenter;
 #[cfg(target_arch = "wasm32")]
 mod presenting;
 #[cfg(target_arch = "wasm32")]
+mod rule_source;
+#[cfg(target_arch = "wasm32")]
 mod scrolling;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod sheets;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod tasks;
+#[cfg(target_arch = "wasm32")]
+mod timeline;
+#[cfg(target_arch = "wasm32")]
+mod timer;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod views;
 
 #[cfg(target_arch = "wasm32")]
 pub use component::{Lab, LabProps};

@@ -5,9 +5,9 @@ mod translator;
 
 pub use translator::{Install, install};
 
-use super::chunks::{Brings, Chunk};
-use super::{files, location};
+use super::browser::{files, location};
 use crate::language::{ENGLISH, LANGUAGES};
+use crate::web::browser::lazy::lazy;
 use gloo_utils::document_element;
 use std::cell::Cell;
 use yew::prelude::*;
@@ -15,6 +15,8 @@ use yew::prelude::*;
 thread_local! {
     static TRANSLATE: Cell<fn(&mut Html)> = const { Cell::new(|_| ()) };
 }
+
+lazy!(CODE: Install, language, "", install);
 
 /// A view in the language of the page.
 pub fn translated(mut view: Html) -> Html {
@@ -38,9 +40,8 @@ pub async fn speak(wanted: &str) {
     let tag = known(wanted).or_else(|| known(wanted.split('-').next()?));
     let Some(tag) = tag.filter(|tag| *tag != ENGLISH && *tag != present()) else { return };
     let table = files::fetch(&format!("languages/{tag}.bin")).await;
-    if let (Ok(Brings::Language(install)), Ok(table)) =
-        (Chunk::Language.fetch().await.map(|it| it.brings), table)
-        && install(&table)
+    if let (Ok(translator), Ok(table)) = ((CODE.load)().await, table)
+        && (translator.code)(&table)
     {
         let _ = document_element().set_attribute("lang", tag);
     }

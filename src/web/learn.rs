@@ -12,15 +12,14 @@ mod storage;
 
 pub use course::{continue_link, course_overview};
 
-use super::browser::StyleSheet;
-use super::chunks::{Brings, Chunk};
+use super::browser::{StyleSheet, files};
 use super::embed::parent::{Event, post};
 use super::fleet::Pages;
 use super::lab::Lab;
-use super::lab_host::HostProp;
-use super::page::Page;
-use super::studio::stills::Stills;
-use super::{files, language};
+use super::lab::host::HostProp;
+use super::lab::page::Page;
+use super::language;
+use super::widgets::still_buttons::Stills;
 use crate::catalog::find_protocol;
 use crate::lesson::course::Outline;
 use crate::lesson::player::Player;
@@ -32,6 +31,7 @@ use crate::protocols::ProtocolEntry;
 use crate::render::stage;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
+use crate::web::browser::lazy::lazy;
 use crate::web::language::translated;
 use course::List;
 use lesson::LabLesson;
@@ -44,6 +44,8 @@ pub const STYLE: &str = concat!(
     include_str!("../../static/start.css"),
     include_str!("../../static/course.css")
 );
+
+lazy!(CODE: fn(&Page, &str, &str) -> Html, learn, STYLE, page);
 
 pub fn page(page: &Page, name: &str, query: &str) -> Html {
     // An embed has the same place under another name.
@@ -251,10 +253,8 @@ async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
     if !lesson.has_fleet(part) {
         return Ok(Code::Cluster(entry));
     }
-    match Chunk::Fleet.fetch().await.map(|came| (came.brings, came.style)) {
-        Ok((Brings::Fleet(pages), style)) => Ok(Code::Fleet(pages, style)),
-        _ => Err(missing("Multi-Raft")),
-    }
+    let loaded = (super::fleet::CODE.load)().await.map_err(|_| missing("Multi-Raft"))?;
+    Ok(Code::Fleet(loaded.code, loaded.style))
 }
 
 /// The stills of a part as it begins, by the name and the query of its address.

@@ -4,11 +4,13 @@ mod figure;
 mod job;
 mod strip;
 
+use super::browser::{files, location};
 use super::widgets::header::brand;
 use super::widgets::icon::{self, icon};
-use super::{browser, dom_events, files, location};
+use super::{browser, dom_events};
 use crate::experiment::{Listed, claim};
 use crate::link::{LINK_MAX, Link, Source, TEXT_MAX, quotable};
+use crate::web::browser::lazy::lazy;
 use crate::web::language::translated;
 use figure::{Figure, Room};
 use yew::prelude::*;
@@ -31,12 +33,14 @@ pub struct Speed {
     pub work: fn(),
 }
 
-pub const SPEED: Speed = Speed {
+lazy!(CODE: Speed, speed, STYLE, SPEED);
+
+const SPEED: Speed = Speed {
     page: |name, query| {
         html! { <Experiments key={format!("{name}?{query}")} name={name.to_string()} query={query.to_string()} /> }
     },
     figure: |text| html! { <Figure key={&*text} text={text.clone()} room={Room::Prose} /> },
-    work: super::worker::work::<job::Job>,
+    work: browser::worker::work::<job::Job>,
 };
 
 /// The address of a place with a text in it, at a step; none if it does not fit into a link.

@@ -12,4 +12,6 @@ mod page;
 pub mod stills;
 
 #[cfg(target_arch = "wasm32")]
+pub(crate) use page::CODE;
+#[cfg(target_arch = "wasm32")]
 pub use page::{STYLE, page};

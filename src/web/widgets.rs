@@ -1,11 +1,9 @@
-//! Small parts that several places use: fields, icons, the dock, the strip of invariants.
+//! Small parts that know no page: fields, icons, pictures, dialogs and the text editor.
 
-pub mod acts;
-pub mod dock;
 pub mod field;
 pub mod header;
 pub mod icon;
-pub mod invariants;
+pub mod memo;
+pub mod shell;
 pub mod still_buttons;
-pub mod timeline;
-pub(super) mod timer;
+pub mod svg;

@@ -178,7 +178,7 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
     let wasm = dist.write_hashed(bin, "wasm", &output.wasm_mut().emit_wasm())?;
     if !output.snippets().values().all(Vec::is_empty) {
         bail!(
-            "the Rust sources contain inline JavaScript: move it to its own file, like src/web/files.js"
+            "the Rust sources contain inline JavaScript: move it to its own file, like src/web/browser/files.js"
         );
     }
     let mut preloads = Vec::new();

@@ -13,8 +13,8 @@ use crate::render::stage::{self, StageParams};
 use crate::render::{Frame, Shape, hue};
 use crate::session::scene::{NodeScene, Scene};
 use crate::sim::trace::TraceLine;
-use crate::web::memo::memo;
-use crate::web::svg::Picture;
+use crate::web::widgets::memo::memo;
+use crate::web::widgets::svg::Picture;
 use std::rc::Rc;
 use yew::prelude::*;
 

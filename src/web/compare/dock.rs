@@ -5,11 +5,11 @@ use crate::compare::report::milliseconds;
 use crate::compare::{Comparison, picture};
 use crate::link::View;
 use crate::render::Frame;
-use crate::web::memo::memo;
-use crate::web::svg::Picture;
-use crate::web::widgets::dock::playback_buttons;
+use crate::web::lab::dock::playback_buttons;
 use crate::web::widgets::header::{brand, view_tab};
 use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::memo::memo;
+use crate::web::widgets::svg::Picture;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -9,8 +9,9 @@ use crate::protocol::time::Micros;
 use crate::protocols::Missing;
 use crate::render::stage;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::web::chunks::lacking_protocols;
-use crate::web::{browser, files, location};
+use crate::web::browser;
+use crate::web::browser::lazy::missing_protocols;
+use crate::web::browser::{files, location};
 use yew::prelude::*;
 
 /// News that opening waits for.
@@ -80,7 +81,7 @@ impl Compare {
 
     /// Runs a text, once the code of its protocols is here.
     pub(super) fn run(&mut self, ctx: &Context<Self>, text: String) {
-        let lacking = lacking_protocols(&text);
+        let lacking = missing_protocols(&text);
         if lacking.is_empty() {
             return self.open(ctx, text);
         }

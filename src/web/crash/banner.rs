@@ -1,6 +1,6 @@
 //! The banner over the last good step.
 
-use crate::web::files;
+use crate::web::browser::files;
 use gloo_events::EventListener;
 use gloo_utils::document;
 use std::panic::PanicHookInfo;

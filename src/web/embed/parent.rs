@@ -1,7 +1,8 @@
 //! The page around an embed: what it sends, and what it is told. Other windows are not heard.
 
 use super::command::VERSION;
-use crate::web::{browser, location};
+use crate::web::browser;
+use crate::web::browser::location;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
 use serde::Serialize;

@@ -3,7 +3,7 @@
 use super::fetch;
 use crate::find::Case;
 use crate::find::search::{CounterexampleSearch, ExhaustiveSearch, Progress, sizes};
-use crate::web::worker::{Hear, Job, Running};
+use crate::web::browser::worker::{Hear, Job, Running};
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Date;
 use serde::{Deserialize, Serialize};

@@ -11,9 +11,9 @@ use crate::render::stage::{self, Seen, StageParams};
 use crate::render::{Frame, hue};
 use crate::sim::event::EventKind;
 use crate::web::browser::is_low;
-use crate::web::memo::memo;
-use crate::web::svg::Picture;
 use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::memo::memo;
+use crate::web::widgets::svg::Picture;
 use std::rc::Rc;
 use yew::prelude::*;
 

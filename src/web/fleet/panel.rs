@@ -9,9 +9,9 @@ use crate::fleet::{Fleet, STORES_MAX, StoreSet, store_name};
 use crate::protocol::value::grouped;
 use crate::render::fleet::range;
 use crate::sim::load::RATE;
-use crate::web::memo::memo;
-use crate::web::svg::Picture;
 use crate::web::widgets::icon;
+use crate::web::widgets::memo::memo;
+use crate::web::widgets::svg::Picture;
 
 /// The ways to keep alive, each with its option's value and the milliseconds between heartbeats.
 const WAYS: [(&str, Keepalive, &str, u64); 5] = [

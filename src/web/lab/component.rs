@@ -2,23 +2,24 @@
 
 use super::drawing::Drawing;
 use super::focus::Focus;
+use super::host::{Handled, HostProp, LabHost};
 use super::navigation::{dropped, visited};
+use super::page::{Destination, Page};
 use super::pointer::{Pointed, Pointer};
+use super::rule_source::{self, Sources};
 use super::scrolling::Scrolling;
 use super::sharing::ScenarioText;
 use super::state::{LabState, SEED};
+use super::tasks::Task;
+use super::{sheets, views};
 use crate::catalog::find_protocol;
 use crate::link::View;
-use crate::protocols::{Missing, ProtocolEntry};
+use crate::protocols::ProtocolEntry;
 use crate::web::action::UiAction;
-use crate::web::app::lost;
+use crate::web::browser::lazy::{Arrival, Chunks, Loading};
 use crate::web::browser::{self, listen};
-use crate::web::chunks::{Came, Chunk, Chunks};
-use crate::web::lab_host::{Handled, HostProp, LabHost};
 use crate::web::language::translated;
-use crate::web::page::{Destination, Page};
-use crate::web::rule_source::{self, Sources};
-use crate::web::tasks::Task;
+use crate::web::widgets::shell::lost;
 use crate::web::{dom_events, keys};
 use gloo_events::EventListener;
 use gloo_render::AnimationFrame;
@@ -43,7 +44,7 @@ pub enum Message {
     /// A control asked for an action.
     Do(UiAction),
     Key(web_sys::Event),
-    Came(Chunk, Result<Came, Missing>),
+    Loaded(Arrival),
     Task(Task),
     Visited(String),
     Pointer(web_sys::Event),
@@ -120,7 +121,7 @@ impl Component for Lab {
                 state.tick(at);
             }
             Message::Sources(file) => self.sources.came(file),
-            Message::Came(chunk, fetched) => self.chunks.came(chunk, fetched),
+            Message::Loaded(arrival) => self.chunks.insert(arrival),
             Message::Task(task) => self.run(ctx, task),
             Message::Visited(fragment) => self.visit(ctx, fragment),
             Message::Do(UiAction::Press(_)) if self.pointer.takes_click() => return false,
@@ -161,7 +162,7 @@ impl Component for Lab {
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         if let Ok(state) = &self.state {
             let (has_views, is_presented) =
-                (self.chunks.look().is_some(), self.presenter.is_some());
+                (self.chunks.code(views::CODE).is_some(), self.presenter.is_some());
             if self.drawing.has_other_room(state, has_views, is_presented) || is_first {
                 ctx.link().send_message(Message::Resized);
             }
@@ -251,28 +252,27 @@ impl Lab {
         let options = &state.view_options;
         let needs_views =
             options.view != View::Stage || options.panel.is_some() || options.shows_quorums;
-        for (chunk, is_needed) in
-            [(Chunk::Sheets, options.sheet.is_some()), (Chunk::Views, needs_views)]
-        {
-            if is_needed {
-                self.need(ctx, chunk);
-            }
+        if options.sheet.is_some() {
+            load(ctx, self.chunks.request(sheets::CODE));
+        }
+        if needs_views {
+            load(ctx, self.chunks.request(views::CODE));
         }
         self.present(ctx);
-    }
-
-    /// Asks for a chunk. One that is there is used at once.
-    pub fn need(&mut self, ctx: &Context<Lab>, chunk: Chunk) {
-        if let Some(fetch) = self.chunks.need(chunk) {
-            ctx.link().send_future(async move { Message::Came(chunk, fetch.await) });
-        }
     }
 
     fn draw(&mut self, ctx: &Context<Self>) {
         let host = self.host(ctx);
         if let Ok(state) = &mut self.state {
-            self.drawing.draw(state, host.as_deref(), &self.pointer, self.chunks.look());
+            self.drawing.draw(state, host.as_deref(), &self.pointer, self.chunks.code(views::CODE));
         }
+    }
+}
+
+/// Hands a chunk to the lab when its download has finished.
+pub(crate) fn load(ctx: &Context<Lab>, loading: Option<Loading<Arrival>>) {
+    if let Some(loading) = loading {
+        ctx.link().send_future(async { Message::Loaded(loading.await) });
     }
 }
 

@@ -1,15 +1,15 @@
 //! The pictures of a lab, and what they were drawn from: each is drawn anew only when that has changed.
 
+use super::host::LabHost;
 use super::pointer::Pointer;
 use super::state::LabState;
+use super::views::{Look, ViewCache};
 use crate::link::View;
 use crate::render::layout::Beside;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::target::Target;
 use crate::render::{Frame, Point, Shape};
 use crate::session::scene::Scene;
-use crate::web::lab_host::LabHost;
-use crate::web::views::{Look, ViewCache};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::NodeRef;

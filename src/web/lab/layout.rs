@@ -1,7 +1,10 @@
 //! The layout of a lab.
 
 use super::component::{Lab, Message};
+use super::dock::dock;
+use super::timeline::timeline;
 use super::view_options::Panel;
+use super::{sheets, views};
 use crate::language::TRANSLATE;
 use crate::link::View;
 use crate::render::{Shape, stage};
@@ -9,12 +12,10 @@ use crate::sim::trace::SIMULATION;
 use crate::web::action::UiAction;
 use crate::web::dom_events;
 use crate::web::lab::state::LabState;
-use crate::web::memo::memo;
-use crate::web::svg::Picture;
-use crate::web::widgets::dock::dock;
 use crate::web::widgets::header::lab_header;
 use crate::web::widgets::icon::{self, icon};
-use crate::web::widgets::timeline::timeline;
+use crate::web::widgets::memo::memo;
+use crate::web::widgets::svg::Picture;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -31,7 +32,7 @@ impl Lab {
             None => ("main", "app lab".to_string(), parts.whole()),
         };
         // Read out by screen readers, and waited for by the tests.
-        let is_busy = self.chunks.is_coming() || state.sharing.is_opening;
+        let is_busy = self.chunks.is_loading() || state.sharing.is_opening;
         html! {
             <@{tag}
                 {class}
@@ -48,7 +49,7 @@ impl Lab {
                 onsubmit={on(dom_events::submit_action).reform(Into::into)}
             >
                 { inside }
-                if state.view_options.sheet.is_some() { { self.chunks.sheet(state) } }
+                if state.view_options.sheet.is_some() { { self.chunks.code(sheets::CODE).map(|draw| draw(state)) } }
                 { self.chunks.apology() }
                 <p class="sr" role="status" id="narration">{ state.spoken() }</p>
                 <p class="sr" role="alert" id="alarm">{ state.run.alarm() }</p>
@@ -150,7 +151,7 @@ impl LabParts<'_> {
     /// The view that the reader chose, and the panel if it is open.
     pub fn view(&self) -> Html {
         let (state, lab) = (self.state, self.lab);
-        let view = match (state.view_options.view, lab.chunks.look()) {
+        let view = match (state.view_options.view, lab.chunks.code(views::CODE)) {
             (View::Stage, _) => self.stage(),
             (_, Some(look)) => {
                 let (views, room) = (&lab.drawing.views, &lab.drawing.stage);
@@ -164,7 +165,7 @@ impl LabParts<'_> {
     /// The panel, if it is open.
     pub fn panel(&self) -> Html {
         let lab = self.lab;
-        lab.chunks.look().map_or_else(Html::default, |look| {
+        lab.chunks.code(views::CODE).map_or_else(Html::default, |look| {
             (look.panel)(self.state, &lab.drawing.views, &lab.sources, &lab.scrolling.steps)
         })
     }

@@ -3,8 +3,9 @@
 use super::component::{Lab, Message};
 use super::presenting::own_host;
 use super::state::{SEED, fresh_text};
-use crate::web::tasks::{self, Task};
-use crate::web::{dom_events, files, location};
+use super::tasks::{self, Task};
+use crate::web::browser::{files, location};
+use crate::web::dom_events;
 use yew::prelude::*;
 
 impl Lab {

@@ -1,12 +1,12 @@
 //! Dragging on the stage: a message, or with Shift a line around nodes; a finger's swipe.
 
+use super::drag::{self, Dragged};
 use super::drawing::Drawing;
 use crate::render::target::Target;
 use crate::render::{Form, Point, Shape};
 use crate::session::scene::{MessageEnd, MessageScene, Scene};
 use crate::web::action::UiAction;
 use crate::web::dom_events;
-use crate::web::drag::{self, Dragged};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, PointerEvent};
 

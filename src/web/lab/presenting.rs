@@ -1,8 +1,8 @@
 //! The present host of a lab: the one that it was opened with, or the presenter.
 
-use super::component::{Lab, Message};
-use crate::web::chunks::{Brings, Chunk};
-use crate::web::lab_host::LabHost;
+use super::component::{Lab, Message, load};
+use super::host::LabHost;
+use super::presenter;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -25,9 +25,9 @@ impl Lab {
         if !is_presentable || !is_wanted {
             self.presenter = None;
         } else if self.presenter.is_none() {
-            self.need(ctx, Chunk::Present);
-            if let Some(Brings::Present(presents)) = self.chunks.get(Chunk::Present) {
-                self.presenter = Some((presents.lab)(host, ctx.link().callback(Message::Do)));
+            load(ctx, self.chunks.request(presenter::CODE));
+            if let Some(new_presenter) = self.chunks.code(presenter::CODE) {
+                self.presenter = Some(new_presenter(host, ctx.link().callback(Message::Do)));
             }
         }
     }

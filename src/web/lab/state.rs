@@ -4,7 +4,7 @@ use super::input;
 use super::playback::Playback;
 use super::run::LabRun;
 use super::sharing::Sharing;
-use super::view_options::{Panel, Sheet, Spacing, ViewOptions};
+use super::view_options::{Panel, Spacing, ViewOptions};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::time::Micros;
 use crate::render::target::Target;
@@ -14,7 +14,7 @@ use crate::session::Session;
 use crate::session::scene::Scene;
 use crate::sim::event::EventKind;
 use crate::sim::world::Setup;
-use crate::web::action::UiAction;
+use crate::web::action::{Sheet, UiAction};
 use crate::web::crash::{self, Notes};
 use std::rc::Rc;
 

@@ -1,8 +1,8 @@
 //! The plot of an experiment among the prose. Its code is fetched when a lesson first shows one.
 
-use crate::protocols::Missing;
-use crate::web::chunks::{Brings, Came, Chunk, Chunks};
+use crate::web::browser::lazy::{Arrival, Chunks};
 use crate::web::language::translated;
+use crate::web::speed;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -13,19 +13,19 @@ pub struct Props {
 pub struct Experiment(Chunks);
 
 impl Component for Experiment {
-    type Message = Result<Came, Missing>;
+    type Message = Arrival;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut chunks = Chunks::default();
-        if let Some(fetch) = chunks.need(Chunk::Speed) {
+        if let Some(fetch) = chunks.request(speed::CODE) {
             ctx.link().send_future(fetch);
         }
         Experiment(chunks)
     }
 
-    fn update(&mut self, _: &Context<Self>, came: Self::Message) -> bool {
-        self.0.came(Chunk::Speed, came);
+    fn update(&mut self, _: &Context<Self>, arrival: Self::Message) -> bool {
+        self.0.insert(arrival);
         true
     }
 
@@ -36,9 +36,9 @@ impl Component for Experiment {
 
 impl Experiment {
     fn in_english(&self, ctx: &Context<Self>) -> Html {
-        let inside = match self.0.get(Chunk::Speed) {
-            Some(Brings::Speed(speed)) => (speed.figure)(ctx.props().text.clone()),
-            _ if self.0.is_coming() => Html::default(),
+        let inside = match self.0.code(speed::CODE) {
+            Some(speed) => (speed.figure)(ctx.props().text.clone()),
+            _ if self.0.is_loading() => Html::default(),
             _ => {
                 html! { <p class="astray">{ "Couldn't load this plot. Reload the page to try again." }</p> }
             }

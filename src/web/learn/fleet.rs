@@ -14,10 +14,10 @@ use crate::render::stylesheet::{Theme, stylesheet};
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::session::fleet::FleetSession;
 use crate::web::action::UiAction;
+use crate::web::browser::location;
 use crate::web::embed::parent::{Event, post};
-use crate::web::location;
-use crate::web::page::Page;
-use crate::web::studio::stills::Stills;
+use crate::web::lab::page::Page;
+use crate::web::widgets::still_buttons::Stills;
 use std::rc::Rc;
 use yew::prelude::*;
 

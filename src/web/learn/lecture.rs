@@ -4,7 +4,7 @@ use super::lesson::LessonPart;
 use crate::lesson::Block;
 use crate::lesson::player::{Outcome, Player, Question, ShownBlock};
 use crate::lesson::prose::{Prose, plain};
-use crate::web::lab_host::{Lecture, LectureQuestion};
+use crate::web::lab::host::{Lecture, LectureQuestion};
 
 impl LessonPart {
     /// The lecture of a part, as far as it was played.

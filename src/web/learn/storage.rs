@@ -1,7 +1,7 @@
 //! The reader's progress in the browser's storage.
 
 use crate::lesson::progress::Progress;
-use crate::web::files;
+use crate::web::browser::files;
 use std::cell::RefCell;
 
 /// The name under which the progress is stored.

@@ -1,6 +1,7 @@
 //! The window of notes: the lecturer's text, and the clicker's buttons once more.
 
 use super::notes_channel::{self, NotesUpdate};
+use crate::web::browser::lazy::lazy;
 use crate::web::browser::{StyleSheet, on};
 use crate::web::language::translated;
 use gloo_events::EventListener;
@@ -9,6 +10,8 @@ use gloo_utils::{document, window};
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
+
+lazy!(CODE: fn() -> Html, notes_window, "", notes);
 
 pub fn notes() -> Html {
     html! { <Notes /> }

@@ -2,8 +2,8 @@
 
 use crate::experiment::Experiment;
 use crate::experiment::measurement::{Measurement, Results};
-use crate::web::chunks::lacking_protocols;
-use crate::web::worker;
+use crate::web::browser::lazy::load_protocols;
+use crate::web::browser::worker;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Date;
 use serde::{Deserialize, Serialize};
@@ -43,10 +43,7 @@ impl worker::Job for Job {
 
 /// Reads an experiment, once the code of its protocol is here.
 pub async fn open(text: &str) -> Result<Experiment, String> {
-    for entry in lacking_protocols(text) {
-        let missing = format!("Couldn't load {}. Reload the page to try again.", entry.title);
-        crate::render::stage::fetch(entry).await.map_err(|_| missing)?;
-    }
+    load_protocols(text).await?;
     Experiment::open(text).map_err(|error| error.sentence())
 }
 

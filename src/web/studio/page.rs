@@ -3,16 +3,16 @@
 use super::form::form;
 use super::snippets::{Tool, snippet};
 use super::spec::{HEIGHTS, Spec, language};
-use super::stills::{Stills, stills};
+use super::stills::stills;
 use crate::language::ENGLISH;
 use crate::render::stylesheet::with_fixed_theme;
-use crate::web::browser::{is_dark, is_from, on};
+use crate::web::browser::lazy::lazy;
+use crate::web::browser::{files, is_dark, is_from, location, on, png};
+use crate::web::lab::page::Page;
 use crate::web::language::{present, translated};
-use crate::web::page::Page;
 use crate::web::widgets::header::brand;
 use crate::web::widgets::icon::{self, icon};
-use crate::web::widgets::still_buttons::StillButtons;
-use crate::web::{files, location, png};
+use crate::web::widgets::still_buttons::{StillButtons, Stills};
 use gloo_events::EventListener;
 use gloo_utils::window;
 use serde::Deserialize;
@@ -22,6 +22,8 @@ use yew::prelude::*;
 
 /// The styles.
 pub const STYLE: &str = include_str!("../../../static/studio.css");
+
+lazy!(CODE: fn(&Page, &str, &str) -> Html, studio, STYLE, page);
 
 /// The page at an address.
 pub fn page(_page: &Page, name: &str, query: &str) -> Html {

@@ -1,6 +1,6 @@
 //! A text field with a value in it.
 
-use crate::web::memo::Memo;
+use super::memo::Memo;
 use yew::prelude::*;
 
 /// A text field. While it stays equal it is not drawn again, so that the reader's text stays in it.

@@ -1,9 +1,34 @@
 //! The buttons that save or copy a still. Share, the studio and Multi-Raft all show them.
 
 use crate::render::stylesheet::with_fixed_theme;
+use crate::render::{mermaid, still};
+use crate::session::Session;
+use crate::web::browser;
+use crate::web::browser::{files, png};
 use crate::web::language::translated;
-use crate::web::{browser, files, png};
 use yew::prelude::*;
+
+/// A static picture of a run, for slides and for pages without scripts.
+#[derive(Clone, PartialEq)]
+pub struct Stills {
+    /// The picture, as SVG.
+    pub picture: String,
+    /// The last steps as a Mermaid block. Only labs have one.
+    pub diagram: Option<String>,
+    /// A sentence that describes the picture.
+    pub caption: String,
+}
+
+impl Stills {
+    /// The stills of a session at its current step.
+    pub fn of(session: &Session) -> Stills {
+        Stills {
+            picture: still::figure(session),
+            diagram: Some(mermaid::block(session)),
+            caption: format!("{}: {}", still::heading(session), session.scene().headline),
+        }
+    }
+}
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {

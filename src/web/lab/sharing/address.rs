@@ -1,8 +1,8 @@
 //! The address of the present moment: a link that leads another reader to the same state.
 
 use crate::link::{LINK_MAX, Link, View};
+use crate::web::action::Sheet;
 use crate::web::lab::state::LabState;
-use crate::web::lab::view_options::Sheet;
 
 /// The most bytes of a text that is packed into a link; what is longer would not become short enough.
 const PACKED_MAX: usize = 60_000;

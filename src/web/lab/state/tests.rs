@@ -2,7 +2,8 @@
 
 use super::*;
 use crate::link::View;
-use crate::web::lab::view_options::{Panel, Sheet};
+use crate::web::action::Sheet;
+use crate::web::lab::view_options::Panel;
 use std::collections::BTreeMap;
 
 fn lab() -> LabState {

@@ -1,0 +1,138 @@
+//! The table of all chunks. Each module now declares its own chunk with `lazy!`.
+
+use crate::protocols::{Missing, ProtocolEntry};
+use crate::web::browser::lazy::{self, Arrival, Lazy, Loaded};
+use crate::web::lab::page::Page;
+use crate::web::lab::state::LabState;
+use crate::web::lab::views::Look;
+use crate::web::lab::{self, Lab};
+use crate::web::{compare, find, fleet, language, learn, present, speed, studio};
+use std::pin::Pin;
+use yew::{Context, Html};
+
+use super::present::Presents;
+
+pub type Chunks = lazy::Chunks;
+
+/// The functions of a chunk.
+#[derive(Clone, Copy)]
+pub enum Brings {
+    Sheets(fn(&LabState) -> Html),
+    Views(Look),
+    Place(fn(&Page, &str, &str) -> Html),
+    Present(Presents),
+    Speed(speed::Speed),
+    Find(find::Find),
+    Language(fn(&[u8]) -> bool),
+    Fleet(fleet::Pages),
+}
+
+/// A chunk that has been downloaded.
+#[derive(Clone, Copy)]
+pub struct Came {
+    pub style: &'static str,
+    pub brings: Brings,
+}
+
+pub type Fetch = Pin<Box<dyn Future<Output = Result<Came, Missing>>>>;
+
+fn presents(lab: lab::presenter::NewPresenter) -> Brings {
+    Brings::Present(Presents { lab, notes: present::notes_window::notes })
+}
+
+fn fetch<T: 'static>(lazy: Lazy<T>, wrap: fn(T) -> Brings) -> Fetch {
+    Box::pin(async move {
+        (lazy.load)().await.map(|Loaded { style, code }| Came { style, brings: wrap(code) })
+    })
+}
+
+macro_rules! chunks {
+    ($($chunk:ident: $lazy:expr, $wrap:expr, $pattern:pat => $code:ident;)*) => {
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Chunk { $($chunk,)* }
+
+        impl Chunk {
+            pub const ALL: &[Chunk] = &[$(Chunk::$chunk,)*];
+
+            pub fn fetch(self) -> Fetch {
+                match self { $(Chunk::$chunk => fetch($lazy, $wrap),)* }
+            }
+
+            fn name(self) -> &'static str {
+                match self { $(Chunk::$chunk => $lazy.name,)* }
+            }
+
+            fn arrival(self, fetched: Result<Came, Missing>) -> Arrival {
+                match (self, fetched) {
+                    $((Chunk::$chunk, Ok(Came { style, brings: $pattern })) => {
+                        Arrival::new(self.name(), Ok(Loaded { style, code: $code }))
+                    })*
+                    _ => Arrival::new::<()>(self.name(), Err(Missing)),
+                }
+            }
+
+            fn within(self, chunks: &Chunks) -> Option<Brings> {
+                match self { $(Chunk::$chunk => chunks.code($lazy).map($wrap),)* }
+            }
+        }
+    };
+}
+
+chunks! {
+    Sheets: lab::sheets::CODE, Brings::Sheets, Brings::Sheets(code) => code;
+    Views: lab::views::CODE, Brings::Views, Brings::Views(code) => code;
+    Learn: learn::CODE, Brings::Place, Brings::Place(code) => code;
+    Present: lab::presenter::CODE, presents, Brings::Present(Presents { lab, .. }) => lab;
+    Compare: compare::CODE, Brings::Place, Brings::Place(code) => code;
+    Speed: speed::CODE, Brings::Speed, Brings::Speed(code) => code;
+    Find: find::CODE, Brings::Find, Brings::Find(code) => code;
+    Fleet: fleet::CODE, Brings::Fleet, Brings::Fleet(code) => code;
+    Language: language::CODE, Brings::Language, Brings::Language(code) => code;
+    Studio: studio::CODE, Brings::Place, Brings::Place(code) => code;
+}
+
+pub fn lacking_protocols(text: &str) -> Vec<&'static ProtocolEntry> {
+    lazy::missing_protocols(text)
+}
+
+impl Chunks {
+    #[deprecated(note = "the page loads its own chunks")]
+    pub fn need(&mut self, chunk: Chunk) -> Option<Fetch> {
+        self.begin(chunk.name()).then(|| chunk.fetch())
+    }
+
+    #[deprecated(note = "the page loads its own chunks")]
+    pub fn came(&mut self, chunk: Chunk, fetched: Result<Came, Missing>) {
+        self.insert(chunk.arrival(fetched));
+    }
+
+    #[deprecated(note = "the page loads its own chunks")]
+    pub fn get(&self, chunk: Chunk) -> Option<Brings> {
+        chunk.within(self)
+    }
+
+    #[deprecated(note = "use `is_loading`")]
+    pub fn is_coming(&self) -> bool {
+        self.is_loading()
+    }
+
+    #[deprecated(note = "the lab draws its own sheets")]
+    pub fn sheet(&self, state: &LabState) -> Html {
+        self.code(lab::sheets::CODE).map(|draw| draw(state)).unwrap_or_default()
+    }
+
+    #[deprecated(note = "the lab draws its own views")]
+    pub fn look(&self) -> Option<Look> {
+        self.code(lab::views::CODE)
+    }
+}
+
+impl Lab {
+    #[deprecated(note = "the lab loads its own chunks")]
+    pub fn need(&mut self, ctx: &Context<Lab>, chunk: Chunk) {
+        if self.chunks.begin(chunk.name()) {
+            let loading = async move { chunk.arrival(chunk.fetch().await) };
+            lab::component::load(ctx, Some(Box::pin(loading)));
+        }
+    }
+}

@@ -1,0 +1,163 @@
+//! Code that is downloaded when it is first needed, so that a page can be used before all of it has arrived.
+//!
+//! [`lazy!`] declares a chunk: a value, usually a few functions, together with all the code that only they use. Nothing else
+//! may name those functions, or their code ends up in the main program. Without the feature `split`, the same values are
+//! available at once.
+
+use super::StyleSheet;
+use crate::catalog::find_protocol;
+use crate::language::tr;
+use crate::protocols::{Missing, ProtocolEntry};
+use crate::render::stage;
+use crate::scenario::parse::parse;
+use std::any::Any;
+use std::pin::Pin;
+use yew::prelude::*;
+
+/// A download in progress.
+pub type Loading<T> = Pin<Box<dyn Future<Output = T>>>;
+
+/// A handle to a chunk.
+#[derive(Clone, Copy)]
+pub struct Lazy<T> {
+    /// The name of the chunk's file.
+    pub name: &'static str,
+    /// Downloads the chunk, unless it is already here. A failed download can be retried.
+    pub load: fn() -> Loading<Result<Loaded<T>, Missing>>,
+}
+
+/// A chunk that has been downloaded.
+#[derive(Clone, Copy)]
+pub struct Loaded<T> {
+    /// The style sheet for what the code draws.
+    pub style: &'static str,
+    pub code: T,
+}
+
+/// Declares a chunk: `lazy!(NAME: Type, file_name, STYLE, value)`.
+macro_rules! lazy {
+    ($(#[$doc:meta])* $constant:ident: $type:ty, $name:ident, $style:expr, $code:expr) => {
+        $(#[$doc])*
+        pub(crate) const $constant: $crate::web::browser::lazy::Lazy<$type> = {
+            use $crate::protocols::Missing;
+            use $crate::web::browser::lazy::{Lazy, Loaded};
+            #[cfg(feature = "split")]
+            #[wasm_split_helpers::wasm_split($name, fallible)]
+            fn $name() -> Result<Loaded<$type>, Missing> {
+                Ok(Loaded { style: $style, code: $code })
+            }
+            #[cfg(not(feature = "split"))]
+            async fn $name() -> Result<Loaded<$type>, Missing> {
+                Ok(Loaded { style: $style, code: $code })
+            }
+            Lazy { name: stringify!($name), load: || Box::pin($name()) }
+        };
+    };
+}
+pub(crate) use lazy;
+
+/// The result of a download that [`Chunks::request`] started.
+pub struct Arrival {
+    name: &'static str,
+    result: Result<Loaded<Box<dyn Any + Send + Sync>>, Missing>,
+}
+
+impl Arrival {
+    pub(crate) fn new<T: Any + Send + Sync>(
+        name: &'static str,
+        result: Result<Loaded<T>, Missing>,
+    ) -> Arrival {
+        let erased = |Loaded { style, code }| Loaded { style, code: Box::new(code) as Box<_> };
+        Arrival { name, result: result.map(erased) }
+    }
+}
+
+enum State {
+    Loading,
+    Ready { code: Box<dyn Any + Send + Sync>, _style: Option<StyleSheet> },
+    Failed,
+}
+
+/// The chunks that a component has requested. Their styles apply for as long as this value lives.
+#[derive(Default)]
+pub struct Chunks(Vec<(&'static str, State)>);
+
+impl Chunks {
+    /// Starts to download a chunk, unless it was requested before. Pass the result to [`Chunks::insert`].
+    pub(crate) fn request<T: Any + Send + Sync>(
+        &mut self,
+        lazy: Lazy<T>,
+    ) -> Option<Loading<Arrival>> {
+        let load = async move { Arrival::new(lazy.name, (lazy.load)().await) };
+        self.begin(lazy.name).then(|| Box::pin(load) as Loading<_>)
+    }
+
+    /// Marks a chunk as loading. Returns false if it was requested before.
+    pub(crate) fn begin(&mut self, name: &'static str) -> bool {
+        let is_new = self.0.iter().all(|(known, _)| *known != name);
+        self.0.extend(is_new.then_some((name, State::Loading)));
+        is_new
+    }
+
+    /// Records that a download has finished or failed.
+    pub(crate) fn insert(&mut self, Arrival { name, result }: Arrival) {
+        let state = result.map_or(State::Failed, |Loaded { style, code }| State::Ready {
+            code,
+            _style: (!style.is_empty()).then(|| StyleSheet::new(style)),
+        });
+        self.0.retain(|(known, _)| *known != name);
+        self.0.push((name, state));
+    }
+
+    /// The code of a chunk, if it has arrived.
+    pub(crate) fn code<T: Any + Copy>(&self, lazy: Lazy<T>) -> Option<T> {
+        self.0.iter().find_map(|(name, state)| match state {
+            State::Ready { code, .. } if *name == lazy.name => code.downcast_ref().copied(),
+            _ => None,
+        })
+    }
+
+    /// Allows the chunks that failed to be requested again.
+    pub fn try_again(&mut self) {
+        self.0.retain(|(_, state)| !matches!(state, State::Failed));
+    }
+
+    /// True while a chunk is being downloaded.
+    pub fn is_loading(&self) -> bool {
+        self.0.iter().any(|(_, state)| matches!(state, State::Loading))
+    }
+
+    /// An error message with a button to retry, if a download has failed.
+    pub fn apology(&self) -> Html {
+        html! {
+            if self.0.iter().any(|(_, state)| matches!(state, State::Failed)) {
+                <div class="later" role="alert">
+                    <p>{ tr!("Couldn't load this part of the page. Try again, or reload the page.") }</p>
+                    <button type="button" class="btn" data-do="fetch">{ tr!("Try again") }</button>
+                </div>
+            }
+        }
+    }
+}
+
+/// The protocols that a scenario or a comparison uses and whose code has not been downloaded.
+pub fn missing_protocols(text: &str) -> Vec<&'static ProtocolEntry> {
+    let scenario = parse(text).unwrap_or_default();
+    let entries = scenario.protocols().into_iter().filter_map(find_protocol);
+    entries.filter(|entry| entry.protocol().is_none()).collect()
+}
+
+/// Downloads the code of a protocol. The error is a message for the reader.
+pub async fn load_protocol(entry: &'static ProtocolEntry) -> Result<(), String> {
+    let failed =
+        |_| tr!("Couldn't load {title}. Reload the page to try again.", title = entry.title);
+    stage::fetch(entry).await.map_err(failed)
+}
+
+/// Downloads the code of every protocol that a text uses.
+pub async fn load_protocols(text: &str) -> Result<(), String> {
+    for entry in missing_protocols(text) {
+        load_protocol(entry).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,221 @@
+//! The host of an embedded lab: opens it at its moment, lays it out small, and talks to the parent.
+
+use super::{messages, toolbar};
+use crate::render::Shape;
+use crate::render::layout::Beside;
+use crate::render::target::Target;
+use crate::web::action::{Sheet, UiAction};
+use crate::web::browser;
+use crate::web::embed::options::{Options, Panel};
+use crate::web::embed::parent;
+use crate::web::keys::Key;
+use crate::web::lab::LabParts;
+use crate::web::lab::host::{Handled, HostProp, LabHost};
+use crate::web::lab::state::LabState;
+use std::cell::{Cell, RefCell};
+use yew::prelude::*;
+
+/// An embed around a lab, or around another host.
+pub struct EmbedHost {
+    pub(super) options: Options,
+    /// The problems of its address.
+    pub(super) problems: RefCell<Vec<String>>,
+    within: Option<HostProp>,
+    fresh: RefCell<Option<LabState>>,
+    /// The step, the last step and the fingerprint that were reported last; none before it is ready.
+    pub(super) told: Cell<Option<(u64, u64, u64)>>,
+    /// The notice that was reported last.
+    pub(super) notice: RefCell<String>,
+    /// The parent asked for the history as text.
+    pub(super) wants_text: Cell<bool>,
+    /// Another place replaces this one.
+    pub(super) is_leaving: Cell<bool>,
+    /// Wakes the lab; handed over when the lab is drawn.
+    wake: RefCell<Option<Callback<UiAction>>>,
+    is_attended: Cell<bool>,
+    /// The last step of the story that was opened; 0 for a cluster that begins here.
+    pub(super) end: Cell<u64>,
+    /// The keys that would do nothing now.
+    idle_keys: RefCell<Vec<&'static str>>,
+}
+
+/// The host command of the button that fills the screen.
+pub(super) const FULL: &str = "full";
+
+/// The host command of a key that is for the parent; its name follows.
+const HAND_BACK: &str = "hand-back ";
+
+/// The refusal of every fault.
+pub(super) const NO_FAULTS: &str =
+    "Faults are disabled in this embed. To inject faults, open the run in the lab.";
+
+impl EmbedHost {
+    /// An embed around a lab.
+    pub fn new(options: Options, problems: Vec<String>, fresh: LabState) -> EmbedHost {
+        EmbedHost { fresh: RefCell::new(Some(fresh)), ..EmbedHost::around(options, problems, None) }
+    }
+
+    /// An embed around another host, if there is one.
+    pub fn around(options: Options, problems: Vec<String>, within: Option<HostProp>) -> EmbedHost {
+        EmbedHost {
+            options,
+            problems: RefCell::new(problems),
+            within,
+            fresh: RefCell::default(),
+            told: Cell::default(),
+            notice: RefCell::default(),
+            wants_text: Cell::default(),
+            is_leaving: Cell::default(),
+            wake: RefCell::default(),
+            is_attended: Cell::default(),
+            end: Cell::default(),
+            idle_keys: RefCell::default(),
+        }
+    }
+
+    /// The host inside.
+    pub(super) fn inner(&self) -> Option<&dyn LabHost> {
+        self.within.as_ref().map(|host| &*host.0)
+    }
+
+    /// Escape where nothing is open, and the keys that would step beyond an end of the story. A lesson turns pages with those.
+    fn idle_keys(&self, state: &LabState) -> Vec<&'static str> {
+        let (options, session) = (&state.view_options, state.run.session());
+        if options.sheet.is_some() || options.panel.is_some() {
+            return Vec::new();
+        }
+        let mut keys = vec!["Escape"];
+        if self.inner().is_none() && !state.playback.is_replaying() {
+            let (step, end) = (session.position(), self.end.get());
+            let is_told = end > 0 && (step, session.last_step()) == (end, end);
+            if is_told || session.next_due().is_none() {
+                keys.extend(["ArrowRight", "PageDown"]);
+            }
+            if step == 0 {
+                keys.extend(["ArrowLeft", "PageUp"]);
+            }
+        }
+        keys
+    }
+
+    /// A reader's action where faults are switched off; none if it would be one.
+    fn tamed(state: &mut LabState, action: UiAction) -> Option<UiAction> {
+        match action {
+            UiAction::Press(Target::Link(..)) => None,
+            UiAction::Press(
+                target @ (Target::Node(_) | Target::Message(_) | Target::Client(_)),
+            ) => Some(UiAction::Select(target)),
+            UiAction::Statement(_)
+            | UiAction::SetUp(_)
+            | UiAction::Letter(_)
+            | UiAction::OpenRequest(_)
+            | UiAction::Open(_)
+            | UiAction::OpenSelected
+            | UiAction::Sheet(Sheet::Request | Sheet::Settings) => {
+                state.refusal = NO_FAULTS.to_string();
+                None
+            }
+            other => Some(other),
+        }
+    }
+}
+
+impl LabHost for EmbedHost {
+    fn beside(&self) -> Beside {
+        match self.inner() {
+            Some(host) => host.beside(),
+            None if self.options.has(Panel::Logs) => Beside::All,
+            None => Beside::Nothing,
+        }
+    }
+
+    fn open(&self) -> Result<LabState, String> {
+        match self.inner() {
+            Some(host) => host.open(),
+            None => {
+                let state = self.fresh.take();
+                let mut state = state.ok_or_else(|| "This embed is already open.".to_string())?;
+                state.sharing.is_embedded = true;
+                Ok(state)
+            }
+        }
+    }
+
+    fn moment(&self) -> Option<String> {
+        self.options.moment()
+    }
+
+    fn class(&self) -> String {
+        let inner = self.inner().map_or_else(|| "app lab".to_string(), LabHost::class);
+        let fits = if self.options.fits_content { " fits" } else { "" };
+        let tame = if self.options.has_faults { "" } else { " tame" };
+        format!("{inner} embed{fits}{tame}")
+    }
+
+    fn view(&self, state: &LabState, parts: &LabParts) -> Html {
+        if !self.is_attended.replace(true) {
+            self.wake.replace(Some(parts.dispatch()));
+        }
+        match self.inner() {
+            Some(host) => host.view(state, parts),
+            None => toolbar::lay_out(self, state, parts),
+        }
+    }
+
+    fn key_action(&self, key: &Key) -> Option<UiAction> {
+        let is_free = key.name == "Escape" || (key.on.is_none() && !key.shift);
+        if is_free && self.idle_keys.borrow().contains(&key.name) {
+            return Some(UiAction::HostCommand(format!("{HAND_BACK}{}", key.name)));
+        }
+        self.inner()?.key_action(key)
+    }
+
+    fn apply(&self, state: &mut LabState, action: UiAction) -> Handled {
+        let action = match action {
+            UiAction::HostCommand(words) if words == messages::WAKE => {
+                return messages::obey(self, state);
+            }
+            UiAction::HostCommand(ref words) if let Some(key) = words.strip_prefix(HAND_BACK) => {
+                parent::hand_back(key);
+                return Handled::Done;
+            }
+            UiAction::HostCommand(words) if words == FULL => {
+                browser::toggle_fullscreen();
+                return Handled::Done;
+            }
+            action if self.options.has_faults => Some(action),
+            action => EmbedHost::tamed(state, action),
+        };
+        match (self.inner(), action) {
+            (_, None) => Handled::Done,
+            (Some(host), Some(action)) => host.apply(state, action),
+            (None, Some(action)) => Handled::Pass(action),
+        }
+    }
+
+    fn after_update(&self, state: &mut LabState) {
+        if let Some(host) = self.inner() {
+            host.after_update(state);
+        }
+        messages::look(self, state);
+        self.idle_keys.replace(self.idle_keys(state));
+    }
+
+    fn after_render(&self) {
+        if let Some(host) = self.inner() {
+            host.after_render();
+        }
+        if let Some(wake) = self.wake.take() {
+            messages::attend(&wake);
+            if self.options.fits_content {
+                parent::report_height(".embed");
+            }
+        }
+    }
+
+    fn highlight(&self, state: &LabState, shapes: &mut [Shape]) {
+        if let Some(host) = self.inner() {
+            host.highlight(state, shapes);
+        }
+    }
+}

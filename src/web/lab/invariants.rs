@@ -1,0 +1,34 @@
+//! The invariants: how many hold, and in red those that broke, each with its step.
+
+use crate::session::InvariantStatus;
+use crate::web::widgets::icon::{self, icon};
+use yew::prelude::*;
+
+/// The strip: the number that hold, and the names of those that broke.
+pub fn invariants(lines: &[InvariantStatus]) -> Html {
+    let broken: Vec<_> =
+        lines.iter().filter_map(|line| Some((line, line.broken.as_ref()?.0))).collect();
+    let says = match broken.len() {
+        0 if lines.len() == 1 => "1 invariant holds".to_string(),
+        0 => format!("{} invariants hold", lines.len()),
+        1 => "1 invariant violated".to_string(),
+        many => format!("{many} invariants violated"),
+    };
+    let class = if broken.is_empty() { "i" } else { "i bad" };
+    html! {
+        <ul class="inv" aria-label="Invariants">
+            <li>
+                <button type="button" {class} data-do="sheet invariants">
+                    { icon(if broken.is_empty() { icon::TICK } else { icon::CROSS }) }{ says }
+                </button>
+            </li>
+            { for broken.into_iter().map(|(line, step)| html! {
+                <li>
+                    <button type="button" class="i bad" title={line.says} data-do={format!("seek {step}")}>
+                        { icon(icon::CROSS) }{ format!("{} violated at step {step}", line.name) }
+                    </button>
+                </li>
+            }) }
+        </ul>
+    }
+}

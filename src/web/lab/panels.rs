@@ -1,0 +1,91 @@
+//! The panel beside the picture: a target, the reasons, or the steps. It is there when somebody asks.
+
+pub mod past;
+pub mod steps;
+pub mod target;
+pub mod variables;
+pub mod why;
+
+use super::rule_source::Sources;
+use super::state::LabState;
+use super::view_options::Panel;
+use super::views::ViewCache;
+use crate::link::View;
+use crate::protocol::command::written;
+use crate::session::scene::Scene;
+use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::memo::memo;
+use steps::Steps;
+use target::target_panel;
+use why::WhyPanel;
+use yew::prelude::*;
+
+/// The open panel, with the list that the lab scrolls to the present step.
+pub fn panel(state: &LabState, views: &ViewCache, sources: &Sources, list: &NodeRef) -> Html {
+    let Some(open) = state.view_options.panel else {
+        // In the space-time view the causal past of the present event stands there otherwise.
+        let past = views.known.clone().filter(|_| state.view_options.view == View::SpaceTime);
+        return past.map_or_else(Html::default, |past| {
+            html! { <aside class="panel">{ memo(past) }</aside> }
+        });
+    };
+    html! {
+        <aside class="panel" aria-label="Details">
+            <div class="tabs">
+                <div class="seg" role="group" aria-label="Details">
+                    { for Panel::ALL.iter().map(|panel| tab(*panel, *panel == open)) }
+                </div>
+                <span class="grow" />
+                <button type="button" class="btn icon quiet" aria-label="Close (Esc)" data-do="close">
+                    { icon(icon::CROSS) }
+                </button>
+            </div>
+            { match open {
+                Panel::Target => target_panel(state),
+                Panel::Why => memo(WhyPanel::of(state, views, sources)),
+                Panel::Steps => memo(steps(state, list)),
+            } }
+        </aside>
+    }
+}
+
+fn tab(panel: Panel, is_on: bool) -> Html {
+    let name = match panel {
+        Panel::Target => "Selected",
+        Panel::Why => "Why",
+        Panel::Steps => "Steps",
+    };
+    // The one that is open stays open: the cross closes it.
+    let action = (!is_on).then(|| format!("panel {}", panel.name()));
+    html! {
+        <button type="button" class={if is_on { "on" } else { "" }} aria-pressed={is_on.to_string()} data-do={action}>
+            { name }
+        </button>
+    }
+}
+
+fn steps(state: &LabState, list: &NodeRef) -> Steps {
+    let scene = &state.run.shown.scene;
+    Steps {
+        lines: state.run.shown.lines.clone(),
+        hides_quiet: state.view_options.hides_heartbeats,
+        only: state.view_options.event_filter.clone(),
+        earlier: state.run.earlier,
+        names: scene.names(),
+        commands: commands(scene),
+        step: state.run.step(),
+        last_step: state.run.shown.last_step,
+        list: list.clone(),
+    }
+}
+
+/// The last command of each client, each once.
+fn commands(scene: &Scene) -> Vec<String> {
+    let mut commands: Vec<String> = Vec::new();
+    for command in scene.clients.iter().map(|client| written(&client.command)) {
+        if !commands.contains(&command) {
+            commands.push(command);
+        }
+    }
+    commands
+}

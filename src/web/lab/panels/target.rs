@@ -1,0 +1,284 @@
+//! The panel of a target: what can be done to it, and what it holds. Every button is a statement of the scenario
+//! language.
+
+use super::variables::Variables;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::command::written;
+use crate::render::target::Target;
+use crate::render::{hue, node};
+use crate::scenario::number::Rate;
+use crate::services::recipe::Lock;
+use crate::session::scene::{ClientScene, MessageScene, NodeScene, Scene};
+use crate::web::lab::state::LabState;
+use crate::web::lab::timer;
+use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::memo::memo;
+use yew::prelude::*;
+
+/// A button: its icon, its label, its key if it has one, and its action.
+struct Act(&'static str, String, Option<&'static str>, String);
+
+/// A title, the buttons, and what is below them.
+struct Menu {
+    head: Html,
+    acts: Vec<Act>,
+    facts: Html,
+}
+
+/// The panel of the selected target; if that is gone, of the node that was selected last.
+pub fn target_panel(state: &LabState) -> Html {
+    let (scene, options) = (&state.run.shown.scene, &state.view_options);
+    let place = options.inspected_node;
+    let menu = options.selected.and_then(|target| menu(state, target));
+    let menu = menu.or_else(|| Some(of_node(state, place, scene.nodes.get(place)?)));
+    let Some(menu) = menu else { return Html::default() };
+    html! {
+        <section class="target" aria-label="Actions">
+            <h2 class="what">{ menu.head }</h2>
+            <div class="acts">
+                // With its place as key a button keeps the focus when what can be done has changed.
+                { for menu.acts.into_iter().enumerate().map(|(place, Act(data, name, key, action))| html! {
+                    <button type="button" class="act" key={place} data-do={action}>
+                        { icon(data) }<span>{ name }</span>
+                        if let Some(key) = key { <kbd>{ key }</kbd> }
+                    </button>
+                }) }
+            </div>
+            { menu.facts }
+        </section>
+    }
+}
+
+fn menu(state: &LabState, target: Target) -> Option<Menu> {
+    let scene = &state.run.shown.scene;
+    Some(match target {
+        Target::Node(place) => of_node(state, place, scene.nodes.get(place)?),
+        Target::Message(number) => {
+            of_message(scene, scene.messages.iter().find(|message| message.number == number)?)
+        }
+        Target::Link(from, to) => {
+            of_link(scene, (from, scene.nodes.get(from)?), (to, scene.nodes.get(to)?))
+        }
+        Target::Client(place) => of_client(scene.clients.get(place)?),
+        Target::Cell(..) | Target::Variable(..) | Target::Step(_) | Target::Branch(_) => {
+            return None;
+        }
+    })
+}
+
+fn act(
+    data: &'static str,
+    name: impl Into<String>,
+    key: Option<&'static str>,
+    statement: String,
+) -> Act {
+    Act(data, name.into(), key, format!("do {statement}"))
+}
+
+fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
+    let (scene, name) = (&state.run.shown.scene, &node.name);
+    let mut acts = Vec::new();
+    if node.up {
+        acts.push(act(icon::POWER, "Crash", Some("K"), format!("crash {name}")));
+    } else {
+        acts.push(act(icon::POWER, "Restart", Some("K"), format!("restart {name}")));
+    }
+    if node.program.is_none() {
+        acts.push(act(icon::WIPE, "Wipe disk", None, format!("wipe {name}")));
+    }
+    if scene.nodes.len() > 1 {
+        let is_cut = scene.cuts.iter().any(|(from, to)| [*from, *to].contains(&place));
+        acts.push(match is_cut {
+            true => act(icon::LINK, "Heal links", Some("I"), format!("heal {name}-*")),
+            false => act(icon::SCISSORS, "Isolate", Some("I"), format!("isolate {name}")),
+        });
+    }
+    if node.up {
+        acts.push(match node.paused {
+            true => act(icon::PLAY, "Resume", None, format!("resume {name}")),
+            false => act(icon::PAUSE, "Pause", None, format!("pause {name}")),
+        });
+        acts.extend(recipe(scene, place, node));
+        for (at, timer) in node.timers.iter().enumerate() {
+            let (label, key) = (timer::label(timer.name), (at == 0).then_some("T"));
+            acts.push(act(icon::BOLT, label, key, format!("timeout {name} {}", timer.name)));
+        }
+        if !node.synced {
+            acts.push(act(icon::DISK, "Finish fsync", None, format!("sync {name}")));
+        }
+        acts.extend(administration(scene, place, node));
+        if scene.accepts_requests(node) {
+            let asks = scene.request_label().to_string();
+            acts.push(Act(icon::CLIENT, asks, Some("C"), format!("ask {place}")));
+        }
+    }
+    let rate = Rate::of(node.clock).unwrap_or_default();
+    let before = state.run.shown.before.as_ref().and_then(|scene| scene.nodes.get(place).cloned());
+    let variables = Variables { place, node: node.clone(), before, step: state.run.step() };
+    Menu {
+        head: html! { <>{ name.clone() }{ status(node) }</> },
+        acts,
+        facts: html! {
+            <>
+                if let Some((lines, present)) = scene.recipes().and_then(|view| view.column(place)?.program) {
+                    <ol class="recipe" aria-label="Recipe">
+                        { for lines.iter().enumerate().map(|(at, line)| html! {
+                            <li aria-current={(at == present).then_some("step")}>{ *line }</li>
+                        }) }
+                    </ol>
+                }
+                <label class="rate">
+                    <span>{ "Clock speed" }</span><output class="mono">{ format!("{rate}×") }</output>
+                    <input type="range" min="0.1" max="3" step="0.1" value={rate.to_string()}
+                        data-do={format!("do set clock {name} {{}}")} />
+                </label>
+                { memo(variables) }
+                <button type="button" class="btn quiet" data-do={format!("only {}", Target::Node(place))}>
+                    { format!("Show steps for {name}") }{ icon(icon::ONWARD) }
+                </button>
+            </>
+        },
+    }
+}
+
+/// What the program of a client can be told, and whether the resource checks its token.
+fn recipe(scene: &Scene, place: usize, node: &NodeScene) -> Vec<Act> {
+    let Some((view, column)) = scene.recipes().and_then(|view| Some((view, view.column(place)?)))
+    else {
+        return Vec::new();
+    };
+    let tell =
+        |data, label, words: &str| act(data, label, None, format!("recipe {} {words}", node.name));
+    let mut acts = Vec::new();
+    if !node.paused {
+        acts.extend(
+            (column.lock == Lock::Held).then(|| tell(icon::DELIVER, "Use the lock", "use")),
+        );
+        acts.push(match column.program {
+            Some(_) => tell(icon::CROSS, "Release", "release"),
+            None => tell(icon::CLIENT, "Request the lock", &view.asks),
+        });
+    }
+    if view.lock.is_some() {
+        let to = if scene.is_fenced { "off" } else { "on" };
+        acts.push(act(icon::TICK, format!("Turn fencing {to}"), None, format!("set fencing {to}")));
+    }
+    acts
+}
+
+/// What an operator can do: the leader takes new members, others can lead, vote or leave.
+fn administration(scene: &Scene, place: usize, node: &NodeScene) -> Vec<Act> {
+    let name = &node.name;
+    let leader = scene.leader().and_then(|leader| scene.nodes[leader].view.as_ref());
+    let members = leader.and_then(|view| view.members.as_ref());
+    let Some(own) = node.view.as_ref().filter(|view| view.members.is_some()) else {
+        return Vec::new();
+    };
+    let snapshot = act(icon::COPY, "Take snapshot", None, format!("snapshot {name}"));
+    let Some(members) = members else { return vec![snapshot] };
+    let id = NodeId(u8::try_from(place).unwrap_or(u8::MAX));
+    let (votes, learns) =
+        (members.voters().contains(id), members.learners.iter().any(|(learner, _)| *learner == id));
+    let mut acts = Vec::new();
+    if own.leads {
+        let is_free = |name: &String| scene.nodes.iter().all(|node| node.name != *name);
+        let next = ('A'..='Z').map(String::from).find(is_free).unwrap_or_default();
+        acts.push(act(icon::LINK, format!("Add {next}"), None, format!("add {next}")));
+    } else if votes {
+        acts.push(act(icon::ONWARD, "Make leader", None, format!("transfer to {name}")));
+    } else if learns {
+        acts.push(act(icon::TICK, "Promote", None, format!("promote {name}")));
+    } else {
+        acts.push(act(icon::LINK, "Add", None, format!("add {name}")));
+    }
+    if votes || learns {
+        acts.push(act(icon::CROSS, "Remove", None, format!("remove {name}")));
+    }
+    acts.push(snapshot);
+    acts
+}
+
+/// The badge of a node, and its role.
+fn status(node: &NodeScene) -> Html {
+    let view = node.view.as_ref().filter(|view| node.up && !view.badge.is_empty());
+    html! {
+        <>
+            if let Some(view) = view {
+                <span class={format!("pill tb {}", hue(view.epoch))}>{ &view.badge }</span>
+            }
+            <span class="mid">{ node::role(node).to_ascii_lowercase() }</span>
+        </>
+    }
+}
+
+fn of_message(scene: &Scene, message: &MessageScene) -> Menu {
+    let number = message.number;
+    let due = message.due.saturating_sub(scene.now);
+    let acts = [
+        act(icon::DELIVER, "Deliver", Some("D"), format!("deliver #{number}")),
+        act(icon::CROSS, "Drop", Some("X"), format!("drop #{number}")),
+        act(icon::CLOCK, "Delay 20 ms", Some("L"), format!("delay #{number} by 20ms")),
+        act(icon::COPY, "Duplicate", Some("U"), format!("duplicate #{number}")),
+    ];
+    Menu {
+        head: html! {
+            <>
+                <span class={format!("pill tb {}", hue(message.epoch))}>{ format!("#{number}") }</span>
+                { message.kind }
+                <span class="dim">{ format!("{} → {}", scene.name_of(&message.from), scene.name_of(&message.to)) }</span>
+            </>
+        },
+        facts: html! {
+            <dl class="flds">
+                { for message.fields.iter().map(|(name, value)| html! {
+                    <div><dt>{ *name }</dt><dd>{ value.to_string() }</dd></div>
+                }) }
+                <div>
+                    <dt>{ "arrives" }</dt>
+                    <dd>{ if scene.network_manual { "when you deliver it".to_string() } else { format!("in {due}") } }</dd>
+                </div>
+            </dl>
+        },
+        acts: acts.into_iter().take(if message.can_duplicate { 4 } else { 3 }).collect(),
+    }
+}
+
+fn of_link(scene: &Scene, (from, a): (usize, &NodeScene), (to, b): (usize, &NodeScene)) -> Menu {
+    let (a, b) = (&a.name, &b.name);
+    let way = |start: usize, end: usize, text: String| match scene.cuts.contains(&(start, end)) {
+        true => act(
+            icon::LINK,
+            format!("Heal {text}"),
+            None,
+            format!("heal {}", text.replace(" → ", "->")),
+        ),
+        false => act(
+            icon::SCISSORS,
+            format!("Cut {text}"),
+            None,
+            format!("cut {}", text.replace(" → ", "->")),
+        ),
+    };
+    let is_cut = scene.cuts.contains(&(from, to)) || scene.cuts.contains(&(to, from));
+    Menu {
+        head: html! { { format!("Link {a} – {b}") } },
+        facts: Html::default(),
+        acts: vec![
+            match is_cut {
+                true => act(icon::LINK, "Heal both ways", None, format!("heal {a}-{b}")),
+                false => act(icon::SCISSORS, "Cut both ways", None, format!("cut {a}-{b}")),
+            },
+            way(from, to, format!("{a} → {b}")),
+            way(to, from, format!("{b} → {a}")),
+        ],
+    }
+}
+
+fn of_client(client: &ClientScene) -> Menu {
+    let heard = client.heard.as_deref().unwrap_or("waiting for a reply");
+    Menu {
+        head: html! { <>{ format!("Client {}", client.name) }<span class="mid">{ written(&client.command) }</span></> },
+        facts: html! { <dl class="flds"><div><dt>{ "reply" }</dt><dd>{ heard }</dd></div></dl> },
+        acts: vec![act(icon::RESET, "Retry", None, format!("retry {}", client.name))],
+    }
+}

@@ -1,0 +1,101 @@
+//! The variables of one node, by the paper's names and under its headings.
+
+use crate::render::target::Target;
+use crate::session::scene::{NodeScene, TimerScene};
+use crate::sim::world::queries::NodeVariable;
+use crate::web::widgets::memo::Memo;
+use yew::prelude::*;
+
+/// The variables of a node.
+#[derive(Clone, PartialEq)]
+pub struct Variables {
+    /// Its place.
+    pub place: usize,
+    pub node: NodeScene,
+    /// The same node one step before, if that is known.
+    pub before: Option<NodeScene>,
+    /// The present step: what it wrote is marked.
+    pub step: u64,
+}
+
+impl Memo for Variables {
+    fn draw(&self) -> Html {
+        let label = format!("Variables of {}", self.node.name);
+        html! {
+            <div class="vars" role="region" aria-label={label}>
+                { self.variables() }
+                { timers(&self.node.timers) }
+            </div>
+        }
+    }
+}
+
+/// The variables as the paper groups them; the names in a group come in its order.
+fn groups(variables: &[NodeVariable]) -> Vec<&[NodeVariable]> {
+    variables.chunk_by(|one, other| one.group == other.group).collect()
+}
+
+impl Variables {
+    fn variables(&self) -> Html {
+        let mut number = 0;
+        let mut row = |variable: &NodeVariable| {
+            let target = Target::Variable(self.place, number);
+            number += 1;
+            self.row(variable, target)
+        };
+        let group = |group: &[NodeVariable]| {
+            let title = group.first().map_or("", |first| first.group);
+            html! {
+                <>
+                    <h3>{ title }</h3>
+                    <dl>{ for group.iter().map(&mut row) }</dl>
+                </>
+            }
+        };
+        groups(&self.node.variables).into_iter().map(group).collect()
+    }
+
+    /// A variable, which is explained when it is pressed; a value that the present step changed stands beside the old
+    /// one.
+    fn row(&self, variable: &NodeVariable, target: Target) -> Html {
+        let value = variable.value.abridged();
+        let mut before = self.before.iter().flat_map(|node| &node.variables);
+        let was = before.find(|it| it.name == variable.name);
+        // A crash and a restart write all variables, most of them as they were.
+        let is_written = self.step > 0 && variable.written_in == self.step;
+        let is_new = is_written && was.is_none_or(|was| was.value != variable.value);
+        html! {
+            <div data-do={format!("press {target}")}>
+                <dt><button type="button" title="Why?">{ variable.name }</button></dt>
+                <dd>
+                    if is_new {
+                        if let Some(was) = was { <s class="was">{ was.value.abridged() }</s>{ " " } }
+                        <mark class="chg">{ value }</mark>
+                    } else {
+                        { value }
+                    }
+                </dd>
+            </div>
+        }
+    }
+}
+
+fn timers(timers: &[TimerScene]) -> Html {
+    if timers.is_empty() {
+        return Html::default();
+    }
+    let row = |timer: &TimerScene| {
+        html! {
+            <div>
+                <dt>{ timer.name }</dt>
+                <dd>{ format!("fires at {} (total duration: {})", timer.due, timer.length) }</dd>
+            </div>
+        }
+    };
+    html! {
+        <>
+            <h3>{ "Timers" }</h3>
+            <dl>{ for timers.iter().map(row) }</dl>
+        </>
+    }
+}

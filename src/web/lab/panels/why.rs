@@ -1,0 +1,162 @@
+//! The reasons for the present step or the selected target, and the rules that were carried out.
+
+use crate::protocol::fact::Citation;
+use crate::protocol::rule::Rule;
+use crate::render::target::Target;
+use crate::session::why::{Reason, Why};
+use crate::sim::trace::SIMULATION;
+use crate::web::lab::rule_source::{Excerpt, Sources};
+use crate::web::lab::state::LabState;
+use crate::web::lab::views::ViewCache;
+use crate::web::widgets::memo::Memo;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// An explanation.
+#[derive(Clone, PartialEq)]
+pub struct WhyPanel {
+    /// The explanation; none if nothing has happened yet.
+    pub why: Option<Rc<Why>>,
+    /// It explains an entry or a variable, not the present step.
+    pub is_of_thing: bool,
+    /// The panel, which the lab scrolls back to its top.
+    pub panel: NodeRef,
+    /// The names of all nodes.
+    pub names: Vec<String>,
+    /// True if the stage shows quorums; none if there is none to show.
+    pub quorum: Option<bool>,
+    /// The rule whose source is shown, and the source; none while it is being fetched.
+    pub source: Option<(String, Option<Result<Excerpt, String>>)>,
+}
+
+impl WhyPanel {
+    /// The reasons for the selected target.
+    pub fn of(state: &LabState, views: &ViewCache, sources: &Sources) -> WhyPanel {
+        let (explained, source) = (&state.run.explained, &state.view_options.source_rule);
+        let thing = state.view_options.selected;
+        WhyPanel {
+            why: explained.why.clone(),
+            panel: views.reasons.clone(),
+            is_of_thing: matches!(thing, Some(Target::Cell(..) | Target::Variable(..))),
+            names: state.run.shown.scene.names(),
+            quorum: (!explained.quorums.is_empty()).then_some(state.view_options.shows_quorums),
+            source: source.as_ref().map(|rule| (rule.clone(), sources.of(rule))),
+        }
+    }
+}
+
+impl Memo for WhyPanel {
+    fn draw(&self) -> Html {
+        let answer = match &self.why {
+            Some(why) => self.answer(why),
+            None => {
+                html! { <p class="mid">{ "Nothing has happened yet, so there is nothing to explain." }</p> }
+            }
+        };
+        html! {
+            <section class="reasons" aria-label="Why" tabindex="0" ref={self.panel.clone()}>
+                if self.is_of_thing || self.quorum.is_some() {
+                    <div class="ways">
+                        if self.is_of_thing {
+                            <button type="button" class="btn" data-do="panel why">{ "Explain this step" }</button>
+                        }
+                        if let Some(is_on) = self.quorum {
+                            <button type="button" class="btn" aria-pressed={is_on.to_string()} data-do="quorum">
+                                { if is_on { "Hide quorums" } else { "Show quorums" } }
+                            </button>
+                        }
+                    </div>
+                }
+                { answer }
+            </section>
+        }
+    }
+}
+
+impl WhyPanel {
+    fn answer(&self, why: &Why) -> Html {
+        let citations = why.line.as_ref().map_or(&[][..], |line| &line.event.citations);
+        let section = why.line.as_ref().map_or(SIMULATION, |line| &line.section);
+        let is_by_you = why.line.as_ref().is_some_and(|line| line.event.by_hand);
+        html! {
+            <>
+                { for why.sentences.iter().map(|sentence| html! {
+                    <>
+                        if !sentence.what.is_empty() { <p class="says">{ &sentence.what }</p> }
+                        if !sentence.why.is_empty() { <p class="because">{ &sentence.why }</p> }
+                    </>
+                }) }
+                if !self.is_of_thing { <p class="because"><span class="cite">{ section }</span></p> }
+                if !citations.is_empty() { <h2>{ "What the paper says" }</h2> }
+                { for citations.iter().map(|citation| self.rule(citation)) }
+                <h2>{ "What led to this" }</h2>
+                if why.reasons.is_empty() {
+                    <p class="mid">{ if is_by_you { "You triggered this step." } else { "No cause was recorded for this step." } }</p>
+                }
+                <ol>{ for why.reasons.iter().map(|reason| self.reason(reason)) }</ol>
+                if why.earlier > 0 {
+                    <p class="dim">{ format!("Earlier steps not shown: {}", why.earlier) }</p>
+                }
+            </>
+        }
+    }
+
+    fn reason(&self, reason: &Reason) -> Html {
+        let name = reason.node.and_then(|node| self.names.get(node));
+        let above = if reason.is_above { "; see above" } else { "" };
+        html! {
+            <li class={format!("d{}", reason.depth)}>
+                <button type="button" class="ev" data-do={format!("seek {}", reason.step)}>
+                    <span class="no">{ reason.step }</span>
+                    <span class="what">
+                        { &reason.says }
+                        <span class="why">
+                            { name.map_or(String::new(), |name| format!("{name} ")) }
+                            { &reason.how }{ above }
+                            if reason.by_hand { <span class="you">{ "you" }</span> }
+                        </span>
+                    </span>
+                </button>
+            </li>
+        }
+    }
+
+    fn rule(&self, citation: &Citation) -> Html {
+        let rule: &Rule = citation.rule;
+        let shown = self.source.as_ref().filter(|(id, _)| id == rule.id);
+        html! {
+            <div class="rule">
+                <p>{ rule.says }{ " " }<span class="cite">{ rule.section }</span></p>
+                <pre>{ lines(rule.pseudocode.iter().copied(), rule.line.filter(|_| !citation.facts.is_empty())) }</pre>
+                <button type="button" class="btn" aria-expanded={shown.is_some().to_string()} data-do={format!("source {}", rule.id)}>
+                    { if shown.is_some() { "Hide source code" } else { "Show source code" } }
+                </button>
+                if let Some((_, source)) = shown { { excerpt(source.as_ref()) } }
+            </div>
+        }
+    }
+}
+
+/// Lines of code, with the marked one.
+fn lines<'a>(all: impl Iterator<Item = &'a str>, marked: Option<usize>) -> Html {
+    let line = |(number, words): (usize, &str)| {
+        let class = if marked == Some(number) { "line fired" } else { "line" };
+        html! { <span {class}>{ words }{ "\n" }</span> }
+    };
+    all.enumerate().map(line).collect()
+}
+
+fn excerpt(source: Option<&Result<Excerpt, String>>) -> Html {
+    match source {
+        None => html! { <p class="mid" role="status">{ "Loading the source code…" }</p> },
+        Some(Err(words)) => {
+            html! { <p class="mid" role="status">{ format!("Couldn't load the source code: {words}.") }</p> }
+        }
+        Some(Ok(source)) => html! {
+            <>
+                <p class="dim mono">{ &source.place }</p>
+                <pre class="source" tabindex="0">{ lines(source.text.lines(), Some(source.cites)) }</pre>
+            </>
+        },
+    }
+}

@@ -1,0 +1,73 @@
+//! The caption that an audience reads at a moment: a step, the title of a part, a question, or its answer.
+
+use super::PresenterState;
+use crate::web::lab::host::{Lecture, LectureQuestion};
+use crate::web::lab::state::LabState;
+use crate::web::present::slides::{Round, Slide};
+
+/// A caption.
+pub enum Caption<'a> {
+    /// A sentence, its reason and its section.
+    Words(String, String, String),
+    /// A question, while its answer is hidden.
+    Question(&'a LectureQuestion, Round),
+    /// The headline, the number of the answer that came true, that answer, and why.
+    Answer(String, usize, &'a str, &'a str),
+}
+
+/// The caption of the present slide.
+pub fn caption<'a>(
+    state: &LabState,
+    lecture: Option<&'a Lecture>,
+    now: &PresenterState,
+) -> Caption<'a> {
+    let on_stop = |trail: &&crate::web::present::slides::Slides| {
+        trail.mark().step == state.run.step()
+            && state.run.bookmark.is_none()
+            && !state.playback.is_replaying()
+    };
+    let page = now.slides.as_ref().filter(on_stop).map(|trail| trail.page());
+    let asked = |block: usize| lecture?.questions.iter().find(|asked| asked.block == block);
+    match (page, lecture) {
+        (Some(Slide::Title), Some(lecture)) => {
+            Caption::Words(lecture.title.clone(), lecture.place.clone(), String::new())
+        }
+        (Some(Slide::Goals), Some(lecture)) => {
+            Caption::Words("Try it yourself.".to_string(), lecture.goals.join(" "), String::new())
+        }
+        (Some(Slide::Ask(block, round)), _) => {
+            asked(block).map_or_else(|| step(state, now), |it| Caption::Question(it, round))
+        }
+        (Some(Slide::Answer(block)), _) => {
+            let found = asked(block).and_then(|asked| Some((asked, asked.right?)));
+            let answer = found.and_then(|(asked, right)| Some((right, asked.choices.get(right)?)));
+            match answer {
+                Some((right, (says, why))) => {
+                    Caption::Answer(state.run.shown.scene.headline.clone(), right + 1, says, why)
+                }
+                None => step(state, now),
+            }
+        }
+        _ => step(state, now),
+    }
+}
+
+/// What the lecturer wrote here, otherwise what is true now; below it what the step did. At the start of a recorded
+/// history that is its title.
+fn step<'a>(state: &LabState, now: &PresenterState) -> Caption<'a> {
+    let session = state.run.session();
+    let stop = now.story.present(state.run.step()).filter(|_| state.run.bookmark.is_none());
+    let note = stop.map(|stop| stop.note.clone()).unwrap_or_default();
+    let empty = String::new;
+    if let Some(heading) = session.heading().filter(|_| state.run.step() == 0) {
+        return Caption::Words(heading.to_string(), note, empty());
+    }
+    let headline = if note.is_empty() { state.run.shown.scene.headline.clone() } else { note };
+    match state.run.shown.line() {
+        Some(line) => {
+            let (says, why, section) = line.brief();
+            Caption::Words(headline, format!("{says} {why}"), section.to_string())
+        }
+        None => Caption::Words(headline, state.run.advice(), empty()),
+    }
+}

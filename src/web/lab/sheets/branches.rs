@@ -1,0 +1,95 @@
+//! The branches of the history: go to one, rename it, delete it, compare two.
+
+use super::compare::compare;
+use crate::session::scene::BranchSummary;
+use crate::web::lab::state::LabState;
+use crate::web::widgets::field::Field;
+use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::memo::memo;
+use yew::prelude::*;
+
+/// The list, a new branch, and the comparison.
+pub fn branches(state: &LabState) -> Html {
+    let branches = &state.run.shown.branches;
+    let step = state.run.step();
+    html! {
+        <>
+            if let Some(name) = &state.sharing.branches.deleted {
+                <p class="undo" role="status">
+                    <span>{ format!("\"{name}\" was deleted.") }</span>
+                    <button type="button" class="btn" data-do="task undo">{ "Undo" }</button>
+                </p>
+            }
+            if !state.refusal.is_empty() { <p class="none" role="status">{ &state.refusal }</p> }
+            <ul class="lines">{ for branches.iter().enumerate().map(|(place, branch)| line(state, place, branch)) }</ul>
+            <form class="one" data-do="task branch {name}">
+                <label>
+                    <span>{ format!("New branch at step {step}") }</span>
+                    { memo(Field { name: Some("name"), value: free_name(branches, step), ..Field::default() }) }
+                </label>
+                <button type="submit" class="btn">{ "Create branch" }</button>
+            </form>
+            if branches.len() > 1 { { compare(state) } }
+        </>
+    }
+}
+
+fn line(state: &LabState, place: usize, branch: &BranchSummary) -> Html {
+    let name = &branch.name;
+    if state.sharing.branches.renaming == Some(place) {
+        return html! {
+            <li>
+                <form class="one" data-do={format!("task rename {place} {{name}}")}>
+                    <label>
+                        <span>{ "New name" }</span>
+                        { memo(Field { name: Some("name"), value: name.clone(), ..Field::default() }) }
+                    </label>
+                    <button type="submit" class="btn pri">{ "Rename" }</button>
+                </form>
+            </li>
+        };
+    }
+    let left = match &branch.parent {
+        Some((parent, at)) => {
+            format!("branched from \"{parent}\" at step {at}, ends at step {}", branch.last_step)
+        }
+        None => format!("ends at step {}", branch.last_step),
+    };
+    let tool = |says: &str, data: &'static str, action: String| {
+        let says = format!("{says} \"{name}\"");
+        html! {
+            <button type="button" class="btn icon quiet" aria-label={says.clone()} title={says} data-do={action}>
+                { icon(data) }
+            </button>
+        }
+    };
+    html! {
+        <li class={if branch.is_current { "on" } else { "" }}>
+            <button
+                type="button"
+                class="go"
+                aria-current={branch.is_current.then_some("true")}
+                data-do={format!("do {}", branch.switch_near(state.run.step()))}
+            >
+                <b>{ name }</b>
+                <span class="dim">{ left }</span>
+            </button>
+            if branch.parent.is_some() {
+                { tool("Rename", icon::PEN, format!("task renaming {place}")) }
+                { tool("Delete", icon::WIPE, format!("task delete {place}")) }
+            }
+        </li>
+    }
+}
+
+/// `from step 12`, or with a number behind it if that is taken.
+fn free_name(branches: &[BranchSummary], step: u64) -> String {
+    let usual = format!("from step {step}");
+    let mut name = usual.clone();
+    let mut number = 1;
+    while branches.iter().any(|branch| branch.name == name) {
+        number += 1;
+        name = format!("{usual}, {number}");
+    }
+    name
+}

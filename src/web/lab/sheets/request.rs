@@ -1,0 +1,148 @@
+//! The sheet for a client's request, or for a value that is proposed.
+
+use crate::catalog::find_protocol;
+use crate::protocol::service::Program;
+use crate::render::stage::default_server;
+use crate::render::target::Target;
+use crate::scenario::statement::RECIPE;
+use crate::web::action::fill;
+use crate::web::lab::state::LabState;
+use crate::web::widgets::field::Field;
+use crate::web::widgets::memo::memo;
+use yew::prelude::*;
+
+/// A line of text, a choice of node, a client and a button.
+pub fn request(state: &LabState) -> Html {
+    let proposers = state.run.session().proposers();
+    if !proposers.is_empty() {
+        return proposal(state, &proposers);
+    }
+    let scene = &state.run.shown.scene;
+    let leads = find_protocol(state.run.session().protocol()).is_some_and(|entry| entry.leads);
+    let asked = state.view_options.request_to;
+    if let Some(place) = scene.kubectl().filter(|place| asked.is_none_or(|it| it == *place)) {
+        return kubectl(state, place);
+    }
+    let program =
+        scene.nodes.iter().filter_map(|node| node.program).rfind(|it| !it.commands.is_empty());
+    let client =
+        asked.and_then(|place| scene.nodes.get(place)).filter(|node| node.program.is_some());
+    let (asked, client) = client.map_or((asked, "c1"), |node| (None, &node.name));
+    let usual = default_server(state.run.session().protocol());
+    html! {
+        <>
+            <form data-do="do request {command}{to} as {client}">
+                <label>
+                    <span>{ "Command" }</span>
+                    { memo(Field { name: Some("command"), value: state.next_command(), is_code: true, ..Field::default() }) }
+                </label>
+                <label>
+                    <span>{ "Node" }</span>
+                    <select name="to" class="field">
+                        // Options are inserted from the last on, and the browser chooses the first that it sees.
+                        if leads {
+                            <option value="" selected={asked.is_none()}>{ usual }</option>
+                        }
+                        { for scene.nodes.iter().enumerate().filter(|(_, node)| node.program.is_none()).map(|(place, node)| html! {
+                            <option
+                                value={format!(" to {}", node.name)}
+                                selected={asked == Some(place)}
+                            >
+                                { &node.name }
+                            </option>
+                        }) }
+                    </select>
+                </label>
+                <label>
+                    <span>{ "Client" }</span>
+                    <select name="client" class="field">
+                        { for (1..=5).map(|number| format!("c{number}")).map(|name| html! { <option selected={name == client}>{ name.clone() }</option>
+                        }) }
+                    </select>
+                </label>
+                <button type="submit" class="btn pri">{ "Send" }</button>
+            </form>
+            <p class="mid">
+                { if program.is_some() { "Click an example to send it. You can also type " } else { "A command is either " } }<code>{ "key=value" }</code>{ ", which writes a value, or " }
+                <code>{ "get key" }</code>{ ", which reads one." }
+            </p>
+            { for program.map(|program| examples(program, &|it| format!("do request {it} as {client}"))) }
+        </>
+    }
+}
+
+/// A command line for Kubernetes.
+fn kubectl(state: &LabState, place: usize) -> Html {
+    let value = state.asked_for.clone().unwrap_or_else(|| "apply web replicas=3".to_string());
+    html! {
+        <>
+            <form data-do="do kubectl {command}">
+                <label>
+                    <span>{ "kubectl" }</span>
+                    { memo(Field { name: Some("command"), value, is_code: true, ..Field::default() }) }
+                </label>
+                <button type="submit" class="btn pri">{ "Run" }</button>
+            </form>
+            { for state.run.shown.scene.nodes[place].program.map(|program| examples(program, &|it| format!("do kubectl {it}"))) }
+            <button type="button" class="btn quiet" data-do={format!("open {}", Target::Node(place))}>
+                { "Crash, isolate or pause kubectl" }
+            </button>
+        </>
+    }
+}
+
+/// The commands of a service's client, each of which is sent by a press.
+fn examples(program: &Program, action: &dyn Fn(&str) -> String) -> Html {
+    let values = [("key", "x"), ("value", "1"), ("number", "2"), ("revision", "2")];
+    let commands = program.commands.iter().map(|command| fill(command, values.into_iter()));
+    let (recipes, commands): (Vec<_>, Vec<_>) = commands.partition(|it| it.starts_with(RECIPE));
+    let group = |label: &'static str, commands: Vec<String>| {
+        html! {
+            <div class="examples" role="group" aria-label={label}>
+                { for commands.into_iter().map(|command| html! {
+                    <button type="button" data-do={action(&command)}>{ command.clone() }</button>
+                }) }
+            </div>
+        }
+    };
+    html! {
+        <>
+            { group("Examples", commands) }
+            if !recipes.is_empty() {
+                <p class="mid">{ "A recipe is a program that keeps running on the client until you click Release." }</p>
+                { group("Recipes", recipes) }
+            }
+        </>
+    }
+}
+
+/// A value and its proposer, where no client sends commands.
+fn proposal(state: &LabState, proposers: &[String]) -> Html {
+    let asked =
+        state.view_options.request_to.and_then(|place| state.run.shown.scene.nodes.get(place));
+    html! {
+        <>
+            <form data-do="do propose {proposer} {value}">
+                <label>
+                    <span>{ "Value" }</span>
+                    { memo(Field {
+                        name: Some("value"),
+                        value: state.asked_for.clone().unwrap_or_else(|| "value_X".to_string()),
+                        is_code: true,
+                        ..Field::default()
+                    }) }
+                </label>
+                <label>
+                    <span>{ "Proposer" }</span>
+                    <select name="proposer" class="field">
+                        { for proposers.iter().enumerate().map(|(place, name)| html! {
+                            <option selected={asked.map_or(place == 0, |node| node.name == *name)}>{ name }</option>
+                        }) }
+                    </select>
+                </label>
+                <button type="submit" class="btn pri">{ "Propose" }</button>
+            </form>
+            <p class="mid">{ "The value must be a single word. If you use the same proposer again, it starts over with a higher proposal number." }</p>
+        </>
+    }
+}

@@ -1,0 +1,155 @@
+//! Cluster, network, disk, timers and rules: every option with its default and the way back to it.
+
+use crate::protocol::cluster::MemberRole;
+use crate::protocol::headline::capitalised;
+use crate::protocol::options::{OptionKind, OptionSpec, OptionValue};
+use crate::protocol::rule::{Rule, Switch};
+use crate::web::lab::state::LabState;
+use crate::web::widgets::field::Field;
+use crate::web::widgets::memo::memo;
+use yew::prelude::*;
+
+/// The most nodes that a stage has room for.
+const NODES_MAX: usize = 9;
+
+/// All settings. Those of the cluster start the history anew; all others are moves, and can be undone by stepping back.
+pub fn settings(state: &LabState) -> Html {
+    let session = state.run.session();
+    html! {
+        <>
+            <h3>{ "Cluster" }</h3>
+            <p class="dim">{ "Changing these settings starts a new run." }</p>
+            { cluster(state) }
+            <h3>{ "Network, disk and timers" }</h3>
+            <p class="dim">{ "Changes to these settings take effect at the current step." }</p>
+            { manual("network", "Deliver messages manually", state.run.shown.scene.network_manual) }
+            { manual("timers", "Trigger timers manually", state.run.shown.scene.timers_manual) }
+            { for session.options().iter().map(|(choice, setting)| option(choice, setting, session.default_of(choice))) }
+            { locals(state) }
+            <h3>{ "Rules" }</h3>
+            <p class="dim">{ "Turning a rule off disables it on every node. Each rule has a note that explains what can go wrong without it." }</p>
+            { for session.rules().iter().filter(|(rule, _)| rule.can_be_off()).map(|(it, on)| rule(it, *on)) }
+        </>
+    }
+}
+
+fn cluster(state: &LabState) -> Html {
+    let scene = &state.run.shown.scene;
+    // A size counts the nodes of one member role, where there are several.
+    let counts =
+        |(part, _): &(Option<&'static MemberRole>, usize)| part.is_none_or(|part| part.sized);
+    let (part, count) = scene.parts().into_iter().find(counts).unwrap_or_default();
+    let others = scene.members().count() - count;
+    html! {
+        <div class="pairs">
+            <label>
+                <span>{ capitalised(part.map_or("nodes", |part| part.plural)) }</span>
+                <select class="field" data-do="set-up cluster {}">
+                    { for (1..=NODES_MAX.saturating_sub(others)).map(|size| html! {
+                        <option selected={size == count}>{ size }</option>
+                    }) }
+                </select>
+            </label>
+            <label>
+                <span>{ "Seed" }</span>
+                { memo(Field {
+                    deed: Some("set-up seed {}".to_string()),
+                    value: state.run.session().seed().to_string(),
+                    is_code: true,
+                    is_number: true,
+                    ..Field::default()
+                }) }
+            </label>
+        </div>
+    }
+}
+
+/// What differs for one link or one node, and a field for more.
+fn locals(state: &LabState) -> Html {
+    let field = |label: String, action: String, value: String| {
+        let field = memo(Field { deed: Some(action), value, is_code: true, ..Field::default() });
+        html! { <label><span>{ label }</span>{ field }</label> }
+    };
+    let known = state.run.session().local_options().into_iter();
+    html! {
+        <>
+            <h3>{ "Per-link and per-node settings" }</h3>
+            <p class="dim">{ "For example, type \"latency A-B 46ms\", \"disk B 5ms\" or \"region B east-us\"." }</p>
+            <div class="locals">
+                { field("set".to_string(), "do set {}".to_string(), String::new()) }
+                { for known.map(|(option, value)| field(option.to_string(), format!("do set {option} {{}}"), value)) }
+            </div>
+        </>
+    }
+}
+
+fn manual(what: &'static str, says: &'static str, is_manual: bool) -> Html {
+    let next = if is_manual { "auto" } else { "manual" };
+    html! {
+        <label class="row">
+            <input type="checkbox" checked={is_manual} data-do={format!("do {what} {next}")} />
+            <span>{ says }</span>
+        </label>
+    }
+}
+
+fn option(choice: &'static OptionSpec, setting: &OptionValue, default: &str) -> Html {
+    let name = choice.name;
+    let value = setting.to_string();
+    let is_default = value == default;
+    let action = format!("do set {name} {{}}");
+    let control = match (choice.kind, setting) {
+        (OptionKind::Switch, OptionValue::Switch(on)) => html! {
+            <input id={name} type="checkbox" checked={*on} data-do={action} />
+        },
+        (OptionKind::Word(words), _) => html! {
+            <select id={name} class="field" data-do={action}>
+                { for words.iter().map(|word| html! {
+                    <option selected={*word == value}>{ *word }</option>
+                }) }
+            </select>
+        },
+        _ => memo(Field {
+            id: Some(name),
+            deed: Some(action),
+            value: value.clone(),
+            is_code: true,
+            ..Field::default()
+        }),
+    };
+    html! {
+        <div class="option">
+            <label for={name}><code>{ name }</code></label>
+            { control }
+            <p class="mid">{ choice.description }</p>
+            if is_default {
+                <span class="dim">{ "default" }</span>
+            } else {
+                <button type="button" class="btn" data-do={format!("do set {name} {default}")}>
+                    { format!("Reset to {default}") }
+                </button>
+            }
+        </div>
+    }
+}
+
+fn rule(rule: &'static Rule, is_on: bool) -> Html {
+    let next = if is_on { "off" } else { "on" };
+    let breaks = match rule.switch {
+        Switch::Safety { breaks, .. } => format!("Without this rule, {breaks} can be violated."),
+        Switch::Efficiency { costs } => format!("Without this rule, {costs}."),
+        Switch::Liveness { .. } => {
+            "Without this rule, the cluster may never make progress.".to_string()
+        }
+        Switch::Fixed => String::new(),
+    };
+    html! {
+        <label class={if is_on { "row" } else { "row off" }}>
+            <input type="checkbox" checked={is_on} data-do={format!("do rule {next} {}", rule.id)} />
+            <span>
+                { rule.says }{ " " }<span class="cite">{ rule.section }</span>
+                <span class="dim">{ format!(" {breaks}") }</span>
+            </span>
+        </label>
+    }
+}

@@ -1,0 +1,270 @@
+//! Tasks: work on links, files, branches and search that waits for the browser.
+//!
+//! One function takes the state and a task, and returns the task that follows when the browser has done its part. The
+//! state is changed in [`super::lab::state::sharing`], and its browser effects are carried out here.
+
+use super::sharing::address::TOO_LONG;
+use super::sharing::branch_edits::UNDO_MS;
+use super::sharing::{BrowserEffect, ScenarioText};
+use super::state::LabState;
+use crate::link::route::Route;
+use crate::link::{Link, Source, TEXT_MAX};
+use crate::protocols::{Missing, ProtocolEntry};
+use crate::render::stage;
+use crate::web::browser::files::Unreadable;
+use crate::web::browser::lazy::missing_protocols;
+use crate::web::browser::{files, location, set_theme};
+use gloo_timers::future::TimeoutFuture;
+use std::pin::Pin;
+use web_sys::File;
+
+/// A task.
+pub enum Task {
+    /// A task as a button names it.
+    Words(String),
+    /// The address changed: the part after its `#`, and the set-up of a lab without a history.
+    Visit(String, String),
+    /// A file was dropped on the page.
+    Dropped(File),
+    /// The moment that the address shows has changed.
+    MomentChanged,
+    /// The reader rests: the address follows, unless the number of the last change is another now.
+    MakeAddress(u64),
+    /// A link was packed for the change with this number, or cannot be.
+    Packed(u64, Result<Link, &'static str>),
+    /// The text of a link has come.
+    Came(Link, Vec<String>, Result<ScenarioText, String>),
+    /// A file has come, or a text that was handed to the lab; or why there is none.
+    Read(Result<ScenarioText, String>),
+    /// The time in which a deletion can be undone by its button is over.
+    Forget(String),
+    /// The outcome of an action in a sheet.
+    Done(&'static str),
+    /// The search goes on.
+    GoOn,
+    /// The code of a protocol did not come; the protocol's name in prose.
+    Failed(&'static str),
+}
+
+/// The task that follows.
+pub type Next = Pin<Box<dyn Future<Output = Task>>>;
+
+/// The time that the reader rests before the address follows, in milliseconds.
+pub(crate) const REST_MS: u32 = 500;
+
+fn then(next: impl Future<Output = Task> + 'static) -> Option<Next> {
+    Some(Box::pin(next))
+}
+
+fn after(ms: u32, next: Task) -> Option<Next> {
+    then(async move {
+        TimeoutFuture::new(ms).await;
+        next
+    })
+}
+
+/// Does a task, and returns the one that follows, if any.
+pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
+    match task {
+        Task::Words(words) => {
+            let effect = state.run_task(&words);
+            run_effect(state, effect)
+        }
+        Task::Visit(fragment, set_up) => visit(state, &fragment, &set_up),
+        Task::Dropped(file) => read(file),
+        // The search is for the present branch.
+        Task::MomentChanged if state.sharing.search.go_on(&state.run) == BrowserEffect::GoOn => {
+            after(0, Task::MomentChanged)
+        }
+        Task::MomentChanged if state.wants_address() => {
+            make_address(state, state.sharing.address.revision)
+        }
+        Task::MomentChanged => after(REST_MS, Task::MakeAddress(state.sharing.address.revision)),
+        Task::MakeAddress(changes) => make_address(state, changes),
+        Task::Packed(changes, made) => {
+            if changes == state.sharing.address.revision {
+                address(state, made);
+            }
+            None
+        }
+        Task::Came(link, ..) if state.sharing.followed.as_ref() != Some(&link) => None,
+        Task::Came(link, problems, text) => {
+            if let Some(entry) = text.as_ref().ok().and_then(|text| lacking(text.words())) {
+                return fetched(entry, Task::Came(link, problems, text));
+            }
+            match text {
+                Ok(text) => state.open_text(&text, &link, problems),
+                Err(problem) => state.not_opened(problem),
+            }
+            None
+        }
+        Task::Read(Ok(text)) => match lacking(text.words()) {
+            Some(entry) => fetched(entry, Task::Read(Ok(text))),
+            None => {
+                state.open_text(&text, &Link::default(), Vec::new());
+                None
+            }
+        },
+        Task::Read(Err(problem)) => {
+            state.not_opened(problem);
+            None
+        }
+        Task::Forget(name) => {
+            if state.sharing.branches.deleted.as_ref() == Some(&name) {
+                state.sharing.branches.deleted = None;
+            }
+            None
+        }
+        Task::Done(says) => {
+            state.sharing.outcome = says.to_string();
+            None
+        }
+        Task::GoOn => {
+            let effect = state.sharing.search.go_on(&state.run);
+            run_effect(state, effect)
+        }
+        Task::Failed(title) => {
+            state.not_opened(format!("Couldn't load {title}. Try again."));
+            None
+        }
+    }
+}
+
+/// The protocol of a scenario, if its code is yet to be fetched.
+fn lacking(text: &str) -> Option<&'static ProtocolEntry> {
+    missing_protocols(text).pop()
+}
+
+/// Fetches the code of a protocol, and then does the same task again.
+fn fetched(entry: &'static ProtocolEntry, again: Task) -> Option<Next> {
+    then(async move {
+        match stage::fetch(entry).await {
+            Ok(()) => again,
+            Err(Missing) => Task::Failed(entry.title),
+        }
+    })
+}
+
+fn run_effect(state: &mut LabState, effect: BrowserEffect) -> Option<Next> {
+    match effect {
+        BrowserEffect::Nothing => None,
+        BrowserEffect::Copy(text) => {
+            let copied = files::copy(&text);
+            then(async {
+                Task::Done(if copied.await {
+                    "Copied."
+                } else {
+                    "The browser blocked access to the clipboard. Save the run to a file instead."
+                })
+            })
+        }
+        BrowserEffect::Save(name, text) => {
+            files::save(&name, &text);
+            None
+        }
+        BrowserEffect::Read => read(files::chosen()?),
+        BrowserEffect::Forget => {
+            let name = state.sharing.branches.deleted.clone().unwrap_or_default();
+            after(UNDO_MS, Task::Forget(name))
+        }
+        BrowserEffect::GoOn => after(0, Task::GoOn),
+    }
+}
+
+/// Opens what an address names.
+fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
+    let Route::Lab { protocol, query } = Route::parse(fragment) else { return None };
+    if !set_up.starts_with(&format!("cluster {protocol} ")) {
+        return None;
+    }
+    let (link, mut problems) = Link::parse(&query);
+    if link.is_dark.is_some() {
+        set_theme(link.is_dark);
+    }
+    state.sharing.address.revision += 1;
+    state.sharing.followed = Some(link.clone());
+    // The address may have followed the step before in the meantime.
+    if !state.sharing.is_embedded {
+        location::set_address(fragment, false);
+    }
+    if let Some(source) = link.source.clone() {
+        state.sharing.is_opening = true;
+        return then(async move { Task::Came(link, problems, text_of(&protocol, source).await) });
+    }
+    let is_lost = !problems.is_empty();
+    let link = if is_lost { Link { view: link.view, ..Link::default() } } else { link };
+    if is_lost {
+        problems.push("The run shown is not the one in the link.".to_string());
+    }
+    state.open_text(&ScenarioText::fresh(set_up, &link), &link, problems);
+    None
+}
+
+/// Unpacks the text of a link, or fetches the one that it names.
+pub async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, String> {
+    let text = match source {
+        Source::Packed(bytes) => match files::unpack(&bytes, TEXT_MAX).await {
+            Ok(text) => Ok(ScenarioText::Packed(text)),
+            Err(Unreadable::Damaged) => Err("This link is damaged or incomplete.".to_string()),
+            Err(Unreadable::TooLong) => {
+                Err("The scenario in this link is too large to open.".to_string())
+            }
+        },
+        Source::Named(name) => {
+            let text = files::fetch_text(&LabState::preset_file(protocol, &name)?).await;
+            text.map(|text| ScenarioText::Preset(name, text)).map_err(|_| {
+                "Couldn't load this scenario. Reload the page to try again.".to_string()
+            })
+        }
+        Source::File(file) => {
+            files::fetch_text(&file).await.map(|text| ScenarioText::Hosted(file, text))
+        }
+    };
+    text.map_err(|problem| format!("{problem} The run shown is not the one in the link."))
+}
+
+fn read(file: File) -> Option<Next> {
+    then(async move {
+        let name = file.name();
+        Task::Read(match files::text(&file, TEXT_MAX).await {
+            Ok(text) => Ok(ScenarioText::File(name, text)),
+            Err(Unreadable::Damaged) => Err(format!("Couldn't read \"{name}\" as a text file.")),
+            Err(Unreadable::TooLong) => {
+                Err(format!("\"{name}\" is too large to open. The limit is {TEXT_MAX} bytes."))
+            }
+        })
+    })
+}
+
+/// Makes the address of the present moment.
+fn make_address(state: &mut LabState, changes: u64) -> Option<Next> {
+    let is_late = changes != state.sharing.address.revision || state.sharing.address.text.is_some();
+    if is_late || state.playback.is_playing || state.sharing.is_opening {
+        return None;
+    }
+    let (link, text) = state.link();
+    let Some(text) = text else {
+        address(state, Ok(link));
+        return None;
+    };
+    if !LabState::may_be_packed(&text) {
+        address(state, Err(TOO_LONG));
+        return None;
+    }
+    then(async move {
+        let packed = files::pack(&text).await;
+        let made = packed.map(|bytes| Link { source: Some(Source::Packed(bytes)), ..link });
+        Task::Packed(
+            changes,
+            made.ok_or("Couldn't create a link in this browser. Save the run to a file instead."),
+        )
+    })
+}
+
+fn address(state: &mut LabState, made: Result<Link, &'static str>) {
+    if let Some((is_new, fragment)) = state.addressed(&location::page(), made)
+        && !state.sharing.is_embedded
+    {
+        location::set_address(&fragment, is_new);
+    }
+}

@@ -1,0 +1,50 @@
+//! The timeline in the dock: its picture, a slider over the recorded steps, and the sentence of the step pointed at.
+
+use super::state::LabState;
+use super::views::ViewCache;
+use crate::web::widgets::memo::memo;
+use yew::prelude::*;
+
+/// The timeline; `hover` gets the place of the pointer over it.
+pub fn timeline(state: &LabState, views: &ViewCache, hover: Callback<Option<i32>>) -> Html {
+    let (step, last_step) = (state.run.step(), state.run.shown.last_step);
+    let sentence = state.run.shown.line().map_or("", |line| &line.says);
+    let over = hover.reform(|event: MouseEvent| {
+        let scrub = crate::web::dom_events::element(event.target());
+        let scrub = scrub.filter(|found| found.class_name() == "scrub");
+        let box_of = scrub.and_then(|found| found.parent_element());
+        box_of.map(|found| event.client_x() - found.get_bounding_client_rect().left() as i32)
+    });
+    let away = hover.reform(|_: MouseEvent| None);
+    let (told, says) = views.told(state);
+    html! {
+        <div class="timeline">
+            <div class="track" ref={views.track.clone()} onmousemove={over} onmouseleave={away}>
+                { memo(views.timeline()) }
+                <input
+                    class="scrub"
+                    ref={views.scrub.clone()}
+                    type="range"
+                    min="0"
+                    max={last_step.max(1).to_string()}
+                    step="1"
+                    value={step.to_string()}
+                    disabled={last_step == 0}
+                    aria-label="Timeline"
+                    aria-valuetext={format!("Step {step} of {last_step}: {sentence}")}
+                    data-do="seek {}"
+                />
+            </div>
+            <div class="below">
+                <p class="told" aria-hidden="true">
+                    if told != step {
+                        <span class="no">{ told }</span>{ says }
+                    }
+                </p>
+                if step < last_step && !state.playback.is_playing {
+                    <p class="hint" hidden={state.playback.is_replaying()}>{ "Any action at this earlier step starts a new branch. The current branch is kept." }</p>
+                }
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,242 @@
+//! The views other than the stage, and the timeline: drawn anew when the step or the room changes.
+
+pub mod space_time;
+pub mod tables;
+
+use super::panels;
+use super::panels::past::PastPanel;
+use super::rule_source::Sources;
+use super::state::LabState;
+use super::view_options::Spacing;
+use crate::link::View;
+use crate::render::layout::Beside;
+use crate::render::timeline::{self, Timeline};
+use crate::render::{Frame, Shape, quorum, space_time as diagram};
+use crate::session::causal_past::{CausalPast, causal_past, is_noticed};
+use crate::session::scene::Scene;
+use crate::session::space_time::SpaceTime;
+use crate::web::browser;
+use crate::web::browser::lazy::lazy;
+use crate::web::widgets::memo::memo;
+use crate::web::widgets::svg::Picture;
+use std::rc::Rc;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// The number of steps that are listed of a causal past.
+const LISTED: usize = 7;
+
+/// The functions that are called from outside.
+#[derive(Clone, Copy)]
+pub struct Look {
+    /// Brings the pictures and the explanation up to date.
+    pub prepare: fn(&mut ViewCache, &mut LabState, Frame, Beside),
+    /// The space-time view or the tables; the diagram's room is measured through the node.
+    pub view: fn(&ViewCache, &LabState, Frame, &NodeRef, Html) -> Html,
+    /// The panel, if it is open; the lab scrolls the list through the node.
+    pub panel: fn(&LabState, &ViewCache, &Sources, &NodeRef) -> Html,
+}
+
+/// The styles.
+pub const STYLE: &str = include_str!("../../../static/views.css");
+
+lazy!(CODE: Look, views, STYLE, Look { prepare, view, panel: panels::panel });
+
+fn prepare(views: &mut ViewCache, state: &mut LabState, frame: Frame, beside: Beside) {
+    state.explain();
+    let (spacing, scene) = (state.spacing(), &state.run.shown.scene);
+    let is_same = |(of, at, by): &(Rc<Scene>, Frame, Spacing)| {
+        Rc::ptr_eq(of, scene) && (*at, *by) == (frame, spacing)
+    };
+    if state.view_options.view == View::SpaceTime && !views.diagram_of.as_ref().is_some_and(is_same)
+    {
+        views.draw_diagram(state, frame);
+        views.diagram_of = Some((scene.clone(), frame, spacing));
+    }
+    let quorums =
+        if state.view_options.shows_quorums { &state.run.explained.quorums[..] } else { &[] };
+    let layout = (state.run.stage().layout)(&state.run.shown.scene, frame, beside);
+    views.quorums = quorum::shapes(&state.run.shown.scene, quorums, &layout);
+}
+
+fn view(views: &ViewCache, state: &LabState, frame: Frame, room: &NodeRef, words: Html) -> Html {
+    let shown = &state.run.shown;
+    match state.view_options.view {
+        View::SpaceTime => {
+            space_time::space_time(views.diagram(frame), state.spacing(), room, words)
+        }
+        View::Stage | View::Tables => memo(tables::Tables {
+            scene: shown.scene.clone(),
+            before: state.run.shown.before.clone(),
+            invariants: shown.invariants.clone(),
+        }),
+    }
+}
+
+/// The pictures beside the stage, and what they were drawn from.
+pub struct ViewCache {
+    /// The box of the timeline.
+    pub track: NodeRef,
+    /// The slider over it.
+    pub scrub: NodeRef,
+    timeline: Timeline,
+    shapes: Rc<Vec<Shape>>,
+    timeline_of: Option<(Rc<Scene>, u32)>,
+    diagram: Rc<Vec<Shape>>,
+    title: String,
+    /// What the node of the present event could know.
+    pub known: Option<PastPanel>,
+    /// The shapes below those of the stage: the quorums that elected and committed.
+    pub quorums: Vec<Shape>,
+    /// The panel of the reasons, which begins at its top with each answer.
+    pub reasons: NodeRef,
+    diagram_of: Option<(Rc<Scene>, Frame, Spacing)>,
+    width: u32,
+    hovered: Option<(u64, String)>,
+}
+
+impl ViewCache {
+    pub fn new() -> ViewCache {
+        ViewCache {
+            track: NodeRef::default(),
+            scrub: NodeRef::default(),
+            timeline: Timeline::default(),
+            shapes: Rc::default(),
+            timeline_of: None,
+            diagram: Rc::default(),
+            title: String::new(),
+            known: None,
+            quorums: Vec::new(),
+            reasons: NodeRef::default(),
+            diagram_of: None,
+            width: 1_408,
+            hovered: None,
+        }
+    }
+
+    /// Measures the dock; true if its width has changed.
+    pub fn measure(&mut self) -> bool {
+        let Some(track) = self.track.cast::<HtmlElement>() else { return false };
+        let width = u32::try_from(track.offset_width()).unwrap_or_default();
+        std::mem::replace(&mut self.width, width) != width
+    }
+
+    /// Draws what has changed.
+    pub fn draw(&mut self, state: &LabState) {
+        let scene = &state.run.shown.scene;
+        let is_same =
+            |(of, width): &(Rc<Scene>, u32)| Rc::ptr_eq(of, scene) && *width == self.width;
+        if !self.timeline_of.as_ref().is_some_and(is_same) {
+            self.draw_timeline(state);
+            self.timeline_of = Some((scene.clone(), self.width));
+            self.hovered = None;
+        }
+    }
+
+    fn draw_timeline(&mut self, state: &LabState) {
+        let (session, shown) = (state.run.session(), &state.run.shown);
+        let is_low = browser::is_low();
+        self.timeline = timeline::of(session, &shown.scene, &shown.branches, is_low, self.width);
+        self.shapes = Rc::new(std::mem::take(&mut self.timeline.shapes));
+    }
+
+    fn draw_diagram(&mut self, state: &LabState, frame: Frame) {
+        let (step, last_step) = (state.run.step(), state.run.shown.last_step);
+        let (from, to) = diagram::window(frame.width, step, last_step);
+        let space_time = state.run.session().space_time(from, to);
+        let past = causal_past(&state.run.session().records(), step);
+        let is_even = state.spacing() == Spacing::Steps;
+        let look = diagram::DiagramParams { frame, step, past: &past, is_even };
+        self.diagram = Rc::new(diagram::shapes(&space_time, look));
+        self.title = diagram::title(&space_time);
+        self.known = known(state, &space_time, &past);
+    }
+
+    /// The pointer is over this place of the timeline, in pixels, or over none. True if another sentence is shown for
+    /// it.
+    pub fn hover(&mut self, state: &LabState, x: Option<i32>) -> bool {
+        let step = x.map(|x| self.timeline.scale.step(x * 10)).filter(|step| *step > 0);
+        if step == self.hovered.as_ref().map(|(step, _)| *step) {
+            return false;
+        }
+        self.hovered = step.map(|step| (step, says(state, step)));
+        true
+    }
+
+    /// Lays the slider over the steps that are recorded. Its thumb is sixteen pixels wide, half of it on either side.
+    pub fn place(&self) {
+        let Some(scrub) = self.scrub.cast::<HtmlElement>() else { return };
+        let scale = &self.timeline.scale;
+        let (from, to) = (scale.x(0).0, scale.x(scale.last_step().max(1)).0);
+        let lengths = [
+            ("left", from / 10 - 8),
+            ("width", (to - from + 5) / 10 + 16),
+            ("height", i32::try_from(self.timeline.track).unwrap_or_default()),
+        ];
+        for (name, length) in lengths {
+            let _ = scrub.style().set_property(name, &format!("{length}px"));
+        }
+    }
+
+    /// The height of the timeline, in whole pixels.
+    pub fn height(&self) -> u32 {
+        self.timeline.height
+    }
+
+    /// The timeline as a picture.
+    pub fn timeline(&self) -> Picture {
+        let frame = Frame { width: self.width, height: self.timeline.height };
+        let label = "Overview of the run".to_string();
+        Picture { shapes: self.shapes.clone(), frame, label, role: "group" }
+    }
+
+    /// The step that is pointed at, otherwise the present one, and its sentence.
+    pub fn told<'s>(&'s self, state: &'s LabState) -> (u64, &'s str) {
+        match &self.hovered {
+            Some((step, says)) => (*step, says),
+            None => (state.run.step(), state.run.shown.line().map_or("", |line| &line.says)),
+        }
+    }
+
+    /// The space-time diagram as a picture.
+    pub fn diagram(&self, frame: Frame) -> Picture {
+        let (shapes, label) = (self.diagram.clone(), self.title.clone());
+        Picture { shapes, frame, label, role: "group" }
+    }
+}
+
+/// The sentence of a step.
+fn says(state: &LabState, step: u64) -> String {
+    let shown = state.run.shown.lines.iter().find(|line| line.trace.event.step == step);
+    match shown {
+        Some(line) => line.trace.says.clone(),
+        None => {
+            state.run.session().tell(step, step).pop().map_or_else(String::new, |line| line.says)
+        }
+    }
+}
+
+fn known(state: &LabState, space_time: &SpaceTime, past: &CausalPast) -> Option<PastPanel> {
+    let step = state.run.step();
+    let event =
+        space_time.steps.iter().find(|event| event.step == step && is_noticed(event.kind))?;
+    let vocabulary = state.run.session().vocabulary();
+    let epoch_of = |step: u64| {
+        let record = state.run.session().record(step);
+        record.map(|it| vocabulary.epoch_of(it.epoch, it.node)).unwrap_or_default()
+    };
+    let line = |step: &u64| (*step, epoch_of(*step), says(state, *step));
+    let is_unknown = |other: &&crate::session::space_time::LaneEvent| {
+        let is_elsewhere = other.step < step && other.node != event.node;
+        is_elsewhere && is_noticed(other.kind) && !past.has(other.step)
+    };
+    let unknown = space_time.steps.iter().rfind(is_unknown);
+    Some(PastPanel {
+        node: space_time.names.get(event.node).cloned().unwrap_or_default(),
+        step,
+        epoch: event.appearance.epoch,
+        known: past.steps.iter().take(LISTED).map(line).collect(),
+        earlier: past.steps.len().saturating_sub(LISTED),
+        unknown: unknown.map(|other| (other.step, other.says.clone())),
+    })
+}

@@ -1,0 +1,285 @@
+//! The tables: the whole state in rows and columns, for close reading and for screen readers.
+
+use crate::protocol::headline::capitalised;
+use crate::protocol::inspect::{BallotCell, BallotRow, Vocabulary};
+use crate::render::{ballots, hue};
+use crate::session::InvariantStatus;
+use crate::session::scene::{NodeScene, Scene};
+use crate::sim::world::queries::NodeVariable;
+use crate::web::widgets::memo::Memo;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The most log entries that are shown: the last ones.
+const ENTRIES_MAX: u64 = 64;
+
+/// The tables of a step.
+#[derive(Clone, PartialEq)]
+pub struct Tables {
+    /// The scene.
+    pub scene: Rc<Scene>,
+    /// The scene of the step before, if it is known.
+    pub before: Option<Rc<Scene>>,
+    /// The invariants.
+    pub invariants: Rc<Vec<InvariantStatus>>,
+}
+
+/// A table as a value: all tables are laid out in one place.
+struct Table {
+    class: &'static str,
+    caption: String,
+    heads: Vec<String>,
+    rows: Vec<Row>,
+}
+
+/// A row; without cells it is a heading over those that follow.
+struct Row {
+    head: String,
+    cells: Vec<Cell>,
+}
+
+/// A cell.
+#[derive(Default)]
+struct Cell {
+    class: String,
+    text: String,
+    /// The meaning of its colours, for screen readers.
+    words: String,
+    /// The present step wrote it.
+    is_new: bool,
+}
+
+fn plain(text: impl Into<String>) -> Cell {
+    Cell { text: text.into(), ..Cell::default() }
+}
+
+impl Memo for Tables {
+    fn draw(&self) -> Html {
+        let scene = &*self.scene;
+        let tables = [
+            variables(scene, self.before.as_deref()),
+            if scene.proposers().is_empty() { logs(scene) } else { ballots(scene) },
+            messages(scene),
+            clients(scene),
+            invariants(&self.invariants),
+        ];
+        html! {
+            <section class="viewbox tables" aria-label="Tables" tabindex="0">
+                { for tables.iter().map(lay_out) }
+            </section>
+        }
+    }
+}
+
+fn lay_out(table: &Table) -> Html {
+    let columns = table.heads.len().to_string();
+    html! {
+        <table class={table.class}>
+            <caption>{ &table.caption }</caption>
+            <thead>
+                <tr>{ for table.heads.iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr>
+            </thead>
+            <tbody>
+                { for table.rows.iter().map(|row| match row.cells.len() {
+                    0 => html! {
+                        <tr><th class="grp" colspan={columns.clone()} scope="colgroup">{ &row.head }</th></tr>
+                    },
+                    _ => html! {
+                        <tr><th scope="row">{ &row.head }</th>{ for row.cells.iter().map(cell) }</tr>
+                    },
+                }) }
+            </tbody>
+        </table>
+    }
+}
+
+fn cell(cell: &Cell) -> Html {
+    html! {
+        <td class={cell.class.clone()}>
+            if cell.is_new {
+                <mark class="chg">{ &cell.text }</mark>
+            } else {
+                { &cell.text }
+            }
+            if !cell.words.is_empty() {
+                <span class="sr">{ format!(", {}", cell.words) }</span>
+            }
+        </td>
+    }
+}
+
+fn heads<'s>(first: &str, nodes: impl Iterator<Item = &'s NodeScene>) -> Vec<String> {
+    let mut heads = vec![first.to_string()];
+    heads.extend(nodes.map(|node| node.name.clone()));
+    heads
+}
+
+fn words(heads: &[&str]) -> Vec<String> {
+    heads.iter().map(ToString::to_string).collect()
+}
+
+fn variables(scene: &Scene, before: Option<&Scene>) -> Table {
+    let mut rows = Vec::new();
+    let mut group = "";
+    for (of_group, name) in names_of_variables(scene) {
+        if of_group != group {
+            group = of_group;
+            rows.push(Row { head: group.to_string(), cells: Vec::new() });
+        }
+        let of = |node: &NodeScene| {
+            let is_it = |known: &&NodeVariable| (known.group, known.name) == (of_group, name);
+            node.variables.iter().find(is_it).cloned()
+        };
+        let cell = |(place, node): (usize, &NodeScene)| {
+            let Some(found) = of(node) else { return Cell::default() };
+            let was = before.and_then(|before| of(before.nodes.get(place)?));
+            let is_written = scene.step > 0 && found.written_in == scene.step;
+            let is_new = is_written && was.is_none_or(|was| was.value != found.value);
+            Cell { is_new, ..plain(found.value.abridged()) }
+        };
+        let cells = scene
+            .nodes
+            .iter()
+            .enumerate()
+            .filter(|(_, node)| !node.is_unused())
+            .map(cell)
+            .collect();
+        rows.push(Row { head: name.to_string(), cells });
+    }
+    let caption = format!("Variables after step {}", scene.step);
+    Table {
+        class: "vartable",
+        caption,
+        heads: heads("Variable", scene.nodes.iter().filter(|node| !node.is_unused())),
+        rows,
+    }
+}
+
+/// The headings and names of all variables that some node has: nodes of other member roles have others.
+fn names_of_variables(scene: &Scene) -> Vec<(&'static str, &'static str)> {
+    let mut names = Vec::new();
+    for variable in
+        scene.nodes.iter().filter(|node| !node.is_unused()).flat_map(|node| &node.variables)
+    {
+        let name = (variable.group, variable.name);
+        if !names.contains(&name) {
+            names.push(name);
+        }
+    }
+    names
+}
+
+/// The table of ballots, which some protocols have in place of logs.
+fn ballots(scene: &Scene) -> Table {
+    let mut heads = words(&["Proposal", "Value"]);
+    let cells = scene.ballots.first().map_or(&[][..], |row| &row.cells);
+    let name = |cell: &BallotCell| scene.nodes.get(cell.acceptor).map(|node| node.name.clone());
+    heads.extend(cells.iter().filter_map(name));
+    let row = |row: &BallotRow| {
+        let value = row.value.as_deref().unwrap_or("none yet");
+        let value = if row.chosen { format!("{value}, chosen") } else { value.to_string() };
+        let cells = row.cells.iter().map(|cell| plain(ballots::words(cell)));
+        Row {
+            head: row.number.clone(),
+            cells: std::iter::once(plain(value)).chain(cells).collect(),
+        }
+    };
+    let rows = scene.ballots.iter().map(row).collect();
+    let caption = match (scene.ballots.len(), scene.lower_ballots) {
+        (0, _) => "Proposals: none yet".to_string(),
+        (_, 0) => "Proposals".to_string(),
+        (shown, lower) => format!("Proposals: the {shown} highest ({lower} more not shown)"),
+    };
+    Table { class: "", caption, heads, rows }
+}
+
+fn logs(scene: &Scene) -> Table {
+    let Vocabulary { epoch, place, decided, .. } = scene.vocabulary;
+    let end = |node: &NodeScene| Some(node.view.as_ref()?.log.last()?.index);
+    let last = scene.nodes.iter().filter_map(end).max().unwrap_or(0);
+    let first = (last + 1).saturating_sub(ENTRIES_MAX).max(1);
+    let caption = match (last, first) {
+        (0, _) => "Logs: all empty".to_string(),
+        (_, 1) => format!("Logs: {epoch} and command of each entry"),
+        _ => format!("Logs from {place} {first} (earlier entries not shown: {})", first - 1),
+    };
+    let row = |index: u64| Row {
+        head: index.to_string(),
+        cells: scene.members().map(|node| entry(node, index, decided)).collect(),
+    };
+    let rows = (first..=last).map(row).collect();
+    Table { class: "logtable", caption, heads: heads(&capitalised(place), scene.members()), rows }
+}
+
+fn entry(node: &NodeScene, index: u64, decided: &str) -> Cell {
+    let log = node.view.as_ref().map_or(&[][..], |view| &view.log);
+    let Some(entry) = log.iter().rfind(|entry| entry.index == index) else {
+        return Cell {
+            class: "none".to_string(),
+            words: "no entry".to_string(),
+            ..Cell::default()
+        };
+    };
+    let (class, not) = if entry.committed { ("ok", "") } else { ("hol", "not known to be ") };
+    let words = format!("{not}{decided}");
+    let class = format!("{class} {}", hue(entry.epoch));
+    let text = format!("{} {}", entry.number, entry.label);
+    Cell { class, text, words, is_new: false }
+}
+
+fn messages(scene: &Scene) -> Table {
+    let mut rows = Vec::new();
+    for message in &scene.messages {
+        let mut fields = String::new();
+        for (name, value) in &message.fields {
+            let comma = if fields.is_empty() { "" } else { ", " };
+            fields.push_str(&format!("{comma}{name} {value}"));
+        }
+        let arrives = match scene.network_manual {
+            true => "when you deliver it".to_string(),
+            false => format!("at {}", message.due),
+        };
+        let (from, to) = (scene.name_of(&message.from), scene.name_of(&message.to));
+        let cells =
+            vec![plain(message.kind), plain(from), plain(to), plain(fields), plain(arrives)];
+        rows.push(Row { head: format!("#{}", message.number), cells });
+    }
+    let caption = match rows.len() {
+        0 => "Messages in flight: none".to_string(),
+        count => format!("Messages in flight: {count}"),
+    };
+    let heads = words(&["Number", "Type", "From", "To", "Fields", "Arrives"]);
+    Table { class: "", caption, heads, rows }
+}
+
+fn clients(scene: &Scene) -> Table {
+    let mut rows = Vec::new();
+    for client in &scene.clients {
+        let heard = client.heard.as_deref().unwrap_or("no reply yet");
+        let cells = vec![plain(&*client.command), plain(heard)];
+        rows.push(Row { head: client.name.clone(), cells });
+    }
+    let caption = match scene.requests {
+        0 => "Clients: no requests yet",
+        _ if rows.is_empty() => "Clients: see the variables table",
+        _ => "Clients",
+    }
+    .to_string();
+    Table { class: "", caption, heads: words(&["Client", "Last command", "Reply"]), rows }
+}
+
+fn invariants(lines: &[InvariantStatus]) -> Table {
+    let mut rows = Vec::new();
+    for line in lines {
+        let (class, state) = match &line.broken {
+            None => ("prose", "holds".to_string()),
+            Some((step, seen)) => ("prose bad", format!("violated at step {step}: {seen}")),
+        };
+        let prose = |class: &str, text: &str| Cell { class: class.to_string(), ..plain(text) };
+        let cells =
+            vec![prose("prose", line.says), prose("prose", line.section), prose(class, &state)];
+        rows.push(Row { head: line.name.to_string(), cells });
+    }
+    let heads = words(&["Name", "Description", "Section", "Status"]);
+    Table { class: "", caption: "Invariants".to_string(), heads, rows }
+}

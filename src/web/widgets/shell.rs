@@ -1,0 +1,20 @@
+//! The plain pages that stand in for a page that is loading or could not be opened.
+
+use crate::language::tr;
+use yew::prelude::*;
+
+/// An error message, with a link to the start page.
+pub fn lost(problem: &str) -> Html {
+    html! {
+        <main class="shell">
+            <h1>{ tr!("Couldn't open this page") }</h1>
+            <p>{ problem }</p>
+            <p><a href="#/">{ tr!("Go to the start page") }</a></p>
+        </main>
+    }
+}
+
+/// A message that a page is loading.
+pub fn loading(message: &str) -> Html {
+    html! { <main class="shell" aria-busy="true"><p>{ message }</p></main> }
+}
