@@ -1,10 +1,11 @@
-//! A history of any protocol, without its types: all that the page, lessons, the command line and JavaScript hold.
+//! A run of any protocol, behind one interface for the page, lessons, the command line and JavaScript.
 
 pub mod advance;
 pub mod bookmark;
 mod branch_name;
 mod budget;
 pub mod causal_past;
+mod checks;
 pub mod command_outcome;
 pub mod cost;
 pub mod explore;
@@ -21,6 +22,7 @@ pub mod scene;
 pub mod setup;
 pub mod space_time;
 pub mod swarm_export;
+mod wait;
 pub mod watching;
 pub mod why;
 
@@ -37,7 +39,7 @@ use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
-use crate::scenario::phrase::{CheckVerb, LocalOption};
+use crate::scenario::phrase::LocalOption;
 use crate::scenario::statement::Statement;
 use crate::sim::action::Action;
 use crate::sim::event::Event;
@@ -50,6 +52,7 @@ use crate::sim::trace::TraceLine;
 use crate::sim::world::{Setup, World};
 use bookmark::BranchPoint;
 use budget::Budget;
+use checks::Checks;
 use command_outcome::CommandOutcome;
 use cost::Cost;
 pub use export::Written;
@@ -61,33 +64,30 @@ use why::{About, Quorum, Why};
 /// An invariant as the strip shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InvariantStatus {
-    /// Its name in the paper.
+    /// The invariant's name in the paper.
     pub name: &'static str,
     /// Paper and section.
     pub section: &'static str,
-    /// Its theorem, in our words.
+    /// The property, in our words.
     pub says: &'static str,
-    /// The step in which it broke, and what was seen; none while it holds.
+    /// The step at which it was violated and what was observed, or `None` while it holds.
     pub broken: Option<(u64, String)>,
 }
 
-/// A history of any protocol, with its statements, its branches and everything that can be seen of it.
+/// The history of a run, with its branches, the statements that act on it, and the queries that describe it.
 pub struct Session {
     /// The history, and the rules cited last.
     pub(super) context: Context,
-    /// The conditions of `always` and `never` lines.
-    pub(super) watchers: Vec<(CheckVerb, Condition)>,
-    /// The goals, and whether each has held once.
-    pub(super) goals: Vec<(Condition, bool)>,
-    /// The rules that the present move has used so far.
+    checks: Checks,
+    /// The rules that the current statement has cited so far.
     pub(super) used: Vec<&'static Rule>,
-    /// The number of events that the present move has had so far.
+    /// The number of events that the current statement has run so far.
     pub(super) handled: u64,
-    /// The name of a branch that the present move opens.
+    /// The name for the branch that the current statement opens, if it acts in the past.
     pub(super) branch_name: String,
-    /// The checks that failed, where they must not stop the move; none where they stop it.
+    /// Collects the failed checks if they must not stop the statement.
     pub(super) failed_checks: Option<Vec<Diagnostic>>,
-    /// The limit to what may still be carried out.
+    /// Limits the work that statements may still do.
     pub(super) budget: Budget,
     /// The lines that set the cluster up, for `to_scenario`.
     pub(super) set_up: String,
@@ -110,8 +110,7 @@ impl Session {
     pub fn new(setup: Setup, set_up: String) -> Result<Session, String> {
         Ok(Session {
             context: Context::new(History::new(setup)?),
-            watchers: Vec::new(),
-            goals: Vec::new(),
+            checks: Checks::default(),
             used: Vec::new(),
             handled: 0,
             branch_name: String::new(),
@@ -160,7 +159,7 @@ impl Session {
     pub fn protocol_title(&self) -> &'static str {
         self.world().protocol().profile().title
     }
-    /// The nodes that are told to propose a value; none where clients send commands.
+    /// The proposers, or an empty list if the protocol takes its commands from clients.
     pub fn proposers(&self) -> Vec<String> {
         let cluster = self.world().cluster();
         match self.world().protocol().profile().workload {
@@ -212,22 +211,22 @@ impl Session {
     pub fn invariants(&self) -> Vec<InvariantStatus> {
         self.context.invariants()
     }
-    /// Carries out one statement: a move, a setting, an expectation. Acting in the past opens a branch.
+    /// Performs one statement: an action, a setting or a check. Acting in the past opens a branch.
     pub fn perform(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
         self.dispatch(statement)
     }
-    /// Carries out one statement to its end: checks that fail are listed, and stop nothing.
+    /// Performs one statement to its end, and lists the checks that fail instead of stopping at the first.
     pub fn perform_regardless(&mut self, statement: &Statement) -> Vec<Diagnostic> {
         self.failed_checks = Some(Vec::new());
         let outcome = self.dispatch(statement);
         self.failed_checks.take().into_iter().flatten().chain(outcome.err()).collect()
     }
-    /// One step forward: into the recorded future if there is one. False if nothing is left to happen by itself.
+    /// Takes one step, into the recorded future if there is one. Returns false if no event is scheduled.
     pub fn step(&mut self) -> bool {
         let event = self.context.history.step();
         self.took_step(event.as_ref())
     }
-    /// The same in words, without the replay that [`Session::tell`] needs.
+    /// Takes one step and describes it, without the replay that [`Session::tell`] needs.
     pub fn step_traced(&mut self) -> Option<TraceLine> {
         let event = self.context.history.step_traced();
         self.took_step(event.as_ref());
@@ -236,7 +235,7 @@ impl Session {
     fn took_step(&mut self, event: Option<&Event>) -> bool {
         let Some(event) = event else { return false };
         self.context.cited = event.citations.iter().map(|citation| citation.rule).collect();
-        self.check_goals();
+        self.checks.update_goals(&self.context);
         true
     }
     /// Goes to a step of the current branch, at most to its end.
@@ -280,12 +279,12 @@ impl Session {
     pub fn calls(&self) -> Vec<CallRecord> {
         self.world().clients().calls()
     }
-    /// The times of the flights that will change something, of all messages on their way now, and the shortest that this
-    /// network can draw.
+    /// The times of the messages in flight that will change something, and the shortest latency that this network can
+    /// draw.
     pub fn telling_flights(&self) -> (Vec<(Micros, Micros)>, Micros) {
         self.world().telling_flights()
     }
-    /// The headline of this moment, as it stands in the protocol's list and with its facts.
+    /// The current headline, as its template and with its facts filled in.
     pub fn headline(&self) -> (&'static str, String) {
         let (says, claim) = self.world().headline();
         (says, fill(says, &claim.facts))
@@ -334,7 +333,7 @@ impl Session {
     pub fn record(&self, step: u64) -> Option<Record> {
         self.context.history.record(step).copied()
     }
-    /// The same of all steps of the current branch, in order and in pieces.
+    /// The records of all steps of the current branch, in order and in chunks.
     pub fn records(&self) -> Vec<&[Record]> {
         self.context.history.records()
     }
@@ -355,7 +354,7 @@ impl Session {
         };
         all.iter().enumerate().map(summary).collect()
     }
-    /// Begins a branch at this point, and returns its name: this one, with a number if it is taken.
+    /// Starts a branch at a point, and returns its name, to which a number is added if `name` is taken.
     pub fn branch_from(&mut self, from: &BranchPoint, name: &str) -> Result<String, Diagnostic> {
         let opened = self.context.history.branch_from(&from.branch, from.at, name);
         opened.map_err(Diagnostic::impossible)
@@ -369,8 +368,8 @@ impl Session {
     pub fn delete_branch(&mut self, name: &str) -> Result<(), Diagnostic> {
         self.context.history.delete(name).map_err(Diagnostic::impossible)
     }
-    /// Restores what was deleted last and goes back to the position before. Too late after a move, a renaming or a
-    /// deletion.
+    /// Restores the branch that was deleted last, and returns to the position before. This fails after another action,
+    /// renaming or deletion.
     pub fn undo_delete(&mut self) -> Result<(), Diagnostic> {
         self.context.history.undo_delete().map_err(Diagnostic::impossible)
     }
@@ -386,7 +385,7 @@ impl Session {
     pub fn caption(&self) -> Option<&str> {
         self.annotation(AnnotationKind::Note)
     }
-    /// A number that two sessions share only if their present states are the same.
+    /// A hash of the current state.
     pub fn fingerprint(&self) -> u64 {
         self.world().fingerprint()
     }
@@ -394,7 +393,7 @@ impl Session {
     pub fn linearizable(&self, budget: u64) -> Verdict {
         self.context.linearizable(budget)
     }
-    /// The facts that conditions ask.
+    /// The facts that conditions are evaluated on.
     pub fn facts(&self) -> &dyn Facts {
         &self.context
     }
@@ -403,22 +402,24 @@ impl Session {
     pub fn to_scenario(&self) -> String {
         export::scenario(&self.context.history, &self.set_up)
     }
-    /// The same with an annotation at a point of it; none if the present state is before that point.
+    /// Like [`Session::to_scenario`], with an annotation added. Returns `None` if the current state is before the
+    /// annotation.
     pub fn to_annotated_scenario(&self, annotation: &Annotation) -> Option<String> {
         export::annotated(&self.context.history, &self.set_up, annotation)
     }
 
-    /// Notes that the history as it stands has come from this text.
+    /// Records that the current history came from this text.
     pub fn written_as(&self, text: &str) -> Written {
         Written::new(&self.context.history, text)
     }
 
-    /// True if nothing was added since.
+    /// True if nothing has been added to the history since `written` was recorded.
     pub fn is_all_in(&self, written: &Written) -> bool {
         written.is_all(&self.context.history)
     }
 
-    /// That text with what was added since; none if a branch of it was deleted or renamed.
+    /// The recorded text, followed by what was added since. Returns `None` if one of its branches was deleted or
+    /// renamed.
     pub fn continued(&self, written: &Written) -> Option<String> {
         export::continued(&self.context.history, written)
     }
@@ -440,24 +441,16 @@ impl Session {
 }
 
 impl Session {
-    /// Sets the goals. They are checked after every event, and the session remembers which of them held once. To them
-    /// `cited` means the event just handled, and there has been none when they are set.
+    /// Sets the goals, which are checked after every event. For a goal, `cited` refers to the event just handled, and
+    /// there is none when the goal is set.
     pub fn set_goals(&mut self, conditions: impl IntoIterator<Item = Condition>) {
-        self.goals = conditions.into_iter().map(|condition| (condition, false)).collect();
         let cited = std::mem::take(&mut self.context.cited);
-        self.check_goals();
+        self.checks.set_goals(conditions, &self.context);
         self.context.cited = cited;
     }
 
     /// For each goal, true if it has held since it was set, on any branch.
     pub fn goals_reached(&self) -> Vec<bool> {
-        self.goals.iter().map(|(_, held)| *held).collect()
-    }
-
-    /// Checks the goals, after an event.
-    pub(super) fn check_goals(&mut self) {
-        for (condition, held) in &mut self.goals {
-            *held = *held || condition.holds(&self.context) == Ok(true);
-        }
+        self.checks.goals_reached().collect()
     }
 }

@@ -1,77 +1,75 @@
-//! Events that happen by themselves: step by step, for a while, until a condition holds, or until nothing is in flight.
+//! How time passes in a single cluster: its event loop, and `settle`.
 
 use super::Session;
 use super::budget::weight;
+use super::checks::actual_values;
+use super::wait::EventLoop;
 use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::evaluate::Facts;
 use crate::sim::action::Action;
 
-/// The longest time of `run until` when its line does not say.
+/// The time limit of a `run until` that does not state one.
 pub const UNTIL_AT_MOST: Micros = Micros::from_millis(10_000);
 
-/// The most deliveries of one `settle`.
+/// The maximum number of deliveries in one `settle`.
 pub const SETTLE_AT_MOST: u32 = 10_000;
 
-impl Session {
-    pub(super) fn steps(&mut self, count: u32) -> Result<(), Diagnostic> {
-        for done in 0..count {
-            if !self.advance()? {
-                let happened = if done > 0 {
-                    format!(" after {done} of {count} steps")
-                } else {
-                    String::new()
-                };
-                return Err(Diagnostic::impossible(format!(
-                    "no more events are scheduled{happened}"
-                )));
-            }
-        }
-        Ok(())
+/// The cost of a command, in steps. It is higher than that of an event because every log keeps the command.
+const COMMAND_COST: u64 = 4;
+
+impl EventLoop for Session {
+    fn next_due(&self) -> Option<Micros> {
+        self.next_due()
     }
 
-    pub(super) fn run(&mut self, length: Micros) -> Result<(), Diagnostic> {
-        let end = self.world().now() + length;
-        while self.is_due_by(end) && self.advance()? {}
-        // In the recorded past the clock stands at a recorded step; a wait would open a branch.
-        if self.world().steps() == self.context.history.last_step() {
-            self.act(Action::Wait(end))?;
-        }
-        Ok(())
+    fn facts(&self) -> &dyn Facts {
+        self.facts()
     }
 
-    fn is_due_by(&self, end: Micros) -> bool {
-        self.context.history.next_due().is_some_and(|due| due <= end)
+    /// In the recorded past, this replays the next recorded step.
+    fn advance(&mut self) -> Result<bool, Diagnostic> {
+        self.spend_on_event()?;
+        let sent = self.world().load().sent;
+        let Some(event) = self.context.history.step() else { return Ok(false) };
+        self.after_event(&event)?;
+        // One event of a load can send thousands of commands.
+        self.spend((self.world().load().sent - sent) * COMMAND_COST).map(|()| true)
     }
 
-    pub(super) fn run_until(
+    fn wait_until(&mut self, end: Micros) -> Result<(), Diagnostic> {
+        // In the recorded past the clock stays at a recorded step, because waiting would open a branch.
+        if self.position() == self.last_step() { self.act(Action::Wait(end)) } else { Ok(()) }
+    }
+
+    fn spend_on_condition(&mut self, condition: &Condition) -> Result<(), Diagnostic> {
+        self.spend(weight(condition))
+    }
+
+    fn out_of_events(&self, done: u32, count: u32) -> Diagnostic {
+        let after =
+            if done > 0 { format!(" after {done} of {count} steps") } else { String::new() };
+        Diagnostic::impossible(format!("no more events are scheduled{after}"))
+    }
+
+    fn time_out(
         &mut self,
         condition: &Condition,
-        within: Option<Micros>,
+        limit: Micros,
+        _: Micros,
     ) -> Result<(), Diagnostic> {
-        let limit = within.unwrap_or(UNTIL_AT_MOST);
-        let end = self.world().now() + limit;
-        loop {
-            if condition.holds(&self.context).map_err(Diagnostic::invalid)? {
-                return Ok(());
-            }
-            let is_due = self.is_due_by(end);
-            if is_due {
-                self.spend(weight(condition))?;
-            }
-            if !(is_due && self.advance()?) {
-                let why = match self.context.history.next_due() {
-                    Some(_) => format!("still false after {limit}"),
-                    None => "still false, and no more events are scheduled".to_string(),
-                };
-                let actual = values(&condition.explain(&self.context));
-                return Err(Diagnostic::impossible(format!(
-                    "run until {condition}: {why}{actual}"
-                )));
-            }
-        }
+        let why = match self.next_due() {
+            Some(_) => format!("still false after {limit}"),
+            None => "still false, and no more events are scheduled".to_string(),
+        };
+        let actual = actual_values(condition, &self.context);
+        Err(Diagnostic::impossible(format!("run until {condition}: {why}{actual}")))
     }
+}
 
+impl Session {
+    /// Delivers messages and completes disk writes until none are left.
     pub(super) fn settle(&mut self) -> Result<(), Diagnostic> {
         let mut deliveries = 0;
         while let Some(action) = self.world().next_to_settle() {
@@ -87,9 +85,4 @@ impl Session {
         }
         Ok(())
     }
-}
-
-/// The actual values as the end of a sentence.
-pub(super) fn values(explained: &str) -> String {
-    if explained.is_empty() { String::new() } else { format!("; {explained}") }
 }

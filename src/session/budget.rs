@@ -1,29 +1,29 @@
-//! The limit to what is carried out: with one move, or with the whole text of somebody unknown.
+//! Limits the work of one statement, or of a whole scenario from an untrusted source.
 
 use super::Session;
 use crate::protocol::time::Micros;
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::diagnostic::Diagnostic;
 
-/// The most events of one move: nobody waits for more.
+/// The maximum number of events in one statement.
 pub const MOVE_MAX: u64 = 1_000_000;
 
-/// The most events of a whole scenario, unless the user allows more. Its history then takes about 500 MB.
+/// The maximum number of events in a scenario, unless the user allows more. Its history then takes about 500 MB.
 const SCENARIO_MAX: u64 = 10_000_000;
 
-/// The number of messages in flight that make an event count for one more: the next event is looked for among them.
+/// An event costs one more step for this many messages in flight, because finding the next event scans them.
 const IN_FLIGHT: usize = 100;
 
-/// The size of a load that does the same: every checkpoint copies it.
+/// An event also costs one more step for a load of this size, because every checkpoint copies the load.
 const LOAD: usize = 1_000;
 
-/// The steps that may still be carried out. An event counts for one, and each comparison checked after it for one more.
+/// The number of steps that are left. An event costs one, and so does each comparison that is checked after it.
 pub struct Budget {
-    /// None once something was refused because too little was left.
+    /// `None` once the budget has been exceeded.
     left: Option<u64>,
-    /// True if all statements share it; otherwise each has the whole of it.
+    /// True if all statements share the budget. Otherwise it is refilled for each statement.
     is_shared: bool,
-    /// What each statement has, unless the budget is shared.
+    /// The budget of each statement, unless it is shared.
     per_statement: u64,
     /// The events so far, and the limit to them, while a whole scenario is running.
     events: Option<(u64, u64)>,
@@ -36,8 +36,7 @@ impl Default for Budget {
 }
 
 impl Session {
-    /// Limits all that is carried out from now on to this many steps; what is beyond them is refused. Without such a
-    /// limit each statement has its own.
+    /// Limits all further statements together to this many steps. With `None`, each statement has its own limit.
     pub fn limit(&mut self, steps: Option<u64>) {
         self.budget = match steps {
             Some(steps) => Budget { left: Some(steps), is_shared: true, ..Budget::default() },
@@ -55,12 +54,12 @@ impl Session {
         };
     }
 
-    /// True if something was refused because the shared limit was reached.
+    /// True if a statement failed because the shared limit was reached.
     pub fn is_spent(&self) -> bool {
         self.budget.is_shared && self.budget.left.is_none()
     }
 
-    /// Takes off the cost of a statement that begins.
+    /// Spends the cost of starting a statement.
     pub(super) fn spend_on_statement(&mut self, cost: u64) -> Result<(), Diagnostic> {
         if !self.budget.is_shared {
             self.budget.left = Some(self.budget.per_statement);
@@ -69,20 +68,21 @@ impl Session {
         self.spend(cost)
     }
 
-    /// Takes off the cost of an event that is about to happen, and of the conditions that will be checked after it.
+    /// Spends the cost of the next event, and of the conditions that will be checked after it.
     pub(super) fn spend_on_event(&mut self) -> Result<(), Diagnostic> {
         match &mut self.budget.events {
             Some((events, most)) if *events < *most => *events += 1,
             &mut Some((_, most)) => return Err(too_many_events(self.now(), most)),
             None => {}
         }
-        let watched: u64 = self.watchers.iter().map(|(_, condition)| weight(condition)).sum();
-        let goals = self.goals.iter().filter(|(_, held)| !held).count();
+        let watched: u64 =
+            self.checks.watchers().iter().map(|(_, condition)| weight(condition)).sum();
+        let goals = self.checks.goals_reached().filter(|is_reached| !is_reached).count();
         let in_flight = self.world().in_flight().len() / IN_FLIGHT;
         self.spend(1 + watched + (goals + in_flight + self.world().load_size() / LOAD) as u64)
     }
 
-    /// Takes a cost off what may still be carried out. If too little is left, the thing that costs it must not happen.
+    /// Spends some steps. On an error, the caller must not do the work.
     pub(super) fn spend(&mut self, cost: u64) -> Result<(), Diagnostic> {
         let Budget { left, is_shared, per_statement, .. } = &mut self.budget;
         let most = *per_statement;

@@ -1,7 +1,7 @@
 //! A scenario's `always` and `never` lines as something for the model checker to look for.
 
 use super::Session;
-use super::advance::values;
+use super::checks::actual_values;
 use super::facts::Observed;
 use super::swarm_export::moves;
 use crate::protocol::rule::Rule;
@@ -62,27 +62,32 @@ impl Observed for Reached<'_> {
 impl Session {
     /// The `always` and `never` lines that are in force.
     pub fn watched_lines(&self) -> Vec<String> {
-        self.watchers.iter().map(|(verb, condition)| format!("{verb} {condition}")).collect()
+        self.checks
+            .watchers()
+            .iter()
+            .map(|(verb, condition)| format!("{verb} {condition}"))
+            .collect()
     }
 
     /// A watch that is true where one of these lines is violated or cannot be evaluated; none if there are no such lines.
     /// It is an error if a line depends on something that a search does not keep track of.
     pub fn search_watch(&self) -> Result<Option<Watch>, String> {
-        for (verb, condition) in &self.watchers {
+        for (verb, condition) in self.checks.watchers() {
             if let Some(term) = untracked(self.world(), condition) {
                 return Err(format!(
                     "cannot check `{verb} {condition}` on every schedule, because {term} depends on timing or on the history, and the search keeps only the state of the nodes"
                 ));
             }
         }
-        let (watchers, variables) = (self.watchers.clone(), self.facts().variable_names());
+        let (watchers, variables) =
+            (self.checks.watchers().to_vec(), self.facts().variable_names());
         let watch: Watch = Rc::new(move |world, cited| {
             let facts = Reached { world, cited, variables: &variables };
             watchers
                 .iter()
                 .any(|(verb, condition)| condition.holds(&facts) != Ok(*verb == CheckVerb::Always))
         });
-        Ok((!self.watchers.is_empty()).then_some(watch))
+        Ok((!self.checks.watchers().is_empty()).then_some(watch))
     }
 
     /// The line that a schedule violates, for a schedule that made [`Session::search_watch`] true. It is an error if a line
@@ -96,7 +101,7 @@ impl Session {
         lines.extend(moves(&mut world, std::slice::from_ref(last)));
         let facts =
             Reached { world: &world, cited: &cited, variables: &self.facts().variable_names() };
-        for (verb, condition) in &self.watchers {
+        for (verb, condition) in self.checks.watchers() {
             let line = format!("{verb} {condition}");
             let outcome = match (
                 verb,
@@ -110,7 +115,7 @@ impl Session {
             };
             lines.push(format!(
                 "# This violates `{line}`{}\nexpect {outcome}\n",
-                values(&condition.explain(&facts))
+                actual_values(condition, &facts)
             ));
             return Ok(Violation { line, scenario: self.to_scenario() + &lines.join("\n") });
         }

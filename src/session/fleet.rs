@@ -1,7 +1,8 @@
-//! A fleet with the statements that were carried out on it: all that the page, lessons and the command line hold of one.
+//! A Multi-Raft cluster together with the statements that were performed on it, as the page, lessons and the command
+//! line use it.
 //!
-//! Statements are carried out a few events at a time, so that a page goes on drawing. There are no checkpoints: the past is
-//! drawn from the fleet's history, and to act there, the scenario up to that instant is run again.
+//! Statements run a few events at a time, so that the page can keep drawing. There are no checkpoints: the past is drawn
+//! from the fleet's history, and acting in the past replays the scenario up to that instant.
 
 mod facts;
 mod lab;
@@ -12,36 +13,38 @@ pub mod swarm;
 
 pub use lab::open_range;
 
-use super::advance::values;
 use super::budget::too_many_events;
+use super::checks::{Checks, Watched, require};
 use super::setup::after_setup;
+use super::wait::{EventLoop, Wait};
+use crate::fleet::Fleet;
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::record::run_lines;
-use crate::fleet::{Fleet, SECOND};
 use crate::protocol::digest::Digest;
 use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::evaluate::Facts;
 use crate::scenario::parse::parse;
 use crate::scenario::phrase::CheckVerb;
 use crate::scenario::statement::{Place, Scenario, Statement};
 use crate::scenario::vocabulary::check_scenario;
 use std::collections::VecDeque;
 
-/// The most events of a statement that is carried out in one go.
-const MOVE_MAX: u64 = 20_000_000;
+/// The maximum number of events in a statement that runs without a pause.
+const STATEMENT_MAX: u64 = 20_000_000;
 
-/// The most events of a whole scenario, unless the user allows more.
+/// The maximum number of events in a scenario, unless the user allows more.
 const SCENARIO_MAX: u64 = 100_000_000;
 
 const FULL: &str = "the simulation reached its memory limit: start again with fewer ranges, less load or longer timeouts";
 
-/// A place in a run.
+/// A position in a run.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 struct Point {
     time: Micros,
     events: u64,
-    /// True if events of this very instant are still to come.
+    /// True if more events are due at the same instant.
     is_within_instant: bool,
 }
 
@@ -54,7 +57,7 @@ impl Point {
         }
     }
 
-    /// The line that leads here from an earlier place.
+    /// The scenario line that leads here from an earlier position.
     fn after(self, before: Point) -> String {
         match (self.time - before.time, self.events - before.events) {
             (Micros::ZERO, 0) => String::new(),
@@ -64,26 +67,18 @@ impl Point {
     }
 }
 
-/// What a statement that lets time pass is waiting for.
-enum Wait {
-    Events(u32),
-    Time(Micros),
-    Condition(Condition, Micros),
-}
-
-/// A fleet, and how it came to be as it is.
+/// A Multi-Raft cluster, and the statements that led to its state.
 pub struct FleetSession {
     fleet: Fleet,
     set_up: String,
-    /// The statements that did something, each with its place.
+    /// The actions and settings so far, each with its position.
     moves: Vec<(Point, Statement)>,
-    /// Those that are still to be carried out, each with its line.
+    /// The queued statements, each with its line number.
     script: VecDeque<(u32, Statement)>,
-    /// The line of the present one, and what it waits for.
+    /// The line number of the current statement.
     line: u32,
     wait: Option<Wait>,
-    watchers: Vec<(CheckVerb, Condition)>,
-    goals: Vec<(Condition, bool)>,
+    checks: Checks,
 }
 
 impl FleetSession {
@@ -97,12 +92,11 @@ impl FleetSession {
             script: VecDeque::new(),
             line: 0,
             wait: None,
-            watchers: Vec::new(),
-            goals: Vec::new(),
+            checks: Checks::default(),
         })
     }
 
-    /// Opens a text, whose moves wait for [`FleetSession::proceed`].
+    /// Opens a scenario, and queues its statements for [`FleetSession::proceed`].
     pub fn load(text: &str, watched: Option<RangeId>) -> Result<FleetSession, Diagnostic> {
         let scenario = parse(text).map_err(|mut errors| errors.remove(0))?;
         let script = after_setup(&scenario).map(|(line, it)| (line, it.clone())).collect();
@@ -110,19 +104,19 @@ impl FleetSession {
         check_scenario(&scenario, &session.fleet).into_iter().next().map_or(Ok(session), Err)
     }
 
-    /// The session at the end of a text. An invariant that breaks is an error, unless some rule was off.
+    /// Runs a scenario to its end. A violated invariant is an error, unless a rule was off.
     pub fn run(text: &str, watched: Option<RangeId>) -> Result<FleetSession, Diagnostic> {
         FleetSession::run_within(text, watched, None)
     }
 
-    /// The same, with the user's own limit to the events, both of the whole scenario and of one statement.
+    /// Like [`FleetSession::run`], with the user's limit on the events of both the scenario and each statement.
     pub fn run_within(
         text: &str,
         watched: Option<RangeId>,
         max_events: Option<u64>,
     ) -> Result<FleetSession, Diagnostic> {
         let (per_statement, total) =
-            max_events.map_or((MOVE_MAX, SCENARIO_MAX), |most| (u64::MAX, most));
+            max_events.map_or((STATEMENT_MAX, SCENARIO_MAX), |most| (u64::MAX, most));
         let mut session = FleetSession::load(text, watched)?;
         let mut may_break = false;
         for (line, statement) in std::mem::take(&mut session.script) {
@@ -146,33 +140,33 @@ impl FleetSession {
         Ok(session)
     }
 
-    /// The fleet.
+    /// The simulated cluster.
     pub fn fleet(&self) -> &Fleet {
         &self.fleet
     }
 
-    /// Adds a statement to those that wait.
+    /// Adds a statement to the queue.
     pub fn enqueue(&mut self, statement: Statement) {
         self.script.push_back((0, statement));
     }
 
-    /// True while statements wait, or one is half done.
+    /// True while a statement is queued or running.
     pub fn is_busy(&self) -> bool {
         self.wait.is_some() || !self.script.is_empty()
     }
 
-    /// Drops them; what has happened stays.
+    /// Cancels the current statement and the queued ones. What has already happened is not undone.
     pub fn stop(&mut self) {
         self.script.clear();
         self.wait = None;
     }
 
-    /// Carries out one statement to its end.
+    /// Performs one statement to its end.
     pub fn perform(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
-        self.perform_within(statement, MOVE_MAX)
+        self.perform_within(statement, STATEMENT_MAX)
     }
 
-    /// The same, unless it takes more than so many events.
+    /// Like [`FleetSession::perform`], but fails after this many events.
     pub fn perform_within(&mut self, statement: &Statement, events: u64) -> Result<(), Diagnostic> {
         self.stop();
         self.enqueue(statement.clone());
@@ -187,7 +181,7 @@ impl FleetSession {
         )))
     }
 
-    /// Goes on with the present statement, or the next, for at most so many events. One that fails drops those behind it.
+    /// Continues the current statement, or starts the next, for at most this many events. A failure clears the queue.
     pub fn proceed(&mut self, events: u64) -> Result<(), Diagnostic> {
         let outcome = self.work(events).map_err(|error| error.on_line(self.line));
         if outcome.is_err() {
@@ -204,9 +198,14 @@ impl FleetSession {
             self.begin(statement)?;
         }
         for _ in 0..events {
-            let Some(wait) = self.wait.take() else { break };
-            self.wait = self.advance(wait)?;
-            self.watch()?;
+            let Some(wait) = &mut self.wait else { break };
+            if self.fleet.is_full() {
+                return Err(Diagnostic::impossible(FULL));
+            }
+            if wait.resume(&mut self.fleet)? {
+                self.wait = None;
+            }
+            self.checks.update(&self.fleet, None)?;
         }
         Ok(())
     }
@@ -216,100 +215,28 @@ impl FleetSession {
             self.fleet.forget_cited();
         }
         let here = Point::of(&self.fleet);
-        match statement {
-            Statement::Step(count) => self.wait = Some(Wait::Events(count)),
-            Statement::Run(length) => self.wait = Some(Wait::Time(here.time + length)),
-            Statement::RunUntil { condition, within } => {
-                self.wait = Some(Wait::Condition(
-                    condition,
-                    here.time + within.unwrap_or(Micros(10 * SECOND.0)),
-                ))
-            }
-            Statement::Check(CheckVerb::Expect, condition) => {
-                self.require(&condition, true, "expected")?
-            }
-            Statement::Check(verb, condition) => self.watchers.push((verb, condition)),
-            statement => {
-                perform::act(&mut self.fleet, &statement)?;
-                self.moves.push((here, statement));
-            }
+        self.wait = Wait::of(&statement, here.time);
+        if let Statement::Check(verb, condition) = &statement {
+            self.checks.add(*verb, condition, &self.fleet)?;
+        } else if self.wait.is_none() {
+            perform::act(&mut self.fleet, &statement)?;
+            self.moves.push((here, statement));
         }
-        self.watch()
+        self.checks.update(&self.fleet, None)
     }
 
-    /// Runs one event, unless the wait is over; what is left of it.
-    fn advance(&mut self, wait: Wait) -> Result<Option<Wait>, Diagnostic> {
-        match &wait {
-            _ if self.fleet.is_full() => Err(Diagnostic::impossible(FULL)),
-            Wait::Events(_) if self.fleet.next_due().is_none() => {
-                Err(Diagnostic::impossible("there are no more events to run"))
-            }
-            Wait::Events(left) => {
-                Ok((self.fleet.advance() && *left > 1).then(|| Wait::Events(left - 1)))
-            }
-            Wait::Condition(condition, _)
-                if condition.holds(&self.fleet).map_err(Diagnostic::invalid)? =>
-            {
-                Ok(None)
-            }
-            Wait::Time(end) | Wait::Condition(_, end)
-                if self.fleet.next_due().is_some_and(|due| due <= *end) =>
-            {
-                Ok(self.fleet.advance().then_some(wait))
-            }
-            Wait::Time(end) => {
-                self.fleet.wait_until(*end);
-                Ok(None)
-            }
-            Wait::Condition(condition, end) => {
-                self.fleet.wait_until(*end);
-                self.require(condition, true, &format!("timed out at {end} waiting for"))
-                    .map(|()| None)
-            }
-        }
-    }
-
-    fn watch(&mut self) -> Result<(), Diagnostic> {
-        self.check_goals();
-        let outcome = self.watchers.iter().try_for_each(|(verb, condition)| {
-            self.require(condition, *verb == CheckVerb::Always, verb.word())
-        });
-        if outcome.is_err() {
-            self.watchers.clear();
-        }
-        outcome
-    }
-
-    fn require(&self, condition: &Condition, truth: bool, lead: &str) -> Result<(), Diagnostic> {
-        match condition.holds(&self.fleet).map_err(Diagnostic::invalid)? == truth {
-            true => Ok(()),
-            false => Err(Diagnostic::unmet(format!(
-                "{lead} {condition}{}",
-                values(&condition.explain(&self.fleet))
-            ))),
-        }
-    }
-
-    /// Sets the goals, and the session remembers which of them held once. They are checked after every event, so that it makes
-    /// no difference where a page stops to draw.
+    /// Sets the goals. They are checked after every event, so it makes no difference where a page pauses to draw.
     pub fn set_goals(&mut self, conditions: Vec<Condition>) {
-        self.goals = conditions.into_iter().map(|it| (it, false)).collect();
         self.fleet.forget_cited();
-        self.check_goals();
+        self.checks.set_goals(conditions, &self.fleet);
     }
 
     /// For each goal, true if it has held since it was set.
     pub fn goals_reached(&self) -> Vec<bool> {
-        self.goals.iter().map(|(_, held)| *held).collect()
+        self.checks.goals_reached().collect()
     }
 
-    fn check_goals(&mut self) {
-        for (condition, held) in &mut self.goals {
-            *held = *held || condition.holds(&self.fleet) == Ok(true);
-        }
-    }
-
-    /// The statements that did something up to an instant, each with its time.
+    /// The actions and settings up to an instant, each with its time.
     pub fn moves_until(
         &self,
         instant: Micros,
@@ -327,12 +254,13 @@ impl FleetSession {
         self.scenario_within(instant, usize::MAX)
     }
 
-    /// The same with at most so many of its statements.
+    /// Like [`FleetSession::to_scenario`], with at most this many actions and settings.
     pub fn scenario_within(&self, instant: Micros, moves: usize) -> String {
         self.scenario_of(&self.moves[..moves.min(self.moves.len())], instant)
     }
 
-    /// The whole run, with one further line at an instant, after so many statements; none if it has not come so far.
+    /// The whole run, with `line` inserted at an instant, after `moves` statements. Returns `None` if the run has not
+    /// come that far.
     pub fn with_line(&self, line: &Statement, instant: Micros, moves: usize) -> Option<String> {
         let mut text = format!("{}{line}\n", self.scenario_within(instant, moves));
         let mut last = None;
@@ -349,7 +277,7 @@ impl FleetSession {
     }
 
     fn scenario_of(&self, moves: &[(Point, Statement)], instant: Micros) -> String {
-        // The check ends the set-up, to which an option that was set at the first instant does not belong.
+        // An option that was set at time 0 would be read as part of the setup, so a check ends the setup first.
         let is_ambiguous = moves
             .first()
             .is_some_and(|(at, it)| at.time == Micros::ZERO && it.place() == Place::Anywhere);
@@ -365,8 +293,48 @@ impl FleetSession {
         }
     }
 
-    /// A number that two sessions share if they have had the same events, and all their ranges stand alike.
+    /// A hash of the time, the event counts and the status of every range.
     pub fn fingerprint(&self) -> u64 {
         Digest::of(&(self.fleet.now(), self.fleet.counts(), &self.fleet.history().present))
+    }
+}
+
+impl EventLoop for Fleet {
+    fn next_due(&self) -> Option<Micros> {
+        self.next_due()
+    }
+
+    fn facts(&self) -> &dyn Facts {
+        self
+    }
+
+    fn advance(&mut self) -> Result<bool, Diagnostic> {
+        Ok(self.advance())
+    }
+
+    fn wait_until(&mut self, end: Micros) -> Result<(), Diagnostic> {
+        self.wait_until(end);
+        Ok(())
+    }
+
+    fn out_of_events(&self, _: u32, _: u32) -> Diagnostic {
+        Diagnostic::impossible("there are no more events to run")
+    }
+
+    /// Unlike the lab, this moves the clock to the deadline, where a condition on `time` may still come true.
+    fn time_out(
+        &mut self,
+        condition: &Condition,
+        _: Micros,
+        end: Micros,
+    ) -> Result<(), Diagnostic> {
+        self.wait_until(end);
+        require(condition, true, self, || format!("timed out at {end} waiting for {condition}"))
+    }
+}
+
+impl Watched for Fleet {
+    fn describe_violation(&self, verb: CheckVerb, condition: &Condition) -> String {
+        format!("{verb} {condition}")
     }
 }

@@ -1,9 +1,10 @@
-//! Performs each statement as the moves and steps that `docs/scenarios.md` describes.
+//! Performs each statement on a single cluster, by turning it into actions of the simulation.
 
 use super::Session;
-use super::advance::values;
+use super::checks::Watched;
 use super::facts::Context;
 use super::resolve::node;
+use super::wait::Wait;
 use super::{branch_name, resolve, setup};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::membership::{AdminRequest, JoinAs};
@@ -16,17 +17,14 @@ use crate::scenario::word::{Mode, Switch, Word, unknown};
 use crate::sim::action::Action;
 use crate::sim::event::Event;
 
-/// The cost of opening a branch or going to one, in steps: a world is copied, and steps are done once more.
-const MOVE_TO_A_LINE: u64 = 100;
-
-/// The cost of a command, in steps: every log keeps it.
-const COMMAND: u64 = 4;
+/// The cost of opening a branch or switching to one, in steps. It copies a world and replays some steps.
+const BRANCH_COST: u64 = 100;
 
 impl Session {
-    /// Carries out one statement.
+    /// Performs one statement.
     pub(super) fn dispatch(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
         self.spend_on_statement(match statement {
-            Statement::Branch { .. } | Statement::Switch { .. } => MOVE_TO_A_LINE,
+            Statement::Branch { .. } | Statement::Switch { .. } => BRANCH_COST,
             _ => 1,
         })?;
         let statement = &resolve::with_leader(self.world(), statement)?;
@@ -48,11 +46,11 @@ impl Session {
                     "`{word}` is a setup statement, so it must come before the first action"
                 )))
             }
-            _ if statement.place() == Place::Anywhere => self.settle_setting(statement),
+            _ if statement.place() == Place::Anywhere => self.apply_setting(statement),
             _ => {
                 let before = std::mem::take(&mut self.context.cited);
                 (self.used, self.handled) = (Vec::new(), 0);
-                let outcome = self.make_move(statement);
+                let outcome = self.perform_action(statement);
                 let used = std::mem::take(&mut self.used);
                 let nothing_happened = outcome.is_err() && self.handled == 0;
                 self.context.cited = if nothing_happened { before } else { used };
@@ -61,8 +59,8 @@ impl Session {
         }
     }
 
-    /// Carries out a setting, which is no event.
-    fn settle_setting(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
+    /// Applies a setting, which does not count as an event.
+    fn apply_setting(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
         let world = self.world();
         let actions = match statement {
             Statement::Set { option, value } => {
@@ -90,12 +88,12 @@ impl Session {
         actions.into_iter().try_for_each(|action| self.act(action))
     }
 
-    fn make_move(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
+    fn perform_action(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
         resolve::check_workload(self.world(), statement)?;
+        if let Some(wait) = Wait::of(statement, self.now()) {
+            return wait.finish(self);
+        }
         match statement {
-            Statement::Step(count) => self.steps(*count),
-            Statement::Run(length) => self.run(*length),
-            Statement::RunUntil { condition, within } => self.run_until(condition, *within),
             Statement::Message(verb, selector) => self.messages(selector, |number| match verb {
                 MessageVerb::Deliver => Action::Deliver(number),
                 MessageVerb::Drop => Action::Drop(number),
@@ -106,7 +104,7 @@ impl Session {
             }
             Statement::Settle => self.settle(),
             Statement::Timeout { node, timer } => self.timeout(node, timer.as_ref()),
-            Statement::Node(verb, word) => self.node_move(*verb, word),
+            Statement::Node(verb, word) => self.node_action(*verb, word),
             Statement::Cut(links) => {
                 let directions = resolve::directions(self.world().cluster(), links)?;
                 self.cut(directions)
@@ -165,11 +163,11 @@ impl Session {
         }
     }
 
-    /// What an operator asks of the present leader.
+    /// The action that sends an operator's request to the current leader.
     fn admin(&self, request: AdminRequest, started: Vec<String>) -> Result<Action, Diagnostic> {
         let to = match self.world().leader() {
             Some(leader) => leader,
-            // The world says first if there is nothing to ask of this protocol.
+            // The world has a better error for a protocol that takes no such requests.
             None if !self.world().protocol().profile().is_administered => NodeId::default(),
             None => {
                 let (world, voters) = (self.world(), self.world().voters());
@@ -188,7 +186,7 @@ impl Session {
         Ok(Action::Admin { request, to, started })
     }
 
-    /// The servers with these names, and the names of those that there are not yet: they are started.
+    /// The servers with these names, and the names of those that must be started first.
     fn servers(&self, words: &[Word]) -> Result<(NodeSet, Vec<String>), Diagnostic> {
         let mut cluster = self.world().cluster().clone();
         let size = cluster.size();
@@ -203,7 +201,7 @@ impl Session {
         Ok((servers, cluster.names()[size..].to_vec()))
     }
 
-    fn node_move(&mut self, verb: NodeVerb, word: &Word) -> Result<(), Diagnostic> {
+    fn node_action(&mut self, verb: NodeVerb, word: &Word) -> Result<(), Diagnostic> {
         let node = node(self.world().cluster(), word);
         self.act(match verb {
             NodeVerb::Crash => Action::Crash(node?),
@@ -220,7 +218,7 @@ impl Session {
         })
     }
 
-    /// Carries out an action; an impossible one leaves the session as it was.
+    /// Performs an action. An impossible action leaves the session unchanged.
     pub(super) fn act(&mut self, action: Action) -> Result<(), Diagnostic> {
         if action.is_event() {
             self.spend_on_event()?;
@@ -236,18 +234,8 @@ impl Session {
         }
     }
 
-    /// Carries out the next event, or the next recorded step.
-    pub(super) fn advance(&mut self) -> Result<bool, Diagnostic> {
-        self.spend_on_event()?;
-        let sent = self.world().load().sent;
-        let Some(event) = self.context.history.step() else { return Ok(false) };
-        self.after_event(&event)?;
-        // One event of a load can bring thousands of commands.
-        self.spend((self.world().load().sent - sent) * COMMAND).map(|()| true)
-    }
-
-    /// Makes `cited` mean what this event cited, and checks the goals and the watchers.
-    fn after_event(&mut self, event: &Event) -> Result<(), Diagnostic> {
+    /// Makes `cited` refer to this event, and checks the goals and the watchers.
+    pub(super) fn after_event(&mut self, event: &Event) -> Result<(), Diagnostic> {
         self.handled += 1;
         self.context.cited.clear();
         for rule in event.citations.iter().map(|citation| citation.rule) {
@@ -257,53 +245,22 @@ impl Session {
                 }
             }
         }
-        self.check_goals();
-        self.watch()
-    }
-
-    /// Checks the watched conditions. One that fails is reported once, and no longer watched; the first that does stops
-    /// the move, unless all are to be listed.
-    fn watch(&mut self) -> Result<(), Diagnostic> {
-        let (context, wants_all) = (&self.context, self.failed_checks.is_some());
-        let mut said = Vec::new();
-        self.watchers.retain(|(verb, condition)| {
-            let is_asked = wants_all || said.is_empty();
-            let objection = is_asked.then(|| objection(context, *verb, condition)).flatten();
-            let stays = objection.is_none();
-            said.extend(objection);
-            stays
-        });
-        match &mut self.failed_checks {
-            Some(overheard) => {
-                overheard.extend(said);
-                Ok(())
-            }
-            None => said.into_iter().next().map_or(Ok(()), Err),
-        }
+        self.checks.update(&self.context, self.failed_checks.as_mut())
     }
 
     fn check(&mut self, verb: CheckVerb, condition: &Condition) -> Result<(), Diagnostic> {
         if verb == CheckVerb::Expect {
-            let holds = condition.holds(&self.context).map_err(Diagnostic::invalid)?;
-            let actual = || values(&condition.explain(&self.context));
-            return match holds {
-                true => Ok(()),
-                false => Err(Diagnostic::unmet(format!("expected {condition}{}", actual()))),
-            };
+            return self.checks.add(verb, condition, &self.context);
         }
-        // To a watcher `cited` means the event just handled, and there has been none since it began to watch.
+        // For a watcher, `cited` refers to the event just handled, and a new watcher has not seen one yet.
         let cited = std::mem::take(&mut self.context.cited);
-        let objection = objection(&self.context, verb, condition);
+        let outcome = self.checks.add(verb, condition, &self.context);
         self.context.cited = cited;
-        if let Some(error) = objection {
-            return Err(error);
-        }
-        self.watchers.push((verb, condition.clone()));
-        Ok(())
+        outcome
     }
 
-    /// Does something to each message that is meant, in order of number; with `all`, those that an earlier one took
-    /// away are passed over.
+    /// Applies an action to each selected message, in order of number. With `all`, it skips messages that an earlier
+    /// action has removed.
     fn messages(
         &mut self,
         selector: &Selector,
@@ -325,23 +282,23 @@ impl Session {
         let protocol = self.world().protocol();
         let node = node(self.world().cluster(), word)?;
         let timers: Vec<&str> =
-            (0..protocol.timer_count()).map(|place| protocol.timer(place).name).collect();
+            (0..protocol.timer_count()).map(|index| protocol.timer(index).name).collect();
         let title = protocol.profile().title;
         if timers.is_empty() {
             return Err(word.error(format!("{title} has no timers")));
         }
-        let place = match timer {
+        let index = match timer {
             None => Some(0),
             Some(timer) => timers.iter().position(|known| *known == timer.text),
         };
-        match (place, timer) {
+        match (index, timer) {
             (None, Some(timer)) => {
                 let message = unknown("timer", &timer.text, &timers);
                 // `heartbeat A` names its timer by its own first word.
                 let at = if timer.column == 0 { word } else { timer };
                 Err(at.error(message))
             }
-            (place, _) => self.act(Action::Fire(node, place.unwrap_or_default())),
+            (index, _) => self.act(Action::Fire(node, index.unwrap_or_default())),
         }
     }
 
@@ -368,7 +325,7 @@ impl Session {
         }
     }
 
-    /// A client asks the named node, or the present leader.
+    /// Sends a client's request to the named node, or to the current leader.
     fn send(
         &mut self,
         command: &CommandText,
@@ -391,24 +348,16 @@ impl Session {
         self.act(Action::Request { client, operation, to })
     }
 
-    /// Retries a client's request at the present leader or, while nobody leads, at the node that it asked or was told
-    /// to ask.
+    /// Retries a client's request at the current leader or, if there is none, at the node that the client last tried or
+    /// was redirected to.
     fn retry(&mut self, word: &Word) -> Result<(), Diagnostic> {
         let client = resolve::client(self.world().cluster(), word)?;
         self.act(Action::Retry { client, to: self.world().retry_target(client) })
     }
 }
 
-/// The error of a watched condition; none while it holds as it should.
-fn objection(context: &Context, verb: CheckVerb, condition: &Condition) -> Option<Diagnostic> {
-    match condition.holds(context) {
-        Ok(holds) if holds == (verb == CheckVerb::Always) => None,
-        Ok(_) => {
-            let (step, actual) = (context.world().steps(), values(&condition.explain(context)));
-            Some(Diagnostic::unmet(format!(
-                "`{verb} {condition}` was violated at step {step}{actual}"
-            )))
-        }
-        Err(message) => Some(Diagnostic::invalid(message)),
+impl Watched for Context {
+    fn describe_violation(&self, verb: CheckVerb, condition: &Condition) -> String {
+        format!("`{verb} {condition}` was violated at step {}", self.world().steps())
     }
 }

@@ -1,0 +1,115 @@
+//! `expect`, `always`, `never` and the goals of lessons, for both a single cluster and Multi-Raft.
+
+use crate::scenario::condition::Condition;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::evaluate::Facts;
+use crate::scenario::phrase::CheckVerb;
+
+/// A simulation on which `always` and `never` lines can be checked.
+pub(super) trait Watched: Facts {
+    /// The start of the message that reports a violated line.
+    fn describe_violation(&self, verb: CheckVerb, condition: &Condition) -> String;
+}
+
+/// The conditions that are evaluated after every event.
+#[derive(Default)]
+pub(super) struct Checks {
+    watchers: Vec<(CheckVerb, Condition)>,
+    /// The goals, and whether each has ever held.
+    goals: Vec<(Condition, bool)>,
+}
+
+impl Checks {
+    /// Checks an `expect`, `always` or `never` line now. The last two are watched from now on, unless they already fail.
+    pub fn add(
+        &mut self,
+        verb: CheckVerb,
+        condition: &Condition,
+        facts: &impl Watched,
+    ) -> Result<(), Diagnostic> {
+        if verb == CheckVerb::Expect {
+            return require(condition, true, facts, || format!("expected {condition}"));
+        }
+        check_watcher(verb, condition, facts)?;
+        self.watchers.push((verb, condition.clone()));
+        Ok(())
+    }
+
+    /// Updates the goals and checks the watchers, after an event. A watcher that fails is removed, so it is reported once.
+    ///
+    /// The first failure is returned. If there is a list of `failures`, all of them are added to it instead.
+    pub fn update(
+        &mut self,
+        facts: &impl Watched,
+        mut failures: Option<&mut Vec<Diagnostic>>,
+    ) -> Result<(), Diagnostic> {
+        self.update_goals(facts);
+        let mut index = 0;
+        while let Some((verb, condition)) = self.watchers.get(index) {
+            match check_watcher(*verb, condition, facts) {
+                Ok(()) => index += 1,
+                Err(error) => {
+                    self.watchers.remove(index);
+                    let Some(failures) = &mut failures else { return Err(error) };
+                    failures.push(error);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The `always` and `never` lines that are in force.
+    pub fn watchers(&self) -> &[(CheckVerb, Condition)] {
+        &self.watchers
+    }
+
+    /// Replaces the goals, and checks whether they already hold.
+    pub fn set_goals(
+        &mut self,
+        conditions: impl IntoIterator<Item = Condition>,
+        facts: &dyn Facts,
+    ) {
+        self.goals = conditions.into_iter().map(|condition| (condition, false)).collect();
+        self.update_goals(facts);
+    }
+
+    pub fn update_goals(&mut self, facts: &dyn Facts) {
+        for (condition, is_reached) in &mut self.goals {
+            *is_reached = *is_reached || condition.holds(facts) == Ok(true);
+        }
+    }
+
+    /// For each goal, true if it has held since it was set.
+    pub fn goals_reached(&self) -> impl Iterator<Item = bool> {
+        self.goals.iter().map(|(_, is_reached)| *is_reached)
+    }
+}
+
+fn check_watcher(
+    verb: CheckVerb,
+    condition: &Condition,
+    facts: &impl Watched,
+) -> Result<(), Diagnostic> {
+    require(condition, verb == CheckVerb::Always, facts, || {
+        facts.describe_violation(verb, condition)
+    })
+}
+
+/// Fails with `message` and the actual values, unless the condition has the value `wanted`.
+pub(super) fn require(
+    condition: &Condition,
+    wanted: bool,
+    facts: &dyn Facts,
+    message: impl FnOnce() -> String,
+) -> Result<(), Diagnostic> {
+    if condition.holds(facts).map_err(Diagnostic::invalid)? == wanted {
+        return Ok(());
+    }
+    Err(Diagnostic::unmet(message() + &actual_values(condition, facts)))
+}
+
+/// The values that a condition reads, as the end of a message.
+pub(super) fn actual_values(condition: &Condition, facts: &dyn Facts) -> String {
+    let values = condition.explain(facts);
+    if values.is_empty() { values } else { format!("; {values}") }
+}
