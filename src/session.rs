@@ -20,6 +20,7 @@ mod resolve;
 pub mod runner;
 pub mod scene;
 pub mod setup;
+mod simulation;
 pub mod space_time;
 pub mod swarm_export;
 mod wait;
@@ -58,6 +59,7 @@ use cost::Cost;
 pub use export::Written;
 use facts::Context;
 use scene::{BranchSummary, Scene};
+pub use simulation::Simulation;
 use space_time::SpaceTime;
 use why::{About, Quorum, Why};
 

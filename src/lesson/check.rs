@@ -2,13 +2,14 @@
 
 use super::Block;
 use super::compile::Source;
-use super::player::{Goal, Outcome, Pending, PlayError, Player, Question, ShownBlock, Simulation};
+use super::player::{Goal, Outcome, Pending, PlayError, Player, Question, ShownBlock};
 use super::prose::{LinkTarget, Text, plain, resolve_target, targets};
 use super::solution::Solution;
 use crate::experiment::Experiment;
 use crate::experiment::measurement::Measurement;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::session::Simulation;
 
 use std::rc::Rc;
 

@@ -5,11 +5,9 @@
 //! true. Inside a part the reader may do anything; goals are the last thing in it, and nothing builds on them.
 
 mod script;
-mod simulation;
 mod view;
 
 pub use script::{perform, statements};
-pub use simulation::Simulation;
 pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, resolve_target};
@@ -20,6 +18,8 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
+/// Deprecated: use [`crate::session::Simulation`]. The compiler cannot warn about a trait's alias.
+pub use crate::session::Simulation;
 use crate::session::bookmark::{Bookmark, BranchPoint};
 use crate::session::fleet::FleetSession;
 use script::{holds, said, set_up};

@@ -1,13 +1,14 @@
 //! Solutions that students hand in. A solution is a scenario with a line `lesson ID/PART`. Everything before that line
 //! is ignored: the cluster and the goals come from the lesson, and only the later actions are replayed.
 
-use super::player::{Pending, PlayError, Player, Simulation, statements};
+use super::player::{Pending, PlayError, Player, statements};
 use super::{Do, Lesson};
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::{first_word, parse, parse_line};
 use crate::scenario::phrase::{MessageVerb, NodeVerb};
 use crate::scenario::statement::{AnnotationKind, Place, Statement};
+use crate::session::Simulation;
 use crate::text::normalize;
 use std::rc::Rc;
 

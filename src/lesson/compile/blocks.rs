@@ -1,7 +1,7 @@
 //! The parts of a lesson and the contents of their fences.
 
 use super::super::markdown::{self, RawBlock, RawPart};
-use super::super::player::{Simulation, statements};
+use super::super::player::statements;
 use super::super::prose::{LinkTarget, Prose, Text};
 use super::super::{Block, Choice, Detail, Do, Part, Predict, has_cluster};
 use super::{BlockLines, PartLines, from_toml, lines};
@@ -18,6 +18,7 @@ use crate::scenario::statement::{Place, Statement};
 use crate::scenario::vocabulary::{Introduced, Vocabulary};
 use crate::scenario::word::did_you_mean;
 use crate::session::Session;
+use crate::session::Simulation;
 use crate::session::fleet::FleetSession;
 use serde::Deserialize;
 use std::collections::BTreeMap;

@@ -1,11 +1,11 @@
 //! The statements of a lesson, and its conditions, on a session.
 
 use super::super::{Block, Lesson};
-use super::Simulation;
 use super::view::PlayError;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::{parse, parse_line};
+use crate::session::Simulation;
 use crate::session::setup;
 use crate::text::is_invisible;
 

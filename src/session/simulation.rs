@@ -1,43 +1,44 @@
-//! What a lesson is played on: one cluster, or a fleet.
+//! The interface that a single cluster and Multi-Raft have in common.
 
+use super::Session;
+use super::bookmark::BranchPoint;
+use super::fleet::FleetSession;
+use super::open::STEPS_MAX;
+use super::scene::Scene;
 use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::statement::{Scenario, Statement};
-use crate::session::Session;
-use crate::session::bookmark::BranchPoint;
-use crate::session::fleet::FleetSession;
-use crate::session::open::STEPS_MAX;
-use crate::session::scene::Scene;
 use crate::sim::history::{Annotation, AnnotationKind, HistoryPoint};
 
-/// All that a player needs of it.
+/// A simulation that performs statements and evaluates conditions, whether it is one cluster or Multi-Raft.
 pub trait Simulation {
-    /// Opens it from the set-up lines of a scenario.
+    /// Opens a simulation from the setup lines of a scenario.
     fn open(scenario: &Scenario) -> Result<Self, Diagnostic>
     where
         Self: Sized;
-    /// Carries out the lines of a block, which may come from anybody: together they have a limit.
+    /// Performs numbered lines. They share one limit on their events, because they may come from an untrusted source.
     fn perform_all(&mut self, lines: &[(u32, Statement)]) -> Result<(), Diagnostic>;
-    /// The facts that conditions ask.
+    /// The facts that conditions are evaluated on.
     fn facts(&self) -> &dyn Facts;
-    /// What prose can point at; a fleet has nothing of the kind.
+    /// The scene that a lesson's text can point at. Multi-Raft has none.
     fn scene(&self) -> Option<Scene> {
         None
     }
     /// Watches these goals from now on.
     fn set_goals(&mut self, goals: Vec<Condition>);
-    /// For each of them, true if it has held.
+    /// For each goal, true if it has held since it was set.
     fn goals_reached(&self) -> Vec<bool>;
-    /// The present place in its history.
+    /// The current position in the history.
     fn point(&self) -> BranchPoint;
-    /// Goes on anew from an earlier place, to show a solution.
+    /// Continues from an earlier position, to show a solution.
     fn return_to(&mut self, point: &BranchPoint) -> Result<(), Diagnostic>;
-    /// The run as a scenario, with a line `lesson NAME` where the goals were set; none if it has gone back behind that.
+    /// The run as a scenario, with a line `lesson NAME` where the goals were set. Returns `None` if the current position
+    /// is before that.
     fn solution(&self, goals_from: &BranchPoint, name: String) -> Option<String>;
 
-    /// A number that says what state it is in.
+    /// A hash of the current state.
     fn fingerprint(&self) -> u64;
 }
 
@@ -84,7 +85,7 @@ impl Simulation for Session {
     }
 }
 
-/// A fleet has one branch, and its steps are microseconds.
+/// Multi-Raft has only one branch, and counts its positions in microseconds.
 impl Simulation for FleetSession {
     fn open(scenario: &Scenario) -> Result<Self, Diagnostic> {
         FleetSession::open(scenario, None)
