@@ -16,4 +16,5 @@ mod replay;
 mod scenario_language;
 mod sharing;
 mod speed;
+mod waits_and_checks;
 mod why;

@@ -1,0 +1,82 @@
+//! The lab and Multi-Raft treat waits, watchers and goals alike.
+
+use quorarium::scenario::diagnostic::ErrorKind;
+use quorarium::scenario::parse::{parse, parse_statement};
+use quorarium::session::fleet::FleetSession;
+use quorarium::session::{Session, Simulation};
+
+fn both() -> [Box<dyn Simulation>; 2] {
+    let lab = Session::open(&parse("cluster raft 3").unwrap());
+    let fleet = FleetSession::open(&parse("cluster multi-raft stores=3 ranges=2").unwrap(), None);
+    [Box::new(lab.unwrap()), Box::new(fleet.unwrap())]
+}
+
+fn perform(simulation: &mut dyn Simulation, line: &str) -> Result<(), ErrorKind> {
+    simulation.perform_all(&[(1, parse_statement(line).unwrap())]).map_err(|error| error.kind)
+}
+
+/// Checks that each line has the given outcome on both simulations.
+fn check(script: &[(&str, Result<(), ErrorKind>)]) {
+    for (name, mut simulation) in ["lab", "Multi-Raft"].into_iter().zip(both()) {
+        for (line, outcome) in script {
+            assert_eq!(perform(&mut *simulation, line), *outcome, "{name}: {line}");
+        }
+    }
+}
+
+const OK: Result<(), ErrorKind> = Ok(());
+const UNMET: Result<(), ErrorKind> = Err(ErrorKind::Unmet);
+
+#[test]
+fn run_ends_exactly_at_its_deadline() {
+    check(&[("run 1234ms", OK), ("expect time = 1234ms", OK), ("expect time = 1s", UNMET)]);
+}
+
+#[test]
+fn run_until_stops_as_soon_as_its_condition_holds() {
+    check(&[
+        ("run until safe", OK),
+        ("expect time = 0ms", OK),
+        ("run until time >= 1s", OK),
+        ("expect time >= 1s and time < 2s", OK),
+    ]);
+}
+
+/// The error kinds differ, and must stay that way because callers can match on them.
+#[test]
+fn run_until_gives_up_after_ten_seconds() {
+    for (mut simulation, kind) in both().into_iter().zip([ErrorKind::Impossible, ErrorKind::Unmet])
+    {
+        assert_eq!(perform(&mut *simulation, "run until not safe"), Err(kind));
+        assert_eq!(perform(&mut *simulation, "expect time > 9s and time <= 10s"), OK);
+    }
+}
+
+#[test]
+fn a_failed_watcher_is_reported_once_and_the_others_stay() {
+    check(&[
+        ("always time < 1s", OK),
+        ("never time > 3s", OK),
+        ("run 5s", UNMET),
+        ("expect time < 2s", OK),
+        ("run 500ms", OK),
+        ("run 5s", UNMET),
+        ("run 1s", OK),
+    ]);
+}
+
+#[test]
+fn a_watcher_that_fails_at_once_is_not_kept() {
+    check(&[("always time < 1s", OK), ("never safe", UNMET), ("step", OK), ("run 2s", UNMET)]);
+}
+
+#[test]
+fn a_goal_stays_reached_after_it_has_held_once() {
+    for mut simulation in both() {
+        let goals = ["time = 0ms", "time > 500ms and time < 1500ms", "not safe"];
+        simulation.set_goals(goals.map(|goal| goal.parse().unwrap()).into());
+        assert_eq!(simulation.goals_reached(), [true, false, false]);
+        assert_eq!(perform(&mut *simulation, "run 2s"), OK);
+        assert_eq!(simulation.goals_reached(), [true, true, false]);
+    }
+}
