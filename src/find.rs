@@ -6,8 +6,11 @@
 //! rules are on, and an adversary prevents progress instead.
 
 pub mod counterexample;
+mod rules;
 pub mod search;
+mod stored;
 pub mod undecided;
+mod violations;
 
 pub use crate::deprecated::find::*;
 
@@ -15,13 +18,8 @@ use crate::catalog::{find_protocol, own_rules};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::rule::{Rule, Switch};
 use crate::sim::swarm::{ByHand, Failure};
-
-const RULES: &str = include_str!("../content/find/rules.txt");
-const HARMS: &str = include_str!("../content/find/harms.txt");
-const STORED: &str = include_str!("../content/find/stored.txt");
-
-/// For this rule, the search looks for the worst case: the lost entry is a write that was acknowledged to its client.
-const LOSES_A_WRITE: &str = "raft.refuse-log";
+use rules::{RULES, Row};
+pub use violations::describe_violation;
 
 /// The name of the adversary's page, which takes the position of a protocol's name in the URL.
 pub const ADVERSARY: &str = "adversary";
@@ -39,18 +37,6 @@ pub fn is_known(name: &str) -> bool {
     let protocol =
         name.split_once('.').and_then(|(protocol, _)| find_protocol(protocol)?.protocol());
     name == ADVERSARY || protocol.is_some_and(|it| Case::named(it, name).is_some())
-}
-
-/// The rows of a text, in their cells.
-fn rows(text: &'static str) -> impl Iterator<Item = Vec<&'static str>> {
-    let lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
-    lines.map(|line| line.split(" | ").collect())
-}
-
-/// Describes a violation of a protocol's invariant in plain words.
-pub fn describe_violation(protocol: &str, theorem: &str) -> Option<&'static str> {
-    let row = |key: &str| rows(HARMS).find(|row| row[0] == key).map(|row| row[1]);
-    row(&format!("{protocol} {theorem}")).or_else(|| row(theorem))
 }
 
 /// A safety rule that is off.
@@ -80,32 +66,19 @@ impl Case {
     /// The cases of a protocol, the most instructive first.
     pub fn all(protocol: &'static dyn AnyProtocol) -> Vec<Case> {
         let rules = own_rules(protocol);
-        let case = |row: Vec<&'static str>| {
-            let rule = *rules.iter().find(|rule| rule.id == row[0])?;
+        let case = |row: &Row| {
+            let rule = *rules.iter().find(|rule| rule.id == row.rule)?;
             let Switch::Safety { breaks, .. } = rule.switch else { return None };
-            let failure = if rule.id == LOSES_A_WRITE {
+            let failure = if row.loses_a_write {
                 Failure::LostWrite
             } else {
                 Failure::named(protocol, breaks)
             };
-            let mut case = Case {
-                protocol,
-                rule,
-                title: row[2],
-                failure,
-                set: Vec::new(),
-                cluster: ByHand { size: 3, has_operator: false },
-            };
-            for need in row.get(3).into_iter().flat_map(|all| all.split(", ")) {
-                match need.split_once(' ')? {
-                    ("an", "operator") => case.cluster.has_operator = true,
-                    (size, "nodes") => case.cluster.size = size.parse().ok()?,
-                    (name, value) => case.set.push((name.into(), value.into())),
-                }
-            }
-            Some(case)
+            let set =
+                row.options.iter().map(|&(name, value)| (name.into(), value.into())).collect();
+            Some(Case { protocol, rule, title: row.title, failure, set, cluster: row.cluster })
         };
-        rows(RULES).filter_map(case).collect()
+        RULES.iter().filter_map(case).collect()
     }
 
     /// The case of a rule, which may be given by any of its names.
@@ -139,21 +112,14 @@ impl Case {
         if all.is_empty() {
             all.push("Nothing: the rule is only an optimization");
         }
-        let row = rows(RULES).find(|row| row[0] == self.rule.id);
-        let position: usize = row.and_then(|row| row[1].parse().ok()).unwrap_or_default();
+        let position =
+            RULES.iter().find(|row| row.rule == self.rule.id).map_or(0, |row| row.position);
         all.insert(position % (all.len() + 1), self.description());
         all
     }
 
     /// A stored counterexample, for a failure that takes too long to find.
     pub fn stored(&self) -> Option<&'static str> {
-        let lines = [
-            format!("# {}\n", self.protocol.profile().name),
-            format!("rule off {}\n", self.rule.id),
-        ];
-        STORED
-            .split_inclusive("\n\n")
-            .find(|block| lines.iter().all(|line| block.contains(line)))
-            .map(str::trim_end)
+        stored::counterexample(self.protocol.profile().name, self.rule.id)
     }
 }

@@ -6,6 +6,7 @@ use quorarium::find::search::{CounterexampleSearch, Progress, milestones};
 use quorarium::find::{Case, describe_violation};
 use quorarium::protocol::rule::Switch;
 use quorarium::session::open::open_scenario;
+use std::fs;
 
 fn cases() -> Vec<Case> {
     catalog::loaded().flat_map(Case::all).collect()
@@ -41,10 +42,10 @@ fn every_safety_rule_has_a_title_and_a_description() {
         for rule in catalog::own_rules(protocol) {
             let Switch::Safety { breaks, .. } = rule.switch else { continue };
             let case = Case::named(protocol, rule.id)
-                .unwrap_or_else(|| panic!("{} is not in content/find/rules.txt", rule.id));
+                .unwrap_or_else(|| panic!("{} is not in src/find/rules.rs", rule.id));
             assert!(
                 describe_violation(protocol.profile().name, breaks).is_some(),
-                "{breaks} is not in content/find/harms.txt"
+                "{breaks} is not in src/find/violations.rs"
             );
             assert_eq!(
                 case.guesses().iter().filter(|it| **it == case.description()).count(),
@@ -60,10 +61,9 @@ fn every_safety_rule_has_a_title_and_a_description() {
 fn stored_counterexamples_fail() {
     let stored =
         cases().iter().filter_map(|case| Some(counterexample(case, case.stored()?))).count();
-    assert_eq!(
-        stored,
-        include_str!("../../../content/find/stored.txt").matches("\nrule off ").count()
-    );
+    let folders = fs::read_dir("content/find").unwrap();
+    let files = folders.flat_map(|folder| fs::read_dir(folder.unwrap().path()).unwrap()).count();
+    assert_eq!(stored, files, "a file in content/find is not listed in src/find/stored.rs");
 }
 
 #[test]
