@@ -8,10 +8,10 @@ use crate::render::{Form, Frame, Shape};
 use crate::scenario::statement::Statement;
 use std::fmt::Write;
 
-/// The most runs that are a circle each. More are the dots of one path, which is drawn within a frame.
+/// Up to this many runs are drawn as circles. More become the dots of a single path, which the browser draws faster.
 const CIRCLES_MAX: usize = 60;
 
-/// The row that no key leads to.
+/// The row of marks that the keyboard skips.
 const AGAIN: usize = usize::MAX;
 
 /// The place of a run in a plot.
@@ -41,7 +41,7 @@ struct Axis {
 }
 
 impl Axis {
-    /// An axis that has room for these numbers, with ticks at least so many pixels apart.
+    /// An axis that has room for these numbers, with ticks at least `apart` pixels apart.
     fn over(numbers: impl Iterator<Item = f64>, ends: (i32, i32), apart: i32) -> Axis {
         let most = numbers.fold(0.002, f64::max);
         let least_step = most / f64::from(((ends.1 - ends.0).abs() / apart).clamp(2, 10));
@@ -64,17 +64,20 @@ impl Axis {
     }
 }
 
-/// The black grip that turns the parameter.
+/// Draws the handle that the reader drags to change the parameter.
 pub(super) fn handle(pen: &mut Pen, (x, y): (i32, i32), (width, height): (i32, i32)) {
     let mut parts = Pen::default();
     parts.circle("reach", x, y + 8, 22);
     parts.rect("grip", (x - width / 2, y - height / 2), (width, height), 10);
     parts.path("arrows", x, y, "M-3-4l-4 4l4 4M3-4l4 4l-4 4");
-    // Its key stays, so that it stays under the finger while all else is drawn anew.
+    // The key is fixed, so that the element survives a redraw while it is being dragged.
     pen.0.push(Shape::new("handle", "handle", Default::default(), Form::Group { parts: parts.0 }));
 }
 
-/// A plot in the making.
+/// The lines of a label, each with its class.
+type Label = Vec<(&'static str, String)>;
+
+/// A plot that is being drawn.
 struct Drawing<'a> {
     experiment: &'a Experiment,
     points: &'a [Point],
@@ -171,7 +174,7 @@ impl Plot {
         self.marks.iter().min_by_key(distance).filter(|it| distance(it) <= 22 * 22).map(|it| it.run)
     }
 
-    /// The run so many marks along its row, or the nearest one so many rows down.
+    /// The run that is `along` marks further in the same row, or the nearest run `down` rows below.
     pub fn run_beside(&self, run: Option<usize>, along: isize, down: isize) -> Option<usize> {
         let Some(from) = self.marks.iter().find(|it| Some(it.run) == run) else {
             return Some(self.marks.first()?.run);
@@ -220,7 +223,7 @@ impl Drawing<'_> {
         let up = Axis::over(self.numbers(), (bottom, 50), 34);
         self.pen.text("title", 0, 13, &experiment.measured());
         let name = experiment.parameter().to_string();
-        // A count is called after what it counts.
+        // An axis without a unit is labeled with what it counts.
         let name =
             LETTERS.iter().find(|it| unit.is_empty() && it.1 == name).map_or(&*name, |it| it.2);
         let comma = if unit.is_empty() { "" } else { ", " };
@@ -233,17 +236,19 @@ impl Drawing<'_> {
             self.pen.centred("m", x, bottom + 27, &number);
         }
         let x = |value: usize| across.at(experiment.values[value].number().unwrap_or_default());
-        let mut names = Vec::new();
+        let mut labels = Vec::new();
         for (place, series) in experiment.series.iter().enumerate() {
             let own = || experiment.points.iter().zip(points).filter(move |(it, _)| it.0 == place);
-            let mut words: Vec<_> =
+            let name: Label =
                 wrapped(&series.name, self.width - right).map(|it| ("series", it)).collect();
+            let (mut words, mut line_end) = (name.clone(), None);
             for curve in &series.curves {
                 let covered = own().filter(|(it, _)| curve.covers(&experiment.values[it.1]));
                 let mut corners: Vec<_> = covered
                     .filter_map(|(it, point)| Some((x(it.1), up.at(point.formula?))))
                     .collect();
                 corners.sort_unstable();
+                line_end = line_end.max(corners.last().copied());
                 let corners: Vec<String> =
                     corners.iter().map(|(x, y)| format!("{x} {y}")).collect();
                 if !corners.is_empty() {
@@ -265,25 +270,19 @@ impl Drawing<'_> {
                     wrapped(&curve.formula.text, self.width - right - 12).map(|it| ("m", it)),
                 );
             }
-            names.extend(
-                own()
-                    .filter_map(|(_, it)| it.median())
-                    .next_back()
-                    .map(|(_, value)| (up.at(value), words)),
-            );
-        }
-        names.sort_by_key(|it| it.0);
-        let (mut free, mut below) =
-            (0, names.iter().map(|it| it.1.len() as i32 * 16 + 6).sum::<i32>());
-        for (y, words) in names {
-            free = free.max((y + 4).min(bottom + 30 - below));
-            below -= words.len() as i32 * 16 + 6;
-            for (class, text) in words {
-                self.pen.text(class, right + 16, free, &text);
-                free += 16;
+            let last_dot =
+                own().filter_map(|(_, it)| it.median()).next_back().map(|it| up.at(it.1));
+            let line_end = line_end.map(|(_, y)| y);
+            // The formula belongs to its line. Dots that end far from that line get the name of their series as well.
+            if let Some((dot, line)) = last_dot.zip(line_end)
+                && (dot - line).abs() > 16 * words.len() as i32 + 16
+                && !name.is_empty()
+            {
+                labels.push((dot, name));
             }
-            free += 6;
+            labels.extend(line_end.or(last_dot).map(|y| (y, words)));
         }
+        self.stack(labels, right + 16, bottom + 30);
         for ((row, value), point) in experiment.points.iter().copied().zip(points) {
             if let Some((run, number)) = point.median() {
                 self.dot(
@@ -299,6 +298,22 @@ impl Drawing<'_> {
             if has_handle {
                 handle(&mut self.pen, (x(experiment.point_of(chosen).1), bottom + 3), (30, 20));
             }
+        }
+    }
+
+    /// Writes each label as near to its height as it can stand without overlapping another or passing `bottom`.
+    fn stack(&mut self, mut labels: Vec<(i32, Label)>, x: i32, bottom: i32) {
+        labels.sort_by_key(|it| it.0);
+        let height = |label: &Label| label.len() as i32 * 16 + 6;
+        let (mut free, mut below) = (0, labels.iter().map(|it| height(&it.1)).sum::<i32>());
+        for (y, label) in labels {
+            free = free.max((y + 4).min(bottom - below));
+            below -= height(&label);
+            for (class, text) in label {
+                self.pen.text(class, x, free, &text);
+                free += 16;
+            }
+            free += 6;
         }
     }
 
@@ -482,4 +497,30 @@ fn wrapped(text: &str, width: i32) -> impl Iterator<Item = String> + use<> {
         }
     }
     lines.into_iter()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::experiment::measurement::Measurement;
+
+    #[test]
+    fn a_formula_is_labeled_at_its_line_when_the_measurements_disagree() {
+        let text = include_str!("../../content/experiments/more/01-slow-follower.scenario");
+        let experiment = Experiment::open(&text.replace("raft 3", "raft 2")).unwrap();
+        let results = Measurement::whole(&experiment).unwrap().results();
+        let plot = experiment.plot(&results, Frame { width: 720, height: 420 }, None, false);
+        let (mut label, mut line) = (None, None);
+        for shape in &plot.shapes {
+            match &shape.form {
+                Form::Text { text, .. } if text == "2d + r" => label = Some(shape.at.y.0 / 10),
+                Form::Path { data } if shape.class.starts_with("formula") => {
+                    line = data.rsplit(' ').next().and_then(|y| y.parse::<i32>().ok());
+                }
+                _ => {}
+            }
+        }
+        let (label, line, dot) = (label.unwrap(), line.unwrap(), plot.marks.last().unwrap().y);
+        assert!((label - line).abs() <= 8 && line - dot > 200, "{label} {line} {dot}");
+    }
 }
