@@ -24,6 +24,7 @@ mod column;
 pub mod picture;
 mod presets;
 pub mod report;
+pub mod still;
 pub mod timeline;
 
 pub use presets::{COMPARISONS, ComparisonPreset, find_comparison};
@@ -109,6 +110,18 @@ impl Run {
 }
 
 impl Comparison {
+    /// Its title, or a placeholder if it has none.
+    pub fn title(&self) -> &str {
+        if self.question.is_empty() { "Untitled comparison" } else { &self.question }
+    }
+
+    /// Moves every run to its last step at or before an instant.
+    pub fn seek(&mut self, at: Micros) {
+        for run in &mut self.runs {
+            run.session.seek(run.step_at(at));
+        }
+    }
+
     /// The watched command as people read it.
     pub fn question(&self) -> Option<String> {
         self.watched.as_deref().map(written)

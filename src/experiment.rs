@@ -16,6 +16,7 @@ pub mod measurement;
 pub mod plot;
 mod read;
 pub mod run;
+pub mod still;
 pub mod strip;
 
 use crate::protocol::time::Micros;

@@ -9,6 +9,7 @@ pub mod counterexample;
 mod rules;
 pub mod search;
 mod stored;
+pub mod still;
 pub mod undecided;
 mod violations;
 

@@ -10,6 +10,7 @@ mod css;
 pub mod etcd;
 mod flatten;
 pub mod fleet;
+pub(crate) mod flow;
 pub mod layout;
 pub mod members;
 pub mod mermaid;
@@ -27,7 +28,7 @@ pub mod stylesheet;
 pub mod svg;
 pub mod target;
 #[cfg(test)]
-mod test_support;
+pub(crate) mod test_support;
 pub mod timeline;
 pub mod undecided;
 

@@ -19,14 +19,13 @@ pub const BAND_HEIGHT: u32 = 64;
 /// The height of the script, in whole pixels.
 pub const SCRIPT_HEIGHT: u32 = 76;
 
-/// Room beside the script, in whole pixels: for its name, and for half of the last mark. A slider lies on what is
-/// between.
+/// The margins of the script, in pixels: on the left for its label, and on the right for half of the last mark.
 pub const SCRIPT_SIDES: (i32, i32) = (100, 28);
 
-/// The same where there is no room for its name.
+/// The margins on a screen that is too narrow for the label.
 pub const NARROW_SIDES: (i32, i32) = (16, 16);
 
-/// The width of a letter of the interface's font at 12 pixels, in tenths of a pixel, a little more than most are.
+/// A generous average width of a letter in the 12-pixel interface font, in tenths of a pixel.
 pub(super) const LETTER: i32 = 66;
 
 /// A scale of time across a picture.
@@ -67,7 +66,7 @@ fn entries(scene: &Scene, command: &str) -> Vec<Target> {
     scene.nodes.iter().enumerate().filter_map(entry).collect()
 }
 
-/// The picture of a run in which the entries of a command are marked. It is only looked at, so nothing has a label.
+/// Draws a cluster with the entries of a command highlighted. The picture is not interactive, so its shapes have no labels.
 pub fn watched(scene: &Scene, command: &str, look: StageParams) -> Vec<Shape> {
     let entries = entries(scene, command);
     let seen = Seen { selected: entries.first().copied(), before: None };
@@ -102,11 +101,11 @@ pub struct LeaderSpan {
     pub epoch: Epoch,
 }
 
-/// The leaders from the start to the end; a time without a leader is listed only if it has a length.
+/// The leaders from the start of a run up to `end`. Spans of zero length are left out.
 pub fn leader_spans(run: &Run, end: Micros) -> Vec<LeaderSpan> {
     let begin = LeaderSpan { from: Micros::ZERO, to: end, leader: None, epoch: Epoch::default() };
     let mut all = vec![begin];
-    for record in run.records() {
+    for record in run.records().take_while(|record| record.time <= end) {
         let leader = (record.leader != NOBODY).then_some(usize::from(record.leader));
         let under = || run.session.vocabulary().epoch_of(record.leader_epoch, record.leader);
         let epoch = leader.map(|_| under()).unwrap_or_default();
@@ -120,7 +119,7 @@ pub fn leader_spans(run: &Run, end: Micros) -> Vec<LeaderSpan> {
     all
 }
 
-/// The leaders of a run on the common clock, the instant at which the watched command was committed, and the present.
+/// Draws the leaders of a run up to the instant `at`, and marks when the watched command was committed, if it is by then.
 pub fn band(
     comparison: &Comparison,
     run: &Run,
@@ -129,9 +128,11 @@ pub fn band(
     width: u32,
 ) -> Vec<Shape> {
     let scale = Scale::new(12, pixels(width) - 12, comparison.end);
-    let mut shapes = leaders(scale, run, names, comparison.end, 60);
+    let mut shapes = leaders(scale, run, names, at, 60);
     let safe = run.fate.as_ref().and_then(|fate| fate.committed.as_ref());
-    if let (Some(line), Some(command)) = (safe, comparison.question()) {
+    if let (Some(line), Some(command)) =
+        (safe.filter(|line| line.event.time <= at), comparison.question())
+    {
         shapes.push(safe_mark(scale, line.event.time, &command));
     }
     // It stands beside the band, so that it crosses no word.
@@ -140,7 +141,7 @@ pub fn band(
     shapes
 }
 
-/// A band for each time with one leader, and for each without one; its top is so many tenths of a pixel down.
+/// Draws a bar for each [`LeaderSpan`] up to `end`. `top` is in tenths of a pixel.
 pub(super) fn leaders(
     scale: Scale,
     run: &Run,
@@ -290,7 +291,7 @@ pub fn script(comparison: &Comparison, at: Micros, width: u32) -> Vec<Shape> {
     shapes
 }
 
-/// A tick every so many milliseconds, with the number: as many as can be read, and none under the playhead.
+/// Adds as many labeled ticks as are legible. A label under the playhead is left out.
 fn ticks(scale: Scale, playhead: i32, shapes: &mut Vec<Shape>) {
     let room = u64::from((scale.right - scale.left).unsigned_abs() / 800).max(1);
     let every = [10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 60_000];
@@ -374,7 +375,7 @@ mod tests {
             }
             for run in &comparison.runs {
                 let names = run.session.facts().names();
-                let band = band(&comparison, run, &names, Micros::ZERO, width);
+                let band = band(&comparison, run, &names, comparison.end, width);
                 assert!(band.iter().any(|shape| shape.key == "safe"), "{width}");
                 assert!(band.iter().all(|shape| shape.at.x.0 <= right), "{width}");
             }

@@ -3,6 +3,8 @@
 use super::{Comparison, Run};
 use crate::protocol::time::Micros;
 use crate::session::cost::Cost;
+use crate::session::scene::NodeScene;
+use crate::sim::trace::TraceLine;
 use std::fmt::Write;
 
 /// Whole milliseconds, as texts write them.
@@ -27,6 +29,41 @@ pub fn verdict(run: &Run) -> Option<String> {
         None if fate.holders.is_empty() => "not committed, and no longer in any log".to_string(),
         None => format!("not committed, but stored on {}", listed(&fate.holders)),
     })
+}
+
+/// The status of the watched command at the run's current step, and the step that settled it, if there is one yet.
+pub(crate) fn status<'r>(
+    comparison: &Comparison,
+    run: &'r Run,
+) -> Option<(String, Option<&'r TraceLine>)> {
+    let (command, fate, step) =
+        (comparison.question()?, run.fate.as_ref()?, run.session.position());
+    if let Some(line) = fate.committed.as_ref().filter(|line| line.event.step <= step) {
+        return Some((
+            format!("{command} is committed at {}.", milliseconds(line.event.time)),
+            Some(line),
+        ));
+    }
+    let scene = run.session.scene();
+    let has_it = |node: &&NodeScene| {
+        let mut log = node.view.iter().flat_map(|view| &view.log);
+        log.any(|cell| Some(&cell.label) == comparison.watched.as_ref())
+    };
+    let holders: Vec<String> =
+        scene.nodes.iter().filter(has_it).map(|it| it.name.clone()).collect();
+    let says = if holders.is_empty() {
+        format!("{command} is not in any log.")
+    } else {
+        let (logs, who) = (if holders.len() == 1 { "log" } else { "logs" }, listed(&holders));
+        let is_majority = 2 * holders.len() > scene.nodes.len();
+        let most = if is_majority { ", a majority, but is still" } else { ", but is" };
+        format!(
+            "{command} is in the {logs} of {who}{most} not known to be {}.",
+            scene.vocabulary.decided
+        )
+    };
+    let is_final = fate.committed.is_none() && step == run.session.last_step();
+    Some((says, fate.last_change.as_ref().filter(|_| is_final)))
 }
 
 /// The time when more than half of the nodes first had the watched command in their logs.

@@ -1,4 +1,4 @@
-//! A run on the common clock: who led, and how far the watched command had come.
+//! A run on the common clock: which node was the leader, and how far the watched command was replicated.
 
 use super::picture::{Scale, leaders, letters, script_scale};
 use super::{Comparison, Run};
@@ -16,8 +16,8 @@ const BAR: (i32, i32) = (34, 38);
 /// The width of a letter of that bar, in tenths of a pixel.
 const BAR_LETTER: i32 = 84;
 
-/// The leaders, the command below them, and a line through both for each move and for the present. The axis is that of
-/// the script below.
+/// Draws the leaders, the watched command below them, and a vertical line for each move and for the instant `at`.
+/// Whatever happens after `at` is left out, because it would give the answer away. The axis is that of the script.
 pub fn timeline(
     comparison: &Comparison,
     run: &Run,
@@ -35,24 +35,25 @@ pub fn timeline(
     let moves = instants.into_iter().enumerate();
     let mut shapes: Vec<Shape> =
         moves.map(|(place, at)| line(format!("move{place}"), "moment", at)).collect();
-    shapes.extend(leaders(scale, run, names, comparison.end, 0));
-    shapes.extend(command(comparison, run, names.len(), scale));
-    // What is still to come is pale.
-    let (left, right) = (scale.x(at), scale.x(comparison.end));
-    let form =
-        Form::Rect { width: Length(right - left), height: px(BAR.0 + BAR.1 + 1), corner: px(0) };
-    shapes.push(Shape::new("later", "later", Point::new(left, 0), form));
+    shapes.extend(leaders(scale, run, names, at, 0));
+    shapes.extend(command(comparison, run, names.len(), scale, at));
     shapes.push(line("present".to_string(), "moment now", at));
     shapes
 }
 
-/// The copies of the command over time, until some node knows that it is safe.
-fn command(comparison: &Comparison, run: &Run, nodes: usize, scale: Scale) -> Vec<Shape> {
+/// Draws the number of replicas of the command over time, and then that it is committed, up to the instant `at`.
+fn command(
+    comparison: &Comparison,
+    run: &Run,
+    nodes: usize,
+    scale: Scale,
+    at: Micros,
+) -> Vec<Shape> {
     let (Some(fate), Some(command)) = (&run.fate, comparison.question()) else {
         return Vec::new();
     };
-    let safe = fate.committed.as_ref().map(|line| line.event.time);
-    let end = safe.unwrap_or(comparison.end);
+    let safe = fate.committed.as_ref().map(|line| line.event.time).filter(|time| *time <= at);
+    let end = safe.unwrap_or(at);
     let open: Vec<&Copies> =
         fate.copies.iter().filter(|copies| copies.count > 0 && copies.from < end).collect();
     let mut shapes = Vec::new();
@@ -76,7 +77,7 @@ fn command(comparison: &Comparison, run: &Run, nodes: usize, scale: Scale) -> Ve
     let epoch = copies.map(|it| it.epoch).unwrap_or_default();
     let says = [format!("{command} is committed"), "committed".to_string()];
     let class = format!("value {}", hue(epoch));
-    shapes.extend(bar("safe".to_string(), class, scale, (safe, comparison.end), &says));
+    shapes.extend(bar("safe".to_string(), class, scale, (safe, at), &says));
     let middle = BAR.0 + BAR.1 / 2;
     let parts = vec![
         Shape::new("back", "bg", Point::default(), Form::Circle { radius: px(12) }),
@@ -115,7 +116,7 @@ fn bar(
     Some(Shape::new(key, class, Point::new(left, BAR.0 * 10), Form::Group { parts }))
 }
 
-/// The same in words.
+/// Describes the replicas of the watched command over time, for readers who do not see the picture.
 pub fn described(comparison: &Comparison, run: &Run, nodes: usize) -> String {
     let (Some(fate), Some(command)) = (&run.fate, comparison.question()) else {
         return String::new();

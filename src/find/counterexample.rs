@@ -3,14 +3,23 @@
 use super::Case;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Glyph;
+use crate::render::layout::Beside;
+use crate::render::node::{kind_of, outline};
+use crate::render::pen::Pen;
+use crate::render::stage::{self, Seen, StageParams};
+use crate::render::{Frame, Shape, hue};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::scenario::statement::Statement;
 use crate::session::open::open_scenario;
 use crate::session::scene::{MessageScene, Scene};
 use crate::session::{Session, setup};
+use crate::sim::event::EventKind;
 use crate::sim::swarm::Failure;
 use crate::sim::trace::{Sentence, TraceLine};
+
+/// The most steps that a diagram shows in a row. It folds the middle of a longer sequence.
+const SHOWN_MAX: usize = 18;
 
 /// The node that took a step, in its state after that step.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,6 +32,33 @@ pub struct Figure {
     pub epoch: Epoch,
     /// The epoch as text, if it is higher than in all earlier steps.
     pub badge: Option<String>,
+}
+
+impl Figure {
+    /// Draws a node in a square of 52 pixels. A step without a node becomes a dot with the class `dot_class`.
+    pub(crate) fn draw(figure: Option<&Figure>, dot_class: &str) -> Pen {
+        let (mut pen, mut parts) = (Pen::default(), Pen::default());
+        match figure {
+            Some(Figure { name, glyph, epoch, .. }) => {
+                parts.add("body", 26, 26, outline(glyph.unwrap_or(Glyph::Circle), 210));
+                parts.centred("nm", 26, 32, &name.chars().take(2).collect::<String>());
+                let class = format!("node {} {}", glyph.map_or("down", kind_of), hue(*epoch));
+                pen.group(&class, parts, None, "");
+            }
+            None => pen.circle(dot_class, 26, 26, 7),
+        }
+        pen
+    }
+}
+
+/// Splits steps into those that a diagram shows first, those that it folds away, and those that it shows last.
+pub(crate) fn folded(steps: &[TraceStep]) -> [&[TraceStep]; 3] {
+    if steps.len() <= SHOWN_MAX {
+        return [steps, &[], &[]];
+    }
+    let (first, rest) = steps.split_at(3);
+    let (hidden, last) = rest.split_at(rest.len() - (SHOWN_MAX - 6));
+    [first, hidden, last]
 }
 
 /// One step of a counterexample.
@@ -161,6 +197,63 @@ impl Counterexample {
             .filter(is_own)
             .or_else(|| own.sentences.iter().filter(|it| !it.what.is_empty()).find(is_own))
             .or(brief)
+    }
+
+    /// The sentence that a diagram writes under a step.
+    pub(crate) fn summary<'a>(&'a self, step: &'a TraceStep, is_on: bool) -> &'a str {
+        match step.line.sentences.first() {
+            // The figure already shows the role that the node restarts in.
+            Some(first) if step.line.event.kind == EventKind::Restart => &first.what,
+            _ if step.line.event.step == self.parts => {
+                self.at_divergence(is_on).map_or("", |it| &it.what)
+            }
+            _ => step.line.brief().0,
+        }
+    }
+
+    /// Explains what the rule changes in the step where the runs diverge.
+    pub(crate) fn explanation(&self) -> Vec<String> {
+        let off = self.at_divergence(false).map(|it| &it.what);
+        match self.at_divergence(true).filter(|on| Some(&on.what) != off && !on.why.is_empty()) {
+            Some(on) => vec![format!("With the rule on: {} {}", on.what, on.why)],
+            None => {
+                let says = |(what, off, on)| {
+                    format!("{what} is {on} with the rule on, and {off} with the rule off.")
+                };
+                self.differences().into_iter().map(says).collect()
+            }
+        }
+    }
+
+    /// Says how the run with the rule on ends.
+    pub(crate) fn ending(&self) -> String {
+        match self.on.len() {
+            _ if !self.is_safe_with_rule => {
+                "An invariant is violated even with the rule on. This violation is a bug in Quorarium.".to_string()
+            }
+            steps if steps == self.off.len() => {
+                "With the rule on, the same steps cause no violation.".to_string()
+            }
+            steps => format!(
+                "With the rule on, step {} cannot be reproduced, and no invariant is violated.",
+                steps + 1
+            ),
+        }
+    }
+
+    /// A step and the picture of the cluster after it, or `None` if that run does not have the step.
+    pub(crate) fn stage(
+        &self,
+        step: u64,
+        is_on: bool,
+        frame: Frame,
+    ) -> Option<(&TraceStep, Vec<Shape>)> {
+        let steps = if is_on { &self.on } else { &self.off };
+        let at = |step: u64| steps.get((step as usize).checked_sub(1)?);
+        let (shown, before) = (at(step)?, at(step - 1).map(|it| &it.scene));
+        let scene = &shown.scene;
+        let params = StageParams { frame, clock: scene.now, selected: None, beside: Beside::Logs };
+        Some((shown, stage::of(scene).picture(scene, Seen { selected: None, before }, params)))
     }
 
     /// What differs once the runs diverge, as a name and its values with the rule off and on. It lists the first few

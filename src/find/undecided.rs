@@ -1,7 +1,10 @@
 //! A run of Basic Paxos that an adversary schedules, so that no value is chosen. The reader can take over at any step.
 
+mod moves;
+
 use crate::protocol::command::Operation;
 use crate::protocol::epoch::Epoch;
+use crate::render::undecided::Mark;
 use crate::session::open::open_scenario;
 use crate::session::scene::{Scene, scene};
 use crate::session::swarm_export;
@@ -10,6 +13,7 @@ use crate::sim::adversary::{self, Future};
 use crate::sim::explore::VALUES;
 use crate::sim::trace::TraceLine;
 use crate::sim::world::World;
+use moves::{Choice, Move};
 use std::collections::VecDeque;
 
 /// The name of the protocol that runs.
@@ -29,6 +33,17 @@ pub enum Hand {
     Future,
     /// A random scheduler.
     Chance,
+}
+
+impl Hand {
+    /// Says how the steps are picked.
+    pub(crate) fn description(self) -> &'static str {
+        match self {
+            Hand::Adversary => "The adversary reorders messages but never drops one.",
+            Hand::Future => "One proposer runs without competition.",
+            Hand::Chance => "Messages arrive in random order.",
+        }
+    }
 }
 
 /// The state of the run after one step.
@@ -90,6 +105,8 @@ pub struct Undecided {
     planned: VecDeque<Action>,
     /// The seed of the random scheduler, which changes each time that it takes over.
     seed: u32,
+    /// The reader's interventions that still shape the run, in the order of their steps.
+    moves: Vec<Move>,
 }
 
 impl Undecided {
@@ -103,6 +120,7 @@ impl Undecided {
             hand: Hand::Adversary,
             planned: VecDeque::new(),
             seed: 0,
+            moves: Vec::new(),
         };
         for (proposer, value) in proposers.into_iter().zip(VALUES) {
             run.perform(Action::Propose {
@@ -120,6 +138,28 @@ impl Undecided {
     /// The moment after a step.
     pub fn at(&self, step: usize) -> &Moment {
         &self.moments[step.clamp(1, self.moments.len()) - 1]
+    }
+
+    /// States the outcome after a step in one sentence.
+    pub fn headline(&self, step: usize) -> String {
+        let now = self.at(step);
+        match (now.chosen(), VALUES[..2].iter().find(|value| now.future(value).is_some())) {
+            (Some(value), _) => format!("{value} is chosen after {} proposals.", now.ballots),
+            (None, Some(value)) if !now.is_open() => {
+                format!("Either proposer would now pick {value}.")
+            }
+            _ if step >= STEPS_MAX => format!("Still no decision after {} proposals.", now.ballots),
+            _ => format!("No value chosen after {} proposals.", now.ballots),
+        }
+    }
+
+    /// The points of the chart that ends at a step. It has room for no more than 600.
+    pub(crate) fn marks(&self, step: usize) -> Vec<Mark> {
+        let mark = |it: &Moment| Mark {
+            short: [0, 1].map(|value| it.steps_to(VALUES[value])),
+            ballot: it.ballot,
+        };
+        self.moments[step.saturating_sub(600).max(1)..step].iter().map(mark).collect()
     }
 
     fn perform(&mut self, action: Action) -> Option<()> {
@@ -155,30 +195,41 @@ impl Undecided {
         if self.planned.is_empty() && self.hand == Hand::Adversary {
             match adversary::plan(&self.at(last).world).filter(|_| self.at(last).is_open()) {
                 Some(plan) => self.planned = plan.into(),
-                None => self.continue_randomly(last),
+                None => self.plan_randomly(),
             }
         }
         last < STEPS_MAX
             && self.planned.pop_front().and_then(|action| self.perform(action)).is_some()
     }
 
-    fn continue_from(&mut self, step: usize, hand: Hand, planned: Vec<Action>) {
+    /// Discards everything after a step, including the moves that the reader made there, and records a new move.
+    fn continue_from(&mut self, step: usize, choice: Choice, hand: Hand, planned: Vec<Action>) {
         self.moments.truncate(step.max(Self::FIRST));
+        let step = self.moments.len();
+        self.moves.retain(|earlier| earlier.step < step);
+        self.moves.push(Move { step, choice, seed: self.seed });
         (self.hand, self.planned) = (hand, planned.into());
     }
 
     /// Continues from a step with the shortest future that chooses `value`.
     pub fn play(&mut self, step: usize, value: &str) {
-        if let Some(future) = self.at(step).future(value).cloned() {
-            self.continue_from(step, Hand::Future, future.actions);
+        let future = self.at(step.max(Self::FIRST)).future(value).cloned();
+        if let Some((future, index)) = future.zip(VALUES.iter().position(|it| *it == value)) {
+            self.continue_from(step, Choice::Play(index), Hand::Future, future.actions);
         }
     }
 
     /// Continues from a step with the random scheduler.
     pub fn continue_randomly(&mut self, step: usize) {
-        self.seed += 1;
-        let actions = adversary::by_chance(&self.at(step).world, self.seed).map(|it| it.actions);
-        self.continue_from(step, Hand::Chance, actions.unwrap_or_default());
+        self.continue_from(step, Choice::Random, Hand::Chance, Vec::new());
+        self.plan_randomly();
+    }
+
+    fn plan_randomly(&mut self) {
+        self.seed = self.seed.wrapping_add(1);
+        let future = adversary::by_chance(&self.at(usize::MAX).world, self.seed);
+        (self.hand, self.planned) =
+            (Hand::Chance, future.map(|it| it.actions).unwrap_or_default().into());
     }
 
     /// Hands control back to the adversary, at its last step up to `step` after which both values were still possible.
@@ -187,13 +238,17 @@ impl Undecided {
             |step: &usize| self.at(*step).hand == Hand::Adversary && self.at(*step).is_open();
         let held =
             (Self::FIRST..=step.min(self.moments.len())).rev().find(is_held).unwrap_or(Self::FIRST);
-        self.continue_from(held, Hand::Adversary, Vec::new());
+        self.continue_from(held, Choice::Adversary, Hand::Adversary, Vec::new());
     }
 
     /// Delivers the message that the reader picked after a step. The adversary continues from there if it can.
     pub fn pick(&mut self, step: usize, message: u64) {
-        self.continue_from(step, Hand::Adversary, Vec::new());
-        self.perform(Action::Deliver(message));
+        let step = step.clamp(Self::FIRST, self.moments.len());
+        if step < STEPS_MAX && self.at(step).world.in_flight().iter().any(|it| it.number == message)
+        {
+            self.continue_from(step, Choice::Deliver(message), Hand::Adversary, Vec::new());
+            self.perform(Action::Deliver(message));
+        }
     }
 
     /// The numbers of the messages in flight after a step, in the order of their arrival. It extends the run as far as

@@ -36,6 +36,7 @@ pub(super) const STYLE: &str = ":root{--font-ui:Inter,Helvetica,Arial,sans-serif
 --font-mono:'JetBrains Mono',Menlo,Consolas,monospace}\
 .paper{fill:var(--stage)}\
 .headline{font:650 28px/1 var(--font-display);letter-spacing:-.02em}\
+.subtitle{font:650 20px/1 var(--font-display);letter-spacing:-.02em}.strong{font-size:15px;font-weight:600}\
 .says{font-size:15px}.why{font-size:15px;fill:var(--ink-2)!important}";
 
 /// The picture of the present step: the headline, the cluster, and then the words. `style` is a sheet from

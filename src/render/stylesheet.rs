@@ -5,8 +5,9 @@ use super::css::{DARK_QUERY, compact};
 const TOKENS: &str = include_str!("../../static/tokens.css");
 const SHARED: &str = include_str!("../../static/ui.css");
 const LAB: &str = include_str!("../../static/lab.css");
+const TIMELINE: &str = include_str!("../../static/timeline.css");
 
-/// The colours of a still.
+/// The colors of a still.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
     /// Ink on paper.
@@ -35,6 +36,11 @@ pub fn stylesheet(theme: Theme) -> String {
         between(LAB, "/* ---- stage ----", "/* ---- panel"),
     ];
     compact(&parts.concat())
+}
+
+/// The rules for the leader bands and the playhead, which only some stills have.
+pub(crate) fn timeline_rules() -> &'static str {
+    between(TIMELINE, "/* ---- timeline ----", ".knob")
 }
 
 /// Makes a still that was drawn with [`Theme::Auto`] light or dark, whatever its surroundings are.

@@ -40,3 +40,10 @@ pub fn check_inside(shapes: &[Shape], frame: Frame, what: &str) {
         assert!(room.is_in(frame), "{what} in {frame:?}: {key} at {at:?}");
     }
 }
+
+/// Checks that a still needs no CSS that only browsers understand.
+pub fn assert_standalone(svg: &str) {
+    for css in ["var(--", "color-mix(", "calc(", ":is(", "pathLength", "paint-order"] {
+        assert!(svg.starts_with("<svg") && !svg.contains(css), "the still has {css}");
+    }
+}

@@ -1,15 +1,12 @@
-//! A fleet for print: as a picture that looks right by itself, or as plain text.
+//! A Multi-Raft cluster at one instant, as a standalone picture or as plain text.
 
 use super::timeline::{self, Window};
 use super::{Grid, Moment, STYLE, Square, counted, seconds, state};
 use crate::fleet::history::{Health, StoreStanding};
 use crate::fleet::{StoreId, store_name};
-use crate::render::count::wrapped;
-use crate::render::pen::Pen;
-use crate::render::{Form, Frame, still, svg};
+use crate::render::flow::{Flow, MARGIN};
 use std::fmt::Write;
 
-const MARGIN: i32 = 20;
 /// The height of a store's squares.
 const SQUARES: i32 = 200;
 
@@ -23,23 +20,18 @@ fn summary(moment: &Moment, (store, it): (StoreId, StoreStanding)) -> String {
     )
 }
 
+/// Draws the stores with their replicas, and the timeline below them.
 pub fn picture(moment: &Moment, width: u32, style: &str) -> String {
-    let (across, (headline, why)) = (width as i32 - 2 * MARGIN, moment.claim());
-    let (mut pen, mut y) = (Pen::default(), MARGIN);
-    for (class, text, letter, line) in [("headline", &headline, 15, 32), ("why", &why, 8, 24)] {
-        for words in wrapped(text, (across / letter) as usize) {
-            y += line;
-            pen.text(class, MARGIN, y, &words);
-        }
-    }
-    y += 28;
+    let (headline, why) = moment.claim();
+    let mut flow = Flow::still(&headline, &why, width);
+    let (pen, across, mut y) = (&mut flow.pen, flow.width, flow.height + 28);
     for (square, x, says) in [
         (Square::Leader, 0, "leader"),
         (Square::Follower, 74, "follower"),
         (Square::Leaderless, 160, "leaderless"),
     ] {
-        pen.rect(square.name(), (MARGIN + x, y - 10), (11, 11), 2);
-        pen.text("lab2", MARGIN + x + 16, y, says);
+        pen.rect(square.name(), (x, y - 10), (11, 11), 2);
+        pen.text("lab2", x + 16, y, says);
     }
     let (columns, all) = ((across / 280).clamp(1, 3), moment.squares(0..usize::MAX));
     let room = (across + MARGIN) / columns;
@@ -50,7 +42,7 @@ pub fn picture(moment: &Moment, width: u32, style: &str) -> String {
     );
     let top = y + 32;
     for ((place, squares), store) in (0..).zip(&all).zip(moment.stores()) {
-        let x = MARGIN + place % columns * room;
+        let x = place % columns * room;
         y = top + place / columns * (SQUARES + 40);
         pen.text("lab1", x, y, &summary(moment, store));
         for kind in Square::ALL {
@@ -63,26 +55,13 @@ pub fn picture(moment: &Moment, width: u32, style: &str) -> String {
             pen.path(kind.name(), x, y + 10, &data);
         }
     }
-    y += SQUARES + MARGIN;
-    pen.add(
-        "",
-        0,
-        y,
-        Form::Group {
-            parts: timeline::shapes(moment, Window::around(moment.at, 12), width as i32),
-        },
-    );
-    let (mut paper, height) = (Pen::default(), y + timeline::HEIGHT + MARGIN);
-    paper.rect("paper", (0, 0), (width as i32, height), 0);
-    paper.group("fleet", pen, None, "");
-    svg::styled(
-        &paper.0,
-        Frame { width, height: height as u32 },
-        &headline,
-        &[style, still::STYLE, STYLE].concat(),
-    )
+    flow.height = y + SQUARES + MARGIN;
+    let shapes = timeline::shapes(moment, Window::around(moment.at, 12), width as i32);
+    flow.picture("", -MARGIN, shapes, timeline::HEIGHT);
+    flow.finish("fleet", &headline, style, STYLE)
 }
 
+/// Describes the same instant in plain text.
 pub fn text(moment: &Moment) -> String {
     let ((headline, why), tally) = (moment.claim(), &moment.seen.tally);
     let head = format!(
