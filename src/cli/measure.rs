@@ -31,7 +31,6 @@ fn open(file: &Path, limits: Limits) -> Result<(Experiment, Input), Failure> {
 }
 
 /// Measures and prints; the exit code, or what is wrong with the file.
-#[expect(clippy::disallowed_types, reason = "the wall clock tells only how long it will take")]
 pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     let (experiment, input) = open(&arguments.file, limits)?;
     let (name, invalid) = (&input.name, |error| input.failure(2, &[error]));
@@ -45,7 +44,25 @@ pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
         write(experiment.run(number - 1).map_err(invalid)?.session.to_scenario());
         return Ok(0);
     }
-    let mut measurement = Measurement::new(&experiment);
+    let measurement = all_runs(&experiment, &input)?;
+    write(if arguments.json { json(&experiment, &measurement) } else { measurement.csv() });
+    let mut code = 0;
+    for (run, problem) in measurement.results().points.into_iter().filter_map(|it| it.problem) {
+        warn(format!(
+            "{name}: run {} ({}) produced no measurement: {problem}",
+            run + 1,
+            experiment.name_of(run)
+        ));
+        code = 1;
+    }
+    Ok(code)
+}
+
+/// Performs every run of an experiment, and shows the progress on standard error.
+#[expect(clippy::disallowed_types, reason = "the wall clock tells only how long it will take")]
+pub fn all_runs<'e>(experiment: &'e Experiment, input: &Input) -> Result<Measurement<'e>, Failure> {
+    let (name, invalid) = (&input.name, |error| input.failure(2, &[error]));
+    let mut measurement = Measurement::new(experiment);
     let bar = progress(Some(experiment.runs() as u64), "runs");
     // A terminal shows the remaining time in the bar. Elsewhere, a long experiment gets one warning.
     let (began, mut has_warned) = (std::time::Instant::now(), !bar.is_hidden());
@@ -59,18 +76,7 @@ pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
             has_warned = true;
         }
     }
-    drop(bar);
-    write(if arguments.json { json(&experiment, &measurement) } else { measurement.csv() });
-    let mut code = 0;
-    for (run, problem) in measurement.results().points.into_iter().filter_map(|it| it.problem) {
-        warn(format!(
-            "{name}: run {} ({}) produced no measurement: {problem}",
-            run + 1,
-            experiment.name_of(run)
-        ));
-        code = 1;
-    }
-    Ok(code)
+    Ok(measurement)
 }
 
 fn json(experiment: &Experiment, measurement: &Measurement) -> String {

@@ -1,20 +1,23 @@
-//! `quorarium render`: the still twin of a scenario, for print and for text.
+//! `quorarium render`: a scenario, a comparison or an experiment as a picture or as text.
 
 use super::fleet::{end_of, is_fleet};
 use super::input::{Input, Limits};
 use super::output::warn;
-use super::{Failure, png, run};
+use super::{Failure, measure, png, run};
 use clap::ValueEnum;
+use quorarium::compare::{self, Comparison, report};
+use quorarium::experiment::{self, Experiment};
 use quorarium::render::fleet::{self, Moment};
 use quorarium::render::stylesheet::{Theme, stylesheet};
 use quorarium::render::{mermaid, still};
+use quorarium::scenario::parse::parse;
 use quorarium::session::fleet::FleetSession;
 use std::io::{self, IsTerminal};
 use std::path::PathBuf;
 
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// A scenario file, or the name of a built-in scenario such as raft/figure-8. `-` reads standard input.
+    /// A scenario, comparison or experiment file, or a built-in name such as raft/figure-8. `-` reads standard input.
     file: PathBuf,
     /// The step to show, on the branch where the scenario ends. Defaults to the end of the scenario.
     #[arg(long, value_name = "STEP")]
@@ -82,6 +85,11 @@ fn still(arguments: &Arguments, limits: Limits) -> Result<String, Failure> {
     if is_fleet(&input.text) {
         return of_fleet(arguments, &end_of(&input, None, limits)?);
     }
+    match parse(&input.text) {
+        Ok(it) if it.is_comparison() => return of_comparison(arguments, &input),
+        Ok(it) if it.is_experiment() => return of_experiment(arguments, &input),
+        _ => {}
+    }
     let (mut session, name) = (run::end_of(&input, limits)?, &input.name);
     if let Some(step) = arguments.at {
         let last = session.last_step();
@@ -116,6 +124,34 @@ fn still(arguments: &Arguments, limits: Limits) -> Result<String, Failure> {
         }
         Format::Text => still::text(&session),
     })
+}
+
+fn of_comparison(arguments: &Arguments, input: &Input) -> Result<String, Failure> {
+    let comparison = Comparison::open(&input.text).map_err(|errors| input.failure(2, &errors))?;
+    match (arguments.format, arguments.at.or(arguments.from)) {
+        (Format::Svg | Format::Png, None) => {
+            let style = stylesheet(arguments.theme.into());
+            Ok(compare::still::picture(&comparison, comparison.end, false, arguments.width, &style))
+        }
+        (Format::Text, None) => Ok(report::text(&comparison)),
+        _ => Err(Failure::invalid(
+            "a comparison can be rendered only at the end of its script, as svg, png or text",
+        )),
+    }
+}
+
+fn of_experiment(arguments: &Arguments, input: &Input) -> Result<String, Failure> {
+    let (Format::Svg | Format::Png, None) = (arguments.format, arguments.at.or(arguments.from))
+    else {
+        return Err(Failure::invalid(
+            "an experiment can be rendered only as a whole, as svg or png; for its numbers, use `quorarium measure FILE`",
+        ));
+    };
+    let opened = Experiment::open(&input.text).map_err(|error| input.failure(2, &[error]))?;
+    let (results, (title, _)) =
+        (measure::all_runs(&opened, input)?.results(), experiment::claim(&input.text));
+    let style = stylesheet(arguments.theme.into());
+    Ok(experiment::still::picture(&opened, &results, title, arguments.width, &style))
 }
 
 fn of_fleet(arguments: &Arguments, session: &FleetSession) -> Result<String, Failure> {

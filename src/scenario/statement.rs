@@ -75,6 +75,16 @@ impl Scenario {
         self.cluster().is_some_and(|(_, cluster)| cluster.protocol.text == MULTI_RAFT)
     }
 
+    /// True if it has a `compare` line.
+    pub fn is_comparison(&self) -> bool {
+        self.statements().any(|(_, it)| matches!(it, Statement::Compare(_)))
+    }
+
+    /// True if it has a line that only experiments have, such as `vary` or `measure`.
+    pub fn is_experiment(&self) -> bool {
+        self.statements().any(|(_, it)| matches!(it, Statement::Experiment(..)))
+    }
+
     /// The cluster it runs on, with its line; a comparison names none.
     pub fn cluster(&self) -> Option<(u32, &ClusterSpec)> {
         self.statements().find_map(|(line, statement)| match statement {
