@@ -8,8 +8,8 @@
 pub mod counterexample;
 mod rules;
 pub mod search;
-mod stored;
 pub mod still;
+mod stored;
 pub mod undecided;
 mod violations;
 

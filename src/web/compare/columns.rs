@@ -2,7 +2,7 @@
 //! common clock.
 
 use super::Compare;
-use crate::compare::report::{listed, milliseconds};
+use crate::compare::report::{milliseconds, status};
 use crate::compare::{Comparison, Run, picture, timeline};
 use crate::link::{Link, Source};
 use crate::protocol::epoch::Epoch;
@@ -34,13 +34,8 @@ pub struct Column {
     band: Picture,
     epoch: Epoch,
     word: &'static str,
-    decided: &'static str,
     sent: u64,
     step: u64,
-    /// The names of the nodes whose logs have the watched command.
-    holders: Vec<String>,
-    /// They are more than half.
-    is_with_most: bool,
     is_safe: bool,
     /// The event of its present step, unless the clock runs.
     happens: Option<TraceLine>,
@@ -84,18 +79,14 @@ impl Column {
                 )
             }
         };
-        let holders = holders(&scene, watched);
         let safe = run.fate.as_ref().and_then(|fate| fate.committed.as_ref());
         Column {
             stage,
             band,
             epoch: epoch(&scene),
             word: scene.vocabulary.epoch,
-            decided: scene.vocabulary.decided,
             sent: session.sent(),
             step: scene.step,
-            is_with_most: 2 * holders.len() > names.len(),
-            holders,
             happens: session.tell(scene.step, scene.step).pop().filter(|_| !is_running),
             is_safe: safe.is_some_and(|line| line.event.step <= scene.step),
         }
@@ -111,14 +102,6 @@ fn epoch(scene: &Scene) -> Epoch {
     let views = || scene.nodes.iter().filter_map(|node| node.view.as_ref());
     let leading = views().filter(|view| view.leads).map(|view| view.epoch).max();
     leading.or(views().map(|view| view.epoch).max()).unwrap_or_default()
-}
-
-fn holders(scene: &Scene, command: &str) -> Vec<String> {
-    let has = |node: &&NodeScene| {
-        let log = node.view.as_ref().map_or(&[][..], |view| &view.log);
-        log.iter().any(|cell| cell.label == command)
-    };
-    scene.nodes.iter().filter(has).map(|node| node.name.clone()).collect()
 }
 
 fn stage_words(scene: &Scene, protocol: &str) -> String {
@@ -206,33 +189,7 @@ impl Compare {
 
 /// The outcome of the watched command by this instant.
 fn answer(comparison: &Comparison, run: &Run, column: &Column) -> Html {
-    let (Some(command), Some(fate)) = (comparison.question(), &run.fate) else {
-        return Html::default();
-    };
-    let is_over = column.step == run.session.last_step();
-    let line = match &fate.committed {
-        Some(line) if column.is_safe => Some(line),
-        None if is_over => fate.last_change.as_ref(),
-        _ => None,
-    };
-    let says = match &fate.committed {
-        Some(line) if column.is_safe => {
-            format!("{command} is committed at {}.", milliseconds(line.event.time))
-        }
-        _ => match &column.holders[..] {
-            [] => format!("{command} is not in any log."),
-            holders => {
-                let (logs, who) =
-                    (if holders.len() == 1 { "log" } else { "logs" }, listed(holders));
-                let most =
-                    if column.is_with_most { ", a majority, but is still" } else { ", but is" };
-                format!(
-                    "{command} is in the {logs} of {who}{most} not known to be {}.",
-                    column.decided
-                )
-            }
-        },
-    };
+    let Some((says, line)) = status(comparison, run) else { return Html::default() };
     html! {
         <div class="answer">
             <p><b>{ says }</b></p>

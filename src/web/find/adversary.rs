@@ -3,9 +3,9 @@
 use super::road::figure;
 use super::{dock, open_in_lab, top, transport_key, window_width};
 use crate::find::counterexample::Figure;
-use crate::find::undecided::{Hand, Moment, PROTOCOL, STEPS_MAX, Undecided};
+use crate::find::undecided::{Hand, PROTOCOL, Undecided};
 use crate::protocol::value::grouped;
-use crate::render::undecided::{Mark, picture};
+use crate::render::undecided::picture;
 use crate::render::{Frame, hue};
 use crate::session::scene::{MessageEnd, MessageScene};
 use crate::sim::adversary::{self, by_chance};
@@ -159,7 +159,7 @@ impl Component for Adversary {
             <main class="find adversary" onclick={press} oninput={change}>
                 { top(Some((PROTOCOL, "The adversary"))) }
                 <section class="ballots-so-far">
-                    <h1>{ headline(now, self.step) }</h1>
+                    <h1>{ self.run.headline(self.step) }</h1>
                     <p class="about" aria-live={if self.playing.is_some() { "off" } else { "polite" }}>{ now.line.as_ref().map_or("", |it| it.brief().0) }</p>
                     { self.chart(ctx) }
                 </section>
@@ -173,15 +173,6 @@ impl Component for Adversary {
                 }) }
             </main>
         })
-    }
-}
-
-fn headline(now: &Moment, step: usize) -> String {
-    match (now.chosen(), VALUES[..2].iter().find(|value| now.future(value).is_some())) {
-        (Some(value), _) => format!("{value} is chosen after {} proposals.", now.ballots),
-        (None, Some(value)) if !now.is_open() => format!("Either proposer would now pick {value}."),
-        _ if step >= STEPS_MAX => format!("Still no decision after {} proposals.", now.ballots),
-        _ => format!("No value chosen after {} proposals.", now.ballots),
     }
 }
 
@@ -219,12 +210,7 @@ impl Adversary {
             width: (width - if width > 900 { 56 } else { 32 }).unsigned_abs(),
             height: if is_low() || width <= 900 { 220 } else { 320 },
         };
-        let mark =
-            |it: &Moment| Mark { short: values.map(|value| it.steps_to(value)), ballot: it.ballot };
-        let marks: Vec<Mark> = self.run.moments[self.step.saturating_sub(600).max(1)..self.step]
-            .iter()
-            .map(mark)
-            .collect();
+        let marks = self.run.marks(self.step);
         let future = |value: &'static str| {
             let steps = self.run.at(self.step).steps_to(value).filter(|it| *it > 0);
             html! {
@@ -278,14 +264,9 @@ impl Adversary {
             let tabindex = now.chosen().map(|_| "0");
             html! { <li class={classes!((!is_acceptor).then_some("proposer"))}>{ figure(Some(&drawn)) }<p><span class="sr">{ &node.name }</span>{ for view.card.iter().map(|it| html! { <span>{ it }</span> }) }</p><div {tabindex}>{ own }</div></li> }
         };
-        let title = match now.hand {
-            Hand::Adversary => "The adversary reorders messages but never drops one.",
-            Hand::Future => "One proposer runs without competition.",
-            Hand::Chance => "Messages arrive in random order.",
-        };
         html! {
             <>
-                <h2>{ title }</h2>
+                <h2>{ now.hand.description() }</h2>
                 <p class="dim">{ "In each row, the message closest to the node arrives first. Click a message to deliver it now." }</p>
                 <ul>{ for scene.nodes.iter().enumerate().map(row) }</ul>
             </>
