@@ -150,6 +150,16 @@ impl Link {
         self.query().to_string()
     }
 
+    /// The address of this link at a path, or `None` if the URL that begins with `page` would be too long. The way back to
+    /// another page is left out if only that makes it too long.
+    pub(crate) fn address(mut self, page: &str, path: &str) -> Option<String> {
+        let address = self.query().address(path);
+        match page.len() + address.len() <= LINK_MAX {
+            true => Some(address),
+            false => self.from.take().and_then(|_| self.address(page, path)),
+        }
+    }
+
     /// The parameters of this link.
     pub fn query(&self) -> Query {
         let source = self.source.as_ref().map(|source| match source {

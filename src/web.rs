@@ -39,6 +39,8 @@ pub(crate) mod language;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod learn;
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod player;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod speed;
 #[cfg(target_arch = "wasm32")]
 mod widgets;
@@ -55,8 +57,7 @@ pub fn start() {
         Some(host) => yew::platform::spawn_local(async {
             language::speak(&language::chosen().unwrap_or_default()).await;
             // If it does not come, the page asks again and says so.
-            let _ =
-                app::load(&crate::link::route::Route::parse(&browser::location::fragment())).await;
+            let _ = app::load(&app::visited().0).await;
             yew::Renderer::<app::App>::with_root(host).render();
         }),
         None => web_sys::console::error_1(&"the page has no element #app to run in".into()),

@@ -70,17 +70,26 @@ pub mod root {
 
 #[cfg(target_arch = "wasm32")]
 pub mod embed {
+    use crate::web::browser::set_theme;
+    use crate::web::embed::options::Options;
     use crate::web::lab::embedded;
-    use crate::web::lab::page::Embedding;
+    use crate::web::player::page::{Mode, Page};
 
-    #[deprecated(note = "`quorarium::web::start` shows the embed that the address names")]
-    pub fn page(name: &str, query: &str) -> yew::Html {
-        embedded::page(name, query)
+    fn mode(name: &str, query: &str) -> Mode {
+        set_theme(Options::parse(name, query).0.theme.is_dark());
+        Mode::embedded(name, query)
     }
 
     #[deprecated(note = "`quorarium::web::start` shows the embed that the address names")]
-    pub fn around_lesson(query: &str) -> Embedding {
-        embedded::around_lesson(query)
+    pub fn page(name: &str, query: &str) -> yew::Html {
+        let protocol = name.split('/').next().unwrap_or_default();
+        let lab = embedded::page(&Page::default().next(mode(name, query)), protocol);
+        yew::html! { <key={format!("{name}?{query}")}>{ lab }</> }
+    }
+
+    #[deprecated(note = "`quorarium::web::start` shows the embed that the address names")]
+    pub fn around_lesson(query: &str) -> Mode {
+        mode("learn", query)
     }
 }
 

@@ -1,12 +1,15 @@
-//! The actions of the page, as text: every button names its own in `data-do`.
+//! The actions of the page. Every button names its action in a `data-do` attribute.
 //!
-//! An action is a word or two of the page's own (`step`, `seek 50`, `view tables`), or `do` and a statement of the
-//! scenario language (`do crash A`). A control puts its value in the place of `{}`, and a form the values of its fields
-//! in the places of their names: `do request {command}{to}`. So clicks, keys and the parent of an embed say the same.
+//! An action is a word or two (`step`, `seek 50`, `view tables`), or `do` followed by a statement of the scenario language
+//! (`do crash A`). A control replaces `{}` with its value, and a form replaces `{name}` with the value of that field, as in
+//! `do request {command}{to}`. Clicks, keys and messages to an embed therefore all produce the same actions.
 
 mod choices;
+pub(crate) mod commands;
+mod tasks;
 
 pub use choices::{EventFilter, Panel, Sheet, Spacing};
+pub(crate) use tasks::CommonTask;
 
 use super::pace::Speed;
 use crate::link::View;
@@ -108,6 +111,10 @@ impl UiAction {
 
     /// Reads an action; none if the text is none.
     pub fn parse(text: &str) -> Option<UiAction> {
+        // Leading blank lines are kept, because errors refer to line numbers.
+        if let Some(scenario) = text.strip_prefix("text ") {
+            return Some(UiAction::Text(scenario.to_string()));
+        }
         let text = text.trim();
         let (word, rest) = text.split_once(' ').unwrap_or((text, ""));
         let rest = rest.trim();
@@ -171,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn deeds_are_read() {
+    fn actions_are_parsed() {
         assert_eq!(UiAction::parse("step"), Some(UiAction::StepBy(1)));
         assert_eq!(UiAction::parse(" by -10 "), Some(UiAction::StepBy(-10)));
         assert_eq!(UiAction::parse("press node-2"), Some(UiAction::Press(Target::Node(2))));
@@ -180,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_deed_is_none() {
+    fn malformed_actions_are_rejected() {
         for text in
             ["", "do", "do ", "seek", "seek x", "step 3", "press body", "view", "Step", "<x>"]
         {
@@ -189,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn values_stand_where_their_names_stood() {
+    fn placeholders_are_replaced_by_values() {
         let values = [("command", "x=1"), ("to", " to B")];
         assert_eq!(fill("do request {command}{to}", values.into_iter()), "do request x=1 to B");
         assert_eq!(fill("seek {}", [("", "12")].into_iter()), "seek 12");

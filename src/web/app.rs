@@ -1,14 +1,14 @@
 //! The router: reads the address, loads the code of the page that it names, and shows that page.
 
 use super::browser::lazy::{Lazy, Loaded};
-use super::browser::{StyleSheet, listen, location};
-use super::embed::options::is_lesson;
+use super::browser::{StyleSheet, listen, location, set_theme};
+use super::embed::options::Options;
 use super::hero::HERO;
 use super::home::{self, Hero};
 use super::lab::host::HostProp;
-use super::lab::page::Page;
 use super::lab::{Lab, embedded};
 use super::language::translated;
+use super::player::page::{Mode, Page};
 use super::widgets::shell::{loading, lost};
 use super::{compare, embed, find, fleet, learn, present, speed, studio};
 use crate::catalog::find_protocol;
@@ -25,6 +25,7 @@ use yew::prelude::*;
 type Draw = Rc<dyn Fn(&Page, &str, &str) -> Html>;
 
 pub struct App {
+    /// The current page. For an embed, this is the page inside it.
     route: Route,
     page: Page,
     /// The host of the start page's cluster.
@@ -50,9 +51,9 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
-        let route = Route::parse(&location::fragment());
+        let (route, mode) = visited();
         let mut app = App {
-            page: page_of(&Page::default(), &route),
+            page: Page::default().next(mode),
             route,
             hero: HostProp(Rc::new(Hero)),
             chunks: Vec::new(),
@@ -68,12 +69,8 @@ impl Component for App {
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         match message {
             Message::Moved => {
-                let route = Route::parse(&location::fragment());
-                if route == self.route {
-                    return false;
-                }
-                self.page = page_of(&self.page, &route);
-                self.route = route;
+                let (route, mode) = visited();
+                (self.route, self.page) = (route, self.page.next(mode));
                 self.load(ctx);
             }
             Message::Loaded(route, Ok(loaded)) => {
@@ -87,7 +84,8 @@ impl Component for App {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        if let Some(problem) = self.route.problem() {
+        // An embed reports its own errors, because its parent has to be told.
+        if let Some(problem) = self.route.problem().filter(|_| !self.is_embed()) {
             return lost(&problem);
         }
         if !self.is_loaded() {
@@ -96,24 +94,28 @@ impl Component for App {
         let draw = |name, query| self.loaded().map(|it| (it.code)(&self.page, name, query));
         translated(match &self.route {
             Route::Home => home::page(&self.page, &self.hero),
+            Route::Lab { protocol, .. } if self.is_embed() => embedded::page(&self.page, protocol),
             Route::Lab { protocol, .. } => html! {
                 <Lab key={protocol.clone()} protocol={protocol.clone()} page={self.page.clone()} />
             },
-            Route::Embed { name, query } => {
-                draw(name, query).unwrap_or_else(|| embedded::page(name, query))
-            }
             Route::Compare { script: name, query }
             | Route::Learn { lesson: name, query }
             | Route::Speed { name, query }
             | Route::Find { name, query }
             | Route::Studio { name, query } => draw(name, query).unwrap_or_default(),
             Route::Fleet { query } => draw("", query).unwrap_or_default(),
-            Route::Notes | Route::Unknown(_) => draw("", "").unwrap_or_default(),
+            Route::Notes | Route::Embed { .. } | Route::Unknown(_) => {
+                draw("", "").unwrap_or_default()
+            }
         })
     }
 }
 
 impl App {
+    fn is_embed(&self) -> bool {
+        self.page.embedding().is_some()
+    }
+
     /// The chunk of the current page, if it needs one and that has arrived.
     fn loaded(&self) -> Option<&Loaded<Draw>> {
         let name = chunk(&self.route)?.name;
@@ -141,7 +143,7 @@ impl App {
         gloo_utils::document().set_title(&document_title(&self.route));
         let own = match &self.route {
             Route::Home => home::STYLE,
-            Route::Embed { .. } => embed::STYLE,
+            _ if self.is_embed() => embed::STYLE,
             _ => "",
         };
         let loaded = self.loaded().map_or("", |loaded| loaded.style);
@@ -170,11 +172,13 @@ impl App {
     }
 }
 
-fn page_of(page: &Page, route: &Route) -> Page {
-    page.embedded(match route {
-        Route::Embed { name, query } if is_lesson(name) => Some(embedded::around_lesson(query)),
-        _ => None,
-    })
+/// The page that the address names, and how it is shown. An embed's theme is applied at once.
+pub fn visited() -> (Route, Mode) {
+    let route = Route::parse(&location::fragment());
+    let Route::Embed { name, query } = &route else { return (route, Mode::Alone) };
+    let options = Options::parse(name, query).0;
+    set_theme(options.theme.is_dark());
+    (options.subject.route(), Mode::embedded(name, query))
 }
 
 /// Downloads the code that a route needs: its protocol, and the chunk that draws it.
@@ -222,7 +226,6 @@ fn chunk(route: &Route) -> Option<Lazy<Draw>> {
             ))
         }
         Route::Learn { .. } => page!(learn::CODE, |draw| draw),
-        Route::Embed { name, .. } if is_lesson(name) => page!(learn::CODE, |draw| draw),
         Route::Studio { .. } => page!(studio::CODE, |draw| draw),
         Route::Notes => {
             page!(present::notes_window::CODE, |draw| move |_: &Page, _: &str, _: &str| draw())
@@ -261,7 +264,6 @@ fn title(route: &Route) -> &'static str {
         Route::Find { .. } => tr!("Find a bug"),
         Route::Fleet { .. } => "Multi-Raft",
         Route::Learn { .. } => tr!("Lessons"),
-        Route::Embed { name, .. } if is_lesson(name) => tr!("Lessons"),
         Route::Studio { .. } => tr!("Embed"),
         Route::Notes => tr!("Notes"),
         Route::Lab { .. } | Route::Embed { .. } | Route::Unknown(_) => {
@@ -276,7 +278,6 @@ fn protocol(route: &Route) -> Option<&'static ProtocolEntry> {
         Route::Home => find_protocol(HERO),
         Route::Fleet { .. } => find_protocol("raft"),
         Route::Lab { protocol, .. } => find_protocol(protocol),
-        Route::Embed { name, .. } => find_protocol(name.split('/').next().unwrap_or_default()),
         _ => None,
     }
 }

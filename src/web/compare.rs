@@ -13,9 +13,9 @@ mod script_editor;
 
 use super::action::UiAction;
 use super::browser::{self, files, listen, location};
-use super::lab::page::Page;
 use super::lab::tasks::REST_MS;
 use super::pace::{Pace, Tween};
+use super::player::page::Page;
 use super::{dom_events, keys};
 use crate::compare::{Comparison, find_comparison, with_seed};
 use crate::link::{Link, Source, View, quotable};

@@ -8,9 +8,8 @@ mod road;
 
 use super::action::UiAction;
 use super::browser::{files, location, worker};
-use super::lab::dock::playback_buttons;
-use super::widgets::header::brand;
-use super::widgets::icon::{self, icon};
+use super::widgets::icon::{self, brand, icon};
+use super::widgets::transport::playback_buttons;
 use super::{browser, dom_events, keys};
 use crate::catalog::{entries, find_protocol};
 use crate::find::{ADVERSARY, Case, undecided};

@@ -20,9 +20,9 @@ use crate::web::language::translated;
 
 use super::action::{Sheet, UiAction};
 use super::browser::{self, files, listen, location};
-use super::lab::page::{Destination, Page};
 use super::lab::state::LabState;
 use super::learn::fleet::{FleetLesson, Place};
+use super::player::page::{Destination, Page};
 use super::{dom_events, keys};
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::history::{Overview, Standing};

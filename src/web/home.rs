@@ -4,17 +4,16 @@ use super::action::UiAction;
 use super::browser::location;
 use super::hero::{self, HERO};
 use super::lab::host::{Handled, HostProp, LabHost};
-use super::lab::page::Page;
 use super::lab::state::LabState;
 use super::lab::{Lab, LabParts};
 use super::learn::{continue_link, course_overview};
-use super::widgets::header::brand;
+use super::player::header::header;
+use super::player::page::Page;
+use super::player::site::{self, Entry};
 use super::widgets::icon::{self, icon};
 use super::{browser, language};
 use crate::lesson::course::lessons;
-use crate::protocols::ProtocolEntry;
 use crate::render::layout::Beside;
-use crate::{catalog, presets};
 use yew::prelude::*;
 
 /// Its styles, beyond those in index.html.
@@ -30,6 +29,8 @@ pub struct Hero;
 impl LabHost for Hero {
     fn open(&self) -> Result<LabState, String> {
         let mut state = hero::open()?;
+        state.view_options.can_present = false;
+        state.sharing.host_address = Some(location::page());
         if !browser::prefers_reduced_motion() {
             state.apply(UiAction::TogglePlay);
         }
@@ -52,23 +53,7 @@ impl LabHost for Hero {
     fn view(&self, state: &LabState, parts: &LabParts) -> Html {
         html! {
             <>
-                <header class="bar">
-                    <a class="brand" href="#/" aria-label="Quorarium, home">{ brand() }<span>{ "Quorarium" }</span></a>
-                    <nav aria-label="Main navigation">
-                        <a href="#/learn">{ "Lessons" }</a>
-                        <a href="#/lab/raft">{ "Labs" }</a>
-                        <a href="#/compare">{ "Compare" }</a>
-                        <a href="#/speed">{ "Performance" }</a>
-                    </nav>
-                    <span class="grow" />
-                    <p class="languages">{ language::others() }</p>
-                    <button type="button" class="btn ask" aria-label="What if the leader dies? Search (/)" data-do="sheet search">
-                        { icon(icon::SEARCH) }{ "What if the leader dies?" }
-                    </button>
-                    <button type="button" class="btn icon quiet" aria-label="Toggle dark mode" title="Toggle dark mode" data-do="theme">
-                        { icon(icon::THEME) }
-                    </button>
-                </header>
+                { header(None, state.view_options.sheet) }
                 <div class="words">
                     { told(state, parts) }
                     <p class="ways">{ acts(state) }{ continue_link() }</p>
@@ -144,11 +129,7 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
                 <h2 id="labs">{ "Experiment in a lab" }</h2>
                 <p class="mid">{ "Crash nodes, partition the network and drop messages. You can rewind to any step and try something else." }</p>
                 <ul class="cards">
-                    { for catalog::entries().map(lab) }
-                    { card("#/multi-raft".to_string(), SQUARES, "Multi-Raft", "Run thousands of Raft groups, as CockroachDB and TiKV do.") }
-                    { card("#/compare".to_string(), COLUMNS, "Compare", "Run the same scenario on several protocols, side by side.") }
-                    { card("#/speed".to_string(), PLOT, "Performance", "Measure latency and throughput, and compare them with what theory predicts.") }
-                    { card("#/find".to_string(), icon::SEARCH, "Find a bug", "Turn off one rule and find a minimal counterexample.") }
+                    { for site::labs().into_iter().chain(site::tools()).map(card) }
                 </ul>
             </section>
             <ul class="quarter" aria-label="Featured scenarios">
@@ -162,7 +143,6 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
                 { way("#/learn", "Teach a class", &format!("Open any of the {} lessons and press P to present it", lessons().count())) }
                 if location::has_folder() { { way("./reference.html", "Write your own scenario", "Scenario language reference") } }
             </ul>
-            <p class="languages">{ language::others() }</p>
         </main>
     }
 }
@@ -172,33 +152,13 @@ fn way(address: &'static str, says: &'static str, place: &str) -> Html {
     html! { <li><a href={address}><b>{ says }</b><span>{ place }{ icon(icon::ONWARD) }</span></a></li> }
 }
 
-/// Two columns side by side.
-const COLUMNS: &str = "M9 11h15v32H9zM30 11h15v32H30zM9 19h15M30 27h15";
-
-/// Squares in rows.
-const SQUARES: &str = "M11 11h33v33H11zM22 11v33M33 11v33M11 22h33M11 33h33";
-
-/// Two axes and a line.
-const PLOT: &str = "M10 11v32h35M16 36l9-12h7l11-11";
-
-fn lab(entry: &ProtocolEntry) -> Html {
-    let picture = match entry.leads {
-        false => "M6 20h14M34 20h14M13 13v14M41 13v14M20 20h14",
-        true => "M27 12 11 24M27 12l16 12M16 40l11-28 11 28M11 24l5 16M43 24l-5 16",
-    };
-    // A service has nothing to show before its clients have come.
-    let preset = entry.on.and_then(|_| presets::names(entry.name).next());
-    let query = preset.map_or_else(String::new, |name| format!("?scenario={name}"));
-    card(format!("#/lab/{}{query}", entry.name), picture, entry.title, entry.description)
-}
-
-fn card(address: String, picture: &'static str, title: &'static str, says: &'static str) -> Html {
+fn card(Entry { address, picture, title, description, .. }: Entry) -> Html {
     html! {
         <li>
             <a class="card" href={address}>
                 <svg class="icon" width="54" height="54" viewBox="0 0 54 54" aria-hidden="true"><path d={picture} /></svg>
                 <b>{ title }</b>
-                <span class="dim">{ says }</span>
+                <span class="dim">{ description }</span>
             </a>
         </li>
     }

@@ -37,8 +37,6 @@ mod layout;
 #[cfg(target_arch = "wasm32")]
 mod navigation;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod page;
-#[cfg(target_arch = "wasm32")]
 mod panels;
 #[cfg(target_arch = "wasm32")]
 mod pointer;
@@ -58,6 +56,8 @@ pub(crate) mod tasks;
 mod timeline;
 #[cfg(target_arch = "wasm32")]
 mod timer;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod toolbar;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod views;
 

@@ -5,7 +5,7 @@ mod translator;
 
 pub use translator::{Install, install};
 
-use super::browser::{files, location};
+use super::browser::files;
 use crate::language::{ENGLISH, LANGUAGES};
 use crate::web::browser::lazy::lazy;
 use gloo_utils::document_element;
@@ -47,13 +47,12 @@ pub async fn speak(wanted: &str) {
     }
 }
 
-/// Links to the same place in the other languages.
-pub fn others() -> Html {
-    let (here, fragment) = (present(), location::fragment());
-    let link = |(tag, name): &(&'static str, &'static str)| {
-        html! { <a class="language" href={format!("?lang={tag}{fragment}")} lang={*tag}>{ *name }</a> }
-    };
-    LANGUAGES.iter().filter(|(tag, _)| *tag != here).map(link).collect()
+/// The name of the language that the reader chose.
+pub fn name() -> &'static str {
+    let tag = chosen().unwrap_or_else(present);
+    let base = tag.split('-').next().unwrap_or_default();
+    let known = |wanted: &str| LANGUAGES.iter().find(|(tag, _)| *tag == wanted);
+    known(&tag).or_else(|| known(base)).unwrap_or(&LANGUAGES[0]).1
 }
 
 /// Words of an author: they are not translated, and their language is told where it could be mistaken.

@@ -15,10 +15,10 @@ pub use course::{continue_link, course_overview};
 use super::browser::{StyleSheet, files};
 use super::embed::parent::{Event, post};
 use super::fleet::Pages;
-use super::lab::Lab;
 use super::lab::host::HostProp;
-use super::lab::page::Page;
+use super::lab::{Lab, embedded};
 use super::language;
+use super::player::page::Page;
 use super::widgets::still_buttons::Stills;
 use crate::catalog::find_protocol;
 use crate::lesson::course::Outline;
@@ -48,10 +48,7 @@ pub const STYLE: &str = concat!(
 lazy!(CODE: fn(&Page, &str, &str) -> Html, learn, STYLE, page);
 
 pub fn page(page: &Page, name: &str, query: &str) -> Html {
-    // An embed has the same place under another name.
-    let name = name.strip_prefix("learn").map_or(name, |rest| rest.trim_start_matches('/'));
-    let query = page.without_embedding(query);
-    html! { <Learn page={page.clone()} name={name.to_string()} {query} /> }
+    html! { <Learn page={page.clone()} name={name.to_string()} query={query.to_string()} /> }
 }
 
 /// The name and the query of an address.
@@ -186,7 +183,8 @@ impl Learn {
             }
             Code::Cluster(entry) => {
                 let lesson = LabLesson::enter(page, lesson, source, part, entry)?;
-                let (key, host) = (lesson.part.address(), page.wrap(HostProp(Rc::new(lesson))));
+                let (key, host) =
+                    (lesson.part.address(), embedded::around(page, HostProp(Rc::new(lesson))));
                 Ok(html! { <Lab {key} protocol={entry.name} page={page.clone()} {host} /> })
             }
         }

@@ -170,6 +170,15 @@ impl Default for Pace {
     }
 }
 
+/// A time for the lab's clock. Finer digits would change too fast to read.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) fn clock(Micros(micros): Micros) -> String {
+    match micros {
+        ..10_000_000 => format!("{}.{} ms", micros / 1_000, micros % 1_000 / 100),
+        _ => format!("{}.{:03} s", micros / 1_000_000, micros % 1_000_000 / 1_000),
+    }
+}
+
 /// A rate in words: "Speed: 1 ms per 4 s", "Speed: 150 ms per second".
 pub fn in_words(rate: f64) -> String {
     // Whole numbers only: to print others takes a good part of the download.
@@ -179,6 +188,10 @@ pub fn in_words(rate: f64) -> String {
     };
     match rate {
         ..0.96 => format!("Speed: 1 ms per {} s", tenths(1.0 / rate.max(0.001) + 0.05)),
+        1_000.0.. => crate::language::tr!(
+            "Speed: {seconds} s per second",
+            seconds = tenths(rate / 1_000.0 + 0.05)
+        ),
         _ => format!("Speed: {} ms per second", tenths(rate + 0.05)),
     }
 }
@@ -198,5 +211,11 @@ mod tests {
             "Speed: 1.5 ms per second",
         ];
         assert_eq!(told, expected);
+    }
+
+    #[test]
+    fn long_times_are_given_in_seconds() {
+        assert_eq!(in_words(3_889.0), "Speed: 3.9 s per second");
+        assert_eq!([478_560, 116_742_000].map(Micros).map(clock), ["478.5 ms", "116.742 s"]);
     }
 }

@@ -5,8 +5,7 @@ mod job;
 mod strip;
 
 use super::browser::{files, location};
-use super::widgets::header::brand;
-use super::widgets::icon::{self, icon};
+use super::widgets::icon::{self, brand, icon};
 use super::{browser, dom_events};
 use crate::experiment::{Listed, claim};
 use crate::link::{LINK_MAX, Link, Source, TEXT_MAX, quotable};

@@ -1,9 +1,11 @@
-//! Small parts that know no page: fields, icons, pictures, dialogs and the text editor.
+//! Small parts that know no page: fields, icons, pictures, dialogs and the playback controls.
 
 pub mod field;
-pub mod header;
 pub mod icon;
 pub mod memo;
+pub mod root;
+pub mod sheet;
 pub mod shell;
 pub mod still_buttons;
 pub mod svg;
+pub mod transport;

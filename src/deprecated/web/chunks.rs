@@ -2,10 +2,10 @@
 
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::web::browser::lazy::{self, Arrival, Lazy, Loaded};
-use crate::web::lab::page::Page;
 use crate::web::lab::state::LabState;
 use crate::web::lab::views::Look;
 use crate::web::lab::{self, Lab};
+use crate::web::player::page::Page;
 use crate::web::{compare, find, fleet, language, learn, present, speed, studio};
 use std::pin::Pin;
 use yew::{Context, Html};

@@ -36,6 +36,16 @@ names! {
         Invariants = "invariants",
         /// The keyboard shortcuts.
         Keys = "keys",
+        /// The menu of labs and other pages.
+        Labs = "labs",
+        /// The menu of languages.
+        Language = "language",
+        /// The menu that replaces the header's links on a phone.
+        Menu = "menu",
+        /// The choice of a lab's protocol and cluster size.
+        Cluster = "cluster",
+        /// The run as editable text.
+        Editor = "editor",
     }
 }
 
@@ -81,5 +91,12 @@ names! {
         Why = "why",
         /// The steps.
         Steps = "steps",
+    }
+}
+
+impl Sheet {
+    /// True if the sheet shows the page's address or leaves the page, so that playback stops and the address is updated.
+    pub(crate) fn needs_address(self) -> bool {
+        matches!(self, Sheet::Share | Sheet::Presets | Sheet::Language)
     }
 }

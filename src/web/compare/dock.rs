@@ -5,11 +5,11 @@ use crate::compare::report::milliseconds;
 use crate::compare::{Comparison, picture};
 use crate::link::View;
 use crate::render::Frame;
-use crate::web::lab::dock::playback_buttons;
-use crate::web::widgets::header::{brand, view_tab};
-use crate::web::widgets::icon::{self, icon};
+use crate::web::player::header::view_tab;
+use crate::web::widgets::icon::{self, brand, icon};
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
+use crate::web::widgets::transport::playback_buttons;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -44,7 +44,7 @@ impl Compare {
     }
 
     fn tab(&self, view: View, data: &'static str, name: &'static str) -> Html {
-        view_tab(view.name(), data, name, view == self.view)
+        view_tab(format!("view {}", view.name()), data, name, view == self.view)
     }
 
     /// The problems of the address, and the outcome of an action.

@@ -96,6 +96,17 @@ pub enum Subject {
     },
 }
 
+impl Subject {
+    /// The page that shows the same content outside of an embed.
+    pub fn route(&self) -> Route {
+        match self.clone() {
+            Subject::Lab { protocol, query } => Route::Lab { protocol, query },
+            Subject::Lesson { lesson, query } => Route::Learn { lesson, query },
+            Subject::Page { path, query } => Route::parse(&format!("{path}?{query}")),
+        }
+    }
+}
+
 /// All options of an embed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {

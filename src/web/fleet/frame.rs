@@ -7,11 +7,10 @@ use crate::protocol::value::grouped;
 use crate::render::Frame;
 use crate::render::fleet::{counted, seconds, timeline};
 use crate::scenario::statement::AnnotationKind;
-use crate::web::lab::dock::playback_buttons;
-use crate::web::widgets::header::brand;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::{self, brand, icon};
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
+use crate::web::widgets::transport::playback_buttons;
 
 pub fn button(class: &'static str, says: &str, action: String) -> Html {
     html! { <button type="button" {class} data-do={action}>{ says }</button> }

@@ -4,7 +4,6 @@ use super::drawing::Drawing;
 use super::focus::Focus;
 use super::host::{Handled, HostProp, LabHost};
 use super::navigation::{dropped, visited};
-use super::page::{Destination, Page};
 use super::pointer::{Pointed, Pointer};
 use super::rule_source::{self, Sources};
 use super::scrolling::Scrolling;
@@ -19,6 +18,7 @@ use crate::web::action::UiAction;
 use crate::web::browser::lazy::{Arrival, Chunks, Loading};
 use crate::web::browser::{self, listen};
 use crate::web::language::translated;
+use crate::web::player::page::{Destination, Page};
 use crate::web::widgets::shell::lost;
 use crate::web::{dom_events, keys};
 use gloo_events::EventListener;
@@ -280,7 +280,9 @@ fn open(props: &LabProps) -> Result<LabState, String> {
     if let Some(HostProp(host)) = &props.host {
         return host.open();
     }
-    if let Some(state) = props.page.take_over(&Destination::Lab, &props.protocol) {
+    if let Some(state) = props.page.take_over::<LabState>(&Destination::Lab)
+        && props.protocol == state.run.session().protocol()
+    {
         return Ok(state);
     }
     match find_protocol(&props.protocol).and_then(ProtocolEntry::protocol) {

@@ -3,6 +3,7 @@
 use super::state::LabState;
 use crate::web::action::UiAction;
 use crate::web::browser;
+use crate::web::widgets::sheet::{follow_opener, follow_sheet};
 
 /// Where the focus is and where it goes next; controls and targets are given as selectors.
 #[derive(Default)]
@@ -19,9 +20,7 @@ pub struct Focus {
     held: Option<String>,
 }
 
-/// What is focused first in a sheet, and in a panel.
-const IN_SHEET: &[&str] =
-    &[".sheet .body :is(input,select,textarea)", ".sheet .body button", ".sheet button"];
+/// The elements that can take the focus when a panel opens, in order of preference.
 const IN_PANEL: &[&str] = &[".panel .act", ".panel button"];
 
 impl Focus {
@@ -52,8 +51,9 @@ impl Focus {
         }
         let is_gone = |held: &String| browser::find(held).is_none();
         self.stay_on_stage(self.held.as_ref().is_some_and(is_gone) && browser::has_lost_focus());
-        let sheet = options.sheet.map(|sheet| format!("[data-do=\"sheet {}\"]", sheet.name()));
-        self.sheet_from = self.pass(sheet, self.sheet_from.clone(), IN_SHEET);
+        let had_sheet = self.sheet_from.is_some();
+        self.sheet_from = follow_sheet(options.sheet, self.sheet_from.take());
+        self.stay_on_stage(had_sheet && options.sheet.is_none() && browser::has_lost_focus());
         let panel = match options.panel {
             // A pointer that opens it, or goes on to another target, moves no focus.
             Some(_) if !self.enters_panel => return,
@@ -61,33 +61,10 @@ impl Focus {
             None => None,
         };
         let before = self.panel_from.take().filter(|_| !self.enters_panel);
-        self.panel_from = self.pass(panel.clone(), before, IN_PANEL);
+        let has_closed = before.is_some() && panel.is_none();
+        self.panel_from = follow_opener(panel.clone(), before, IN_PANEL);
+        self.stay_on_stage(has_closed && browser::has_lost_focus());
         self.enters_panel = self.panel_from != panel;
-    }
-
-    /// Moves the focus into what has opened, or back to where it was opened from; returns that place.
-    fn pass(
-        &mut self,
-        opener: Option<String>,
-        before: Option<String>,
-        firsts: &[&str],
-    ) -> Option<String> {
-        if opener == before {
-            return before;
-        }
-        match (&opener, &before) {
-            (Some(_), _) => match firsts.iter().find(|first| browser::find(first).is_some()) {
-                Some(first) => browser::focus(first),
-                // Its code is still being fetched.
-                None => return before,
-            },
-            (None, Some(before)) if browser::has_lost_focus() => {
-                browser::focus(before);
-                self.stay_on_stage(browser::has_lost_focus());
-            }
-            _ => {}
-        }
-        opener
     }
 
     /// Keeps the focus on the stage if the target that had it is gone, as a message that arrived.

@@ -2,13 +2,13 @@
 //! gets every action first, and looks at what came of it. The lab knows no more of it than this.
 
 use super::LabParts;
-use super::page::Destination;
 use super::state::LabState;
 use crate::lesson::player::Pending;
 use crate::render::Shape;
 use crate::render::layout::Beside;
 use crate::web::action::UiAction;
 use crate::web::keys::Key;
+use crate::web::player::page::Destination;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -38,10 +38,6 @@ pub trait LabHost {
     fn after_update(&self, _state: &mut LabState) {}
     /// Called when [`LabHost::view`] is on the screen.
     fn after_render(&self) {}
-    /// True if it can be presented.
-    fn is_presentable(&self) -> bool {
-        false
-    }
     /// The lecture; none where nothing is lectured on.
     fn lecture(&self) -> Option<Lecture> {
         None

@@ -3,58 +3,48 @@
 use super::component::{Lab, Message};
 use super::dock::dock;
 use super::timeline::timeline;
+use super::toolbar::toolbar;
 use super::view_options::Panel;
 use super::{sheets, views};
-use crate::language::TRANSLATE;
+use crate::language::{TRANSLATE, tr};
 use crate::link::View;
 use crate::render::{Shape, stage};
 use crate::sim::trace::SIMULATION;
-use crate::web::action::UiAction;
-use crate::web::dom_events;
+use crate::web::action::{CommonTask, UiAction};
 use crate::web::lab::state::LabState;
-use crate::web::widgets::header::lab_header;
+use crate::web::player::header::header;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
+use crate::web::widgets::root::Root;
+use crate::web::widgets::sheet::notice;
 use crate::web::widgets::svg::Picture;
 use std::rc::Rc;
 use yew::prelude::*;
 
 impl Lab {
     pub(super) fn lay_out(&self, ctx: &Context<Self>, state: &LabState) -> Html {
-        let on = |read: fn(&web_sys::Event) -> Option<UiAction>| {
-            ctx.link().batch_callback(move |event: web_sys::Event| read(&event).map(Message::Do))
-        };
-        let fingerprint = format!("{:016x}", state.run.shown.fingerprint);
-        let changed = on(dom_events::change_action);
         let parts = LabParts { lab: self, ctx, state };
         let (tag, class, inside) = match self.host(ctx) {
             Some(host) => (host.tag(), host.class(), host.view(state, &parts)),
             None => ("main", "app lab".to_string(), parts.whole()),
         };
-        // Read out by screen readers, and waited for by the tests.
-        let is_busy = self.chunks.is_loading() || state.sharing.is_opening;
-        html! {
-            <@{tag}
-                {class}
-                aria-busy={is_busy.then_some("true")}
-                data-fingerprint={fingerprint}
-                data-view={state.view_options.view.name()}
-                data-panel={state.view_options.panel.map(Panel::name)}
-                onmousedown={|event: MouseEvent| dom_events::keep_focus(&event)}
-                onclick={on(dom_events::click_action).reform(Into::into)}
-                oncontextmenu={on(dom_events::context_menu_action).reform(Into::into)}
-                onfocusin={on(dom_events::focus_action).reform(Into::into)}
-                oninput={changed.reform(Into::into)}
-                onchange={changed}
-                onsubmit={on(dom_events::submit_action).reform(Into::into)}
-            >
+        let root = Root {
+            class,
+            is_busy: self.chunks.is_loading() || state.sharing.is_opening,
+            fingerprint: Some(state.run.shown.fingerprint),
+            view: Some(state.view_options.view.name()),
+            panel: state.view_options.panel.map(Panel::name),
+        };
+        let content = html! {
+            <>
                 { inside }
                 if state.view_options.sheet.is_some() { { self.chunks.code(sheets::CODE).map(|draw| draw(state)) } }
                 { self.chunks.apology() }
                 <p class="sr" role="status" id="narration">{ state.spoken() }</p>
                 <p class="sr" role="alert" id="alarm">{ state.run.alarm() }</p>
-            </@>
-        }
+            </>
+        };
+        root.draw(tag, &parts.dispatch(), content)
     }
 }
 
@@ -70,7 +60,7 @@ impl LabParts<'_> {
     fn whole(&self) -> Html {
         html! {
             <>
-                { lab_header(self.state) }
+                { header(Some(toolbar(self.state)), self.state.view_options.sheet) }
                 { self.notices() }
                 { self.view() }
                 { self.dock(true, true) }
@@ -196,22 +186,17 @@ impl LabParts<'_> {
     /// The notice about a link or a file, or that it is being opened.
     pub fn notices(&self) -> Html {
         let sharing = &self.state.sharing;
+        let restore = html! {
+            if self.state.run.has_stashed() {
+                <button type="button" class="btn" data-do="bring-back">{ tr!("Restore run") }</button>
+            }
+        };
         html! {
             <>
                 if sharing.is_opening {
                     <p class="waiting" aria-busy="true">{ "Loading the scenario…" }</p>
                 }
-                if !sharing.notice.is_empty() {
-                    <div class="notice" role="alert">
-                        <p>{ &sharing.notice }</p>
-                        if self.state.run.has_stashed() {
-                            <button type="button" class="btn" data-do="bring-back">{ "Restore run" }</button>
-                        }
-                        <button type="button" class="btn icon quiet" aria-label="Dismiss this notice" data-do="task dismiss">
-                            { icon(icon::CROSS) }
-                        </button>
-                    </div>
-                }
+                { notice(&sharing.notice, restore, CommonTask::Dismiss.into()) }
             </>
         }
     }

@@ -4,6 +4,7 @@ use super::component::{Lab, Message};
 use super::presenting::own_host;
 use super::state::{SEED, fresh_text};
 use super::tasks::{self, Task};
+use crate::link::Query;
 use crate::web::browser::{files, location};
 use crate::web::dom_events;
 use yew::prelude::*;
@@ -14,10 +15,16 @@ impl Lab {
     pub(super) fn arrive(&mut self, ctx: &Context<Self>) {
         let Ok(state) = &mut self.state else { return };
         let address = location::fragment();
+        // A run that another page handed over has no address yet, and gets one at once.
+        if state.sharing.from.is_some() && own_host(ctx).is_none() {
+            state.sharing.address.forget_moment();
+            return;
+        }
         let moment = match own_host(ctx) {
             None => Some(address).filter(|address| address.contains('?')),
             Some(host) => {
-                state.view_options.is_presenting |= address.contains("present=1");
+                state.view_options.is_presenting |= state.view_options.can_present
+                    && Query::split(&address).1.get("present").is_some();
                 host.moment()
             }
         };

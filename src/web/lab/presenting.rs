@@ -20,9 +20,8 @@ impl Lab {
     /// Begins or ends presenting, as the reader wants. The code for it is fetched when it is first wanted.
     pub(super) fn present(&mut self, ctx: &Context<Lab>) {
         let host = own_host(ctx);
-        let is_presentable = host.as_ref().is_none_or(|host| host.is_presentable());
         let is_wanted = self.state.as_ref().is_ok_and(|state| state.view_options.is_presenting);
-        if !is_presentable || !is_wanted {
+        if !is_wanted {
             self.presenter = None;
         } else if self.presenter.is_none() {
             load(ctx, self.chunks.request(presenter::CODE));

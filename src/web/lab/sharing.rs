@@ -10,6 +10,8 @@ pub mod search;
 use super::state::LabState;
 use crate::lesson::player::Player;
 use crate::link::Link;
+use crate::web::action::CommonTask;
+use crate::web::action::commands::commands;
 
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
@@ -18,6 +20,25 @@ use branch_edits::BranchEdits;
 pub use opening::{Origin, ScenarioText};
 use search::Search;
 
+commands! {
+    /// The commands of the lab's own sheets. Branches are given by their index.
+    pub(crate) enum LabTask: "task" => Task {
+        CopyScenario = "copy line",
+        CopyAllBranches = "copy whole",
+        CopyBlock = "copy block",
+        CopySolution = "copy solution",
+        /// Makes the whole run available as text, for the parent of an embed.
+        Text = "text",
+        /// Shows the field for a branch's new name, or hides it if no branch is given.
+        StartRenaming(branch: String) = "renaming",
+        Rename(branch: usize, name: String) = "rename",
+        Delete(branch: usize) = "delete",
+        UndoDelete = "undo",
+        Branch(name: String) = "branch",
+        Compare(branches: String) = "compare",
+    }
+}
+
 /// The state of links, files, branches and search.
 #[derive(Default)]
 pub struct Sharing {
@@ -25,6 +46,10 @@ pub struct Sharing {
     pub is_embedded: bool,
     /// The lesson that the history comes from, if it was handed over by one.
     pub from_lesson: Option<FromLesson>,
+    /// The address of the page that the run was opened from.
+    pub from: Option<String>,
+    /// The URL that Share offers instead of a link to the run, if the lab is part of another page.
+    pub host_address: Option<String>,
     /// The preset or the file that the history began as.
     pub origin: Option<Origin>,
     /// A scenario is being opened: the page is quiet until it is here.
@@ -80,6 +105,8 @@ impl Sharing {
         Sharing {
             is_embedded: self.is_embedded,
             from_lesson: self.from_lesson.clone(),
+            from: self.from.clone(),
+            host_address: self.host_address.clone(),
             address: self.address.of_another_history(),
             ..Sharing::default()
         }
@@ -94,44 +121,53 @@ impl Sharing {
 }
 
 impl LabState {
-    /// Begins a task, given as text; what only the browser can do of it is handed back.
+    /// Carries out a task that is given as text, and returns the part of it that only the browser can do.
     pub fn run_task(&mut self, words: &str) -> BrowserEffect {
-        let (word, rest) = words.split_once(' ').unwrap_or((words, ""));
         self.refusal.clear();
         self.sharing.outcome.clear();
-        match word {
-            "copy" => return self.copied(rest),
-            "save" => {
-                return BrowserEffect::Save(self.file_name(), self.file_text());
-            }
-            "text" => self.sharing.text = Some(self.run.session().to_whole_scenario()),
-            "file" => return BrowserEffect::Read,
-            "dismiss" => self.sharing.notice.clear(),
-            "find" => return self.sharing.search.find(&self.run, rest),
-            "renaming" => self.sharing.branches.renaming = rest.parse().ok(),
-            "rename" => self.rename(rest),
-            "delete" => return self.delete(rest),
-            "undo" => self.undo_delete(),
-            "branch" => {
-                let (name, at) = (Word::new(rest.trim()), self.run.step());
-                self.perform(&Statement::Branch { name, at });
-            }
-            "compare" => self.sharing.branches.compare(&self.run, rest),
-            _ => {}
-        }
-        BrowserEffect::Nothing
-    }
-
-    fn copied(&self, what: &str) -> BrowserEffect {
-        let session = self.run.session();
-        match (what, &self.sharing.address.text) {
-            ("link", Some(Ok(address))) => BrowserEffect::Copy(address.clone()),
-            ("line", _) => BrowserEffect::Copy(session.to_scenario()),
-            ("whole", _) => BrowserEffect::Copy(self.file_text()),
-            ("block", _) => BrowserEffect::Copy(session.to_block()),
-            ("solution", _) => BrowserEffect::Copy(session.to_solution()),
+        match (words.parse(), words.parse()) {
+            (Ok(task), _) => self.run_common_task(task),
+            (_, Ok(task)) => self.run_lab_task(task),
             _ => BrowserEffect::Nothing,
         }
+    }
+
+    fn run_common_task(&mut self, task: CommonTask) -> BrowserEffect {
+        match task {
+            CommonTask::CopyLink => {
+                let own = || self.sharing.address.text.clone()?.ok();
+                let address = self.sharing.host_address.clone().or_else(own);
+                address.map_or(BrowserEffect::Nothing, BrowserEffect::Copy)
+            }
+            CommonTask::Save => BrowserEffect::Save(self.file_name(), self.file_text()),
+            CommonTask::OpenFile => BrowserEffect::Read,
+            CommonTask::Search(words) => self.sharing.search.find(&self.run, &words),
+            CommonTask::Dismiss => {
+                self.sharing.notice.clear();
+                BrowserEffect::Nothing
+            }
+        }
+    }
+
+    fn run_lab_task(&mut self, task: LabTask) -> BrowserEffect {
+        let session = self.run.session();
+        match task {
+            LabTask::CopyScenario => return BrowserEffect::Copy(session.to_scenario()),
+            LabTask::CopyAllBranches => return BrowserEffect::Copy(self.file_text()),
+            LabTask::CopyBlock => return BrowserEffect::Copy(session.to_block()),
+            LabTask::CopySolution => return BrowserEffect::Copy(session.to_solution()),
+            LabTask::Text => self.sharing.text = Some(session.to_whole_scenario()),
+            LabTask::StartRenaming(branch) => self.sharing.branches.renaming = branch.parse().ok(),
+            LabTask::Rename(branch, name) => self.rename(branch, &name),
+            LabTask::Delete(branch) => return self.delete(branch),
+            LabTask::UndoDelete => self.undo_delete(),
+            LabTask::Branch(name) => {
+                let (name, at) = (Word::new(name.trim()), self.run.step());
+                self.perform(&Statement::Branch { name, at });
+            }
+            LabTask::Compare(branches) => self.sharing.branches.compare(&self.run, &branches),
+        }
+        BrowserEffect::Nothing
     }
 
     /// The name under which the history is saved.

@@ -1,10 +1,10 @@
-//! The sheets: one at a time over the page, never in the way of the stage's clock.
+//! The sheets of a lab. Only one is open at a time, and the run continues behind it.
 
 mod about;
 mod branches;
+mod cluster;
 mod compare;
 mod invariants;
-mod keys;
 mod presets;
 mod request;
 mod search;
@@ -12,45 +12,36 @@ mod settings;
 mod share;
 
 use super::state::LabState;
+use crate::language::{lookup, tr};
 use crate::web::action::Sheet;
 use crate::web::browser::lazy::lazy;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::keys::KEYS;
+use crate::web::player::keys_sheet::keys;
+use crate::web::player::menus::menu;
+use crate::web::player::search::search;
+use crate::web::widgets::sheet::{STYLE, frame};
 use yew::prelude::*;
-
-/// The styles.
-pub const STYLE: &str = include_str!("../../../static/sheets.css");
 
 lazy!(CODE: fn(&LabState) -> Html, sheets, STYLE, sheet);
 
-/// The open sheet, with its title and its close button.
-pub fn sheet(state: &LabState) -> Html {
-    let Some(which) = state.view_options.sheet else { return Html::default() };
-    let (title, body) = match which {
-        Sheet::Request => (state.run.shown.scene.request_label(), request::request(state)),
-        Sheet::Settings => ("Settings and rules", settings::settings(state)),
+/// The open sheet.
+fn sheet(state: &LabState) -> Html {
+    let Some(sheet) = state.view_options.sheet else { return Html::default() };
+    let (title, body) = match sheet {
+        Sheet::Request => (lookup(state.run.shown.scene.request_label()), request::request(state)),
+        Sheet::Settings => (tr!("Settings and rules"), settings::settings(state)),
+        Sheet::Cluster => (tr!("Protocol and cluster size"), cluster::switcher(state)),
         Sheet::About => (state.run.title(), about::about(state)),
-        Sheet::Invariants => ("Invariants", invariants::invariants(state)),
-        Sheet::Keys => ("Keyboard shortcuts", keys::keys(state)),
-        Sheet::Presets => ("Scenarios", presets::presets(state)),
-        Sheet::Branches => ("Branches", branches::branches(state)),
-        Sheet::Share => ("Share this step", share::share(state)),
-        Sheet::Search => ("Search", search::search(state)),
+        Sheet::Invariants => (tr!("Invariants"), invariants::invariants(state)),
+        Sheet::Keys => (tr!("Keyboard shortcuts"), keys(KEYS, state.view_options.has_keys)),
+        Sheet::Presets => (tr!("Scenarios"), presets::presets(state)),
+        Sheet::Branches => (tr!("Branches"), branches::branches(state)),
+        Sheet::Share => (tr!("Share"), share::share(state)),
+        Sheet::Search => {
+            (tr!("Search"), search(&state.sharing.search.query, Some(search::events(state))))
+        }
+        Sheet::Labs | Sheet::Language | Sheet::Menu => menu(sheet, state.view_options.can_present),
+        Sheet::Editor => return Html::default(),
     };
-    html! {
-        <section class={format!("sheet {}", which.name())} role="dialog" aria-label={title}>
-            <div class="ph">
-                <h2>{ title }</h2>
-                <span class="grow" />
-                <button type="button" class="btn icon quiet" aria-label="Close (Esc)" data-do="close">
-                    { icon(icon::CROSS) }
-                </button>
-            </div>
-            <div class="body" tabindex="0">
-                { body }
-                if !state.sharing.outcome.is_empty() {
-                    <p class="done" role="status">{ &state.sharing.outcome }</p>
-                }
-            </div>
-        </section>
-    }
+    frame(sheet, title, body, &state.sharing.outcome)
 }

@@ -14,7 +14,7 @@ use crate::session::Session;
 use crate::session::scene::Scene;
 use crate::sim::event::EventKind;
 use crate::sim::world::Setup;
-use crate::web::action::{Sheet, UiAction};
+use crate::web::action::UiAction;
 use crate::web::crash::{self, Notes};
 use std::rc::Rc;
 
@@ -159,7 +159,7 @@ impl LabState {
                 options.toggle_sheet(sheet);
                 self.sharing.begin_sheet();
                 // A link leads to one moment.
-                playback.is_playing &= !matches!(sheet, Sheet::Share | Sheet::Presets);
+                playback.is_playing &= !sheet.needs_address();
             }
             UiAction::HideHeartbeats(hides) => options.hides_heartbeats = hides,
             UiAction::FilterEvents(only) => {
@@ -186,8 +186,8 @@ impl LabState {
             }
             UiAction::Keys(are_on) => options.has_keys = are_on,
             UiAction::Present(words) if words.is_empty() => {
-                options.is_presenting ^= true;
-                options.panel = None;
+                options.is_presenting ^= options.can_present;
+                (options.panel, options.sheet) = (None, None);
             }
             // `resolve` made others of the first of these; the rest are the page's, not the lab's.
             UiAction::Press(_)

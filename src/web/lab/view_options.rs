@@ -43,6 +43,8 @@ pub struct ViewOptions {
     pub source_rule: Option<String>,
     /// The lab is shown to an audience.
     pub is_presenting: bool,
+    /// Whether the lab can be presented. The one on the start page cannot.
+    pub can_present: bool,
 }
 
 impl ViewOptions {
@@ -62,6 +64,7 @@ impl ViewOptions {
             shows_quorums: false,
             source_rule: None,
             is_presenting: false,
+            can_present: true,
         }
     }
 

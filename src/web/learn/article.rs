@@ -3,6 +3,7 @@
 use super::experiment::Experiment;
 use super::lesson::LessonPart;
 use crate::catalog::find_protocol;
+use crate::language::tr;
 use crate::lesson::course::headword;
 use crate::lesson::player::{Goal, Outcome, Pending, Question, ShownBlock};
 use crate::lesson::prose::{Inline, LinkTarget, Prose, Text, filled};
@@ -12,7 +13,7 @@ use crate::protocols::ProtocolEntry;
 use crate::scenario::evaluate::Facts;
 use crate::web::action::UiAction;
 use crate::web::language::authored;
-use crate::web::widgets::header::brand;
+use crate::web::player::header::Toolbar;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
@@ -33,8 +34,8 @@ pub struct RunState<'a> {
 }
 
 impl LessonPart {
-    /// The bar: the lesson, the progress in it, and the ways out.
-    pub(super) fn bar(&self, tabs: Html, has_lab: bool) -> Html {
+    /// The lesson's part of the header. `open` is the label of the button that opens the run on its own page.
+    pub(super) fn toolbar(&self, views: Html, open: &'static str) -> Toolbar {
         let place = self.lesson.place.as_ref().filter(|_| self.source.sibling("").is_some());
         let now = self.now.borrow();
         let segment = |(part, page): (usize, &Page)| {
@@ -52,38 +53,35 @@ impl LessonPart {
                 </li>
             }
         };
-        html! {
-            <header class="top">
-                <div class="here">
-                    <a class="brand" href="#/" aria-label="Quorarium, home">{ brand() }<span>{ "Quorarium" }</span></a>
-                    <p class="crumb">
-                        <a class="dim place" href={self.source.in_course(None)}>
-                            { match place {
-                                Some(place) => format!("Lesson {} of {}", place.number, place.of),
-                                None => "Lessons".to_string(),
-                            } }
-                        </a>
-                        <b>{ self.own(&self.lesson.title) }</b>
-                    </p>
-                </div>
-                <ol class="prog" aria-label="Parts">{ for self.lesson.parts.iter().enumerate().take(self.lesson.own_parts()).map(segment) }</ol>
-                <div class="ends">
-                    if !self.hides(Detail::Views) {
-                        <div class="seg views" role="group" aria-label="View">
-                            { tabs }
-                        </div>
-                    }
+        Toolbar {
+            title: html! {
+                <p class="crumb">
+                    <a class="dim place" href={self.source.in_course(None)}>
+                        { match place {
+                            Some(place) => tr!("Lesson {number} of {of}", number = place.number, of = place.of),
+                            None => tr!("Lessons").to_string(),
+                        } }
+                    </a>
+                    <b>{ self.own(&self.lesson.title) }</b>
+                </p>
+            },
+            center: html! {
+                <>
+                    <ol class="prog" aria-label={tr!("Parts")}>{ for self.lesson.parts.iter().enumerate().take(self.lesson.own_parts()).map(segment) }</ol>
                     <span class="mid count">{ self.place() }</span>
-                    <button type="button" class="btn icon quiet" aria-label="Present (P)" title="Present (P)" data-do="present">{ icon(icon::SCREEN) }</button>
-                    <button type="button" class="btn icon quiet" aria-label="Toggle dark mode" title="Toggle dark mode" data-do="theme">{ icon(icon::THEME) }</button>
-                    <button type="button" class="btn icon quiet" aria-label="Keyboard shortcuts (?)" title="Keyboard shortcuts (?)" data-do="sheet keys">{ icon(icon::HELP) }</button>
+                </>
+            },
+            tools: html! {
+                <>
+                    if !self.hides(Detail::Views) { { views } }
                     if let Some(address) = self.address_outside() {
-                        <a class="btn" href={address}>{ "Open" }</a>
+                        <a class="btn" href={address}>{ tr!("Open") }</a>
                     } else {
-                        <button type="button" class="btn" data-do="guide lab">{ if has_lab { "Open in lab" } else { "Open full page" } }</button>
+                        <button type="button" class="btn" data-do="guide lab">{ open }</button>
                     }
-                </div>
-            </header>
+                </>
+            },
+            can_present: true,
         }
     }
 

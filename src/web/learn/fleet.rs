@@ -16,7 +16,7 @@ use crate::session::fleet::FleetSession;
 use crate::web::action::UiAction;
 use crate::web::browser::location;
 use crate::web::embed::parent::{Event, post};
-use crate::web::lab::page::Page;
+use crate::web::player::page::Page;
 use crate::web::widgets::still_buttons::Stills;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -100,7 +100,7 @@ impl FleetLesson {
     }
 
     pub fn bar(&self, tabs: Html) -> Html {
-        self.part.bar(tabs, false)
+        crate::web::player::header::header(Some(self.part.toolbar(tabs, "Open full page")), None)
     }
 
     pub fn story(

@@ -3,12 +3,12 @@
 use super::article::RunState;
 use super::score::{self, Grader};
 use super::{order, storage};
+use crate::language::tr;
 use crate::lesson::player::{Pending, Player, ShownBlock, Simulation, statements};
 use crate::lesson::progress::Progress;
 use crate::lesson::prose::{LinkTarget, resolve_target};
 use crate::lesson::solution::Solution;
 use crate::lesson::{Block, Detail, Lesson};
-use crate::link::View;
 use crate::link::lesson_source::LessonSource;
 use crate::protocols::ProtocolEntry;
 use crate::render::Shape;
@@ -22,10 +22,11 @@ use crate::web::embed::parent::{Event, post};
 use crate::web::keys::Key;
 use crate::web::lab::LabParts;
 use crate::web::lab::host::{Handled, LabHost, Lecture};
-use crate::web::lab::page::{Destination, Page};
 use crate::web::lab::sharing::FromLesson;
 use crate::web::lab::state::LabState;
-use crate::web::widgets::header::tab;
+use crate::web::lab::toolbar::tabs;
+use crate::web::player::header::header;
+use crate::web::player::page::{Destination, Page};
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -104,7 +105,7 @@ impl LessonPart {
 
     /// The address of this part outside of the embed, if there is one.
     pub(super) fn address_outside(&self) -> Option<String> {
-        self.page.address_outside(&self.source, self.at)
+        self.page.embedding().map(|_| self.source.address(self.at))
     }
 
     /// The part before this one.
@@ -274,11 +275,14 @@ impl LabLesson {
         entry: &'static ProtocolEntry,
     ) -> Result<LabLesson, String> {
         let here = Destination::Lesson(page.lesson_address(&source, at));
-        let back = page.take_over(&here, entry.name).and_then(|mut state| {
-            let from_lesson = state.sharing.from_lesson.take()?;
-            Some((from_lesson.player, state))
-        });
-        let (player, state) = match back {
+        let back = page
+            .take_over::<LabState>(&here)
+            .filter(|state| state.run.session().protocol() == entry.name)
+            .and_then(|mut state| {
+                let from_lesson = state.sharing.from_lesson.take()?;
+                Some((from_lesson.player, state))
+            });
+        let (player, mut state) = match back {
             Some(back) => back,
             None => {
                 let (player, session) = Player::enter(lesson.clone(), at).map_err(|wrong| {
@@ -289,6 +293,7 @@ impl LabLesson {
                 (player, state)
             }
         };
+        state.sharing.host_address = Some(location::page() + &source.address(at));
         Ok(LabLesson {
             part: LessonPart::new(page, source, player, Solution::grade::<Session>),
             entry,
@@ -351,6 +356,8 @@ impl LabLesson {
                     title: self.part.lesson.title.clone(),
                     player: now.player.clone(),
                 });
+                (state.sharing.from, state.sharing.host_address) =
+                    (Some(self.part.address()), None);
                 location::visit(&format!("#/lab/{}", self.entry.name));
                 return Handled::Leave(Destination::Lab);
             }
@@ -403,11 +410,11 @@ impl LabHost for LabLesson {
             is_past: session.position() < session.last_step(),
             is_replaying,
         };
-        let tabs = View::ALL.iter().map(|view| tab(*view, state.view_options.view)).collect();
+        let toolbar = self.part.toolbar(tabs(state.view_options.view), tr!("Open in lab"));
         let has_goals = self.part.now.borrow().drawn.pending() == Pending::Goals;
         html! {
             <>
-                { self.part.bar(tabs, true) }
+                { header(Some(toolbar), state.view_options.sheet) }
                 { parts.notices() }
                 { self.part.story(&run, &parts.dispatch()) }
                 { parts.view() }
@@ -470,10 +477,6 @@ impl LabHost for LabLesson {
 
     fn after_render(&self) {
         self.part.after_render();
-    }
-
-    fn is_presentable(&self) -> bool {
-        true
     }
 
     fn lecture(&self) -> Option<Lecture> {

@@ -8,7 +8,7 @@ use crate::link::View;
 use crate::presets::PRESETS;
 use crate::web::dom_events;
 use crate::web::embed::options::{Controls, Panel, Theme};
-use crate::web::widgets::header::view_label;
+use crate::web::lab::toolbar::view_label;
 use yew::prelude::*;
 
 /// The form; every change calls back with a new choice.

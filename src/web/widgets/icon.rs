@@ -63,6 +63,12 @@ pub const HELP: &str = "M9 9a3 3 0 1 1 4.500 2.600c-1 .6-1.500 1.200-1.500 2.400
 pub const SCREEN: &str = "M3 5h18v11H3zM12 16v4M8 20h8";
 /// An arrow out of a box.
 pub const SHARE: &str = "M12 15V4M8 7.500 12 4l4 3.500M5 12v8h14v-8";
+/// A globe.
+pub const GLOBE: &str = "M12 3.500a8.500 8.500 0 1 0 .1 0zM3.500 12h17M12 3.500c-4.500 5-4.500 12 0 17 4.500-5 4.500-12 0-17";
+/// A menu.
+pub const MENU: &str = "M4 7h16M4 12h16M4 17h16";
+/// An arrow that points back.
+pub const RETURN: &str = "M19 12H5M11 6l-6 6 6 6";
 /// The stage.
 pub const STAGE: &str = "M12 7.500 7 16.500M12 7.500l5 9M8.500 18h7M12 3.500a2 2 0 1 0 .1 0zM6 16.500a2 2 0 1 0 .1 0zM18 16.500a2 2 0 1 0 .1 0z";
 /// Lines of time.
@@ -76,6 +82,20 @@ pub fn icon(data: &'static str) -> Html {
     html! {
         <svg {class} width="18" height="18" viewBox="0 0 24 24" aria-hidden="true">
             <path d={data} />
+        </svg>
+    }
+}
+
+/// The logo: five nodes, three of which form a quorum.
+pub fn brand() -> Html {
+    html! {
+        <svg class="logo" width="26" height="26" viewBox="0 0 26 26" aria-hidden="true">
+            <path d="M13 4.5 6 9.5M13 4.5l7 5M5 11l2.5 8M21 11l-2.500 8" />
+            <circle class="on" cx="13" cy="4.5" r="3.5" />
+            <circle class="on" cx="5" cy="10.5" r="3.5" />
+            <circle class="on" cx="21" cy="10.5" r="3.5" />
+            <circle cx="8" cy="20.500" r="2.8" />
+            <circle cx="18" cy="20.500" r="2.8" />
         </svg>
     }
 }

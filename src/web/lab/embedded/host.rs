@@ -1,6 +1,7 @@
 //! The host of an embedded lab: opens it at its moment, lays it out small, and talks to the parent.
 
 use super::{messages, toolbar};
+use crate::language::tr;
 use crate::render::Shape;
 use crate::render::layout::Beside;
 use crate::render::target::Target;
@@ -130,15 +131,13 @@ impl LabHost for EmbedHost {
     }
 
     fn open(&self) -> Result<LabState, String> {
-        match self.inner() {
-            Some(host) => host.open(),
-            None => {
-                let state = self.fresh.take();
-                let mut state = state.ok_or_else(|| "This embed is already open.".to_string())?;
-                state.sharing.is_embedded = true;
-                Ok(state)
-            }
-        }
+        let mut state = match self.inner() {
+            Some(host) => host.open()?,
+            None => self.fresh.take().ok_or(tr!("This embed is already open."))?,
+        };
+        state.sharing.is_embedded = self.inner().is_none();
+        state.view_options.can_present = false;
+        Ok(state)
     }
 
     fn moment(&self) -> Option<String> {

@@ -5,8 +5,7 @@ use crate::link::View;
 use crate::web::embed::options::{Controls, Panel};
 use crate::web::lab::LabParts;
 use crate::web::lab::state::LabState;
-use crate::web::widgets::header::brand;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::{self, brand, icon};
 use yew::prelude::*;
 
 /// The icon for filling the screen.

@@ -1,6 +1,6 @@
 //! The address of the present moment: a link that leads another reader to the same state.
 
-use crate::link::{LINK_MAX, Link, View};
+use crate::link::{Link, View};
 use crate::web::action::Sheet;
 use crate::web::lab::state::LabState;
 
@@ -34,7 +34,7 @@ impl Address {
     }
 
     /// Forgets the moment, so that the next one counts as another.
-    pub(super) fn forget_moment(&mut self) {
+    pub(crate) fn forget_moment(&mut self) {
         self.moment = None;
     }
 }
@@ -78,6 +78,7 @@ impl LabState {
             view: Some(self.view_options.view).filter(|view| *view != View::Stage),
             fingerprint: Some(shown.fingerprint),
             is_presented: self.view_options.is_presenting,
+            from: self.sharing.from.clone(),
             ..Link::default()
         };
         let session = self.run.session();
@@ -101,11 +102,8 @@ impl LabState {
         made: Result<Link, &'static str>,
     ) -> Option<(bool, String)> {
         let protocol = self.run.session().protocol();
-        let fragment = made.map(|link| format!("#/lab/{protocol}?{}", link.print()));
-        let fragment = fragment.and_then(|it| match page.len() + it.len() > LINK_MAX {
-            true => Err(TOO_LONG),
-            false => Ok(it),
-        });
+        let fragment =
+            made.and_then(|link| link.address(page, &format!("#/lab/{protocol}")).ok_or(TOO_LONG));
         let address = &mut self.sharing.address;
         address.text = Some(fragment.clone().map(|fragment| format!("{page}{fragment}")));
         let fragment = fragment.ok()?;
@@ -116,7 +114,7 @@ impl LabState {
 
     /// True if an address is needed at once, and not only when the reader has come to rest.
     pub fn wants_address(&self) -> bool {
-        matches!(self.view_options.sheet, Some(Sheet::Share | Sheet::Presets))
+        self.view_options.sheet.is_some_and(Sheet::needs_address)
             && self.sharing.address.text.is_none()
     }
 }

@@ -35,7 +35,8 @@ impl BranchEdits {
     /// Compares two branches, given by their places.
     pub fn compare(&mut self, run: &LabRun, places: &str) {
         let (one, other) = places.split_once(' ').unwrap_or((places, ""));
-        let (one, other) = (branch_name(run, one), branch_name(run, other));
+        let (one, other) =
+            (branch_name(run, one.parse().ok()), branch_name(run, other.parse().ok()));
         let found = run.session().compare(&one, &other).map_err(|refusal| refusal.message);
         let last_steps = last_steps(&run.shown.branches);
         self.compared = Some(Compared { one, other, found, last_steps });
@@ -50,9 +51,8 @@ impl BranchEdits {
 }
 
 impl LabState {
-    pub(super) fn rename(&mut self, words: &str) {
-        let (place, new) = words.split_once(' ').unwrap_or((words, ""));
-        let name = branch_name(&self.run, place);
+    pub(super) fn rename(&mut self, branch: usize, new: &str) {
+        let name = branch_name(&self.run, Some(branch));
         let renamed = self.run.session_mut().rename(&name, new.trim());
         if renamed.is_ok() {
             self.sharing.branches.renaming = None;
@@ -60,8 +60,8 @@ impl LabState {
         self.branches_changed(renamed);
     }
 
-    pub(super) fn delete(&mut self, place: &str) -> BrowserEffect {
-        let name = branch_name(&self.run, place);
+    pub(super) fn delete(&mut self, branch: usize) -> BrowserEffect {
+        let name = branch_name(&self.run, Some(branch));
         let deleted = self.run.session_mut().delete_branch(&name);
         let is_done = deleted.is_ok();
         self.branches_changed(deleted);
@@ -88,8 +88,8 @@ impl LabState {
     }
 }
 
-fn branch_name(run: &LabRun, place: &str) -> String {
-    let branch = place.parse().ok().and_then(|place: usize| run.shown.branches.get(place));
+fn branch_name(run: &LabRun, index: Option<usize>) -> String {
+    let branch = index.and_then(|index| run.shown.branches.get(index));
     branch.map(|branch| branch.name.clone()).unwrap_or_default()
 }
 

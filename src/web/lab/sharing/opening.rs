@@ -123,8 +123,9 @@ impl LabState {
         self.refusal.clear();
         self.view_options.sheet = None;
         self.view_options.view = link.view.unwrap_or(self.view_options.view);
-        self.view_options.is_presenting |= link.is_presented;
+        self.view_options.is_presenting |= link.is_presented && self.view_options.can_present;
         self.sharing.origin = origin;
+        self.sharing.from.clone_from(&link.from);
         let found = &opened.problems;
         let shown = if opened.is_truncated { found.last() } else { found.first() };
         problems.extend(shown.map(Diagnostic::sentence));

@@ -2,6 +2,7 @@
 
 use super::compare::compare;
 use crate::session::scene::BranchSummary;
+use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::field::Field;
 use crate::web::widgets::icon::{self, icon};
@@ -17,12 +18,12 @@ pub fn branches(state: &LabState) -> Html {
             if let Some(name) = &state.sharing.branches.deleted {
                 <p class="undo" role="status">
                     <span>{ format!("\"{name}\" was deleted.") }</span>
-                    <button type="button" class="btn" data-do="task undo">{ "Undo" }</button>
+                    <button type="button" class="btn" data-do={LabTask::UndoDelete}>{ "Undo" }</button>
                 </p>
             }
             if !state.refusal.is_empty() { <p class="none" role="status">{ &state.refusal }</p> }
             <ul class="lines">{ for branches.iter().enumerate().map(|(place, branch)| line(state, place, branch)) }</ul>
-            <form class="one" data-do="task branch {name}">
+            <form class="one" data-do={LabTask::Branch("{name}".to_string())}>
                 <label>
                     <span>{ format!("New branch at step {step}") }</span>
                     { memo(Field { name: Some("name"), value: free_name(branches, step), ..Field::default() }) }
@@ -39,7 +40,7 @@ fn line(state: &LabState, place: usize, branch: &BranchSummary) -> Html {
     if state.sharing.branches.renaming == Some(place) {
         return html! {
             <li>
-                <form class="one" data-do={format!("task rename {place} {{name}}")}>
+                <form class="one" data-do={LabTask::Rename(place, "{name}".to_string())}>
                     <label>
                         <span>{ "New name" }</span>
                         { memo(Field { name: Some("name"), value: name.clone(), ..Field::default() }) }
@@ -75,8 +76,8 @@ fn line(state: &LabState, place: usize, branch: &BranchSummary) -> Html {
                 <span class="dim">{ left }</span>
             </button>
             if branch.parent.is_some() {
-                { tool("Rename", icon::PEN, format!("task renaming {place}")) }
-                { tool("Delete", icon::WIPE, format!("task delete {place}")) }
+                { tool("Rename", icon::PEN, LabTask::StartRenaming(place.to_string()).into()) }
+                { tool("Delete", icon::WIPE, LabTask::Delete(place).into()) }
             }
         </li>
     }

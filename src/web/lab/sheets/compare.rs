@@ -5,6 +5,7 @@ use crate::scenario::word::Word;
 use crate::session::scene::BranchSummary;
 use crate::sim::history::Comparison;
 use crate::sim::trace::TraceLine;
+use crate::web::lab::sharing::LabTask;
 use crate::web::lab::sharing::branch_edits::Compared;
 use crate::web::lab::state::LabState;
 use yew::prelude::*;
@@ -23,7 +24,7 @@ pub fn compare(state: &LabState) -> Html {
     html! {
         <>
             <h3>{ "Compare" }</h3>
-            <form class="two" data-do="task compare {one} {other}">
+            <form class="two" data-do={LabTask::Compare("{one} {other}".to_string())}>
                 { choice("one", "First branch", branches, one) }
                 { choice("other", "Second branch", branches, other) }
                 <button type="submit" class="btn">{ "Compare" }</button>

@@ -1,8 +1,8 @@
 //! Accidents: recorded histories to step through and to change.
 
-use super::share::save;
 use crate::presets;
 use crate::web::lab::state::LabState;
+use crate::web::player::share::save;
 use yew::prelude::*;
 
 /// A card each; they are links, so that the browser's Back leads to the present history again.

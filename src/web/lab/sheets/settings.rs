@@ -1,16 +1,11 @@
 //! Cluster, network, disk, timers and rules: every option with its default and the way back to it.
 
-use crate::protocol::cluster::MemberRole;
-use crate::protocol::headline::capitalised;
 use crate::protocol::options::{OptionKind, OptionSpec, OptionValue};
 use crate::protocol::rule::{Rule, Switch};
 use crate::web::lab::state::LabState;
 use crate::web::widgets::field::Field;
 use crate::web::widgets::memo::memo;
 use yew::prelude::*;
-
-/// The most nodes that a stage has room for.
-const NODES_MAX: usize = 9;
 
 /// All settings. Those of the cluster start the history anew; all others are moves, and can be undone by stepping back.
 pub fn settings(state: &LabState) -> Html {
@@ -19,7 +14,7 @@ pub fn settings(state: &LabState) -> Html {
         <>
             <h3>{ "Cluster" }</h3>
             <p class="dim">{ "Changing these settings starts a new run." }</p>
-            { cluster(state) }
+            { super::cluster::size_and_seed(state) }
             <h3>{ "Network, disk and timers" }</h3>
             <p class="dim">{ "Changes to these settings take effect at the current step." }</p>
             { manual("network", "Deliver messages manually", state.run.shown.scene.network_manual) }
@@ -30,37 +25,6 @@ pub fn settings(state: &LabState) -> Html {
             <p class="dim">{ "Turning a rule off disables it on every node. Each rule has a note that explains what can go wrong without it." }</p>
             { for session.rules().iter().filter(|(rule, _)| rule.can_be_off()).map(|(it, on)| rule(it, *on)) }
         </>
-    }
-}
-
-fn cluster(state: &LabState) -> Html {
-    let scene = &state.run.shown.scene;
-    // A size counts the nodes of one member role, where there are several.
-    let counts =
-        |(part, _): &(Option<&'static MemberRole>, usize)| part.is_none_or(|part| part.sized);
-    let (part, count) = scene.parts().into_iter().find(counts).unwrap_or_default();
-    let others = scene.members().count() - count;
-    html! {
-        <div class="pairs">
-            <label>
-                <span>{ capitalised(part.map_or("nodes", |part| part.plural)) }</span>
-                <select class="field" data-do="set-up cluster {}">
-                    { for (1..=NODES_MAX.saturating_sub(others)).map(|size| html! {
-                        <option selected={size == count}>{ size }</option>
-                    }) }
-                </select>
-            </label>
-            <label>
-                <span>{ "Seed" }</span>
-                { memo(Field {
-                    deed: Some("set-up seed {}".to_string()),
-                    value: state.run.session().seed().to_string(),
-                    is_code: true,
-                    is_number: true,
-                    ..Field::default()
-                }) }
-            </label>
-        </div>
     }
 }
 

@@ -1,0 +1,17 @@
+//! The commands of the sheets and notices that every page has.
+
+use super::commands::commands;
+
+commands! {
+    /// A command that both the lab and the player carry out.
+    pub(crate) enum CommonTask: "task" => Task {
+        CopyLink = "copy link",
+        /// Saves the run as a file.
+        Save = "save",
+        /// Opens the file that was chosen.
+        OpenFile = "file",
+        /// Closes the notice.
+        Dismiss = "dismiss",
+        Search(words: String) = "find",
+    }
+}

@@ -1,0 +1,63 @@
+//! The choice of protocol, cluster size and seed.
+
+use crate::catalog;
+use crate::language::{lookup, tr};
+use crate::protocol::cluster::MemberRole;
+use crate::protocol::headline::capitalised;
+use crate::web::lab::state::LabState;
+use crate::web::player::{menus, site};
+use crate::web::widgets::field::Field;
+use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::memo::memo;
+use yew::prelude::*;
+
+/// The maximum number of nodes that the picture has room for.
+const NODES_MAX: usize = 9;
+
+/// The sheet that the lab's name opens.
+pub fn switcher(state: &LabState) -> Html {
+    html! {
+        <>
+            { size_and_seed(state) }
+            <p class="dim">{ tr!("Changing these settings starts a new run.") }</p>
+            <p>
+                <button type="button" class="btn" data-do="sheet about">
+                    { icon(icon::BOOK) }{ tr!("About this protocol and our design choices") }
+                </button>
+            </p>
+            <h3>{ tr!("Protocol") }</h3>
+            { menus::links(&catalog::entries().map(site::lab).collect::<Vec<_>>()) }
+        </>
+    }
+}
+
+pub fn size_and_seed(state: &LabState) -> Html {
+    let scene = &state.run.shown.scene;
+    // If nodes have different roles, the size counts the nodes of one role.
+    let counts =
+        |(part, _): &(Option<&'static MemberRole>, usize)| part.is_none_or(|part| part.sized);
+    let (part, count) = scene.parts().into_iter().find(counts).unwrap_or_default();
+    let others = scene.members().count() - count;
+    html! {
+        <div class="pairs">
+            <label>
+                <span>{ capitalised(part.map_or(tr!("nodes"), |part| lookup(part.plural))) }</span>
+                <select class="field" data-do="set-up cluster {}">
+                    { for (1..=NODES_MAX.saturating_sub(others)).map(|size| html! {
+                        <option selected={size == count}>{ size }</option>
+                    }) }
+                </select>
+            </label>
+            <label>
+                <span>{ tr!("Seed") }</span>
+                { memo(Field {
+                    deed: Some("set-up seed {}".to_string()),
+                    value: state.run.session().seed().to_string(),
+                    is_code: true,
+                    is_number: true,
+                    ..Field::default()
+                }) }
+            </label>
+        </div>
+    }
+}

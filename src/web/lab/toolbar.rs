@@ -1,0 +1,87 @@
+//! A lab's part of the header: its name, its branch, its views and the way back to the page that opened it.
+
+use super::state::LabState;
+use crate::language::{lookup, tr};
+use crate::link::route::Route;
+use crate::link::{Query, View};
+use crate::session::scene::Scene;
+use crate::web::player::header::{Toolbar, branch_button, labeled, tool, view_tab, views};
+use crate::web::widgets::icon::{self, icon};
+use yew::prelude::*;
+
+pub fn toolbar(state: &LabState) -> Toolbar {
+    let branches = &state.run.shown.branches;
+    let current = branches.iter().position(|branch| branch.is_current).unwrap_or_default();
+    Toolbar {
+        title: html! {
+            <>
+                { way_back(state) }
+                <h1 class="crumb">
+                    <button type="button" class="about" title={tr!("Change the protocol or the cluster size")} aria-haspopup="dialog" data-do="sheet cluster">
+                        <b>{ format!("{}, {}", state.run.title(), size(&state.run.shown.scene)) }</b>{ icon(icon::MORE) }
+                    </button>
+                    if let Some(heading) = state.run.session().heading().map(lookup) {
+                        <span class="heading" title={heading.to_string()}>{ heading }</span>
+                    }
+                </h1>
+                { branch_button(state.run.shown.branch(), current, branches.len()) }
+                { labeled("btn", icon::BOLT, tr!("Scenarios"), "sheet presets") }
+                { labeled("btn", icon::RULES, tr!("Settings"), "sheet settings") }
+            </>
+        },
+        center: tabs(state.view_options.view),
+        tools: tool(icon::RESET, tr!("Reset and start a new run"), "reset"),
+        can_present: true,
+    }
+}
+
+/// "5 nodes", or the number of nodes in each role if the roles differ: "2 + 5 + 1".
+fn size(scene: &Scene) -> String {
+    match scene.parts()[..] {
+        [(None, 1)] => tr!("1 node").to_string(),
+        [(None, count)] => tr!("{count} nodes", count),
+        ref parts => {
+            let counts: Vec<String> = parts.iter().map(|(_, count)| count.to_string()).collect();
+            counts.join(" + ")
+        }
+    }
+}
+
+/// The switch between a lab's views.
+pub fn tabs(current: View) -> Html {
+    let tab = |view: &View| {
+        let (data, name) = view_label(*view);
+        view_tab(format!("view {}", view.name()), data, name, *view == current)
+    };
+    views(View::ALL.iter().map(tab).collect())
+}
+
+/// The icon and the title of a view.
+pub fn view_label(view: View) -> (&'static str, &'static str) {
+    match view {
+        View::Stage => (icon::STAGE, tr!("Cluster")),
+        View::SpaceTime => (icon::SPACE_TIME, tr!("Space-time")),
+        View::Tables => (icon::TABLES, tr!("Tables")),
+    }
+}
+
+/// The link to the page that the run was opened from. A lesson takes the run back, unless the page was reloaded.
+fn way_back(state: &LabState) -> Option<Html> {
+    let lesson = state.sharing.from_lesson.as_ref();
+    let from = lesson.map(|lesson| &lesson.address).or(state.sharing.from.as_ref())?;
+    let name = match Route::parse(from) {
+        Route::Fleet { .. } => tr!("Back to Multi-Raft"),
+        Route::Compare { .. } => tr!("Back to the comparison"),
+        Route::Speed { .. } => tr!("Back to the experiment"),
+        Route::Find { .. } => tr!("Back to Find a bug"),
+        _ => tr!("Back to the lesson"),
+    };
+    let (path, mut query) = Query::split(from);
+    // With this parameter, the page would open the lab again.
+    query.take(&|parameter| parameter.name() == "open");
+    Some(html! {
+        <a class="btn back" href={query.address(path)} data-do={lesson.map(|_| "to-lesson")} title={name}>
+            { icon(icon::RETURN) }<span>{ name }</span>
+        </a>
+    })
+}

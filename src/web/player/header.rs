@@ -1,0 +1,123 @@
+//! The header of every page: the site's navigation, and a toolbar for the page's own controls.
+
+use crate::language::tr;
+use crate::link::route::Route;
+use crate::web::action::Sheet;
+use crate::web::browser::location;
+use crate::web::language;
+use crate::web::widgets::icon::{self, brand, icon};
+use crate::web::widgets::transport::button;
+use yew::prelude::*;
+
+/// A page's own part of the header.
+#[derive(Default)]
+pub struct Toolbar {
+    /// The name of the page, and the controls next to it.
+    pub title: Html,
+    /// What stands in the middle, usually the [`views`].
+    pub center: Html,
+    /// The controls before Present and Share.
+    pub tools: Html,
+    pub can_present: bool,
+}
+
+/// The header. `open` is the sheet that is open. An embed shows only the toolbar.
+pub fn header(toolbar: Option<Toolbar>, open: Option<Sheet>) -> Html {
+    let is_embed = location::is_embed();
+    html! {
+        <header class="top">
+            if !is_embed { { navigation(open) }{ preferences(open) } }
+            if let Some(Toolbar { title, center, tools, can_present }) = toolbar {
+                <div class="here">{ title }</div>
+                <div class="center">{ center }</div>
+                <div class="ends">
+                    { tools }
+                    if !is_embed {
+                        { tool(icon::HELP, tr!("Keyboard shortcuts (?)"), "sheet keys") }
+                        if can_present { { labeled("btn quiet", icon::SCREEN, tr!("Present"), "present") } }
+                        { labeled("btn pri", icon::SHARE, tr!("Share"), "sheet share") }
+                    }
+                </div>
+            }
+        </header>
+    }
+}
+
+fn navigation(open: Option<Sheet>) -> Html {
+    let route = Route::parse(&location::fragment());
+    let (in_learn, in_find) =
+        (matches!(route, Route::Learn { .. }), matches!(route, Route::Find { .. }));
+    let in_labs = matches!(route, Route::Lab { .. }) || (route.is_playable() && !in_find);
+    let link = |address: &'static str, name: &'static str, is_current: bool| {
+        html! { <a href={address} aria-current={is_current.then_some("true")}>{ name }</a> }
+    };
+    html! {
+        <div class="site">
+            <a class="brand" href="#/" aria-label={tr!("Quorarium, home")}>{ brand() }<span>{ "Quorarium" }</span></a>
+            <nav aria-label={tr!("Main navigation")}>
+                { link("#/learn", tr!("Learn"), in_learn) }
+                <button type="button" aria-haspopup="dialog" aria-expanded={(open == Some(Sheet::Labs)).to_string()}
+                    aria-current={in_labs.then_some("true")} data-do="sheet labs">
+                    { tr!("Labs") }{ icon(icon::MORE) }
+                </button>
+                { link("#/find", tr!("Find a bug"), in_find) }
+            </nav>
+        </div>
+    }
+}
+
+fn preferences(open: Option<Sheet>) -> Html {
+    html! {
+        <div class="prefs">
+            <button type="button" class="btn search" aria-label={tr!("Search (/)")} data-do="sheet search">
+                { icon(icon::SEARCH) }<span>{ tr!("Search") }</span><kbd>{ "/" }</kbd>
+            </button>
+            <button type="button" class="btn quiet language" title={tr!("Language")} aria-haspopup="dialog"
+                aria-expanded={(open == Some(Sheet::Language)).to_string()} data-do="sheet language">
+                { icon(icon::GLOBE) }<span>{ language::name() }</span>
+            </button>
+            { tool(icon::THEME, tr!("Toggle dark mode"), "theme") }
+            { tool(icon::MENU, tr!("Menu"), "sheet menu") }
+        </div>
+    }
+}
+
+/// A button with an icon and no visible label.
+pub fn tool(data: &'static str, name: &str, action: &str) -> Html {
+    button("btn icon quiet", name, data, action)
+}
+
+/// A button whose label is hidden where the header is short of space.
+pub fn labeled(class: &'static str, data: &'static str, name: &'static str, action: &str) -> Html {
+    html! {
+        <button type="button" class={classes!(class, "labeled")} title={name} data-do={action.to_string()}>
+            { icon(data) }<span>{ name }</span>
+        </button>
+    }
+}
+
+/// The switch between the views of a page.
+pub fn views(tabs: Html) -> Html {
+    html! { <div class="seg views" role="group" aria-label={tr!("View")}>{ tabs }</div> }
+}
+
+/// The button of one view.
+pub fn view_tab(action: String, data: &'static str, name: &'static str, is_on: bool) -> Html {
+    html! {
+        <button type="button" class={is_on.then_some("on")} aria-label={name} title={name} aria-pressed={is_on.to_string()} data-do={action}>
+            { icon(data) }<span>{ name }</span>
+        </button>
+    }
+}
+
+/// The button that shows the current branch and opens the list of branches. It appears once there are several.
+pub fn branch_button(name: &str, index: usize, count: usize) -> Html {
+    html! {
+        if count > 1 {
+            <button type="button" class="btn branch" title={tr!("Switch or compare branches")} data-do="sheet branches">
+                <span>{ name }</span>
+                <span class="dim">{ tr!("{place} of {count}", place = index + 1, count) }</span>
+            </button>
+        }
+    }
+}

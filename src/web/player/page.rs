@@ -1,0 +1,96 @@
+//! What the router gives every page: how the page is shown, and a slot through which one page hands a run to the next.
+
+use crate::link::Query;
+use crate::link::lesson_source::LessonSource;
+use crate::web::embed::options::Options;
+use std::any::Any;
+use std::cell::RefCell;
+use std::rc::Rc;
+
+/// The page that a run is handed to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Destination {
+    /// The lab of the run's protocol.
+    Lab,
+    /// The lesson with this address.
+    Lesson(String),
+}
+
+/// How a page is shown.
+#[derive(Clone, Default, PartialEq)]
+pub enum Mode {
+    #[default]
+    Alone,
+    /// In a frame on another site.
+    Embedded(Rc<Embedding>),
+}
+
+/// The settings of an embed.
+#[derive(PartialEq)]
+pub struct Embedding {
+    pub options: Options,
+    /// What is wrong with the options in the address.
+    pub problems: Vec<String>,
+    /// The options as the address gives them.
+    query: Query,
+}
+
+impl Mode {
+    /// The mode of the embed with this name and query.
+    pub fn embedded(name: &str, query: &str) -> Mode {
+        let (options, problems) = Options::parse(name, query);
+        let query = Query::parse(&Options::own_pairs(query));
+        Mode::Embedded(Rc::new(Embedding { options, problems, query }))
+    }
+}
+
+/// A run on its way to another page. It is stored as `Any` because this layer does not know the lab's types.
+type Handover = (Destination, Box<dyn Any>);
+
+/// The context of one visit to a page.
+#[derive(Clone, Default)]
+pub struct Page {
+    handover: Rc<RefCell<Option<Handover>>>,
+    pub mode: Mode,
+    /// Counts navigations, so that a page starts again even if its address is the same as before.
+    pub visit: u32,
+}
+
+impl PartialEq for Page {
+    fn eq(&self, other: &Page) -> bool {
+        Rc::ptr_eq(&self.handover, &other.handover)
+            && (&self.mode, self.visit) == (&other.mode, other.visit)
+    }
+}
+
+impl Page {
+    /// The context of the next visit.
+    pub fn next(&self, mode: Mode) -> Page {
+        Page { handover: self.handover.clone(), mode, visit: self.visit + 1 }
+    }
+
+    pub fn embedding(&self) -> Option<&Embedding> {
+        match &self.mode {
+            Mode::Embedded(embedding) => Some(embedding),
+            _ => None,
+        }
+    }
+
+    /// Leaves a run for the page that opens next.
+    pub fn hand_over(&self, to: Destination, run: impl Any) {
+        self.handover.replace(Some((to, Box::new(run))));
+    }
+
+    /// The run that was left for this page, if any. A run that was left for a different page is dropped.
+    pub fn take_over<T: Any>(&self, to: &Destination) -> Option<T> {
+        let (_, run) = self.handover.take().filter(|(meant, _)| meant == to)?;
+        run.downcast().ok().map(|run| *run)
+    }
+
+    /// The address of a lesson's part, counted from 0. In an embed, the address keeps the embed's options.
+    pub fn lesson_address(&self, lesson: &LessonSource, part: usize) -> String {
+        let Some(embedding) = self.embedding() else { return lesson.address(part) };
+        let (path, query) = lesson.path_and_query(part);
+        format!("#/embed/learn{path}?{}", Query::parse(&query).and(embedding.query.clone()))
+    }
+}

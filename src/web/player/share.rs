@@ -1,0 +1,97 @@
+//! The Share sheet: a link, the way to the embed studio, a picture and a file.
+
+use crate::language::{lookup, tr};
+use crate::link::Query;
+use crate::link::route::Route;
+use crate::web::action::CommonTask;
+use crate::web::browser::location;
+use crate::web::widgets::still_buttons::{StillButtons, Stills};
+use yew::prelude::*;
+
+/// What a page offers to share.
+pub struct Shared<'a> {
+    /// The full URL, or why there is none. It is `None` while the link is being made.
+    pub address: Option<Result<&'a str, &'static str>>,
+    /// What the link opens.
+    pub about: Html,
+    /// The name of the picture's files, without an extension.
+    pub stem: String,
+    pub stills: Option<Stills>,
+    /// The page's own ways to share.
+    pub own: Html,
+    /// Whether the run can be saved to a file and opened from one.
+    pub has_file: bool,
+}
+
+pub fn share(Shared { address, about, stem, stills, own, has_file }: Shared) -> Html {
+    html! {
+        <>
+            { link(address) }
+            { about }
+            if let Some(studio) = address.and_then(Result::ok).and_then(studio_address) {
+                <p><a class="btn" href={studio}>{ tr!("Embed in your own page") }</a></p>
+            }
+            if let Some(Stills { picture, diagram, .. }) = stills {
+                <h3>{ tr!("As an image") }</h3>
+                <StillButtons {stem} {picture} {diagram} />
+            }
+            { own }
+            if has_file { { file() } }
+        </>
+    }
+}
+
+fn link(address: Option<Result<&str, &'static str>>) -> Html {
+    match address.transpose() {
+        Err(problem) => html! { <p class="none">{ lookup(problem) }</p> },
+        Ok(address) => html! {
+            <div class="linkrow">
+                <label>
+                    <span>{ tr!("Link") }</span>
+                    <input class="field mono" readonly=true value={address.unwrap_or_default().to_string()} />
+                </label>
+                <button type="button" class="btn pri" disabled={address.is_none()} data-do={CommonTask::CopyLink}>
+                    { tr!("Copy") }
+                </button>
+            </div>
+        },
+    }
+}
+
+/// The address that opens the same content in the embed studio, if it can be embedded.
+fn studio_address(address: &str) -> Option<String> {
+    let fragment = address.split_once("#/")?.1;
+    let route = Route::parse(fragment);
+    let (path, mut query) = Query::split(fragment);
+    query.take(&|parameter| ["from", "present"].contains(&parameter.name()));
+    (route.opens_labs() || matches!(route, Route::Lab { .. }))
+        .then(|| query.address(&format!("#/studio/{}", path.trim_start_matches("lab/"))))
+}
+
+fn file() -> Html {
+    html! {
+        <>
+            <h3>{ tr!("As a file") }</h3>
+            <div class="ways">
+                { save() }
+                <label class="btn file">
+                    <span>{ tr!("Open a file…") }</span>
+                    <input class="sr" type="file" accept=".scenario,.txt,text/plain" data-do={CommonTask::OpenFile} />
+                </label>
+            </div>
+            <p class="dim">{ tr!("You can also open a file by dropping it anywhere on the page.") }</p>
+            // The single-file page has no other files next to it.
+            if location::has_folder() {
+                <div class="ways">
+                    <a class="btn" href="./quorarium.html" download="quorarium.html">{ tr!("Download for offline use") }</a>
+                    <a class="btn" href="./reference.html" target="_blank">{ tr!("Scenario language reference") }</a>
+                </div>
+            }
+        </>
+    }
+}
+
+/// The button that saves the run to a file.
+pub fn save() -> Html {
+    html! { <button type="button" class="btn" data-do={CommonTask::Save}>{ tr!("Save to a file") }</button> }
+}

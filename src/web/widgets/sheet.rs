@@ -1,0 +1,82 @@
+//! Dialogs and notices that lie over a page, and how the keyboard focus enters and leaves them.
+
+use super::icon::{self, icon};
+use crate::language::tr;
+use crate::web::action::Sheet;
+use crate::web::browser;
+use yew::prelude::*;
+
+/// The styles of all sheets.
+pub const STYLE: &str = include_str!("../../../static/sheets.css");
+
+/// The elements that can take the focus when a sheet opens, in order of preference.
+const FIRST_IN_SHEET: &[&str] = &[
+    ".sheet .links a",
+    ".sheet .body :is(input,select,textarea)",
+    ".sheet .body button",
+    ".sheet button",
+];
+
+/// A sheet with its title and close button. `outcome` reports the last action in it.
+pub fn frame(sheet: Sheet, title: &str, body: Html, outcome: &str) -> Html {
+    let is_menu = matches!(sheet, Sheet::Labs | Sheet::Language | Sheet::Menu | Sheet::Cluster);
+    html! {
+        <>
+            if is_menu { <div class="backdrop" data-do="close" /> }
+            <section class={format!("sheet {}", sheet.name())} role="dialog" aria-label={title.to_string()}>
+                <div class="ph">
+                    <h2>{ title }</h2>
+                    <span class="grow" />
+                    <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} data-do="close">
+                        { icon(icon::CROSS) }
+                    </button>
+                </div>
+                <div class="body" tabindex="0">
+                    { body }
+                    if !outcome.is_empty() { <p class="done" role="status">{ outcome }</p> }
+                </div>
+            </section>
+        </>
+    }
+}
+
+/// A message at the top of the page. `button` offers a way to deal with it.
+pub fn notice(message: &str, button: Html, dismiss: String) -> Html {
+    html! {
+        if !message.is_empty() {
+            <div class="notice" role="alert">
+                <p>{ message }</p>
+                { button }
+                <button type="button" class="btn icon quiet" aria-label={tr!("Dismiss this notice")} data-do={dismiss}>
+                    { icon(icon::CROSS) }
+                </button>
+            </div>
+        }
+    }
+}
+
+/// Moves the focus into a sheet that has opened, or back to its button when it has closed. `before` is what the previous
+/// call returned.
+pub fn follow_sheet(sheet: Option<Sheet>, before: Option<String>) -> Option<String> {
+    let opener = sheet.map(|sheet| format!("[data-do=\"sheet {}\"]", sheet.name()));
+    follow_opener(opener, before, FIRST_IN_SHEET)
+}
+
+/// Does the same for anything that the element `opener` opens. The focus goes to the first of `targets` that exists.
+pub fn follow_opener(
+    opener: Option<String>,
+    before: Option<String>,
+    targets: &[&str],
+) -> Option<String> {
+    match (&opener, &before) {
+        _ if opener == before => {}
+        (Some(_), _) => match targets.iter().find(|target| browser::find(target).is_some()) {
+            Some(target) => browser::focus(target),
+            // Its code is still loading.
+            None => return before,
+        },
+        (None, Some(before)) if browser::has_lost_focus() => browser::focus(before),
+        _ => {}
+    }
+    opener
+}

@@ -1,0 +1,85 @@
+//! The playback controls. Every page, embed and presentation builds its own from these.
+
+use super::icon::{self, icon};
+use crate::language::tr;
+use crate::web::pace::Speed;
+use yew::prelude::*;
+
+/// The playback speeds that a page offers.
+pub struct Speeds {
+    /// Each speed with its name, from the slowest to the fastest.
+    pub all: Vec<(Speed, String)>,
+    pub current: Speed,
+    /// The current speed in words.
+    pub label: String,
+}
+
+impl Speeds {
+    /// The usual speeds, from ¼× to 16×.
+    pub fn usual(current: Speed) -> Speeds {
+        let all = Speed::ALL.map(|speed| (speed, speed.name())).to_vec();
+        Speeds { all, current, label: tr!("Speed: {speed}", speed = current.name()) }
+    }
+
+    fn menu(&self) -> Html {
+        html! {
+            <label class="btn quiet speed">
+                <span aria-hidden="true">{ &self.label }</span>{ icon(icon::MORE) }
+                <span class="sr">{ tr!("Speed") }</span>
+                // Keys change the speed too, and Firefox then ignores `selected`.
+                <select class="field" data-do="speed {}" ~value={self.current.0.to_string()}>
+                    { for self.all.iter().map(|(speed, name)| html! {
+                        <option value={speed.0.to_string()} selected={*speed == self.current}>{ name }</option>
+                    }) }
+                </select>
+            </label>
+        }
+    }
+}
+
+/// The row of playback controls, followed by the page's own controls.
+pub fn transport(is_playing: bool, clock: String, speeds: &Speeds, own: Html) -> Html {
+    html! {
+        <div class="transport">
+            { playback_buttons(is_playing) }
+            <b class="clock">{ clock }</b>
+            { speeds.menu() }
+            { own }
+        </div>
+    }
+}
+
+pub fn playback_buttons(is_playing: bool) -> Html {
+    html! {
+        <div class="buttons" role="group" aria-label={tr!("Playback controls")}>
+            { button("ib", tr!("Go to the start (Home)"), icon::FIRST, "seek 0") }
+            { step_button("ib b", false) }
+            { play_button("play", is_playing) }
+            { step_button("ib b", true) }
+            { button("ib", tr!("Go to the last step (End)"), icon::LAST, "end") }
+        </div>
+    }
+}
+
+pub fn play_button(class: &'static str, is_playing: bool) -> Html {
+    match is_playing {
+        true => button(class, tr!("Pause (Space)"), icon::PAUSE, "play"),
+        false => button(class, tr!("Play (Space)"), icon::PLAY, "play"),
+    }
+}
+
+pub fn step_button(class: &'static str, is_forward: bool) -> Html {
+    match is_forward {
+        true => button(class, tr!("Step forward (.)"), icon::FORWARD, "step"),
+        false => button(class, tr!("Step back (,)"), icon::BACK, "back"),
+    }
+}
+
+/// A button that shows only an icon.
+pub fn button(class: &'static str, name: &str, data: &'static str, action: &str) -> Html {
+    html! {
+        <button type="button" {class} aria-label={name.to_string()} title={name.to_string()} data-do={action.to_string()}>
+            { icon(data) }
+        </button>
+    }
+}
