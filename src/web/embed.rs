@@ -1,12 +1,16 @@
-//! A lab or a lesson in another page: the options in its address ([`options`]), the messages between the two pages
-//! ([`command`]), and the compact bar around the stage.
+//! What every embedded page needs: the options in its address ([`options`]), the messages that it exchanges with its
+//! parent ([`command`]), and its bar of controls.
 //!
-//! The address is the contract: it holds everything that is shown. An embed never begins by itself, takes no focus that
-//! nobody gave it, stores nothing, and listens to its parent alone.
+//! The address holds everything that is shown. An embed never starts by itself, never takes the focus, stores nothing,
+//! and listens only to its parent.
 
 pub mod command;
 pub mod options;
 
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod bar;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod mailbox;
 #[cfg(target_arch = "wasm32")]
 pub mod parent;
 

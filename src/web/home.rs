@@ -1,6 +1,7 @@
 //! The start page: a live cluster that can be broken at once, and the ways on.
 
 use super::action::UiAction;
+use super::browser;
 use super::browser::location;
 use super::hero::{self, HERO};
 use super::lab::host::{Handled, HostProp, LabHost};
@@ -11,7 +12,6 @@ use super::player::header::header;
 use super::player::page::Page;
 use super::player::site::{self, Entry};
 use super::widgets::icon::{self, icon};
-use super::{browser, language};
 use crate::lesson::course::lessons;
 use crate::render::layout::Beside;
 use yew::prelude::*;

@@ -1,19 +1,38 @@
-//! Presenter mode: a lab or a lesson, legible from the back of a room, and a window of notes.
+//! Presenter mode: slides that can be read from the back of a room, and a window of speaker notes.
 //!
-//! The presenter is a host that takes the lab over, and passes on to the host before it: a lesson goes on below it. All
-//! of it is fetched when it is first asked for. Code that needs no document is compiled natively too, and tested there.
+//! This module knows no page. The lab and the player each fill its slides, and load it when the reader first presents.
 
 pub mod font_size;
 pub mod slides;
 pub mod story;
 
 #[cfg(target_arch = "wasm32")]
+pub(crate) mod command;
+#[cfg(target_arch = "wasm32")]
+mod controls;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod notes_channel;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod notes_window;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod presentation;
+#[cfg(target_arch = "wasm32")]
+mod qr;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod slide;
 
 #[cfg(target_arch = "wasm32")]
 pub use crate::deprecated::web::present::*;
 
 /// The styles.
 pub const STYLE: &str = include_str!("../../static/present.css");
+
+/// Goes to another address and keeps presenting there, unless that address is a list of lessons.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn visit_presenting(address: &str) {
+    let (path, mut query) = crate::link::Query::split(address);
+    if path != "#/learn" || query.get("file").is_some() {
+        query.push("present", "1");
+    }
+    super::browser::location::visit(&query.address(path));
+}

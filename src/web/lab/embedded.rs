@@ -1,8 +1,8 @@
 //! A lab or a lesson in a frame on another site.
 
 mod host;
+mod layout;
 mod messages;
-mod toolbar;
 
 use super::Lab;
 use super::host::HostProp;
@@ -10,6 +10,7 @@ use super::state::{LabState, SEED};
 use crate::catalog::find_protocol;
 use crate::link::route::no_protocol;
 use crate::protocols::ProtocolEntry;
+use crate::web::embed::mailbox;
 use crate::web::player::page::{Embedding, Page};
 use crate::web::widgets::memo::{Memo, memo_keyed};
 use crate::web::widgets::shell::lost;
@@ -55,7 +56,7 @@ impl Memo for Embed {
                 html! { <Lab protocol={self.protocol.clone()} page={self.page.clone()} {host} /> }
             }
             Err(problem) => {
-                messages::give_up(&problem);
+                mailbox::give_up(&problem);
                 lost(&problem)
             }
         }

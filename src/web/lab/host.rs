@@ -7,6 +7,7 @@ use crate::lesson::player::Pending;
 use crate::render::Shape;
 use crate::render::layout::Beside;
 use crate::web::action::UiAction;
+use crate::web::action::commands::commands;
 use crate::web::keys::Key;
 use crate::web::player::page::Destination;
 use std::rc::Rc;
@@ -63,6 +64,29 @@ pub enum Handled {
     Pass(UiAction),
     /// The lab goes to another place.
     Leave(Destination),
+}
+
+commands! {
+    /// The commands of a lesson's text. The presenter gives some of them too. Blocks and answers are given by their index.
+    pub enum LessonCommand: "guide" => HostCommand {
+        /// Performs the next actions of the lesson, or the step that answers its question.
+        Continue = "on",
+        Back = "back",
+        NextPart = "next",
+        Restart = "restart",
+        Choose(answer: usize) = "choose",
+        Hint(block: usize) = "hint",
+        ShowSolution(block: usize) = "show",
+        SaveSolution = "save",
+        /// Presses one of a goal's buttons.
+        Press(block: usize, button: usize) = "press",
+        /// Highlights a node or another target in the picture.
+        Look(target: String) = "look",
+        /// Opens or closes the explanation of a term or a rule.
+        Explain(block: usize, target: String) = "open",
+        /// Opens the run on its own page.
+        OpenInLab = "lab",
+    }
 }
 
 /// A part of a lesson as a lecturer needs it.

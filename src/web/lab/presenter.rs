@@ -1,77 +1,60 @@
-//! The presenter: the host of a lab before an audience, with the actions of clickers and keys.
+//! The presenter of a lab or a lesson: a host that takes the lab over and passes actions on to the lesson, if there is one.
 
-mod address;
 mod caption;
-mod dock;
 mod notes;
 mod page;
 
 use super::LabParts;
-use super::host::{Handled, LabHost, Lecture};
+use super::host::{Handled, LabHost, Lecture, LessonCommand};
 use super::state::LabState;
+use crate::language::{lookup, tr};
 use crate::lesson::player::Pending;
 use crate::presets;
 use crate::render::Shape;
 use crate::session::bookmark::Bookmark;
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::lazy;
-use crate::web::browser::{self, StyleSheet, location, on};
 use crate::web::keys::Key;
-use crate::web::present::notes_channel::{self, NotesUpdate};
+use crate::web::present::command::Command;
+use crate::web::present::presentation::{Presentation, unit};
 use crate::web::present::slides::{Click, Slides};
 use crate::web::present::story::{Story, go_to_outcome};
-use gloo_events::EventListener;
-use gloo_timers::callback::Timeout;
-use gloo_utils::{document, window};
+use crate::web::present::visit_presenting;
+use crate::web::widgets::icon;
+use crate::web::widgets::transport::button;
 use std::cell::RefCell;
 use std::rc::Rc;
-use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
-/// The factor by which the stage is drawn larger than it is laid out, on a page of 1920 by 1080: no text is smaller
-/// than 20 pixels.
+/// How much the picture is enlarged on a 1920 by 1080 slide, so that no text is smaller than 20 pixels.
 const ZOOM: f64 = 1.85;
-
-/// The time that the buttons stay after the pointer has moved, in milliseconds.
-const AWAKE_MS: u32 = 2_000;
 
 /// Creates a presenter from the lab's own host, if it has one, and a callback that performs actions.
 pub type NewPresenter = fn(Option<Rc<dyn LabHost>>, Callback<UiAction>) -> Rc<dyn LabHost>;
 
 lazy!(CODE: NewPresenter, present, "", presenter);
 
-/// The presenter of a lab, over the lab's present host.
 pub fn presenter(inner: Option<Rc<dyn LabHost>>, act: Callback<UiAction>) -> Rc<dyn LabHost> {
-    let now = RefCell::new(PresenterState::default());
-    let style = StyleSheet::new(crate::web::present::STYLE);
-    Rc::new(Presenter { inner, now, _style: style, _listeners: [notes_channel::hear(act), wake()] })
+    let presentation = RefCell::new(Presentation::new(act));
+    Rc::new(Presenter { inner, now: RefCell::default(), presentation })
 }
 
 struct Presenter {
-    /// The host that the lab has otherwise.
+    /// The host that the lab has when it is not presented.
     inner: Option<Rc<dyn LabHost>>,
     now: RefCell<PresenterState>,
-    _style: StyleSheet,
-    _listeners: [EventListener; 2],
+    presentation: RefCell<Presentation>,
 }
 
-/// The state of the presentation.
+/// The position in the presentation.
 #[derive(Default)]
-pub(super) struct PresenterState {
-    /// The slides of a part of a lesson.
-    pub slides: Option<Slides>,
+struct PresenterState {
+    /// The slides of a lesson's part.
+    slides: Option<Slides>,
     /// The stops of a lab.
-    pub story: Story,
-    /// The address fills the screen.
-    pub shows_address: bool,
-    /// The screen is black.
-    pub is_black: bool,
-    /// The picture is frozen.
-    pub is_frozen: bool,
-    /// The picture that was drawn last.
-    pub still: Html,
-    is_open: bool,
-    told: Option<NotesUpdate>,
+    story: Story,
+    /// Whether a sheet or a panel is open.
+    is_covered: bool,
 }
 
 impl Presenter {
@@ -89,9 +72,6 @@ impl Presenter {
     /// Goes to the next slide of a lesson or the next stop of a story, or to the one before.
     fn turn(&self, state: &mut LabState, is_on: bool, stride: Stride) -> Handled {
         let now = &mut *self.now.borrow_mut();
-        if is_on && (std::mem::take(&mut now.is_black) | std::mem::take(&mut now.shows_address)) {
-            return Handled::Done;
-        }
         if state.run.bookmark.is_some() {
             return explore(state, is_on, stride);
         }
@@ -119,75 +99,52 @@ impl Presenter {
             Click::Turn => {}
             Click::To(bookmark) => go(state, &bookmark),
             Click::GoOn => {
-                inner.apply(state, UiAction::HostCommand("on".to_string()));
+                inner.apply(state, LessonCommand::Continue.into());
                 trail.arrive(Bookmark {
                     step: state.run.session().last_step(),
                     ..state.run.place()
                 });
             }
-            // The frozen picture is one of this part.
-            Click::Leave if now.is_frozen => {}
+            // Leaving this part would lose the frozen picture.
+            Click::Leave if self.presentation.borrow().is_frozen => {}
             Click::Leave => {
                 let address = if is_on { Some(lecture.after.0) } else { lecture.before };
-                address.iter().for_each(|address| leave(address));
+                address.iter().for_each(|address| visit_presenting(address));
             }
         }
         Handled::Done
     }
 
-    fn run_command(&self, state: &mut LabState, words: &str) -> Handled {
-        state.refusal.clear();
-        let (word, rest) = words.split_once(' ').unwrap_or((words, ""));
-        let now = || self.now.borrow_mut();
-        match word {
-            "next" | "previous" => {
-                let stride = if rest == "page" { Stride::Page } else { Stride::Arrow };
+    fn run_command(&self, state: &mut LabState, command: Command) -> Handled {
+        let result = self.presentation.borrow_mut().run(command);
+        state.refusal = result.as_ref().err().map(ToString::to_string).unwrap_or_default();
+        match (result.unwrap_or_default(), &self.inner) {
+            (Some(command), _) if let Some((is_on, is_page)) = command.turn() => {
                 // The lecturer has moved on, and a panel or sheet would cover the next stop.
                 (state.view_options.panel, state.view_options.sheet) = (None, None);
-                return self.turn(state, word == "next", stride);
+                self.turn(state, is_on, if is_page { Stride::Page } else { Stride::Arrow })
             }
-            "address" => now().shows_address ^= true,
-            "black" => {
-                let is_black = now().is_black;
-                now().is_black = !is_black;
+            (Some(Command::Return), _) if let Some(bookmark) = &state.run.bookmark => {
+                Handled::Pass(UiAction::go_to(bookmark))
             }
-            "freeze" => {
-                let is_frozen = now().is_frozen;
-                now().is_frozen = !is_frozen;
+            (Some(Command::Choose(index)), Some(inner)) => {
+                inner.apply(state, LessonCommand::Choose(index).into())
             }
-            "return" => {
-                if let Some(bookmark) = &state.run.bookmark {
-                    return Handled::Pass(UiAction::go_to(bookmark));
-                }
-            }
-            "notes" if !notes_channel::open() => {
-                state.refusal =
-                    "The browser blocked the notes window. Allow pop-ups for this page.".into();
-            }
-            "hello" => now().told = None,
-            "full" => browser::toggle_fullscreen(),
-            "preset" if self.inner.is_none() => {
-                let place = rest.parse::<usize>().unwrap_or_default();
+            (Some(Command::Preset(number @ 1..)), None) => {
                 let protocol = state.run.session().protocol();
-                let preset = place.checked_sub(1).and_then(|at| presets::of(protocol).nth(at));
-                if let Some(preset) = preset {
-                    leave(&format!("#/lab/{protocol}?scenario={}", preset.name));
+                if let Some(preset) = presets::of(protocol).nth(number - 1) {
+                    visit_presenting(&format!("#/lab/{protocol}?scenario={}", preset.name));
                 }
+                Handled::Done
             }
-            "choose" => {
-                if let Some(inner) = &self.inner {
-                    return inner.apply(state, UiAction::HostCommand(words.to_string()));
-                }
-            }
-            _ => {}
+            _ => Handled::Done,
         }
-        Handled::Done
     }
 }
 
 impl LabHost for Presenter {
     fn open(&self) -> Result<LabState, String> {
-        Err("This presentation is already open.".to_string())
+        Err(tr!("This presentation is already open.").to_string())
     }
 
     fn class(&self) -> String {
@@ -195,54 +152,40 @@ impl LabHost for Presenter {
     }
 
     fn view(&self, state: &LabState, parts: &LabParts) -> Html {
-        let now = &mut *self.now.borrow_mut();
-        if !now.is_frozen {
-            now.still = page::page(state, parts, self.lecture().as_ref(), now);
-        }
-        page::over(state, now)
+        let presentation = &mut *self.presentation.borrow_mut();
+        presentation.set_slide(page::slide(
+            state,
+            parts,
+            self.lecture().as_ref(),
+            &self.now.borrow(),
+        ));
+        let buttons = html! {
+            <>
+                if state.run.bookmark.is_some() {
+                    { button("ib", tr!("Return to the presentation (Backspace)"), icon::RESET, &String::from(Command::Return)) }
+                }
+                { button("ib", lookup(state.run.shown.scene.request_label()), icon::CLIENT, "sheet request") }
+            </>
+        };
+        presentation.view(&page::address(state), Some(state.playback.is_playing), buttons)
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
-        let now = self.now.borrow();
-        // An open panel or sheet has the keys to itself, except the two that a clicker sends.
-        let is_clicker = matches!(key.name, "PageDown" | "PageUp");
-        if (now.is_open && !is_clicker) || (key.on_button && matches!(key.name, "Enter" | " ")) {
-            return None;
-        }
-        if let Some(digit) = key.digit.filter(|digit| key.shift && *digit > 0) {
-            return Some(UiAction::Present(format!("preset {digit}")));
-        }
-        let words = match key.name {
-            "PageDown" => "next page",
-            "PageUp" => "previous page",
-            "ArrowRight" | "ArrowDown" if key.shift => return Some(UiAction::StepBy(1)),
-            "ArrowLeft" | "ArrowUp" if key.shift => return Some(UiAction::StepBy(-1)),
-            "Enter" | "ArrowRight" | "ArrowDown" => "next",
-            "ArrowLeft" | "ArrowUp" => "previous",
-            "Escape" if now.shows_address => "address",
-            "q" | "Q" => "address",
-            " " => return Some(UiAction::TogglePlay),
-            "Backspace" => "return",
-            "Escape" => "",
-            "b" | "B" => "black",
-            "z" | "Z" => "freeze",
-            "w" | "W" => "notes",
-            "f" | "F" => "full",
-            // The stage alone is large enough for an audience.
-            "v" | "V" => "stage",
-            _ => return self.inner.as_ref().and_then(|inner| inner.key_action(key)),
-        };
-        Some(UiAction::Present(words.to_string()))
+        let is_covered = self.now.borrow().is_covered;
+        let own = self.presentation.borrow().key_action(key, is_covered);
+        own.or_else(|| self.inner.as_ref().filter(|_| !is_covered)?.key_action(key))
     }
 
     fn apply(&self, state: &mut LabState, action: UiAction) -> Handled {
-        if action == UiAction::Reset
-            || matches!(&action, UiAction::HostCommand(words) if words == "restart")
-        {
+        if action == UiAction::Reset || action == LessonCommand::Restart.into() {
             self.now.borrow_mut().slides = None;
         }
         match action {
-            UiAction::Present(words) if !words.is_empty() => self.run_command(state, &words),
+            UiAction::Present(ref words) if !words.is_empty() => {
+                words.parse().map_or(Handled::Done, |command| self.run_command(state, command))
+            }
+            // Only the cluster view is large enough for an audience.
+            UiAction::NextView => Handled::Done,
             UiAction::StepBy(1) | UiAction::TogglePlay
                 if self.waits(state) && !state.playback.is_playing =>
             {
@@ -255,8 +198,8 @@ impl LabHost for Presenter {
                 let_run(state);
                 Handled::Pass(action)
             }
-            UiAction::HostCommand(words) if words == "next" => {
-                self.lecture().iter().for_each(|lecture| leave(&lecture.after.0));
+            action if action == LessonCommand::NextPart.into() => {
+                self.lecture().iter().for_each(|lecture| visit_presenting(&lecture.after.0));
                 Handled::Done
             }
             action => match &self.inner {
@@ -271,7 +214,7 @@ impl LabHost for Presenter {
             inner.after_update(state);
         }
         let now = &mut *self.now.borrow_mut();
-        now.is_open = state.view_options.sheet.is_some() || state.view_options.panel.is_some();
+        now.is_covered = state.view_options.sheet.is_some() || state.view_options.panel.is_some();
         let lecture = self.lecture();
         if lecture.is_none() && state.run.bookmark.is_none() {
             now.story.follow(state.run.session());
@@ -279,10 +222,13 @@ impl LabHost for Presenter {
         if lecture.is_some() && now.slides.is_none() {
             now.slides = Some(Slides::new(state.run.place()));
         }
-        let told = notes::notes_update(state, lecture.as_ref(), now);
-        if now.told.as_ref() != Some(&told) && notes_channel::tell(&told) {
-            now.told = Some(told);
-        }
+        let presentation = &mut *self.presentation.borrow_mut();
+        presentation.update_notes(notes::notes_update(
+            state,
+            lecture.as_ref(),
+            now,
+            presentation.is_frozen,
+        ));
     }
 
     fn after_render(&self) {
@@ -306,14 +252,7 @@ impl LabHost for Presenter {
     }
 }
 
-impl Drop for Presenter {
-    fn drop(&mut self) {
-        notes_channel::tell(&NotesUpdate { is_over: true, ..NotesUpdate::default() });
-        set_awake(false);
-    }
-}
-
-/// The key by which the lecturer goes on. Where there are stops, arrows and the page keys of a clicker both go by them.
+/// The key with which the lecturer moves on. If the run has stops, both the arrows and the page keys go from stop to stop.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Stride {
     Step,
@@ -357,7 +296,7 @@ fn explore(state: &mut LabState, is_on: bool, stride: Stride) -> Handled {
     })
 }
 
-/// A story moves its messages and timers by hand, and nobody does so on a detour from it.
+/// Makes messages and timers automatic, because a scenario that moves them by hand does not do so on a detour.
 fn let_run(state: &mut LabState) {
     let scene = state.run.shown.scene.clone();
     for (is_manual, what) in [(scene.network_manual, "network"), (scene.timers_manual, "timers")] {
@@ -367,44 +306,11 @@ fn let_run(state: &mut LabState) {
     }
 }
 
-/// A pixel of a page of 1920 by 1080, in pixels of this one.
-fn unit() -> f64 {
-    let share = |length: Result<JsValue, JsValue>, whole: f64| {
-        length.ok().and_then(|length| length.as_f64()).map_or(1.0, |length| length / whole)
-    };
-    let (width, height) = (window().inner_width(), window().inner_height());
-    share(width, 1_920.0).min(share(height, 1_080.0)).max(0.1)
-}
-
 fn go(state: &mut LabState, bookmark: &Bookmark) {
     let here = state.run.place();
     if here.branch != bookmark.branch {
         state.apply(UiAction::go_to(bookmark));
     } else if here.step != bookmark.step {
         state.apply(UiAction::Seek(bookmark.step));
-    }
-}
-
-/// Goes to another address, and goes on presenting there.
-fn leave(address: &str) {
-    let sign = if address.contains('?') { '&' } else { '?' };
-    let is_list = address == "#/learn" || address.starts_with("#/learn?course=");
-    let address = if is_list { address.to_string() } else { format!("{address}{sign}present=1") };
-    location::visit(&address);
-}
-
-/// Shows the buttons and the pointer while the pointer moves, and a little longer.
-fn wake() -> EventListener {
-    // A new timeout cancels the one before.
-    let mut _asleep = None;
-    on(&window(), "pointermove", move |_| {
-        set_awake(true);
-        _asleep = Some(Timeout::new(AWAKE_MS, move || set_awake(false)));
-    })
-}
-
-fn set_awake(is_awake: bool) {
-    if let Some(root) = document().document_element() {
-        let _ = root.set_attribute("data-awake", if is_awake { "yes" } else { "no" });
     }
 }

@@ -12,6 +12,7 @@ use crate::protocol::options::{OptionSpec, OptionValue};
 use crate::protocols::ProtocolEntry;
 use crate::scenario::evaluate::Facts;
 use crate::web::action::UiAction;
+use crate::web::lab::host::LessonCommand;
 use crate::web::language::authored;
 use crate::web::player::header::Toolbar;
 use crate::web::widgets::icon::{self, icon};
@@ -77,7 +78,7 @@ impl LessonPart {
                     if let Some(address) = self.address_outside() {
                         <a class="btn" href={address}>{ tr!("Open") }</a>
                     } else {
-                        <button type="button" class="btn" data-do="guide lab">{ open }</button>
+                        <button type="button" class="btn" data-do={LessonCommand::OpenInLab}>{ open }</button>
                     }
                 </>
             },
@@ -152,7 +153,7 @@ impl LessonPart {
                         </a>
                     }
                     <span class="grow" />
-                    <button type="button" class="btn icon quiet" data-do="guide restart" aria-label="Restart part" title="Restart part (R)">
+                    <button type="button" class="btn icon quiet" data-do={LessonCommand::Restart} aria-label="Restart part" title="Restart part (R)">
                         { icon(icon::RESET) }
                     </button>
                     <a class={classes!("btn", (waits == Pending::Nothing).then_some("pri"))} href={next}>
@@ -220,14 +221,14 @@ impl LessonPart {
             Inline::Code(text) => html! { <code class="mono">{ inside(text) }</code> },
             Inline::Link(text, LinkTarget::Look(name)) => {
                 let look = |name: &str| {
-                    let action = UiAction::HostCommand(format!("look {name}"));
+                    let action = UiAction::from(LessonCommand::Look(name.to_string()));
                     let act = act.clone();
                     move || act.emit(action.clone())
                 };
                 let (on, off) = (look(name), look(""));
                 let (on_too, off_too) = (on.clone(), off.clone());
                 html! {
-                    <button type="button" class="look" data-do={format!("guide look {name}")}
+                    <button type="button" class="look" data-do={LessonCommand::Look(name.to_string())}
                         onmouseenter={move |_| on()} onmouseleave={move |_| off()}
                         onfocus={move |_| on_too()} onblur={move |_| off_too()}>
                         { inside(text) }
@@ -250,7 +251,7 @@ impl LessonPart {
                 });
                 html! {
                     <button type="button" {class} aria-expanded={is_open.to_string()}
-                        data-do={format!("guide open {at} {kind}:{name}")}>{ inside(text) }</button>
+                        data-do={LessonCommand::Explain(at, format!("{kind}:{name}"))}>{ inside(text) }</button>
                 }
             }
             Inline::Link(text, LinkTarget::Lesson(id)) => {
@@ -325,7 +326,7 @@ impl LessonPart {
                             <span class="sign">{ icon(icon::TICK) }</span>
                         } else {
                             <input type="radio" name={name.clone()} checked={is_chosen} disabled={!is_open || is_moving}
-                                data-do={format!("guide choose {place}")} />
+                                data-do={LessonCommand::Choose(place)} />
                         }
                         <span>
                             if is_right { <span class="sr">{ "Correct: " }</span> }
@@ -345,7 +346,7 @@ impl LessonPart {
                 <ol>{ for question.predict.choices.iter().enumerate().map(choice) }</ol>
                 if is_open {
                     <div class="go">
-                        <button type="button" class="btn pri lg" data-do="guide on" disabled={is_moving}>
+                        <button type="button" class="btn pri lg" data-do={LessonCommand::Continue} disabled={is_moving}>
                             { icon(icon::FORWARD) }{ "Run and see" }<kbd>{ "." }</kbd>
                         </button>
                         <span class="dim">{ "You can change your answer until you click \"Run and see\"." }</span>
@@ -376,7 +377,7 @@ impl LessonPart {
                     if !goal.task.buttons.is_empty() {
                         <div class="tries">
                             { for goal.task.buttons.iter().enumerate().map(|(place, (says, moves))| html! {
-                                <button type="button" class={classes!("btn", is_set(moves, state).then_some("on"))} data-do={format!("guide press {at} {place}")}>{ self.own(says) }</button>
+                                <button type="button" class={classes!("btn", is_set(moves, state).then_some("on"))} data-do={LessonCommand::Press(at, place)}>{ self.own(says) }</button>
                             }) }
                         </div>
                     }
@@ -400,11 +401,11 @@ impl LessonPart {
                     if !goal.is_reached {
                         <div class="help">
                             if left > 0 {
-                                <button type="button" class="btn quiet" data-do={format!("guide hint {at}")}>
+                                <button type="button" class="btn quiet" data-do={LessonCommand::Hint(at)}>
                                     { icon(BULB) }{ if goal.hints == 0 { "Hint" } else { "Next hint" } }<kbd>{ "H" }</kbd>
                                 </button>
                             }
-                            <button type="button" class="btn quiet" data-do={format!("guide show {at}")}>
+                            <button type="button" class="btn quiet" data-do={LessonCommand::ShowSolution(at)}>
                                 { icon(EYE) }{ "Show me" }
                             </button>
                         </div>
@@ -419,7 +420,7 @@ impl LessonPart {
                 <h2 id="goals">{ if goals.len() == 1 { "Your goal" } else { "Goals" } }</h2>
                 <ul>{ for goals.iter().map(goal) }</ul>
                 if self.now.borrow().solution.1.is_some() {
-                    <button type="button" class="btn quiet" data-do="guide save" title="Save your actions to a file that you can hand in">{ "Save solution" }</button>
+                    <button type="button" class="btn quiet" data-do={LessonCommand::SaveSolution} title="Save your actions to a file that you can hand in">{ "Save solution" }</button>
                 }
             </section>
         }
@@ -441,7 +442,7 @@ fn is_set(moves: &str, state: &RunState) -> bool {
 fn go_on(says: &'static str) -> Html {
     html! {
         <p class="go">
-            <button type="button" class="btn pri lg" data-do="guide on">{ icon(icon::FORWARD) }{ says }<kbd>{ "." }</kbd></button>
+            <button type="button" class="btn pri lg" data-do={LessonCommand::Continue}>{ icon(icon::FORWARD) }{ says }<kbd>{ "." }</kbd></button>
         </p>
     }
 }

@@ -16,6 +16,7 @@ use crate::session::fleet::FleetSession;
 use crate::web::action::UiAction;
 use crate::web::browser::location;
 use crate::web::embed::parent::{Event, post};
+use crate::web::lab::host::LessonCommand;
 use crate::web::player::page::Page;
 use crate::web::widgets::still_buttons::Stills;
 use std::rc::Rc;
@@ -68,23 +69,23 @@ impl FleetLesson {
     ) -> Result<Option<Micros>, String> {
         let now = &mut *self.part.now.borrow_mut();
         let mut from = session.fleet().now();
-        let outcome = match words.split_once(' ').unwrap_or((words, "")) {
-            ("on", _) => now.player.go_on(session),
-            ("show", block) => {
+        let outcome = match words.parse().map_err(|()| String::new())? {
+            LessonCommand::Continue => now.player.go_on(session),
+            LessonCommand::ShowSolution(block) => {
                 from = now.player.goals_from().map_or(from, Micros);
-                now.player.show_solution(block.parse().unwrap_or_default(), session)
+                now.player.show_solution(block, session)
             }
-            ("press", name) => {
-                return perform(session, button(&now.player, name))
+            LessonCommand::Press(block, index) => {
+                return perform(session, button(&now.player, block, index))
                     .map(|()| Some(from))
                     .map_err(|error| error.message);
             }
-            ("back", _) if let Some(part) = self.part.before() => {
+            LessonCommand::Back if let Some(part) = self.part.before() => {
                 location::visit(&self.part.address_of(part));
                 return Ok(None);
             }
-            _ => {
-                self.part.command(now, words);
+            command => {
+                self.part.command(now, command);
                 return Ok(None);
             }
         };

@@ -4,7 +4,7 @@ use super::lesson::LessonPart;
 use crate::lesson::Block;
 use crate::lesson::player::{Outcome, Player, Question, ShownBlock};
 use crate::lesson::prose::{Prose, plain};
-use crate::web::lab::host::{Lecture, LectureQuestion};
+use crate::web::lab::host::{Lecture, LectureQuestion, LessonCommand};
 
 impl LessonPart {
     /// The lecture of a part, as far as it was played.
@@ -23,7 +23,7 @@ impl LessonPart {
         });
         let buttons = player.goals().flat_map(|(block, goal)| {
             goal.task.buttons.iter().enumerate().map(move |(place, (says, _))| {
-                (says.clone(), format!("guide press {block} {place}"))
+                (says.clone(), LessonCommand::Press(block, place).into())
             })
         });
         Lecture {

@@ -21,7 +21,7 @@ use crate::web::browser::{files, location};
 use crate::web::embed::parent::{Event, post};
 use crate::web::keys::Key;
 use crate::web::lab::LabParts;
-use crate::web::lab::host::{Handled, LabHost, Lecture};
+use crate::web::lab::host::{Handled, LabHost, Lecture, LessonCommand};
 use crate::web::lab::sharing::FromLesson;
 use crate::web::lab::state::LabState;
 use crate::web::lab::toolbar::tabs;
@@ -151,24 +151,20 @@ impl LessonPart {
     }
 
     /// Does what changes only the text.
-    pub(super) fn command(&self, now: &mut ReaderState, words: &str) {
-        let (word, rest) = words.split_once(' ').unwrap_or((words, ""));
-        let number = rest.parse::<usize>().unwrap_or_default();
-        match word {
-            "choose" => now.player.choose(number),
-            "hint" => {
-                now.player.hint(number);
+    pub(super) fn command(&self, now: &mut ReaderState, command: LessonCommand) {
+        match command {
+            LessonCommand::Choose(answer) => now.player.choose(answer),
+            LessonCommand::Hint(block) => {
+                now.player.hint(block);
                 now.new = &[".goals li:not(.done) .hint:last-of-type"];
             }
-            "open" => {
-                let (block, target) = rest.split_once(' ').unwrap_or((rest, ""));
-                let target = LinkTarget::parse(target);
-                let wanted = block.parse().ok().zip(target);
+            LessonCommand::Explain(block, target) => {
+                let wanted = LinkTarget::parse(&target).map(|target| (block, target));
                 now.opened = if now.opened == wanted { None } else { wanted };
                 now.new = &[".story .opened"];
             }
-            "save" => self.save_solution(now),
-            "next" => location::visit(&self.next().0),
+            LessonCommand::SaveSolution => self.save_solution(now),
+            LessonCommand::NextPart => location::visit(&self.next().0),
             _ => {}
         }
     }
@@ -198,25 +194,25 @@ impl LessonPart {
 
     pub fn key_action(&self, key: &Key) -> Option<UiAction> {
         let now = self.now.borrow();
-        let guide = |words: String| Some(UiAction::HostCommand(words));
         let goal = now.player.goals().find(|(_, goal)| !goal.is_reached).map(|(block, _)| block);
-        match key.name {
+        let command = match key.name {
             "1" | "2" | "3" | "4" => match now.player.seen().last() {
                 Some(ShownBlock::Question(question)) if question.outcome.is_none() => {
-                    guide(format!("choose {}", key.name.parse::<usize>().ok()? - 1))
+                    LessonCommand::Choose(key.name.parse::<usize>().ok()? - 1)
                 }
-                _ => None,
+                _ => return None,
             },
-            "n" | "N" => guide("next".to_string()),
-            "h" | "H" => goal.and_then(|block| guide(format!("hint {block}"))),
-            "r" | "R" => guide("restart".to_string()),
+            "n" | "N" => LessonCommand::NextPart,
+            "h" | "H" => LessonCommand::Hint(goal?),
+            "r" | "R" => LessonCommand::Restart,
             "PageDown" => match now.player.pending() {
-                Pending::Moves(_) | Pending::Question(_) => guide("on".to_string()),
-                Pending::Goals | Pending::Nothing => guide("next".to_string()),
+                Pending::Moves(_) | Pending::Question(_) => LessonCommand::Continue,
+                Pending::Goals | Pending::Nothing => LessonCommand::NextPart,
             },
-            "PageUp" => guide("back".to_string()),
-            _ => None,
-        }
+            "PageUp" => LessonCommand::Back,
+            _ => return None,
+        };
+        Some(command.into())
     }
 
     /// Shows the text as far as the player has come, and records a part that is done.
@@ -248,13 +244,11 @@ impl LessonPart {
     }
 }
 
-/// The statements of a goal's button, which is named by its block and its place.
-pub(super) fn button<'p>(player: &'p Player, name: &str) -> &'p str {
-    let found = name.split_once(' ').and_then(|(block, button)| {
-        let (_, goal) = player.goals().find(|(at, _)| block.parse() == Ok(*at))?;
-        goal.task.buttons.get(button.parse::<usize>().ok()?)
-    });
-    found.map_or("", |(_, moves)| moves)
+/// The statements of one of a goal's buttons.
+pub(super) fn button(player: &Player, block: usize, button: usize) -> &str {
+    let goal = player.goals().find(|(at, _)| *at == block);
+    goal.and_then(|(_, goal)| goal.task.buttons.get(button))
+        .map_or("", |(_, statements)| statements)
 }
 
 /// A part that is played in a lab.
@@ -321,36 +315,34 @@ impl LabLesson {
             && state.run.session().position() == state.run.session().last_step()
     }
 
-    fn run_command(&self, state: &mut LabState, words: &str) -> Handled {
-        let (word, rest) = words.split_once(' ').unwrap_or((words, ""));
-        let number = rest.parse::<usize>().unwrap_or_default();
+    fn run_command(&self, state: &mut LabState, command: LessonCommand) -> Handled {
         let mut now = self.part.now.borrow_mut();
         let now = &mut *now;
-        match word {
-            "on" => self.go_on(state, now),
-            "show" => {
+        match command {
+            LessonCommand::Continue => self.go_on(state, now),
+            LessonCommand::ShowSolution(block) => {
                 let from = state.run.session().position();
-                let shown = now.player.show_solution(number, state.run.session_mut());
+                let shown = now.player.show_solution(block, state.run.session_mut());
                 now.problem = shown.err().map(|wrong| wrong.error.message).unwrap_or_default();
                 let goals = now.player.goals_from().unwrap_or(from);
                 state.replay_from(goals);
             }
-            "press" => {
-                for (_, line) in statements(button(&now.player, rest)) {
+            LessonCommand::Press(block, index) => {
+                for (_, line) in statements(button(&now.player, block, index)) {
                     state.apply(UiAction::Statement(line.to_string()));
                     if !state.refusal.is_empty() {
                         break;
                     }
                 }
             }
-            "look" => {
-                let found = resolve_target(rest, &state.run.session().scene());
+            LessonCommand::Look(target) => {
+                let found = resolve_target(&target, &state.run.session().scene());
                 // A variable stands in no picture: its node does.
                 now.lit = found.into_iter().map(of_picture).collect();
                 // Log entries are marked as selected.
                 state.view_options.selected = found.filter(|it| matches!(it, Target::Cell(..)));
             }
-            "lab" => {
+            LessonCommand::OpenInLab => {
                 state.sharing.from_lesson = Some(FromLesson {
                     address: self.part.address(),
                     title: self.part.lesson.title.clone(),
@@ -361,7 +353,7 @@ impl LabLesson {
                 location::visit(&format!("#/lab/{}", self.entry.name));
                 return Handled::Leave(Destination::Lab);
             }
-            "back" => match now.stops.pop() {
+            LessonCommand::Back => match now.stops.pop() {
                 Some(step) => state.apply(UiAction::Seek(step)),
                 None => {
                     if let Some(part) = self.part.before() {
@@ -369,7 +361,7 @@ impl LabLesson {
                     }
                 }
             },
-            "restart" => match Player::enter(self.part.lesson.clone(), self.part.at) {
+            LessonCommand::Restart => match Player::enter(self.part.lesson.clone(), self.part.at) {
                 Ok((player, session)) => {
                     state.replace(session);
                     now.player = player;
@@ -379,7 +371,7 @@ impl LabLesson {
                 }
                 Err(wrong) => now.problem = wrong.error.message,
             },
-            _ => self.part.command(now, words),
+            command => self.part.command(now, command),
         }
         Handled::Done
     }
@@ -436,20 +428,22 @@ impl LabHost for LabLesson {
 
     fn apply(&self, state: &mut LabState, action: UiAction) -> Handled {
         match action {
-            UiAction::HostCommand(words) => self.run_command(state, &words),
+            UiAction::HostCommand(words) => {
+                words.parse().map_or(Handled::Done, |command| self.run_command(state, command))
+            }
             UiAction::StepBy(1) | UiAction::TogglePlay
                 if self.waits(state, &self.part.now.borrow()) =>
             {
-                self.run_command(state, "on")
+                self.run_command(state, LessonCommand::Continue)
             }
             // From the start of the part, not of the cluster.
-            UiAction::Reset => self.run_command(state, "restart"),
+            UiAction::Reset => self.run_command(state, LessonCommand::Restart),
             // Nothing is left to be seen here.
             UiAction::StepBy(1)
                 if self.part.now.borrow().player.pending() == Pending::Nothing
                     && state.run.session().next_due().is_none() =>
             {
-                self.run_command(state, "next")
+                self.run_command(state, LessonCommand::NextPart)
             }
             UiAction::Press(Target::Message(number)) | UiAction::Open(Target::Message(number))
                 if self.part.now.borrow().player.delivers() =>

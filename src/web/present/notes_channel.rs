@@ -3,6 +3,7 @@
 //! Both are pages of the same host: each listens to the window that it knows and to no other, and nothing of a message
 //! is ever carried out but the clicker's own actions.
 
+use super::command::Command;
 use crate::web::action::UiAction;
 use crate::web::browser::{is_from, location, on};
 use gloo_events::EventListener;
@@ -93,9 +94,9 @@ pub fn hear(act: Callback<UiAction>) -> EventListener {
 }
 
 /// In the window of notes: asks the presentation for an action.
-pub fn ask(words: &str) {
+pub fn ask(command: &Command) {
     if let Some(opener) = opener() {
-        post(&opener, &words);
+        post(&opener, &command.to_string());
     }
 }
 

@@ -1,5 +1,6 @@
 //! The window of notes: the lecturer's text, and the clicker's buttons once more.
 
+use super::command::Command;
 use super::notes_channel::{self, NotesUpdate};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{StyleSheet, on};
@@ -47,7 +48,7 @@ impl Component for Notes {
             link.send_message_batch(told.map(Message::Told).into_iter().collect());
         });
         let link = ctx.link().clone();
-        notes_channel::ask("hello");
+        notes_channel::ask(&Command::Hello);
         Notes {
             told: NotesUpdate::default(),
             since: js_sys::Date::now(),
@@ -107,22 +108,22 @@ impl Notes {
         let told = &self.told;
         let button = |name: &'static str,
                       key: &'static str,
-                      words: &'static str,
+                      command: Command,
                       is_on: Option<bool>| {
             html! {
                 <button type="button" class={classes!("btn", "lg", is_on.unwrap_or_default().then_some("pri"))}
-                    aria-pressed={is_on.map(|is_on| is_on.to_string())} onclick={move |_| notes_channel::ask(words)}>
+                    aria-pressed={is_on.map(|is_on| is_on.to_string())} onclick={move |_| notes_channel::ask(&command)}>
                     { name }<kbd>{ key }</kbd>
                 </button>
             }
         };
         html! {
             <div class="clicker" role="group" aria-label="Clicker">
-                { button("Previous", "←", "previous", None) }
-                { button("Next", "→", "next", None) }
-                { button("Freeze", "Z", "freeze", Some(told.is_frozen)) }
-                { button("Black out", "B", "black", Some(told.is_black)) }
-                if told.is_exploring { { button("Return", "Backspace", "return", None) } }
+                { button("Previous", "←", Command::Previous, None) }
+                { button("Next", "→", Command::Next, None) }
+                { button("Freeze", "Z", Command::Freeze, Some(told.is_frozen)) }
+                { button("Black out", "B", Command::Black, Some(told.is_black)) }
+                if told.is_exploring { { button("Return", "Backspace", Command::Return, None) } }
             </div>
         }
     }
@@ -149,7 +150,7 @@ impl Notes {
         let preset = |(number, title): (usize, &String)| {
             html! {
                 <li>
-                    <button type="button" class="btn" onclick={move |_| notes_channel::ask(&format!("preset {number}"))}>
+                    <button type="button" class="btn" onclick={move |_| notes_channel::ask(&Command::Preset(number))}>
                         <kbd>{ format!("Shift+{number}") }</kbd>{ title }
                     </button>
                 </li>
@@ -182,25 +183,19 @@ fn pressed(event: &web_sys::Event) {
     if key.ctrl_key() || key.meta_key() || key.alt_key() {
         return;
     }
-    let digit = key.code().strip_prefix("Digit").map(str::to_string).filter(|_| key.shift_key());
-    let name = key.key();
-    let words = match (digit, &*name) {
-        (Some(digit), _) if digit != "0" => format!("preset {digit}"),
-        (_, "Enter" | " ") if on_button => return,
-        (_, "PageDown") => "next page".to_string(),
-        (_, "PageUp") => "previous page".to_string(),
-        (_, "ArrowRight" | "ArrowDown" | "Enter" | " ") => "next".to_string(),
-        (_, "ArrowLeft" | "ArrowUp") => "previous".to_string(),
-        (_, "Backspace") => "return".to_string(),
-        (_, "b" | "B") => "black".to_string(),
-        (_, "z" | "Z") => "freeze".to_string(),
-        (_, choice @ ("1" | "2" | "3" | "4")) => {
-            format!("choose {}", choice.parse::<usize>().unwrap_or(1) - 1)
-        }
-        _ => return,
+    let digit =
+        key.code().strip_prefix("Digit").and_then(|it| it.parse().ok()).filter(|_| key.shift_key());
+    let command = match &*key.key() {
+        "Enter" | " " if on_button => None,
+        " " => Some(Command::Next),
+        name => Command::of_key(name, digit).or_else(|| {
+            ["1", "2", "3", "4"].iter().position(|it| *it == name).map(Command::Choose)
+        }),
     };
-    event.prevent_default();
-    notes_channel::ask(&words);
+    if let Some(command) = command {
+        event.prevent_default();
+        notes_channel::ask(&command);
+    }
 }
 
 /// Minutes and seconds since an instant.

@@ -1,12 +1,13 @@
 //! The host of an embedded lab: opens it at its moment, lays it out small, and talks to the parent.
 
-use super::{messages, toolbar};
+use super::{layout, messages};
 use crate::language::tr;
 use crate::render::Shape;
 use crate::render::layout::Beside;
 use crate::render::target::Target;
 use crate::web::action::{Sheet, UiAction};
 use crate::web::browser;
+use crate::web::embed::mailbox::{self, FrameCommand, NO_FAULTS};
 use crate::web::embed::options::{Options, Panel};
 use crate::web::embed::parent;
 use crate::web::keys::Key;
@@ -39,16 +40,6 @@ pub struct EmbedHost {
     /// The keys that would do nothing now.
     idle_keys: RefCell<Vec<&'static str>>,
 }
-
-/// The host command of the button that fills the screen.
-pub(super) const FULL: &str = "full";
-
-/// The host command of a key that is for the parent; its name follows.
-const HAND_BACK: &str = "hand-back ";
-
-/// The refusal of every fault.
-pub(super) const NO_FAULTS: &str =
-    "Faults are disabled in this embed. To inject faults, open the run in the lab.";
 
 impl EmbedHost {
     /// An embed around a lab.
@@ -157,29 +148,26 @@ impl LabHost for EmbedHost {
         }
         match self.inner() {
             Some(host) => host.view(state, parts),
-            None => toolbar::lay_out(self, state, parts),
+            None => layout::lay_out(self, state, parts),
         }
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
         let is_free = key.name == "Escape" || (key.on.is_none() && !key.shift);
         if is_free && self.idle_keys.borrow().contains(&key.name) {
-            return Some(UiAction::HostCommand(format!("{HAND_BACK}{}", key.name)));
+            return Some(FrameCommand::HandBack(key.name.to_string()).into());
         }
         self.inner()?.key_action(key)
     }
 
     fn apply(&self, state: &mut LabState, action: UiAction) -> Handled {
         let action = match action {
-            UiAction::HostCommand(words) if words == messages::WAKE => {
-                return messages::obey(self, state);
-            }
-            UiAction::HostCommand(ref words) if let Some(key) = words.strip_prefix(HAND_BACK) => {
-                parent::hand_back(key);
-                return Handled::Done;
-            }
-            UiAction::HostCommand(words) if words == FULL => {
-                browser::toggle_fullscreen();
+            UiAction::HostCommand(ref words) if let Ok(command) = words.parse() => {
+                match command {
+                    FrameCommand::Wake => return messages::obey(self, state),
+                    FrameCommand::HandBack(key) => parent::hand_back(&key),
+                    FrameCommand::FullScreen => browser::toggle_fullscreen(),
+                }
                 return Handled::Done;
             }
             action if self.options.has_faults => Some(action),
@@ -205,7 +193,7 @@ impl LabHost for EmbedHost {
             host.after_render();
         }
         if let Some(wake) = self.wake.take() {
-            messages::attend(&wake);
+            mailbox::attend(&wake);
             if self.options.fits_content {
                 parent::report_height(".embed");
             }

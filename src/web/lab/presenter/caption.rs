@@ -16,7 +16,7 @@ pub enum Caption<'a> {
 }
 
 /// The caption of the present slide.
-pub fn caption<'a>(
+pub(super) fn caption<'a>(
     state: &LabState,
     lecture: Option<&'a Lecture>,
     now: &PresenterState,

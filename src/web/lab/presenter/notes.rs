@@ -12,10 +12,11 @@ use crate::web::present::slides::{Round, Slide};
 const EVENTS: usize = 8;
 
 /// The update for the present moment.
-pub fn notes_update(
+pub(super) fn notes_update(
     state: &LabState,
     lecture: Option<&Lecture>,
     now: &PresenterState,
+    is_frozen: bool,
 ) -> NotesUpdate {
     let (says, why, section) = state.run.shown.words();
     let step = state.run.step();
@@ -23,9 +24,7 @@ pub fn notes_update(
         place: format!("Step {step} of {}", state.run.shown.last_step),
         says: says.to_string(),
         why: format!("{why} {section}"),
-        ahead: ahead(state, lecture, now),
-        is_frozen: now.is_frozen,
-        is_black: now.is_black,
+        ahead: ahead(state, lecture, now, is_frozen),
         is_exploring: state.run.bookmark.is_some(),
         ..NotesUpdate::default()
     };
@@ -64,7 +63,12 @@ pub fn notes_update(
 }
 
 /// The effect of the next click, in words.
-fn ahead(state: &LabState, lecture: Option<&Lecture>, now: &PresenterState) -> String {
+fn ahead(
+    state: &LabState,
+    lecture: Option<&Lecture>,
+    now: &PresenterState,
+    is_frozen: bool,
+) -> String {
     let recorded = || {
         let next = state.run.step() + 1;
         let line = state.run.shown.lines.iter().find(|line| line.trace.event.step == next);
@@ -90,7 +94,7 @@ fn ahead(state: &LabState, lecture: Option<&Lecture>, now: &PresenterState) -> S
         Pending::Question(block) => asked(block).map_or(String::new(), |asked| asked.ask.clone()),
         Pending::Moves(_) => "The run continues.".to_string(),
         Pending::Goals if trail.page() != Slide::Goals => lecture.goals.join(" "),
-        Pending::Goals | Pending::Nothing if now.is_frozen => {
+        Pending::Goals | Pending::Nothing if is_frozen => {
             "The next part starts after you unfreeze the picture.".to_string()
         }
         Pending::Goals | Pending::Nothing => format!("Next: {}", lecture.after.1),

@@ -1,86 +1,80 @@
-//! The page before an audience: the picture, one sentence with its reason, and a band of steps.
+//! The slide of a lab or a lesson.
 
+use super::PresenterState;
 use super::caption::{Caption, caption};
-use super::dock::dock;
-use super::{PresenterState, address};
+use crate::language::tr;
+use crate::link::{Link, Query};
+use crate::web::browser::location;
 use crate::web::lab::LabParts;
 use crate::web::lab::host::{Lecture, LectureQuestion};
 use crate::web::lab::state::LabState;
 use crate::web::present::font_size::{fit, fit_choices};
+use crate::web::present::slide::{self, Layout};
 use crate::web::widgets::icon::{self, icon};
-use std::fmt::Write;
 use yew::prelude::*;
 
-/// The least number of steps that the band has room for.
-const STEPS_LEAST: u64 = 60;
-
-/// The most steps that are drawn one by one in the band.
-const STEPS_DRAWN: u64 = 160;
-
-pub fn page(
+pub(super) fn slide(
     state: &LabState,
     parts: &LabParts,
     lecture: Option<&Lecture>,
     now: &PresenterState,
 ) -> Html {
-    let said = caption(state, lecture, now);
-    html! {
-        <div class="show">
-            <header class="words">
-                { words(&said, lecture.map(|it| it.lang.clone())) }
-                <div class="count">
-                    if let Caption::Question(_, round) = &said { <p class="round">{ round.says() }</p> }
-                    if let Some(mark) = &state.run.bookmark {
-                        <p class="exploring">
-                            <b>{ "Exploring" }</b>{ format!("Backspace returns to step {}", mark.step) }
-                        </p>
-                    }
-                    <p>{ format!("Step {} of {}", state.run.step(), state.run.shown.last_step) }</p>
-                    { invariants(state) }
-                </div>
-                { address::small(state) }
-            </header>
-            <section class="stagebox" aria-label="Cluster">{ parts.picture() }</section>
-            if let Some(lecture) = lecture.filter(|it| !it.buttons.is_empty()) {
-                <p class="offers">
-                    { for lecture.buttons.iter().map(|(says, action)| html! { <button type="button" class="btn" data-do={action.clone()}>{ says }</button> }) }
-                </p>
-            }
-            { band(state.run.step(), state.run.shown.last_step) }
-            { parts.notices() }
-            { parts.panel() }
-            <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
-        </div>
-    }
+    let (caption, step, last) =
+        (caption(state, lecture, now), state.run.step(), state.run.shown.last_step);
+    let layout = Layout {
+        words: words(&caption, lecture.map(|it| it.lang.clone())),
+        status: html! {
+            <>
+                if let Caption::Question(_, round) = &caption { <p class="round">{ round.says() }</p> }
+                if let Some(mark) = &state.run.bookmark {
+                    <p class="exploring">
+                        <b>{ tr!("Exploring") }</b>{ tr!("Backspace returns to step {step}", step = mark.step) }
+                    </p>
+                }
+                <p>{ tr!("Step {step} of {last}", step, last) }</p>
+                { invariants(state) }
+            </>
+        },
+        address: &address(state),
+        picture: html! {
+            <>
+                <section class="stagebox" aria-label={tr!("Cluster")}>{ parts.picture() }</section>
+                if let Some(lecture) = lecture.filter(|it| !it.buttons.is_empty()) {
+                    <p class="offers">
+                        { for lecture.buttons.iter().map(|(label, action)| html! { <button type="button" class="btn" data-do={action.clone()}>{ label }</button> }) }
+                    </p>
+                }
+                { parts.notices() }
+                { parts.panel() }
+                <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
+            </>
+        },
+        progress: Some((step, last)),
+    };
+    layout.draw()
 }
 
-/// The stage, and what lies over it.
-pub fn over(state: &LabState, now: &PresenterState) -> Html {
-    html! {
-        <>
-            { now.still.clone() }
-            if now.shows_address { { address::large(state) } }
-            { dock(state, now) }
-            if now.is_black {
-                <div class="black" role="img" aria-label="The screen is blacked out. Click Next to resume." />
-            }
-        </>
-    }
+/// The link to the start of the run rather than to its current step, so that it stays the same while people copy it.
+pub fn address(state: &LabState) -> String {
+    let fragment = location::fragment();
+    let (path, mut query) = Query::split(&fragment);
+    query.take(&|parameter| parameter.name() == "present");
+    let query = match state.sharing.origin.as_ref().and_then(|origin| origin.source.clone()) {
+        None if state.sharing.host_address.is_some() => query,
+        None => {
+            let source = Link::parse(&query.to_string()).0.source;
+            Link { step: source.is_some().then_some(0), source, ..Link::default() }.query()
+        }
+        source => Link { source, ..Link::default() }.query(),
+    };
+    location::page() + &query.address(path)
 }
 
 /// `lang` is the language of the lesson, in which questions and answers are.
 fn words(said: &Caption, lang: Option<String>) -> Html {
     let letters = |text: &str| text.chars().count();
     match said {
-        Caption::Words(says, why, cite) => {
-            let size = fit(letters(says), letters(why) + letters(cite));
-            html! {
-                <div class={format!("said fit-{size}")}>
-                    <h1 class="big">{ says }</h1>
-                    <p class="why">{ why }{ " " }<span class="cite">{ cite }</span></p>
-                </div>
-            }
-        }
+        Caption::Words(says, why, cite) => slide::words(says, why, cite),
         Caption::Answer(says, number, answer, why) => {
             let size = fit(letters(says), letters(answer) + letters(why) + 8);
             html! {
@@ -137,35 +131,5 @@ fn invariants(state: &LabState) -> Html {
         false => html! {
             <p class="hold bad">{ icon(icon::CROSS) }{ format!("{} violated", broken.join(", ")) }</p>
         },
-    }
-}
-
-/// A mark a step, the present one longer; where there are many, they run together.
-fn band(step: u64, last: u64) -> Html {
-    let whole = last.max(STEPS_LEAST);
-    let gap = if whole <= STEPS_DRAWN { "h.86" } else { "h1" };
-    let marks = |from: u64, to: u64, high: &str| {
-        let mut data = String::new();
-        for at in from..to {
-            let _ = write!(data, "M{at} 20v-{high}{gap}v{high}z");
-        }
-        data
-    };
-    let run = |from: u64, to: u64| match whole <= STEPS_DRAWN {
-        true => marks(from, to, "8"),
-        false => format!("M{from} 20v-8H{to}v8z"),
-    };
-    html! {
-        <svg class="band" viewBox={format!("0 0 {whole} 20")} preserveAspectRatio="none" aria-hidden="true">
-            <path class="past" d={run(0, step.saturating_sub(1))} />
-            <path d={run(step, last)} />
-            if step > 0 {
-                <path class="now" d={match whole <= STEPS_DRAWN {
-                    true => marks(step - 1, step, "16"),
-                    // As wide as one of the most marks that are drawn one by one.
-                    false => { let wide = whole.div_ceil(STEPS_DRAWN); format!("M{} 20v-16h{wide}v16z", (step - 1).min(whole - wide)) }
-                }} />
-            }
-        </svg>
     }
 }

@@ -1,0 +1,58 @@
+//! The layout of an embedded lab: the headline, the picture, and one bar.
+
+use super::host::EmbedHost;
+use crate::language::tr;
+use crate::link::View;
+use crate::web::embed::bar::{self, Progress};
+use crate::web::embed::options::Panel;
+use crate::web::lab::LabParts;
+use crate::web::lab::state::LabState;
+use yew::prelude::*;
+
+pub fn lay_out(frame: &EmbedHost, state: &LabState, parts: &LabParts) -> Html {
+    let options = &frame.options;
+    // The nodes are not known before a packed history is read.
+    let unread = state.sharing.is_opening && options.is_packed();
+    html! {
+        <>
+            <h1 class="sr">{ state.run.session().heading().unwrap_or(state.run.title()).to_string() }</h1>
+            { parts.notices() }
+            if options.has(Panel::Caption) { { caption(state, parts) } }
+            if state.view_options.view == View::Stage {
+                <section class={if unread { "stagebox unread" } else { "stagebox" }} aria-label="Cluster">
+                    { parts.picture() }
+                    <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
+                </section>
+                { parts.panel() }
+            } else {
+                { parts.view() }
+            }
+            { bar(frame, state, parts) }
+        </>
+    }
+}
+
+/// The headline, with what the last step did below it, and the scenario's own words.
+fn caption(state: &LabState, parts: &LabParts) -> Html {
+    html! {
+        <div class="caption">
+            { parts.words() }
+            if let Some(remark) = state.run.session().caption() {
+                <p class="mid">{ remark.to_string() }</p>
+            }
+        </div>
+    }
+}
+
+fn bar(frame: &EmbedHost, state: &LabState, parts: &LabParts) -> Html {
+    let (step, last) = (state.run.step(), state.run.shown.last_step);
+    let made = state.sharing.address.text.as_ref().and_then(|made| made.as_ref().ok());
+    let address = made.cloned().or_else(|| frame.options.moment());
+    let address = address.unwrap_or_else(|| format!("#/lab/{}", state.run.session().protocol()));
+    let progress = Progress {
+        is_playing: state.playback.is_playing,
+        timeline: parts.timeline(),
+        position: (format!("{step} / {last}"), tr!("Step {step} of {last}", step, last)),
+    };
+    bar::bar(&frame.options, Some(progress), address)
+}
