@@ -2,6 +2,8 @@
 //! none of them stumbles, and what is wrong is said in a sentence.
 
 use crate::noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
+use quorarium::link::route::Route;
+use quorarium::link::{LINK_MAX, Link, View};
 use quorarium::presets::PRESETS;
 use quorarium::scenario::parse::{parse, parse_statement};
 use quorarium::session::open;
@@ -130,7 +132,9 @@ fn parameters_of_frames_are_read_or_refused() {
         assert!(problems.len() >= wrong, "{query:?}: {problems:?}");
         // What is not the frame's goes to the lab or to the lesson, whole.
         let rest = match &options.subject {
-            Subject::Lab { query, .. } | Subject::Lesson { query, .. } => query,
+            Subject::Lab { query, .. }
+            | Subject::Lesson { query, .. }
+            | Subject::Page { query, .. } => query,
         };
         let own =
             |pair: &str| FRAME[..5].iter().any(|(key, _)| pair.split('=').next() == Some(key));
