@@ -8,7 +8,7 @@ use quorarium::protocol::value::grouped;
 use quorarium::protocols::theory;
 use quorarium::session::{Session, swarm_export};
 use quorarium::sim::explore::{Bounds, End, Limits, Question, Search, Watch};
-use quorarium::sim::swarm::Failure as Harm;
+use quorarium::sim::swarm::Failure as SearchFailure;
 use quorarium::sim::world::World;
 use std::fs;
 use std::path::PathBuf;
@@ -16,7 +16,7 @@ use std::path::PathBuf;
 #[expect(clippy::disallowed_types)]
 use std::time::Instant;
 
-/// The timeouts, requests and heartbeats that are tried first, and the most situations for each.
+/// The timeouts, requests and heartbeats that are tried first, and the maximum number of states for each.
 const SMALL_BUDGETS: [[u8; 3]; 4] = [[2, 1, 0], [2, 2, 0], [3, 1, 0], [2, 1, 1]];
 const SMALL_MAX: usize = 700_000;
 
@@ -85,8 +85,8 @@ impl Arguments {
         let asked = all
             .into_iter()
             .filter(|name| self.invariant.is_empty() || self.invariant.iter().any(|it| it == name));
-        let harms: Vec<Harm> = asked.map(Harm::Invariant).collect();
-        if let Some(broken) = harms.iter().find(|harm| harm.is_in(world)) {
+        let harms: Vec<SearchFailure> = asked.map(SearchFailure::Invariant).collect();
+        if let Some(broken) = harms.iter().find(|failure| failure.is_in(world)) {
             return Err(format!(
                 "{broken} in the scenario itself: end the scenario earlier, or choose another invariant with --invariant"
             ));
@@ -140,9 +140,9 @@ pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> 
     };
     let (coarse, tried) = (if question.is_coarse { "coarse " } else { "" }, search.depth());
     let (what, scenario) = match end {
-        End::Found(harm, actions) => (
-            harm.to_string(),
-            explorer.session.to_scenario() + &swarm_export::way(world, &actions, harm),
+        End::Found(failure, actions) => (
+            failure.to_string(),
+            explorer.session.to_scenario() + &swarm_export::way(world, &actions, failure),
         ),
         End::Watched(actions) => {
             let violation = explorer.session.violation(&actions).map_err(Failure::invalid)?;
@@ -171,9 +171,9 @@ pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> 
 fn statistics(search: &Search, seconds: f64) -> String {
     format!(
         "{}, depth {}, {seconds:.2} s, {} states/s; {}; checksum {:016x}",
-        plural(grouped(search.situations() as u64), "unique state"),
+        plural(grouped(search.states() as u64), "unique state"),
         search.depth(),
-        grouped((search.situations() as f64 / seconds) as u64),
+        grouped((search.states() as f64 / seconds) as u64),
         match search.renamings() {
             0 | 1 => "no symmetry reduction".to_string(),
             renamings => format!("symmetry reduction over {renamings} permutations"),
@@ -215,7 +215,7 @@ fn finish(search: &mut Search, limits: &Limits) -> End {
             return end;
         }
         bar.set_message(format!(", depth {}", search.depth()));
-        bar.set_position(search.situations() as u64);
+        bar.set_position(search.states() as u64);
     }
     End::Situations
 }
@@ -265,7 +265,7 @@ impl Explorer {
                 End::Exhausted => "no violation within these bounds",
                 _ => "no violation found so far",
             };
-            let states = plural(grouped(search.situations() as u64), "state");
+            let states = plural(grouped(search.states() as u64), "state");
             say(format!("quick search with {}: {states}, {outcome}", bounds.briefly()));
             if is_found {
                 return Some((end, search.depth() + 1));

@@ -92,7 +92,7 @@ pub struct Searched {
 impl Searched {
     fn note(&mut self, search: &Search, end: Option<&End>) {
         (self.situations, self.depth, self.checksum) =
-            (search.situations() as u64, search.depth() as u64, search.checksum());
+            (search.states() as u64, search.depth() as u64, search.checksum());
         (self.is_exhausted, self.is_out_of_memory) =
             (matches!(end, Some(End::Exhausted)), matches!(end, Some(End::Memory)));
     }

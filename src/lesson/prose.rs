@@ -72,7 +72,7 @@ pub enum LinkTarget {
     Lesson(String),
     /// An address on the web.
     Web(String),
-    /// The search for the harm of a rule, by its id; or the adversary.
+    /// The counterexample search for the rule with this id, or the adversary's page.
     Find(String),
 }
 

@@ -1,9 +1,10 @@
-//! The names that release 97bc6ca had for items that have since moved, kept as deprecated aliases.
+//! The names that earlier releases had for items that have since moved, kept as deprecated aliases.
 //!
 //! Each module here holds the aliases of one public module, which re-exports it with a glob.
 
 use crate::protocol::erased::AnyProtocol;
 use crate::protocols::{PROTOCOLS, ProtocolEntry};
+use crate::sim::explore::Search;
 
 pub mod protocol {
     /// The old name of [`crate::protocol::invariant`].
@@ -39,6 +40,31 @@ pub mod protocols {
     pub fn house(name: &str) -> Option<&'static super::House> {
         static HOUSES: [super::House; PROTOCOLS.len()] = super::houses();
         HOUSES.iter().find(|house| house.name == name)
+    }
+}
+
+pub mod world {
+    use crate::protocol::theory::Theory;
+    use crate::sim::world::World;
+
+    /// The old name of [`crate::sim::world::state`].
+    #[deprecated(note = "use `sim::world::state`")]
+    pub mod situation {
+        pub use crate::sim::world::state::content;
+    }
+
+    impl World {
+        #[deprecated(note = "use `World::state_digest`")]
+        pub fn situation(&self, theory: &Theory) -> u64 {
+            self.state_digest(theory)
+        }
+    }
+}
+
+impl Search {
+    #[deprecated(note = "use `Search::states`")]
+    pub fn situations(&self) -> usize {
+        self.states()
     }
 }
 

@@ -26,7 +26,7 @@ struct Peer {
 
 /// The server that timed out. It leads as soon as its log is not empty.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
-struct Situation {
+struct State {
     last: u8,
     commit: u8,
     heartbeats: u8,
@@ -41,7 +41,7 @@ enum Raft {
     Simpler,
 }
 
-impl Situation {
+impl State {
     fn send(&mut self, to: usize, raft: Raft) {
         let peer = &mut self.peers[to];
         let last = peer.in_flight.filter(|end| *end > peer.matches).unwrap_or(self.last);
@@ -87,7 +87,7 @@ impl Situation {
         }
     }
 
-    fn successors(&self, heartbeats: u8, raft: Raft) -> Vec<Situation> {
+    fn successors(&self, heartbeats: u8, raft: Raft) -> Vec<State> {
         let mut all = Vec::new();
         for with in 0..2 {
             for at in 0..self.peers[with].under_way.len() {
@@ -105,7 +105,7 @@ impl Situation {
             all.push(next);
         }
         if self.last > 0 && self.heartbeats < heartbeats {
-            let mut next = Situation { heartbeats: self.heartbeats + 1, ..self.clone() };
+            let mut next = State { heartbeats: self.heartbeats + 1, ..self.clone() };
             (0..2).for_each(|to| next.send(to, raft));
             all.push(next);
         }
@@ -114,10 +114,10 @@ impl Situation {
     }
 }
 
-/// The situation before the timeout, and all that follow it on each of the three servers.
+/// The state before the timeout, and all that follow it on each of the three servers.
 fn count(heartbeats: u8, raft: Raft) -> usize {
     let asked = Peer { under_way: vec![Message::RequestVote], ..Peer::default() };
-    let mut open = vec![Situation { peers: [asked.clone(), asked], ..Situation::default() }];
+    let mut open = vec![State { peers: [asked.clone(), asked], ..State::default() }];
     let mut seen = BTreeSet::new();
     while let Some(now) = open.pop() {
         if seen.insert(now.clone()) {

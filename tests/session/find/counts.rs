@@ -45,7 +45,7 @@ fn search(
 fn count(set_up: &str, most: Most, question: Question) -> usize {
     let mut search = search(set_up, most, question);
     assert!(matches!(finish(&mut search), End::Exhausted), "{set_up} {most:?}");
-    search.situations()
+    search.states()
 }
 
 fn one_by_one() -> Question {
@@ -60,7 +60,7 @@ pub const RAFT: [(Most, [usize; 2]); 3] = [
 ];
 
 #[test]
-fn raft_has_these_situations() {
+fn raft_has_these_states() {
     for (most, counts) in RAFT {
         assert_eq!([Question::default(), one_by_one()].map(|it| count("raft 3", most, it)), counts);
     }
@@ -68,7 +68,7 @@ fn raft_has_these_situations() {
 
 #[test]
 #[ignore = "takes a minute unless it is optimised"]
-fn raft_has_these_situations_within_wider_bounds() {
+fn raft_has_these_states_within_wider_bounds() {
     for (most, counts) in
         [([2, 1, 0, 1], [919_673, 5_517_338]), ([2, 2, 0, 0], [634_880, 3_809_101])]
     {
@@ -81,7 +81,7 @@ fn raft_has_these_situations_within_wider_bounds() {
     );
 }
 
-/// The fast model takes steps by itself. A world has to agree with it on every situation.
+/// The fast model takes steps by itself. A world has to agree with it on every state.
 #[test]
 fn looking_steps_up_sees_what_copying_worlds_sees() {
     let paxos = "paxos proposers=2 acceptors=3 learners=1";
@@ -151,9 +151,9 @@ fn the_shortest_way_replays() {
     ] {
         let mut search =
             search(set_up, most, Question { harms: vec![Failure::Invariant(theorem)], ..question });
-        let End::Found(harm, actions) = finish(&mut search) else { panic!("{set_up}: nothing") };
+        let End::Found(failure, actions) = finish(&mut search) else { panic!("{set_up}: nothing") };
         assert_eq!((actions.len(), search.depth() + 1), (steps, steps), "{set_up}");
-        let scenario = text(set_up) + swarm_export::way(&world(set_up), &actions, harm).as_str();
+        let scenario = text(set_up) + swarm_export::way(&world(set_up), &actions, failure).as_str();
         assert_eq!(run_scenario(&scenario, "found", false).complaint, "", "{scenario}");
     }
 }

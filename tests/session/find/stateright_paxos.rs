@@ -202,7 +202,7 @@ impl Stable for NoDisk {
     }
 }
 
-/// A server or a client, by its place; a client with the number of its calls that are answered and what it has read.
+/// A server or a client, by its index; a client with the number of its calls that are answered and what it has read.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 enum Ours {
     Server(u8, Server),
@@ -311,7 +311,7 @@ fn our_count(clients: u8) -> usize {
         Question { harms: vec![Failure::Invariant(ONE_VALUE)], bounds, ..Question::default() };
     let mut search = Search::new(&World::new(&setup).unwrap(), Theory::of::<Ours>(), &question);
     assert!(matches!(finish(&mut search), End::Exhausted));
-    search.situations()
+    search.states()
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! What a search over all schedules needs of a protocol: digests that tell its situations apart, and its invariants one by one.
+//! What a search over all schedules needs of a protocol: digests that tell its states apart, and its invariants one by one.
 //!
 //! It stands beside [`Protocol`] and not in it, so that only a page that searches fetches this code.
 
@@ -33,7 +33,7 @@ pub struct Theory {
     pub past: fn(&AnyGhost) -> u64,
     /// See [`Explorable::interchangeable`].
     pub interchangeable: fn(&Cluster) -> NodeSet,
-    /// True if the invariant at this place holds for the node that just changed.
+    /// True if the invariant at this index holds for the node that just changed.
     pub holds: fn(usize, &AnyGhost, &dyn Witness) -> bool,
     /// Records that node in the ghost, and checks nothing.
     pub observe: fn(&mut AnyGhost, &dyn Witness),
@@ -47,8 +47,8 @@ impl Theory {
             process: |process| Digest::of(process.process_as::<P>()),
             past: |ghost| P::past(ghost.read()),
             interchangeable: P::interchangeable,
-            holds: |place, ghost, witness| {
-                P::invariants()[place].1(ghost.read(), &Typed::<P>::new(witness)).is_ok()
+            holds: |index, ghost, witness| {
+                P::invariants()[index].1(ghost.read(), &Typed::<P>::new(witness)).is_ok()
             },
             observe: |ghost, witness| P::observe(ghost.write(), &Typed::<P>::new(witness)),
         }

@@ -1,12 +1,15 @@
-//! Every schedule, breadth first: the shortest way to harm, or the proof that there is none within some bounds.
+//! A breadth-first search of all schedules, which finds a minimal counterexample or proves that there is none within
+//! some bounds.
 //!
-//! A **situation** is the nodes with their disks and timers, the messages under way, what the invariants remember, and what
-//! is left of the bounds. It has no clock and no numbers of messages, or no two schedules would ever meet. A step is a
-//! delivery, a timer, a client's write, a crash or a restart. Loss is none: a message may stay under way for ever.
+//! A **state** consists of the nodes with their disks and timers, the messages in flight, the invariants' ghost
+//! variables, and what is left of the bounds. It has no clock and no message numbers, because then no two schedules
+//! would reach the same state. A step is a delivery, a timer, a client's write, a crash or a restart. Loss needs no
+//! step, since a message may stay in flight forever.
 //!
-//! There are two models of the same steps. `worlds` copies a whole world for each, and so can do all that a world can.
-//! `rows` computes each step of a node once and looks it up from then on; it is some twenty times as fast, and knows symmetry.
-//! A situation is known by 64 bits, so among two million of them one search in ten million overlooks one.
+//! There are two models of the same steps. `worlds` copies a whole world for each step, so it supports every feature.
+//! `rows` computes each step of a node once and caches it, which is about 20 times as fast and allows symmetry
+//! reduction. A state is identified by a 64-bit digest, so with two million states, one search in ten million misses a
+//! state.
 
 mod locals;
 mod rows;
@@ -18,7 +21,7 @@ pub use worlds::is_bound_to;
 use super::action::Action;
 use super::local::Local;
 use super::swarm::Failure;
-use super::world::situation::content;
+use super::world::state::content;
 use super::world::{Setup, World};
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::Operation;
@@ -30,10 +33,10 @@ use crate::protocol::time::Micros;
 use std::rc::Rc;
 use table::Seen;
 
-/// The most steps of any schedule: requests are numbered in a byte, after those of a scenario.
+/// The maximum length of a schedule. Requests are numbered in one byte, after those of the scenario.
 const DEPTH_MAX: usize = 150;
 
-/// The kinds of step that could go on for ever.
+/// The kinds of step that could repeat forever.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Bounded {
     Timeout,
@@ -43,10 +46,10 @@ enum Bounded {
     Duplicate,
 }
 
-/// How many steps of each kind a schedule may have; none is any number. A node that crashed may always restart.
+/// How many steps of each kind a schedule may have, where `None` means any number. A crashed node may always restart.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bounds {
-    /// Timers that fire, but for heartbeats; and the words of an oracle that names leaders.
+    /// Timers other than heartbeats that fire, and decisions of a leader oracle.
     pub timeouts: Option<u8>,
     /// Heartbeat timers that fire.
     pub heartbeats: Option<u8>,
@@ -54,11 +57,11 @@ pub struct Bounds {
     pub requests: Option<u8>,
     /// Crashes.
     pub crashes: Option<u8>,
-    /// Copies of messages.
+    /// Duplicated messages.
     pub duplicates: u8,
 }
 
-/// How many of each were taken, a byte for each kind.
+/// The number of steps taken so far, with one byte for each kind.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Spent(u64);
 
@@ -67,7 +70,8 @@ impl Spent {
         (self.0 >> (8 * kind as u64)) as u8
     }
 
-    /// After one more step, if the bounds allow it. What has no bound is not counted, but a request: its number is its value.
+    /// The counts after one more step, if the bounds allow it. Unbounded kinds are not counted, except for requests,
+    /// whose number is also their value.
     fn after(self, kind: Bounded, bounds: &Bounds) -> Option<Spent> {
         let requests = bounds.requests.or(Some(u8::MAX));
         match [
@@ -86,20 +90,20 @@ impl Spent {
     }
 }
 
-/// What is asked of a search.
+/// What a search looks for, and which schedules it tries.
 #[derive(Clone, Debug, Default)]
 pub struct Question {
-    /// The harm that is looked for: invariants, or a lost write.
+    /// The failures to look for: violated invariants, or a lost write.
     pub harms: Vec<Failure>,
     /// The bounds of the schedules.
     pub bounds: Bounds,
-    /// The end of a sync is a step; otherwise a disk is done within the step that wrote.
+    /// If true, the end of an fsync is a step. Otherwise a write is durable within the step that made it.
     pub has_syncs: bool,
-    /// A message and its answer are one step. That reaches deeper, and leaves schedules out.
+    /// If true, a message and its reply are one step. The search then reaches deeper, but skips some schedules.
     pub is_coarse: bool,
-    /// Situations that differ in names alone are counted one by one.
+    /// If true, states that differ only in node names are counted separately.
     pub ignores_symmetry: bool,
-    /// Every step copies a world, also where that is not needed: for comparing the two models.
+    /// If true, every step copies a world even where that is unnecessary, so that the two models can be compared.
     pub copies_worlds: bool,
 }
 
@@ -113,7 +117,7 @@ fn counted(most: Option<u8>, one: &str, many: &str) -> String {
 }
 
 impl Bounds {
-    /// The narrowest bounds that have room for a schedule.
+    /// The narrowest bounds that allow a schedule.
     pub fn of(world: &World, actions: &[Action]) -> Bounds {
         let kind = |action: &Action| match action {
             Action::Fire(_, timer) => Some(kind_of_timer(world, *timer)),
@@ -188,19 +192,20 @@ impl Question {
     }
 }
 
-/// The usual cluster of three, in which nothing happens by itself.
+/// The default cluster of three nodes, with manual timers and a manual network.
 pub fn usual(protocol: &'static dyn AnyProtocol) -> Setup {
     Setup { timers_manual: true, network_manual: true, ..Setup::new(protocol, protocol.cluster(3)) }
 }
 
-/// True if a sync takes time.
+/// True if an fsync takes time.
 pub fn has_slow_disks(world: &World) -> bool {
     world.cluster().nodes().any(|node| world.sync_time(node).0 > 0)
 }
 
-/// True if a search from this world, as it is, has steps of all these kinds.
+/// True if a search from this world could take all of these actions.
 pub fn can_take(world: &World, actions: &[Action]) -> bool {
-    // What is dropped, cut off or paused may as well stay under way; a command that goes through the log is as good as any other.
+    // A message that is dropped, cut off or paused might as well stay in flight, and all commands that go through the
+    // log are equivalent.
     let is_step = |action: &Action| match action {
         Action::Admin { .. } | Action::Snapshot(_) => false,
         Action::Drop(_) | Action::Cut(_) | Action::Heal(_) => !world.keeps_order(),
@@ -215,42 +220,42 @@ pub fn can_take(world: &World, actions: &[Action]) -> bool {
 /// violated invariants.
 pub type Watch = Rc<dyn Fn(&World, &[&'static Rule]) -> bool>;
 
-/// Where a search gives up.
+/// The limits at which a search gives up.
 #[derive(Clone, Copy, Debug)]
 pub struct Limits {
-    /// The most steps of a schedule.
+    /// The maximum length of a schedule.
     pub depth: usize,
-    /// The most situations.
+    /// The maximum number of states.
     pub situations: usize,
-    /// The most memory, roughly.
+    /// The approximate memory limit.
     pub bytes: usize,
 }
 
 /// How a search ended.
 #[derive(Clone, Debug)]
 pub enum End {
-    /// A shortest way to this harm, from the world that the search began with.
+    /// A shortest schedule that leads from the initial world to this failure.
     Found(Failure, Vec<Action>),
     /// A shortest schedule after which the search's [`Watch`] is true.
     Watched(Vec<Action>),
-    /// Every situation within the bounds was seen, and none has the harm.
+    /// Every state within the bounds was visited, and none has a failure.
     Exhausted,
-    /// So it is for all schedules of at most the depth of the limits.
+    /// No schedule up to the depth limit leads to a failure.
     Depth,
-    /// There are too many situations.
+    /// The search reached its limit on states.
     Situations,
-    /// They need too much memory.
+    /// The search reached its memory limit.
     Memory,
 }
 
-/// A step, in words that both models have.
+/// A step, in a form that both models understand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Move {
     /// The message with this content arrives.
     Deliver(u64),
     Duplicate(u64),
     Fire(NodeId, u8),
-    /// The request of this number, from 0, reaches a node.
+    /// The request with this number, from 0, reaches a node.
     Ask(NodeId, u8),
     Crash(NodeId),
     Restart(NodeId),
@@ -287,7 +292,7 @@ impl Move {
 pub const VALUES: [&str; 9] =
     ["tea", "coffee", "milk", "water", "juice", "cocoa", "soda", "cider", "broth"];
 
-/// Each write comes from a client of its own, so that none has to wait. A proposer has no client.
+/// Each write comes from a different client, so that no write has to wait for another. A proposer has no client.
 fn request(world: &World, number: u8) -> (Option<ClientId>, Operation) {
     match world.protocol().profile().workload {
         Workload::Proposals(_) => {
@@ -303,12 +308,12 @@ fn request(world: &World, number: u8) -> (Option<ClientId>, Operation) {
     }
 }
 
-/// The number of the first request: clients that the world knows already are left alone.
+/// The number of the first request, chosen so that the world's existing clients are not reused.
 fn first_request(world: &World) -> u8 {
     world.clients().iter().map(|(client, _)| client.0).max().unwrap_or(0).min(100) as u8
 }
 
-/// True if clients would ask a running node: it leads, it is a proposer, or nobody ever leads.
+/// True if clients would send requests to a running node: it is a leader or a proposer, or the protocol has no leader.
 fn is_asked(world: &World, node: NodeId, leads: bool) -> bool {
     let profile = world.protocol().profile();
     match profile.workload {
@@ -325,18 +330,18 @@ fn kind_of_timer(world: &World, timer: usize) -> Bounded {
     }
 }
 
-/// The situations that were seen, and how each was first reached.
+/// The visited states, and how each was first reached.
 #[derive(Default)]
 struct Trail {
     seen: Seen,
-    /// For each situation, in the order in which they were seen: its parent, and the step as its model numbers it.
+    /// For each state, in the order of discovery: its parent, and the model's number for the step from there.
     steps: Vec<(u32, u32)>,
     /// The sum of all digests, by which two searches are compared.
     checksum: u64,
 }
 
 impl Trail {
-    /// True if the situation is new; it then has the next number.
+    /// True if the state is new; it then has the next number.
     fn add(&mut self, digest: u64, parent: u32, step: u32) -> bool {
         let is_new = self.seen.insert(digest);
         if is_new {
@@ -347,27 +352,27 @@ impl Trail {
     }
 }
 
-/// A queue of situations, and the steps from one to the next.
+/// A queue of states, and the steps from one to the next.
 trait Model {
-    /// Takes the oldest situation, which has this number, and queues what is new after it. Stops at a step that does harm,
-    /// or, with no failure, at one that makes the watch true.
+    /// Expands the oldest queued state, which has this number, and queues its new successors. It stops at a step that
+    /// causes a failure, or that makes the watch true, in which case the failure is `None`.
     fn expand(&mut self, number: u32, trail: &mut Trail) -> Option<(Option<Failure>, u32)>;
     /// The moves of a step.
     fn moves(&self, step: u32) -> Vec<Move>;
-    /// The memory that it holds, roughly.
+    /// The approximate memory use.
     fn bytes(&self) -> usize;
-    /// The number of renamings under which situations count as one.
+    /// The number of renamings under which states count as one.
     fn renamings(&self) -> usize;
 }
 
-/// A search, which goes on a few situations at a time.
+/// A search that runs a few states at a time.
 pub struct Search {
-    /// The world as the search begins, and what was done to make it so.
+    /// The initial world, and the actions that prepared it.
     start: (World, Vec<Action>),
     model: Box<dyn Model>,
     watch: Option<Watch>,
     trail: Trail,
-    /// The number of situations that were expanded, and the number at which the present depth ends.
+    /// The number of states expanded so far, and the number at which the current depth ends.
     expanded: usize,
     layer_ends: usize,
     depth: usize,
@@ -409,63 +414,64 @@ impl Search {
         }
     }
 
-    /// The number of situations so far.
-    pub fn situations(&self) -> usize {
+    /// The number of states visited so far.
+    pub fn states(&self) -> usize {
         self.trail.steps.len()
     }
 
-    /// No schedule of at most so many steps does the harm.
+    /// No schedule of up to this many steps leads to a failure.
     pub fn depth(&self) -> usize {
         self.depth
     }
 
-    /// A number that two searches share if they have seen the same situations.
+    /// A checksum of the visited states.
     pub fn checksum(&self) -> u64 {
         self.trail.checksum
     }
 
-    /// The number of renamings under which situations count as one.
+    /// The number of renamings under which states count as one.
     pub fn renamings(&self) -> usize {
         self.model.renamings()
     }
 
-    /// True if it looks steps up; otherwise it copies worlds.
+    /// True if the search caches steps instead of copying worlds.
     pub fn is_fast(&self) -> bool {
         self.start.0.is_plain() && self.watch.is_none()
     }
 
-    /// The memory that it holds, roughly.
+    /// The approximate memory use.
     pub fn bytes(&self) -> usize {
         self.trail.seen.bytes() + 8 * self.trail.steps.capacity() + self.model.bytes()
     }
 
-    /// Expands at most so many situations; the end, once there is one.
-    pub fn advance(&mut self, situations: usize, limits: &Limits) -> Option<End> {
+    /// Expands at most this many states, and returns the result once the search has ended.
+    pub fn advance(&mut self, states: usize, limits: &Limits) -> Option<End> {
         // Completing the fsyncs that were in progress may already have made the watch true.
         if self.expanded == 0 && self.watch.as_ref().is_some_and(|watch| watch(&self.start.0, &[]))
         {
             return Some(End::Watched(self.start.1.clone()));
         }
-        for _ in 0..situations {
+        for _ in 0..states {
             if self.expanded == self.layer_ends {
-                if self.expanded == self.situations() {
+                if self.expanded == self.states() {
                     return Some(End::Exhausted);
                 }
-                (self.depth, self.layer_ends) = (self.depth + 1, self.situations());
+                (self.depth, self.layer_ends) = (self.depth + 1, self.states());
             }
             if self.depth >= limits.depth.min(DEPTH_MAX) {
                 return Some(End::Depth);
             }
-            if self.situations() >= limits.situations.min(u32::MAX as usize / 2) {
+            if self.states() >= limits.situations.min(u32::MAX as usize / 2) {
                 return Some(End::Situations);
             }
             if self.bytes() > limits.bytes {
                 return Some(End::Memory);
             }
-            if let Some((harm, step)) = self.model.expand(self.expanded as u32, &mut self.trail) {
-                let actions = self.way(self.expanded as u32, step);
-                return Some(match harm {
-                    Some(harm) => End::Found(harm, actions),
+            if let Some((failure, step)) = self.model.expand(self.expanded as u32, &mut self.trail)
+            {
+                let actions = self.path(self.expanded as u32, step);
+                return Some(match failure {
+                    Some(failure) => End::Found(failure, actions),
                     None => End::Watched(actions),
                 });
             }
@@ -474,13 +480,13 @@ impl Search {
         None
     }
 
-    /// The actions that lead to a situation and one step further, done once more in a world.
-    fn way(&self, mut situation: u32, last: u32) -> Vec<Action> {
+    /// The actions that lead to a state and one step further, found by replaying the steps in a world.
+    fn path(&self, mut state: u32, last: u32) -> Vec<Action> {
         let mut steps = vec![last];
-        while situation != 0 {
-            let (parent, step) = self.trail.steps[situation as usize];
+        while state != 0 {
+            let (parent, step) = self.trail.steps[state as usize];
             steps.push(step);
-            situation = parent;
+            state = parent;
         }
         let (mut world, mut actions) = self.start.clone();
         for step in steps.iter().rev().flat_map(|step| self.model.moves(*step)) {
@@ -493,7 +499,7 @@ impl Search {
     }
 }
 
-/// A world in which nothing happens by itself and clients are answered at once, with the actions that made it so.
+/// Switches a world to manual scheduling with instant client replies, and returns the actions that did so.
 fn prepared(mut world: World, has_syncs: bool) -> (World, Vec<Action>) {
     let set = |option: &str, value: &str| Action::Set {
         option: option.to_string(),

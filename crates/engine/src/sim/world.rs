@@ -9,7 +9,7 @@ mod preconditions;
 pub mod queries;
 mod requests;
 mod scheduler;
-pub mod situation;
+pub mod state;
 
 pub use connections::check_setting;
 
@@ -22,6 +22,7 @@ use super::local::Locals;
 use super::network::{self, Body, CLIENT_KINDS, Endpoint, Links, NetworkOptions, Packet};
 use super::observer::Observer;
 use super::random::{Source, Streams};
+pub use crate::deprecated::world::*;
 use crate::machine::key_value::KeyValue;
 use crate::protocol::clock::{Clock, PendingTimer};
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};

@@ -1,8 +1,8 @@
-//! The parts of situations, each kept once and numbered: nodes, messages, and what the invariants remember. What a node does
-//! with an input is computed once.
+//! The parts of states, each stored once and numbered: nodes, messages and ghost variables. A node's reaction to an
+//! input is computed only once.
 //!
-//! Symmetry needs the digest of every part under every renaming of the nodes. No protocol is asked to rename anything: each
-//! part is kept with its **twins**, which are what the renamed nodes made of the renamed inputs.
+//! Symmetry reduction needs the digest of every part under every renaming of the nodes. Protocols cannot rename their
+//! state, so each part is stored with its **twins**, which the renamed nodes computed from the renamed inputs.
 
 use super::table::{Table, key};
 use super::{Move, request};
@@ -19,12 +19,12 @@ use crate::protocol::time::Micros;
 use crate::sim::network::{Body, Endpoint};
 use crate::sim::swarm::{Failure, LEADER_COMPLETENESS, answered_writes, lacks};
 use crate::sim::world::World;
-use crate::sim::world::situation::content;
+use crate::sim::world::state::content;
 use std::cell::Cell;
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
-/// The most renamings: those of three nodes.
+/// The maximum number of renamings, which is that of three nodes.
 pub const RENAMINGS: usize = 6;
 
 /// The digest of a part under each renaming. Where there are fewer, they are repeated.
@@ -68,7 +68,7 @@ pub struct Memory {
     pub digests: Digests,
 }
 
-/// What a node makes of an input.
+/// A node's reaction to an input.
 pub struct Transition {
     pub step: Move,
     before: u32,
@@ -85,12 +85,13 @@ struct Output {
     answered: Vec<Operation>,
 }
 
-/// What a transition makes of a memory: the next one, and the place of the harm that it does, from 1.
+/// The effect of a transition on the ghost variables: their next value, and the index from 1 of the failure that it
+/// causes.
 #[derive(Clone, Copy, Default)]
 pub struct Verdict {
     pub memory: u32,
-    pub harm: u8,
-    /// It depends on other nodes too, and is kept under a key with all of them.
+    pub failure: u8,
+    /// True if the verdict depends on other nodes too, and is cached under a key that includes all of them.
     is_shared: bool,
 }
 
@@ -98,8 +99,8 @@ pub struct Parts {
     world: World,
     environment: Environment,
     theory: Theory,
-    /// Each harm, and the place of the invariant that it breaks.
-    harms: Vec<(Failure, usize)>,
+    /// Each failure, and the index of the invariant that it violates.
+    failures: Vec<(Failure, usize)>,
     /// For each renaming the new name of each node; the first changes nothing.
     pub renamings: Vec<Vec<NodeId>>,
     pub locals: Vec<Local>,
@@ -114,7 +115,7 @@ pub struct Parts {
 
 fn digests<T>(twins: &[T], digest: impl Fn(&T) -> u64) -> Digests {
     let all: Vec<u64> = twins.iter().map(digest).collect();
-    std::array::from_fn(|place| all[place % all.len()])
+    std::array::from_fn(|index| all[index % all.len()])
 }
 
 /// The number of a part, which is added if it is new.
@@ -156,14 +157,17 @@ impl Parts {
     pub fn new(
         world: &World,
         theory: Theory,
-        harms: &[Failure],
+        failures: &[Failure],
         is_symmetric: bool,
     ) -> (Parts, u32, Vec<u32>, Vec<u32>) {
         let invariants = world.protocol().invariants();
-        let place = |harm: &Failure| {
-            let name =
-                if *harm == Failure::LostWrite { LEADER_COMPLETENESS } else { harm.theorem() };
-            Some((*harm, invariants.iter().position(|it| it.name == name)?))
+        let index = |failure: &Failure| {
+            let name = if *failure == Failure::LostWrite {
+                LEADER_COMPLETENESS
+            } else {
+                failure.theorem()
+            };
+            Some((*failure, invariants.iter().position(|it| it.name == name)?))
         };
         let mut parts = Parts {
             world: world.clone(),
@@ -173,7 +177,7 @@ impl Parts {
                 rules_off: world.rules_off().to_vec(),
             },
             theory,
-            harms: harms.iter().filter_map(place).collect(),
+            failures: failures.iter().filter_map(index).collect(),
             renamings: renamings(world, &theory)
                 .into_iter()
                 .take(if is_symmetric { RENAMINGS } else { 1 })
@@ -223,11 +227,11 @@ impl Parts {
     }
 
     fn counts_answers(&self) -> bool {
-        self.harms.iter().any(|(harm, _)| *harm == Failure::LostWrite)
+        self.failures.iter().any(|(failure, _)| *failure == Failure::LostWrite)
     }
 
-    pub fn harm(&self, verdict: Verdict) -> Option<Failure> {
-        Some(self.harms[usize::from(verdict.harm).checked_sub(1)?].0)
+    pub fn failure(&self, verdict: Verdict) -> Option<Failure> {
+        Some(self.failures[usize::from(verdict.failure).checked_sub(1)?].0)
     }
 
     pub fn bytes(&self) -> usize {
@@ -288,9 +292,9 @@ impl Parts {
         )
     }
 
-    /// The number of what a node makes of a move; `heard` is the message, if one arrives.
+    /// The number of a node's transition for a move. `heard` is the message that arrives, if any.
     pub fn transition(&mut self, before: u32, step: Move, heard: Option<u32>) -> u32 {
-        // This is asked for every successor, so its key is no digest.
+        // This is looked up for every successor, so the key is cheaper than a digest.
         let input = match step {
             Move::Fire(_, timer) => u32::from(timer),
             Move::Ask(_, number) => 256 + u32::from(number),
@@ -329,7 +333,7 @@ impl Parts {
         Transition { step, before, after: self.local(twins), heard, sent, answered }
     }
 
-    /// One step of one node, as a world takes it whose disks are done at once.
+    /// One step of one node, as in a world whose disk writes finish instantly.
     fn take(
         &self,
         node: &mut Node,
@@ -394,7 +398,7 @@ impl Parts {
         output
     }
 
-    /// What a transition makes of a memory, where `nodes` are all nodes after it.
+    /// The effect of a transition on the ghost variables. `nodes` are all nodes after the transition.
     pub fn verdict(&mut self, memory: u32, transition: u32, nodes: &[u32]) -> Verdict {
         let key = key(memory, transition);
         let known = self.verdicts.get(key);
@@ -429,7 +433,8 @@ impl Parts {
                 changed,
                 is_shared: &is_shared,
             };
-            // The ghost stands for all with the same past, so first it is shown the node as it was here.
+            // The ghost stands for all states with the same past, so it must first observe the node as it was in this
+            // state.
             let (mut ghost, after) = (before.twins[twin].clone(), seen(of(transition.after)));
             (self.theory.observe)(&mut ghost, &seen(of(transition.before)));
             if let Some((from, to, message)) =
@@ -437,7 +442,7 @@ impl Parts {
             {
                 self.world.protocol().overhear(&mut ghost, *from, *to, message);
             }
-            let is_done = |(harm, invariant): &(Failure, usize)| {
+            let is_done = |(failure, invariant): &(Failure, usize)| {
                 let lacks_one = || {
                     after
                         .changed
@@ -446,21 +451,21 @@ impl Parts {
                         .is_some_and(|it| lacks(it, after.cluster, &answered))
                 };
                 !(self.theory.holds)(*invariant, &ghost, &after)
-                    && (*harm != Failure::LostWrite || lacks_one())
+                    && (*failure != Failure::LostWrite || lacks_one())
             };
-            let harm =
-                self.harms.iter().take(if twin == 0 { usize::MAX } else { 0 }).position(is_done);
+            let failure =
+                self.failures.iter().take(if twin == 0 { usize::MAX } else { 0 }).position(is_done);
             (self.theory.observe)(&mut ghost, &after);
-            (ghost, harm.map_or(0, |place| place as u8 + 1))
+            (ghost, failure.map_or(0, |index| index as u8 + 1))
         };
-        let (ghost, harm) = observed(0);
+        let (ghost, failure) = observed(0);
         let known = self.numbers.get(self.memory_digest(&ghost, &answered));
         let others =
             (1..self.renamings.len()).filter(|_| known.is_none()).map(|twin| observed(twin).0);
         let twins = [ghost].into_iter().chain(others).collect();
         Verdict {
             memory: known.unwrap_or_else(|| self.memory(twins, answered)),
-            harm,
+            failure,
             is_shared: is_shared.get(),
         }
     }

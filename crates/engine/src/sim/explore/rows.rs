@@ -1,5 +1,5 @@
-//! The model in which a situation is a row of numbers. Its digest is the sum of those of its parts, so that of a successor
-//! costs a few additions; with symmetry it is the least of the sums under all renamings.
+//! The model in which a state is a row of numbers. Its digest is the sum of its parts' digests, so a successor's digest
+//! costs only a few additions. With symmetry reduction, it is the smallest sum under all renamings.
 
 use super::locals::{Digests, Parts, RENAMINGS};
 use super::table::{Table, key};
@@ -22,7 +22,7 @@ const KIND: u32 = 1 << 30;
 struct Row {
     memory: u32,
     spent: Spent,
-    /// The nodes in their order, and then the messages in none.
+    /// The nodes in order, followed by the messages in any order.
     parts: Vec<u32>,
     sums: Digests,
 }
@@ -51,7 +51,7 @@ pub struct Rows {
     timers: Vec<Bounded>,
     /// For each node, whether it is asked while it does not lead and while it does.
     is_asked: Vec<[bool; 2]>,
-    /// The rows that wait, one behind the other, in pieces so that those which were read can be freed.
+    /// The queued rows, stored in chunks so that those already read can be freed.
     queue: VecDeque<Vec<u32>>,
     read: usize,
     /// The coarse steps: each is two transitions.
@@ -141,7 +141,7 @@ impl Rows {
         self.sum(row);
     }
 
-    /// Lets a node of a row make a transition; the harm that it does.
+    /// Applies a transition to a node of a row, and returns the failure that it causes.
     fn apply(&mut self, row: &mut Row, node: NodeId, number: u32) -> Option<Failure> {
         let transition = &self.parts.transitions[number as usize];
         let before = std::mem::replace(&mut row.parts[node.index()], transition.after);
@@ -157,10 +157,10 @@ impl Rows {
             row.add(&self.parts.memories[verdict.memory as usize].digests);
             row.memory = verdict.memory;
         }
-        self.parts.harm(verdict)
+        self.parts.failure(verdict)
     }
 
-    /// The transition in which the message at a place of a row arrives; none if it changes nothing and sends nothing.
+    /// The transition that delivers the message at an index of a row, or `None` if it changes and sends nothing.
     fn arrival(&mut self, row: &Row, at: usize) -> Option<u32> {
         let letter = &self.parts.letters[row.parts[at] as usize];
         let before = row.parts[letter.to.index()];
@@ -193,13 +193,13 @@ impl Rows {
             }
             let Some(mut step) = self.arrival(now, at) else { continue };
             next.copy(now, now.spent);
-            let mut harm = self.deliver(next, at, step);
+            let mut failure = self.deliver(next, at, step);
             let sender = self.parts.letters[now.parts[at] as usize].from;
             let is_answer = |letter: &u32| {
                 self.parts.letters[*letter as usize].is_reply
                     && self.parts.letters[*letter as usize].to == sender
             };
-            let new = if self.is_coarse && harm.is_none() {
+            let new = if self.is_coarse && failure.is_none() {
                 now.parts.len() - 1
             } else {
                 next.parts.len()
@@ -207,18 +207,18 @@ impl Rows {
             if let Some(answer) = next.parts[new..].iter().position(is_answer).map(|at| new + at) {
                 match self.arrival(next, answer) {
                     Some(second) => {
-                        harm = self.deliver(next, answer, second);
+                        failure = self.deliver(next, answer, second);
                         step = self.pair([step, second]);
                     }
-                    // An answer that changes nothing now is lost.
+                    // A reply that would change nothing now is dropped.
                     None => {
                         let lost = next.parts.swap_remove(answer);
                         next.subtract(&self.parts.letters[lost as usize].digests);
                     }
                 }
             }
-            match harm {
-                Some(harm) => return Some((harm, step)),
+            match failure {
+                Some(failure) => return Some((failure, step)),
                 None => self.offer(next, number, step, trail),
             }
         }
@@ -259,20 +259,20 @@ impl Rows {
                     Some((Move::Restart(node), now.spent))
                 },
             ];
-            for place in 0..self.timers.len() + others.len() {
-                let step = match self.timers.get(place) {
-                    Some(_) if timers >> place & 1 == 0 => None,
+            for index in 0..self.timers.len() + others.len() {
+                let step = match self.timers.get(index) {
+                    Some(_) if timers >> index & 1 == 0 => None,
                     Some(kind) => now
                         .spent
                         .after(*kind, &self.bounds)
-                        .map(|spent| (Move::Fire(node, place as u8), spent)),
-                    None => others[place - self.timers.len()],
+                        .map(|spent| (Move::Fire(node, index as u8), spent)),
+                    None => others[index - self.timers.len()],
                 };
                 let Some((step, spent)) = step else { continue };
                 let transition = self.parts.transition(before, step, None);
                 next.copy(now, spent);
                 match self.apply(next, node, transition) {
-                    Some(harm) => return Some((harm, transition)),
+                    Some(failure) => return Some((failure, transition)),
                     None => self.offer(next, number, transition, trail),
                 }
             }
@@ -285,11 +285,11 @@ impl Model for Rows {
     fn expand(&mut self, number: u32, trail: &mut Trail) -> Option<(Option<Failure>, u32)> {
         let (mut now, mut next) = std::mem::take(&mut self.rows);
         self.pop(&mut now);
-        let harm = self
+        let failure = self
             .messages(&now, &mut next, number, trail)
             .or_else(|| self.nodes(&now, &mut next, number, trail));
         self.rows = (now, next);
-        harm.map(|(harm, step)| (Some(harm), step))
+        failure.map(|(failure, step)| (Some(failure), step))
     }
 
     fn moves(&self, step: u32) -> Vec<Move> {

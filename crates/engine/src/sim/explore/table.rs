@@ -1,7 +1,7 @@
 //! A set and a map whose keys are digests already, so that nothing is hashed twice and the order is the same on every machine.
 
-/// The place of a key among a power of two of slots, or the free place where it belongs. No key is 0.
-fn place(keys: &[u64], key: u64) -> usize {
+/// The slot that holds a key, or the free slot where it belongs. The number of slots is a power of two, and no key is 0.
+fn slot(keys: &[u64], key: u64) -> usize {
     let mask = keys.len() - 1;
     let mut at = (key >> 32) as usize & mask;
     while keys[at] != 0 && keys[at] != key {
@@ -10,7 +10,7 @@ fn place(keys: &[u64], key: u64) -> usize {
     at
 }
 
-/// A key for two numbers, which no other two have.
+/// A unique key for a pair of numbers.
 pub fn key(one: u32, other: u32) -> u64 {
     (u64::from(one) << 32 | u64::from(other)).wrapping_add(1).wrapping_mul(0x9E37_79B9_7F4A_7C15)
 }
@@ -37,13 +37,13 @@ impl<V: Copy + Default> Table<V> {
     }
 
     pub fn get(&self, key: u64) -> Option<V> {
-        let at = place(&self.keys, key.max(1));
+        let at = slot(&self.keys, key.max(1));
         (self.keys[at] != 0).then(|| self.values[at])
     }
 
     /// Adds a key unless it is there; true if it is new.
     pub fn put(&mut self, key: u64, value: V) -> bool {
-        let at = place(&self.keys, key.max(1));
+        let at = slot(&self.keys, key.max(1));
         if self.keys[at] != 0 {
             return false;
         }

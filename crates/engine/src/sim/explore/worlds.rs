@@ -11,7 +11,7 @@ use crate::protocol::rule::Rule;
 use crate::protocol::theory::Theory;
 use crate::sim::swarm::{Failure, answered_writes};
 use crate::sim::world::World;
-use crate::sim::world::situation::content;
+use crate::sim::world::state::content;
 use std::collections::VecDeque;
 
 /// The memory of a world for each of its nodes, roughly.
@@ -27,7 +27,7 @@ pub struct Worlds {
     steps: Vec<Move>,
 }
 
-/// The moves that need nobody's doing: deliveries, and the ends of syncs.
+/// The moves that happen by themselves: deliveries, and the ends of fsyncs.
 fn pending(world: &World) -> impl Iterator<Item = Move> {
     let syncing = world.cluster().nodes().filter(|node| world.host(*node).disk.syncing.is_some());
     world
@@ -44,7 +44,7 @@ fn after(world: &World, step: Move) -> Option<(World, Vec<&'static Rule>)> {
     Some((next, event.iter().flat_map(|event| &event.citations).map(|it| it.rule).collect()))
 }
 
-/// True if a move is as good as leaving a message under way for ever.
+/// True if a move is equivalent to leaving a message in flight forever.
 fn is_idle(before: &World, step: Move, after: &World, theory: &Theory) -> bool {
     matches!(step, Move::Deliver(_))
         && !before.keeps_order()
@@ -75,7 +75,7 @@ impl Worlds {
     fn digest(&self, world: &World, spent: Spent) -> u64 {
         let answered =
             self.question.harms.contains(&Failure::LostWrite).then(|| answered_writes(world));
-        let state = Digest::of(&(world.situation(&self.theory), spent, answered));
+        let state = Digest::of(&(world.state_digest(&self.theory), spent, answered));
         if self.watch.is_none() {
             return state;
         }
@@ -102,7 +102,7 @@ impl Worlds {
                 let followers: NodeSet = up
                     .iter()
                     .enumerate()
-                    .filter(|(place, _)| chosen >> place & 1 == 1)
+                    .filter(|(index, _)| chosen >> index & 1 == 1)
                     .map(|(_, it)| *it)
                     .collect();
                 if !followers.contains(node) {
@@ -132,15 +132,15 @@ impl Model for Worlds {
         let (world, spent) = self.queue.pop_front()?;
         for (step, spent) in Worlds::moves(self, &world, spent, &self.question.bounds) {
             let Some((next, cited)) = after(&world, step) else { continue };
-            let place = self.steps.len() as u32;
-            let harm = self.question.harms.iter().find(|harm| harm.is_in(&next)).copied();
+            let index = self.steps.len() as u32;
+            let failure = self.question.harms.iter().find(|failure| failure.is_in(&next)).copied();
             // Even a step that changes nothing cites a rule, which the watch may ask about.
-            if harm.is_some() || self.watch.as_ref().is_some_and(|watch| watch(&next, &cited)) {
+            if failure.is_some() || self.watch.as_ref().is_some_and(|watch| watch(&next, &cited)) {
                 self.steps.push(step);
-                return Some((harm, place));
+                return Some((failure, index));
             }
             if !is_idle(&world, step, &next, &self.theory)
-                && trail.add(self.digest(&next, spent), number, place)
+                && trail.add(self.digest(&next, spent), number, index)
             {
                 self.steps.push(step);
                 self.queue.push_back((next, spent));
@@ -163,13 +163,13 @@ impl Model for Worlds {
     }
 }
 
-/// True if every order of the messages that are under way, and of those that they cause, ends in a harm. No timer fires, no
-/// client asks, and nothing crashes. False also if that is not known within so many situations.
-pub fn is_bound_to(world: &World, harm: Failure, theory: &Theory, most: usize) -> bool {
+/// True if every delivery order of the messages in flight, and of those that they cause, ends in the failure. No timer
+/// fires, no request arrives and no node crashes. It is false if `most` states are not enough to tell.
+pub fn is_bound_to(world: &World, failure: Failure, theory: &Theory, most: usize) -> bool {
     let successors = |world: &World| -> Vec<World> {
         pending(world).filter_map(|step| Some(after(world, step)?.0)).collect()
     };
-    // Depth first: each situation of the present way, with its successors that are still to be tried.
+    // The stack of a depth-first search: each state on the current path, with the successors that are still to be tried.
     let (mut bound, mut way) = (Seen::default(), vec![(0, vec![world.clone()])]);
     let mut tried = 0;
     while let Some((digest, rest)) = way.last_mut() {
@@ -178,13 +178,13 @@ pub fn is_bound_to(world: &World, harm: Failure, theory: &Theory, most: usize) -
             way.pop();
             continue;
         };
-        let digest = next.situation(theory);
-        if harm.is_in(&next) || bound.get(digest).is_some() {
+        let digest = next.state_digest(theory);
+        if failure.is_in(&next) || bound.get(digest).is_some() {
             continue;
         }
         let all = successors(&next);
         tried += 1;
-        // Messages that go round for ever avoid it too.
+        // An endless cycle of messages also avoids the failure.
         if all.is_empty() || way.iter().any(|(it, _)| *it == digest) || tried > most {
             return false;
         }

@@ -1,4 +1,5 @@
-//! The situation of a world: what decides its future and its invariants, without the clock and the numbers of steps and messages.
+//! The state of a world as a search sees it: everything that determines its future and its invariants, without the clock
+//! and the numbers of steps and messages.
 
 use super::World;
 use crate::protocol::digest::Digest;
@@ -16,12 +17,12 @@ pub fn content(from: Endpoint, to: Endpoint, body: &Body) -> u64 {
 }
 
 impl World {
-    /// What the invariants remember.
+    /// The invariants' ghost variables.
     pub fn ghost(&self) -> &AnyGhost {
         &self.ghost
     }
 
-    /// The digest of the nodes and their links, without the messages under way.
+    /// The digest of the nodes and their links, without the messages in flight.
     pub fn nodes_digest(&self, theory: &Theory) -> u64 {
         let mut digest = Digest::new();
         self.links.hash(&mut digest);
@@ -42,10 +43,10 @@ impl World {
         digest.finish()
     }
 
-    /// For each message under way, the number of those that it cannot overtake.
+    /// For each message in flight, the number of those that it cannot overtake.
     fn queued(&self) -> impl Iterator<Item = (&Packet, usize)> {
-        self.in_flight.iter().enumerate().map(|(place, packet)| {
-            let earlier = if self.is_fifo(packet) { &self.in_flight[..place] } else { &[] };
+        self.in_flight.iter().enumerate().map(|(index, packet)| {
+            let earlier = if self.is_fifo(packet) { &self.in_flight[..index] } else { &[] };
             let is_ahead = |it: &&Packet| (it.from, it.to) == (packet.from, packet.to);
             (packet, earlier.iter().filter(is_ahead).count())
         })
@@ -56,7 +57,7 @@ impl World {
         self.queued().filter(|(_, ahead)| *ahead == 0).map(|(packet, _)| packet)
     }
 
-    /// The digest of the messages under way. Their order counts only where they cannot overtake each other.
+    /// The digest of the messages in flight. Their order counts only where they cannot overtake each other.
     pub fn messages_digest(&self) -> u64 {
         let digests = self
             .queued()
@@ -64,8 +65,8 @@ impl World {
         digests.fold(0, u64::wrapping_add)
     }
 
-    /// The digest of the whole situation.
-    pub fn situation(&self, theory: &Theory) -> u64 {
+    /// The digest of the whole state.
+    pub fn state_digest(&self, theory: &Theory) -> u64 {
         Digest::of(&(self.nodes_digest(theory), self.messages_digest(), (theory.past)(&self.ghost)))
     }
 
