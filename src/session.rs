@@ -29,13 +29,13 @@ pub mod why;
 
 pub use crate::deprecated::session::*;
 use crate::protocol::command::Operation;
+use crate::protocol::design_choice::DesignChoice;
 use crate::protocol::fact::fill;
 use crate::protocol::inspect::Vocabulary;
 use crate::protocol::membership::Configuration;
 use crate::protocol::options::{OptionSpec, OptionValue};
 use crate::protocol::profile::Workload;
 use crate::protocol::rule::Rule;
-use crate::protocol::stance::Stance;
 use crate::protocol::time::Micros;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -180,7 +180,7 @@ impl Session {
         self.context.history.setup().seed
     }
     /// The points on which the protocol's sources differ, and what is done here.
-    pub fn stances(&self) -> &'static [Stance] {
+    pub fn design_choices(&self) -> &'static [DesignChoice] {
         self.world().protocol().profile().stances
     }
     /// All rules of the protocol, in the paper's order, and whether each is on.

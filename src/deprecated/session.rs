@@ -1,5 +1,6 @@
 //! The old names in `session`.
 
+use crate::protocol::design_choice::DesignChoice;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::word::Word;
 use crate::session::Session;
@@ -35,6 +36,11 @@ impl ErrorKind {
 }
 
 impl Session {
+    #[deprecated(note = "use `Session::design_choices`")]
+    pub fn stances(&self) -> &'static [DesignChoice] {
+        self.design_choices()
+    }
+
     #[deprecated(note = "use `Session::restarted`")]
     pub fn anew(&self) -> Result<Session, String> {
         self.restarted()

@@ -29,7 +29,7 @@ use std::marker::PhantomData;
 
 /// A service, as the state of its process on one node.
 pub trait Service: Clone + 'static {
-    /// Its names, options, programs and stances. The rest is that of the protocol.
+    /// The service's names, options, programs and design choices. The rest comes from the protocol.
     const PROFILE: Profile;
     /// The name of the protocol that it runs on.
     const ON: &'static str;

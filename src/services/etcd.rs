@@ -15,11 +15,12 @@
 //! | `concurrency/mutex.go` | `mutex`; as an observer sees it, `locks` |
 //! | the robustness tests | `invariants` |
 //!
-//! What is left out stands in `stances`, which the page shows.
+//! `design_choices` lists what is left out, and the page shows that list.
 
 mod calls;
 mod client;
 pub mod command;
+mod design_choices;
 mod headlines;
 mod invariants;
 pub mod kubernetes;
@@ -31,7 +32,6 @@ mod mutex;
 pub mod parse;
 mod rules;
 mod server;
-mod stances;
 pub mod store;
 pub mod view;
 mod watchers;
@@ -209,7 +209,7 @@ impl Service for Etcd {
             ("branch", Domain::Word(&["then", "else"])),
             ("nodes", Domain::Word(&["Ready", "Unknown"])),
         ],
-        stances: stances::STANCES,
+        stances: design_choices::DESIGN_CHOICES,
         programs: &[&CLIENT, &RESOURCE],
         components: kubernetes::COMPONENTS,
         runs_with: &[

@@ -13,11 +13,12 @@
 //! | `ClientCnxn` | `handle` |
 //! | the recipes | `client`, `recipe` |
 //!
-//! What is left out stands in `stances`, which the page shows.
+//! `design_choices` lists what is left out, and the page shows that list.
 
 mod client;
 mod command;
 mod connection;
+mod design_choices;
 mod handle;
 mod headlines;
 mod invariants;
@@ -27,7 +28,6 @@ mod past;
 mod recipe;
 mod rules;
 mod server;
-mod stances;
 mod tracker;
 mod tree;
 mod view;
@@ -152,7 +152,7 @@ impl Service for ZooKeeper {
             ("sessions", Domain::Clients),
             ("connections", Domain::Nodes),
         ],
-        stances: stances::STANCES,
+        stances: design_choices::DESIGN_CHOICES,
         programs: &[&CLIENT, &RESOURCE],
         runs_with: &[
             ("mode", "zookeeper"),

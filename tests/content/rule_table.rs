@@ -16,7 +16,7 @@ fn table() -> String {
         (it.profile().name, it.profile().title, catalog::own_rules(it), it.profile().stances)
     });
     let fleet = ("fleet", "Multi-Raft", quorarium::fleet::rules::RULES.to_vec(), &[][..]);
-    for (name, title, rules, stances) in protocols.chain([fleet]) {
+    for (name, title, rules, choices) in protocols.chain([fleet]) {
         write!(
             text,
             "\n## {}\n\n| id | source | what it says | switched off |\n|---|---|---|---|\n",
@@ -47,11 +47,11 @@ fn table() -> String {
             )
             .unwrap();
         }
-        if !stances.is_empty() {
+        if !choices.is_empty() {
             text.push_str("\nWhere sources differ or are silent:\n\n");
         }
-        for stance in stances {
-            writeln!(text, "- {} {} ({})", stance.asks, stance.says, stance.section).unwrap();
+        for choice in choices {
+            writeln!(text, "- {} {} ({})", choice.asks, choice.says, choice.section).unwrap();
         }
     }
     text
@@ -65,11 +65,11 @@ fn the_table_of_rules_is_up_to_date() {
 #[test]
 fn every_protocol_says_where_its_sources_differ() {
     for entry in catalog::entries() {
-        let stances = entry.protocol().unwrap().profile().stances;
-        assert!(!stances.is_empty(), "{} says nothing", entry.title);
-        for stance in stances {
-            assert!(stance.asks.ends_with('?') && stance.says.ends_with('.'), "{}", stance.asks);
-            assert!(!stance.section.is_empty(), "{} names no source", stance.asks);
+        let choices = entry.protocol().unwrap().profile().stances;
+        assert!(!choices.is_empty(), "{} says nothing", entry.title);
+        for choice in choices {
+            assert!(choice.asks.ends_with('?') && choice.says.ends_with('.'), "{}", choice.asks);
+            assert!(!choice.section.is_empty(), "{} names no source", choice.asks);
         }
     }
 }

@@ -7,6 +7,12 @@ use crate::protocols::{PROTOCOLS, ProtocolEntry};
 use crate::sim::explore::Search;
 
 pub mod protocol {
+    /// The old name of [`crate::protocol::design_choice`].
+    #[deprecated(note = "use `protocol::design_choice::DesignChoice`")]
+    pub mod stance {
+        pub type Stance = crate::protocol::design_choice::DesignChoice;
+    }
+
     /// The old name of [`crate::protocol::invariant`].
     #[deprecated(note = "use `protocol::invariant`")]
     pub mod safety {
@@ -67,6 +73,19 @@ impl Search {
         self.states()
     }
 }
+
+macro_rules! stances {
+    ($($protocol:ident)*) => {$(
+        pub mod $protocol {
+            #[deprecated(note = "use `design_choices::DESIGN_CHOICES`")]
+            pub mod stances {
+                pub use crate::protocols::$protocol::design_choices::DESIGN_CHOICES as STANCES;
+            }
+        }
+    )*};
+}
+
+stances!(multi_paxos paxos raft register zab);
 
 /// A [`ProtocolEntry`] with its old field names.
 #[derive(Clone, Copy)]

@@ -8,6 +8,7 @@
 pub mod clock;
 pub mod cluster;
 pub mod command;
+pub mod design_choice;
 pub mod digest;
 pub mod domain;
 pub mod epoch;
@@ -26,7 +27,6 @@ pub mod service;
 pub mod shared_vec;
 pub mod snapshot;
 pub mod sort;
-pub mod stance;
 pub mod theory;
 pub mod time;
 pub mod value;

@@ -1,12 +1,12 @@
 //! Profiles: a protocol's names, rules and options, its needs and its guarantee, known without running it.
 
 use super::cluster::MemberRole;
+use super::design_choice::DesignChoice;
 use super::domain::Domain;
 use super::inspect::{Glyph, Vocabulary};
 use super::options::OptionSpec;
 use super::rule::Rule;
 use super::service::Program;
-use super::stance::Stance;
 
 /// A protocol's profile. `..Profile::PLAIN` fills in what most protocols have in common.
 #[derive(Clone, Copy, Debug)]
@@ -51,7 +51,7 @@ pub struct Profile {
     /// Those of its extensions: at their defaults the protocol is what it was without them.
     pub extensions: &'static [&'static OptionSpec],
     /// The points on which its sources differ.
-    pub stances: &'static [Stance],
+    pub stances: &'static [DesignChoice],
     /// The programs that always run beside a service, its clients first.
     pub programs: &'static [&'static Program],
     /// The programs that `kubernetes` starts; none if it does not run on this.

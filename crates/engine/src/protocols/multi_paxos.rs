@@ -41,6 +41,7 @@
 //! too early.
 
 pub mod acceptor;
+pub mod design_choices;
 pub mod election;
 mod given;
 mod headlines;
@@ -53,6 +54,6 @@ pub mod options;
 pub mod replication;
 pub mod rules;
 pub mod slots;
-pub mod stances;
 
+pub use crate::deprecated::multi_paxos::*;
 pub use node::MultiPaxos;

@@ -35,6 +35,7 @@
 //! message that tells a decision, since learners count for themselves; a process with several roles at once (§2.1).
 
 pub mod acceptor;
+pub mod design_choices;
 mod given;
 mod headlines;
 pub mod inspect;
@@ -46,6 +47,6 @@ pub mod options;
 mod phase;
 pub mod proposer;
 pub mod rules;
-pub mod stances;
 
+pub use crate::deprecated::paxos::*;
 pub use node::Paxos;

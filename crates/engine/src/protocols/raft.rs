@@ -32,6 +32,7 @@
 //! makes it.
 
 pub mod append_entries;
+pub mod design_choices;
 pub mod election;
 mod given;
 mod headlines;
@@ -47,7 +48,7 @@ pub mod reads;
 pub mod replication;
 pub mod rules;
 pub mod snapshot;
-pub mod stances;
 pub mod transfer;
 
+pub use crate::deprecated::raft::*;
 pub use node::Raft;

@@ -17,12 +17,13 @@
 //! The text is Thomas, "A majority consensus approach to concurrency control for multiple copy databases" (1979). Only
 //! its rule for applying updates by timestamp is used; its majority vote is left out, on purpose.
 
+pub mod design_choices;
 mod headlines;
 pub mod inspect;
 pub mod invariants;
 pub mod message;
 pub mod node;
 pub mod rules;
-pub mod stances;
 
+pub use crate::deprecated::register::*;
 pub use node::Register;

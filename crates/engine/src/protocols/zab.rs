@@ -37,6 +37,7 @@
 //! out (here timers end phases). Its published counts of states are therefore not reproduced here yet.
 
 pub mod broadcast;
+pub mod design_choices;
 pub mod discovery;
 pub mod election;
 pub mod follower_sync;
@@ -50,10 +51,10 @@ pub mod message;
 pub mod node;
 pub mod options;
 pub mod rules;
-pub mod stances;
 pub mod state;
 pub mod sync_plan;
 pub mod synchronization;
 pub mod vote;
 
+pub use crate::deprecated::zab::*;
 pub use node::Zab;

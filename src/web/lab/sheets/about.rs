@@ -1,7 +1,7 @@
 //! A description of this lab's protocol, and the differences between its sources.
 
 use crate::catalog::find_protocol;
-use crate::protocol::stance::Stance;
+use crate::protocol::design_choice::DesignChoice;
 use crate::web::lab::state::LabState;
 use yew::prelude::*;
 
@@ -12,12 +12,12 @@ pub fn about(state: &LabState) -> Html {
         <>
             <p class="mid">{ entry.map_or("", |entry| entry.description) }</p>
             <h3>{ "Our design choices where the sources leave a detail open or disagree" }</h3>
-            <dl class="checks">{ for state.run.session().stances().iter().map(stance) }</dl>
+            <dl class="checks">{ for state.run.session().design_choices().iter().map(stance) }</dl>
         </>
     }
 }
 
-fn stance(stance: &Stance) -> Html {
+fn stance(stance: &DesignChoice) -> Html {
     html! {
         <div>
             <dt>{ stance.asks }</dt>

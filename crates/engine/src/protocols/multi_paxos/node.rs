@@ -1,12 +1,12 @@
 //! The node: acceptor, leader and replica in one, and its steps on a message, a timer or a request.
 
+use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::message::PaxosMessage;
 use super::options::*;
 use super::rules::*;
 use super::slots::{Decree, Slots, Vote};
-use super::stances::STANCES;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
 use crate::protocol::domain::{Domain, Numbering};
@@ -146,7 +146,7 @@ impl Protocol for MultiPaxos {
             ("log", Domain::Entries(Numbering::Ballot)),
             ("promises", Domain::Nodes),
         ],
-        stances: STANCES,
+        stances: DESIGN_CHOICES,
         ..Profile::PLAIN
     };
 

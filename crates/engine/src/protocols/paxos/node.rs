@@ -1,6 +1,7 @@
 //! The node: its member roles with their states, and the one that handles each input.
 
 use super::acceptor::Acceptor;
+use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::learner::Learner;
@@ -9,7 +10,6 @@ use super::options::OPTIONS;
 use super::phase::Phase;
 use super::proposer::Proposer;
 use super::rules::*;
-use super::stances::STANCES;
 use crate::protocol::cluster::{Cluster, MemberRole, NodeId};
 use crate::protocol::command::Command;
 use crate::protocol::domain::{Domain, Numbering};
@@ -134,7 +134,7 @@ impl Protocol for Paxos {
             ("promises", Domain::Nodes),
             ("accepts", Domain::Nodes),
         ],
-        stances: STANCES,
+        stances: DESIGN_CHOICES,
         ..Profile::PLAIN
     };
 

@@ -1,5 +1,6 @@
 //! The server: its state as Figure 2 groups it, and its steps on a message, a timer or a request.
 
+use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::log::Log;
@@ -9,7 +10,6 @@ use super::options::*;
 use super::reads::Reads;
 use super::rules::*;
 use super::snapshot::{Received, Snapshot};
-use super::stances::STANCES;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
 use crate::protocol::domain::{Domain, Numbering};
@@ -252,7 +252,7 @@ impl Protocol for Raft {
             ("nextIndex", Domain::ByNode),
             ("matchIndex", Domain::ByNode),
         ],
-        stances: STANCES,
+        stances: DESIGN_CHOICES,
         ..Profile::PLAIN
     };
 

@@ -1,10 +1,10 @@
 //! The node: its state, and its steps.
 
+use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::invariants::{self, Ghost};
 use super::message::{Stamp, Write};
 use super::rules::*;
-use super::stances::STANCES;
 use crate::machine::key_value::written_key;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::{Command, Origin};
@@ -63,7 +63,7 @@ impl Protocol for Register {
         guarantee: Guarantee::Nothing,
         rules: RULES,
         options: &[],
-        stances: STANCES,
+        stances: DESIGN_CHOICES,
         ..Profile::PLAIN
     };
 

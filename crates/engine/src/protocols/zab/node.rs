@@ -1,12 +1,12 @@
 //! The server: its state, and its steps on a message, a timer, a request, a disk or a connection.
 
+use super::design_choices::DESIGN_CHOICES;
 use super::headlines::HEADLINES;
 use super::history::{History, Zxid};
 use super::invariants::{self, Ghost};
 use super::message::{Mode, ZabMessage};
 use super::options::*;
 use super::rules::*;
-use super::stances::STANCES;
 use super::state::{Following, Looking, OnSynced, Phase, Role, Summary};
 use super::vote::{ServerState, Vote};
 use crate::protocol::cluster::{Cluster, NodeId};
@@ -110,7 +110,7 @@ impl Protocol for Zab {
             ("ackEpochs", Domain::Nodes),
             ("ackLeaders", Domain::Nodes),
         ],
-        stances: STANCES,
+        stances: DESIGN_CHOICES,
         ..Profile::PLAIN
     };
 
