@@ -123,7 +123,7 @@ fn the_leaders_are_the_same_by_the_same_moves_in_every_column() {
             run.session.seek(step);
             let scene = run.session.scene();
             let leads = |node: &&quorarium::session::scene::NodeScene| {
-                node.view.as_ref().is_some_and(|portrait| portrait.leads)
+                node.view.as_ref().is_some_and(|view| view.leads)
             };
             let leading: Vec<&str> =
                 scene.nodes.iter().filter(leads).map(|node| &*node.name).collect();

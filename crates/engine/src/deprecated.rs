@@ -87,6 +87,30 @@ macro_rules! stances {
 
 stances!(multi_paxos paxos raft register zab);
 
+macro_rules! portraits {
+    ($($protocol:ident $node:ident;)*) => {$(
+        pub mod $protocol {
+            use crate::protocol::cluster::Cluster;
+            use crate::protocol::inspect::NodeView;
+            use crate::protocols::$protocol::{$node, inspect};
+
+            #[deprecated(note = "use `node_view`")]
+            pub fn portrait(node: &$node, cluster: &Cluster) -> NodeView {
+                inspect::node_view(node, cluster)
+            }
+        }
+    )*};
+}
+
+pub mod inspect {
+    portraits! {
+        multi_paxos MultiPaxos;
+        raft Raft;
+        register Register;
+        zab Zab;
+    }
+}
+
 /// A [`ProtocolEntry`] with its old field names.
 #[derive(Clone, Copy)]
 pub struct House {

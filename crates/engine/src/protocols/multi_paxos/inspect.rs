@@ -2,6 +2,7 @@
 
 use super::node::{MultiPaxos, Persistent, Role};
 use super::slots::{Decree, Slots, Vote};
+pub use crate::deprecated::inspect::multi_paxos::*;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::command::Command;
 use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
@@ -80,7 +81,7 @@ pub fn volatile(node: &MultiPaxos, see: &mut dyn Inspect) {
 }
 
 /// The node as the stage draws it.
-pub fn portrait(node: &MultiPaxos, cluster: &Cluster) -> NodeView {
+pub fn node_view(node: &MultiPaxos, cluster: &Cluster) -> NodeView {
     let status = node.status();
     let (glyph, doing) = match &node.role {
         Role::Follower => {

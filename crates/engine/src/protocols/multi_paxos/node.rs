@@ -268,7 +268,7 @@ impl Protocol for MultiPaxos {
     }
 
     fn view(&self, cluster: &Cluster) -> NodeView {
-        super::inspect::portrait(self, cluster)
+        super::inspect::node_view(self, cluster)
     }
 
     fn heeds(disk: &Persistent, leader: &Self) -> bool {

@@ -129,7 +129,7 @@ pub(super) fn volatile(node: &Paxos, see: &mut dyn Inspect) {
 
 /// The node as the stage draws it; its "log" is the one proposal that it has accepted, or the value that it has
 /// learned.
-pub(super) fn portrait(node: &Paxos, cluster: &Cluster) -> NodeView {
+pub(super) fn node_view(node: &Paxos, cluster: &Cluster) -> NodeView {
     let blank = |glyph| NodeView {
         badge: String::new(),
         ..NodeView::new(node.status(), glyph, Paxos::PROFILE.vocabulary.letter)

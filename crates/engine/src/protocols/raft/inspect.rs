@@ -3,6 +3,7 @@
 use super::log::{Entry, Log, Position};
 use super::node::{Persistent, Raft, Role};
 use super::snapshot::Snapshot;
+pub use crate::deprecated::inspect::raft::*;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::{Command, Operation, written};
 use crate::protocol::digest::{Digest, Extension, UNUSED};
@@ -287,7 +288,7 @@ fn members(server: &Raft) -> MembersView {
 }
 
 /// The server as the stage draws it.
-pub fn portrait(server: &Raft, cluster: &Cluster) -> NodeView {
+pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
     let status = server.status();
     let is_learner = server.config().learners.contains(server.me);
     let (glyph, doing) = match &server.role {

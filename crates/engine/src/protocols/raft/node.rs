@@ -440,7 +440,7 @@ impl Protocol for Raft {
     }
 
     fn view(&self, cluster: &Cluster) -> NodeView {
-        super::inspect::portrait(self, cluster)
+        super::inspect::node_view(self, cluster)
     }
 
     fn heeds(disk: &Persistent, leader: &Self) -> bool {

@@ -2,6 +2,7 @@
 
 use super::message::Stamp;
 use super::node::{Persistent, Register};
+pub use crate::deprecated::inspect::register::*;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::command::Command;
 use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
@@ -36,7 +37,7 @@ impl Stable for Persistent {
 }
 
 /// The node as the stage draws it; its "log" is the writes that it stores, by stamp.
-pub fn portrait(node: &Register, _cluster: &Cluster) -> NodeView {
+pub fn node_view(node: &Register, _cluster: &Cluster) -> NodeView {
     let writes: LiteMap<Stamp, &Command> =
         node.stable.register.values().map(|(stamp, command)| (*stamp, command)).collect();
     let cell = |(index, (stamp, command)): (u64, (&Stamp, &&Command))| LogCell {

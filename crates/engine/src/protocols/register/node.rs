@@ -128,7 +128,7 @@ impl Protocol for Register {
     }
 
     fn view(&self, cluster: &Cluster) -> NodeView {
-        super::inspect::portrait(self, cluster)
+        super::inspect::node_view(self, cluster)
     }
 
     fn headlines() -> &'static [Headline<Self>] {

@@ -4,6 +4,7 @@ use super::history::{History, Transaction, Zxid};
 use super::node::{Persistent, Zab};
 use super::state::{Leading, Phase, Role};
 use super::vote::Vote;
+pub use crate::deprecated::inspect::zab::*;
 use crate::protocol::cluster::{Cluster, NodeSet};
 use crate::protocol::command::Command;
 use crate::protocol::inspect::{
@@ -134,7 +135,7 @@ fn present<T>(said: &[Option<T>]) -> NodeSet {
 }
 
 /// The server as the stage draws it.
-pub fn portrait(server: &Zab, cluster: &Cluster) -> NodeView {
+pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
     let disk = &server.stable;
     let (size, need) = (cluster.founders().len(), majority(cluster.founders().len()));
     let mut shown = NodeView::new(server.status(), Glyph::Circle, Zab::PROFILE.vocabulary.letter);

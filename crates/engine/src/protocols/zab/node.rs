@@ -250,7 +250,7 @@ impl Protocol for Zab {
     }
 
     fn view(&self, cluster: &Cluster) -> NodeView {
-        super::inspect::portrait(self, cluster)
+        super::inspect::node_view(self, cluster)
     }
 
     fn heeds(disk: &Persistent, leader: &Self) -> bool {
