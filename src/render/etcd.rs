@@ -200,9 +200,9 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
         _ => None,
     };
     match plan.kubectl.zip(plan.view.census.as_ref()) {
-        Some((kubectl, census)) => {
+        Some((kubectl, status)) => {
             kubernetes::terminal(&plan, kubectl, &mut pen);
-            kubernetes::components(&plan, layout, census, selected, &mut pen);
+            kubernetes::components(&plan, layout, status, selected, &mut pen);
         }
         None => keys::draw(&plan, selected, &mut pen),
     }

@@ -7,8 +7,8 @@ use crate::render::layout::{Layout, Port, count};
 use crate::render::target::Target;
 use crate::render::timeline::{Lane, Span};
 use crate::render::{Anchor, Form, Point, node, px};
-use crate::services::etcd::kubernetes::census::Census;
 use crate::services::etcd::kubernetes::object::{Id, Kind, Object};
+use crate::services::etcd::kubernetes::status::ClusterStatus;
 use crate::services::etcd::kubernetes::{KUBELET, SCHEDULER};
 use crate::services::etcd::view::View;
 
@@ -164,7 +164,7 @@ pub(super) fn terminal(plan: &Plan, kubectl: usize, pen: &mut Pen) {
 pub(super) fn components(
     plan: &Plan,
     layout: &Layout,
-    census: &Census,
+    status: &ClusterStatus,
     selected: Option<u64>,
     pen: &mut Pen,
 ) {
@@ -217,12 +217,12 @@ pub(super) fn components(
             _ if scheduler == Some(component) => "",
             _ => continue,
         };
-        pods(plan, census, name, lit.as_ref(), (x, y + 2, pitch), pen);
+        pods(plan, status, name, lit.as_ref(), (x, y + 2, pitch), pen);
     }
-    let summary = census.summary();
+    let summary = status.summary();
     if !plan.is_small
         && !plan.is_stacked
-        && census.wanted() > 0
+        && status.desired() > 0
         && !plan.scene.headline.starts_with(&summary)
     {
         pen.centred(
@@ -237,17 +237,17 @@ pub(super) fn components(
 /// The pods that etcd has for a node, and the containers that run there.
 fn pods(
     plan: &Plan,
-    census: &Census,
+    status: &ClusterStatus,
     node: &str,
     lit: Option<&Id>,
     (middle, top, room): (i32, i32, i32),
     pen: &mut Pen,
 ) {
     let is_here = |pod: &Object| *pod.node == *node;
-    let mut all = census.objects.pods(&is_here);
+    let mut all = status.objects.pods(&is_here);
     let wanted = all.len();
     all.append(
-        &mut census.containers.pods(&|pod| is_here(pod) && all.iter().all(|it| it.id != pod.id)),
+        &mut status.containers.pods(&|pod| is_here(pod) && all.iter().all(|it| it.id != pod.id)),
     );
     let (pitch, height) =
         (((room - 4) / count(all.len().max(1))).clamp(2, 60), if plan.is_small { 16 } else { 24 });
@@ -258,7 +258,7 @@ fn pods(
         if pitch >= 32 {
             parts.centred("m", x + pitch / 2, top + height / 2 + 4, &fitted(&pod.owner, pitch - 8));
         }
-        let (class, state) = match census.containers.get(&pod.id).filter(|it| is_here(it)) {
+        let (class, state) = match status.containers.get(&pod.id).filter(|it| is_here(it)) {
             Some(_) if place >= wanted => {
                 ("item now compacted", "is deleted in etcd but still running")
             }
@@ -267,7 +267,7 @@ fn pods(
         };
         let is_lit =
             lit.is_some_and(|it| *it == pod.id || (it.kind != Kind::Pod && it.name == pod.owner));
-        let version = census.objects.get(&pod.id).map_or(pod.version, |it| it.version);
+        let version = status.objects.get(&pod.id).map_or(pod.version, |it| it.version);
         pen.group(
             &format!("cell {class}{}", if is_lit { " new" } else { "" }),
             parts,

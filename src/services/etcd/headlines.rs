@@ -1,8 +1,8 @@
 //! The headlines, in the order in which one hides the next. During an election those of Raft stand.
 
 use super::Etcd;
-use super::kubernetes::census::Census;
 use super::kubernetes::object::Kind;
+use super::kubernetes::status::ClusterStatus;
 use super::kubernetes::{CONTROLLERS, Kubectl};
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::fact::facts;
@@ -13,7 +13,7 @@ type Moment<'w> = contract::Moment<'w, Etcd>;
 
 pub const HEADLINES: &[Headline<Etcd>] = &[
     ("etcd has no quorum; pods keep running.", |now| {
-        now.claim(now.with_quorum.is_empty() && census(now).running() > 0, &[])
+        now.claim(now.with_quorum.is_empty() && status(now).running() > 0, &[])
     }),
     ("No API server, but pods keep running.", lacks_api_server),
     ("{managers} claim to be leader.", several_lead),
@@ -29,13 +29,13 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
             .iter()
             .next()
             .filter(|it| has_rival && now.is_led && is_holder(now, *it))?;
-        now.claim(census(now).wanted() == 0, facts![manager])
+        now.claim(status(now).desired() == 0, facts![manager])
     }),
     ("No pods are desired or running.", |now| {
-        let census = kubectl(now).map(|_| census(now))?;
-        now.claim(census.wanted() + census.running() == 0, &[])
+        let status = kubectl(now).map(|_| status(now))?;
+        now.claim(status.desired() + status.running() == 0, &[])
     }),
-    ("{count}.", |now| now.claim(kubectl(now).is_some(), facts![count = census(now).summary()])),
+    ("{count}.", |now| now.claim(kubectl(now).is_some(), facts![count = status(now).summary()])),
     ("The resource rejected {client}'s write.", |now| now.ghost.locks.wrote_late(false, now)),
     ("{client}'s stale write was accepted.", |now| now.ghost.locks.wrote_late(true, now)),
     ("{several} clients claim to hold the lock.", |now| now.ghost.locks.several_believe(now)),
@@ -47,8 +47,8 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
     ("Revision {revision} is committed.", is_committed),
 ];
 
-fn census(now: &Moment) -> Census {
-    Census::take(&now.ghost.store, &now.nodes)
+fn status(now: &Moment) -> ClusterStatus {
+    ClusterStatus::new(&now.ghost.store, &now.nodes)
 }
 
 /// The nodes whose processes are so.
@@ -72,7 +72,7 @@ fn kubectl<'w>(now: &Moment<'w>) -> Option<&'w Kubectl> {
 fn lacks_api_server(now: &Moment) -> Option<Claim> {
     now.claim(
         those(now, &|_, it| matches!(it, Etcd::ApiServer(_))).is_empty()
-            && census(now).running() > 0,
+            && status(now).running() > 0,
         &[],
     )
 }
@@ -83,7 +83,7 @@ fn acting_managers(now: &Moment) -> NodeSet {
 }
 
 fn is_holder(now: &Moment, node: NodeId) -> bool {
-    census(now).objects.of(Kind::Lease).iter().any(|lease| *lease.owner == *now.nodes.name(node))
+    status(now).objects.of(Kind::Lease).iter().any(|lease| *lease.owner == *now.nodes.name(node))
 }
 
 fn several_lead(now: &Moment) -> Option<Claim> {
@@ -93,7 +93,7 @@ fn several_lead(now: &Moment) -> Option<Claim> {
 
 /// kubectl has printed `created`, and a deployment has no replica set yet.
 fn is_only_committed(now: &Moment) -> Option<Claim> {
-    let (printed, objects) = (kubectl(now)?.printed.as_ref()?, census(now).objects);
+    let (printed, objects) = (kubectl(now)?.printed.as_ref()?, status(now).objects);
     now.claim(
         printed.text == "created"
             && objects.of(Kind::Deployment).len() > objects.of(Kind::ReplicaSet).len(),
@@ -102,11 +102,11 @@ fn is_only_committed(now: &Moment) -> Option<Claim> {
 }
 
 fn is_given_up(now: &Moment) -> Option<Claim> {
-    let census = kubectl(now).map(|_| census(now))?;
+    let status = kubectl(now).map(|_| status(now))?;
     let is_unknown =
-        |node: &str| census.objects.get(&Kind::Node.named(node)).is_some_and(|it| !it.is_ready);
-    let pod = census.containers.items.iter().find(|pod| is_unknown(&pod.node))?;
-    now.claim(census.running() == census.wanted(), facts![node = Text(&pod.node)])
+        |node: &str| status.objects.get(&Kind::Node.named(node)).is_some_and(|it| !it.is_ready);
+    let pod = status.containers.items.iter().find(|pod| is_unknown(&pod.node))?;
+    now.claim(status.running() == status.desired(), facts![node = Text(&pod.node)])
 }
 
 /// A member without a quorum has a watch whose keys have changed elsewhere.

@@ -5,7 +5,6 @@
 
 pub mod api;
 mod api_server;
-pub mod census;
 mod component;
 mod controllers;
 mod election;
@@ -15,6 +14,7 @@ mod kubelet;
 pub mod object;
 mod rules;
 mod scheduler;
+pub mod status;
 mod watch_cache;
 
 pub use api_server::ApiServer;
@@ -22,6 +22,7 @@ pub use component::Component;
 pub use kubectl::Kubectl;
 pub use rules::RULES;
 
+pub use crate::deprecated::kubernetes::*;
 use crate::protocol::service::Program;
 
 /// All kinds of components, in the order of their nodes.

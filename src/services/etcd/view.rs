@@ -2,7 +2,7 @@
 
 use super::invariants::{Ghost, Mark, marks_before};
 use super::kubernetes::Kubectl;
-use super::kubernetes::census::Census;
+use super::kubernetes::status::ClusterStatus;
 use super::store::Store;
 use super::{Etcd, locks};
 use crate::protocol::cluster::{ClientId, NodeId};
@@ -33,7 +33,7 @@ pub struct View {
     /// kubectl, if it runs.
     pub kubectl: Option<Kubectl>,
     /// The pods, where there is Kubernetes.
-    pub census: Option<Census>,
+    pub census: Option<ClusterStatus>,
 }
 
 impl View {
@@ -48,15 +48,19 @@ impl View {
     }
 }
 
-fn census(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Option<Census> {
-    nodes.witness.cluster().client(ClientId::KUBECTL).map(|_| Census::take(&ghost.store, nodes))
+fn status(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Option<ClusterStatus> {
+    nodes
+        .witness
+        .cluster()
+        .client(ClientId::KUBECTL)
+        .map(|_| ClusterStatus::new(&ghost.store, nodes))
 }
 
 pub(super) fn globals(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Vec<(&'static str, Value)> {
-    let census = census(ghost, nodes);
+    let status = status(ghost, nodes);
     let is_converged =
-        census.as_ref().is_none_or(Census::is_converged) && locks::are_taken(ghost, nodes);
-    let mut all = census.map_or_else(Vec::new, |census| census.globals(&ghost.deleted));
+        status.as_ref().is_none_or(ClusterStatus::is_converged) && locks::are_taken(ghost, nodes);
+    let mut all = status.map_or_else(Vec::new, |status| status.globals(&ghost.deleted));
     all.push(("converged", Value::Bool(is_converged)));
     all.extend(ghost.locks.globals(nodes.witness.cluster()));
     all.push(("committedRevision", Value::Number(ghost.store.revision() as i64)));
@@ -64,8 +68,8 @@ pub(super) fn globals(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Vec<(&'static str, 
 }
 
 pub(super) fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Payload {
-    let census = census(ghost, nodes);
-    if census.is_none()
+    let status = status(ghost, nodes);
+    if status.is_none()
         && let Some(of_lock) = locks::view(ghost, nodes)
     {
         return of_lock;
@@ -74,7 +78,7 @@ pub(super) fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Payload {
         store: ghost.store.clone(),
         commits: ghost.commits.clone(),
         containers: ghost.containers.clone(),
-        census,
+        census: status,
         ..View::default()
     };
     for (node, process) in nodes.all() {

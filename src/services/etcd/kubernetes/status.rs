@@ -1,4 +1,4 @@
-//! What is wanted, what etcd has, and what really runs, as only an observer can count them.
+//! The desired state, the state in etcd and the actual state of Kubernetes, which only an outside observer can compare.
 
 use super::object::{Kind, Object, Objects};
 use crate::protocol::value::Value;
@@ -7,43 +7,49 @@ use crate::services::etcd::Etcd;
 use crate::services::etcd::store::Store;
 use std::rc::Rc;
 
-/// The count.
-pub struct Census {
+/// The status of the whole cluster.
+pub struct ClusterStatus {
     /// The objects that are committed.
     pub objects: Objects,
     /// The pods whose containers run.
     pub containers: Objects,
 }
 
-impl Census {
-    /// Counts.
-    pub fn take(committed: &Store, nodes: &Nodes<Etcd>) -> Census {
+impl ClusterStatus {
+    /// Collects the status from etcd's committed store and from the kubelets.
+    pub fn new(committed: &Store, nodes: &Nodes<Etcd>) -> ClusterStatus {
         let mut containers = Objects::default();
         for (_, process) in nodes.all() {
             if let Etcd::Component(component) = process {
                 containers.items.extend_from_slice(component.containers());
             }
         }
-        Census { objects: Objects::decode(committed.revision(), &committed.keys), containers }
+        ClusterStatus {
+            objects: Objects::decode(committed.revision(), &committed.keys),
+            containers,
+        }
     }
 
-    /// The number of pods that all deployments want.
-    pub fn wanted(&self) -> usize {
+    /// The total number of replicas that the Deployments ask for.
+    pub fn desired(&self) -> usize {
         self.objects.of(Kind::Deployment).iter().map(|it| it.replicas as usize).sum()
     }
 
-    /// The number of containers.
+    /// The number of running containers.
     pub fn running(&self) -> usize {
         self.containers.items.len()
     }
 
-    /// "2 pods desired, 0 running".
+    /// A summary such as "2 pods desired, 0 running".
     pub fn summary(&self) -> String {
-        let (wanted, running) = (self.wanted(), self.running());
-        format!("{wanted} {} desired, {running} running", if wanted == 1 { "pod" } else { "pods" })
+        let (desired, running) = (self.desired(), self.running());
+        format!(
+            "{desired} {} desired, {running} running",
+            if desired == 1 { "pod" } else { "pods" }
+        )
     }
 
-    /// True if every deployment has its pods, these run and no others, etcd says so, and all nodes are ready.
+    /// True if exactly the desired pods are running, etcd records that, and all nodes are ready.
     pub fn is_converged(&self) -> bool {
         let is_right = |it: &Rc<Object>| match it.id.kind {
             Kind::Deployment => {
@@ -55,10 +61,10 @@ impl Census {
         };
         let has_orphan =
             self.objects.items.iter().any(|it| self.objects.missing_owner(it).is_some());
-        !has_orphan && self.running() == self.wanted() && self.objects.items.iter().all(is_right)
+        !has_orphan && self.running() == self.desired() && self.objects.items.iter().all(is_right)
     }
 
-    /// The tables that conditions ask: by deployment, also by those that were deleted, and by node.
+    /// The tables that conditions can read, keyed by Deployment (including deleted ones) or by node.
     pub fn globals(&self, deleted: &Objects) -> Vec<(&'static str, Value)> {
         let by_name = |kind, value: &dyn Fn(&Object) -> Value| {
             table(&mut self.objects.of(kind).iter().map(|it| (it.id.name.to_string(), value(it))))
