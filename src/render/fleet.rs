@@ -5,7 +5,7 @@ pub mod still;
 pub mod timeline;
 
 use crate::fleet::descriptor::RangeId;
-use crate::fleet::history::{GRAIN, Health, Overview, Remark, Standing, StoreStanding};
+use crate::fleet::history::{GRAIN, Health, Overview, RangeStatus, Remark, StoreStatus};
 use crate::fleet::options::Keepalive;
 use crate::fleet::rules::*;
 use crate::fleet::{SECOND, STORES_MAX, StoreId, StoreSet, store_name};
@@ -114,16 +114,16 @@ impl<'a> Moment<'a> {
         Moment { session, at, seen }
     }
 
-    pub fn stores(&self) -> impl Iterator<Item = (StoreId, StoreStanding)> + Clone {
+    pub fn stores(&self) -> impl Iterator<Item = (StoreId, StoreStatus)> + Clone {
         (0..).map(NodeId).zip(self.seen.stores.iter().copied())
     }
 
-    /// The standing of a range that exists at this instant.
-    pub fn range(&self, range: RangeId) -> Option<&Standing> {
+    /// The status of a range that exists at this instant.
+    pub fn range(&self, range: RangeId) -> Option<&RangeStatus> {
         self.seen.ranges.get(range.index()).filter(|it| it.descriptor.is_some())
     }
 
-    pub fn square(&self, range: &Standing, store: StoreId) -> Square {
+    pub fn square(&self, range: &RangeStatus, store: StoreId) -> Square {
         match range.leader {
             Some(leader) if leader == store => Square::Leader,
             _ if self.seen.stores[store.index()].health != Health::Up => Square::Stopped,

@@ -25,7 +25,7 @@ use super::learn::fleet::{FleetLesson, Place};
 use super::player::page::{Destination, Page};
 use super::{dom_events, keys};
 use crate::fleet::descriptor::RangeId;
-use crate::fleet::history::{Overview, Standing};
+use crate::fleet::history::{Overview, RangeStatus};
 use crate::fleet::record::Unrecorded;
 use crate::protocol::time::Micros;
 use crate::render::fleet::Moment;
@@ -469,7 +469,7 @@ impl FleetPage {
             ("view", name) => self.view = View::of(name).unwrap_or_default(),
             ("range", name) => {
                 let has_key =
-                    |it: &Standing| it.descriptor.as_ref().is_some_and(|it| it.contains(name));
+                    |it: &RangeStatus| it.descriptor.as_ref().is_some_and(|it| it.contains(name));
                 self.selected = RangeId::parse(name).or_else(|| {
                     self.moment()?.seen.ranges.iter().position(has_key).map(RangeId::at)
                 });

@@ -111,6 +111,16 @@ pub mod inspect {
     }
 }
 
+pub mod fleet_history {
+    use crate::fleet::history::{RangeStatus, StoreStatus};
+
+    #[deprecated(note = "use `RangeStatus`")]
+    pub type Standing = RangeStatus;
+
+    #[deprecated(note = "use `StoreStatus`")]
+    pub type StoreStanding = StoreStatus;
+}
+
 /// A [`ProtocolEntry`] with its old field names.
 #[derive(Clone, Copy)]
 pub struct House {

@@ -280,7 +280,7 @@ impl Fleet {
     fn finish(&mut self) {
         while let Some(id) = self.touched.pop() {
             self.check_quiet(id);
-            self.note_standing(id);
+            self.note_status(id);
             let range = &mut self.ranges[id.index()];
             let due = range.next(&self.stores).map_or(NEVER, |(due, _)| due);
             if range.in_flight.is_empty() {
@@ -363,7 +363,7 @@ impl Fleet {
         &self.breaches
     }
 
-    /// The standing of all ranges and stores, now and before.
+    /// The status of all ranges and stores, now and before.
     pub fn history(&self) -> &History {
         &self.history
     }

@@ -1,7 +1,7 @@
 //! One range of a fleet: its replicas side by side, and a sentence on how it stands.
 
 use super::{Moment, counted, state};
-use crate::fleet::history::{Health, Standing};
+use crate::fleet::history::{Health, RangeStatus};
 use crate::fleet::{StoreId, store_name};
 use crate::protocol::inspect::Glyph;
 use crate::render::node::{kind_of, outline};
@@ -11,7 +11,7 @@ use crate::render::{Frame, Shape, hue, px};
 pub const FRAME: Frame = Frame { width: 308, height: 84 };
 
 /// What the replica on a store is.
-pub fn role(moment: &Moment, range: &Standing, store: StoreId) -> (Glyph, &'static str) {
+pub fn role(moment: &Moment, range: &RangeStatus, store: StoreId) -> (Glyph, &'static str) {
     let (voters, learners) =
         range.descriptor.as_ref().map(|it| (it.voters, it.learners)).unwrap_or_default();
     match moment.seen.stores[store.index()].health {
@@ -26,7 +26,7 @@ pub fn role(moment: &Moment, range: &Standing, store: StoreId) -> (Glyph, &'stat
 }
 
 /// Only one term is known of the past, the leader's or the highest: who is not sure to have it has no hue.
-pub fn shapes(moment: &Moment, range: &Standing) -> Vec<Shape> {
+pub fn shapes(moment: &Moment, range: &RangeStatus) -> Vec<Shape> {
     let (mut pen, room) = (Pen::default(), FRAME.width as i32 / range.replicas.len().max(1) as i32);
     for (place, store) in (0..).zip(range.replicas.iter()) {
         let ((glyph, role), x) = (role(moment, range, store), place * room + room / 2);
@@ -60,7 +60,7 @@ pub fn shapes(moment: &Moment, range: &Standing) -> Vec<Shape> {
     pen.0
 }
 
-pub fn sentence(range: &Standing) -> String {
+pub fn sentence(range: &RangeStatus) -> String {
     let Some(descriptor) = &range.descriptor else { return String::new() };
     let how = match range.leader.map(store_name) {
         None if !range.has_majority => {

@@ -2,7 +2,7 @@
 
 use super::timeline::{self, Window};
 use super::{Grid, Moment, STYLE, Square, counted, seconds, state};
-use crate::fleet::history::{Health, StoreStanding};
+use crate::fleet::history::{Health, StoreStatus};
 use crate::fleet::{StoreId, store_name};
 use crate::render::flow::{Flow, MARGIN};
 use std::fmt::Write;
@@ -10,7 +10,7 @@ use std::fmt::Write;
 /// The height of a store's squares.
 const SQUARES: i32 = 200;
 
-fn summary(moment: &Moment, (store, it): (StoreId, StoreStanding)) -> String {
+fn summary(moment: &Moment, (store, it): (StoreId, StoreStatus)) -> String {
     let leaders = counted(moment.seen.tally.leaders[store.index()], "leader");
     let how = if it.health == Health::Up { &leaders } else { state(it.health) };
     format!(

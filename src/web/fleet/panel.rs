@@ -3,7 +3,7 @@
 use super::clock::times;
 use super::frame::{bar, button, tool};
 use super::*;
-use crate::fleet::history::{Health, Standing};
+use crate::fleet::history::{Health, RangeStatus};
 use crate::fleet::options::{KEYS, Keepalive};
 use crate::fleet::{Fleet, STORES_MAX, StoreSet, store_name};
 use crate::protocol::value::grouped;
@@ -102,7 +102,7 @@ impl FleetPage {
 }
 
 /// What can be asked of a range.
-fn orders(moment: &Moment, standing: &Standing) -> Option<Html> {
+fn orders(moment: &Moment, standing: &RangeStatus) -> Option<Html> {
     let descriptor = standing.descriptor.as_ref()?;
     let (id, voters, middle) =
         (descriptor.range, descriptor.voters, descriptor.middle().unwrap_or_default());

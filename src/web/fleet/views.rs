@@ -3,7 +3,7 @@
 use super::frame::{bar, button, tool};
 use super::squares::Squares;
 use super::*;
-use crate::fleet::history::{Health, StoreStanding};
+use crate::fleet::history::{Health, StoreStatus};
 use crate::fleet::{SECOND, StoreId, store_name};
 use crate::protocol::value::grouped;
 use crate::render::fleet::{Square, counted, range, seconds, state};
@@ -114,7 +114,7 @@ impl FleetPage {
         let measure =
             if requests.fair > 2 { Measure { noun: "requests/s", ..requests } } else { leaders };
         let most = self.drawn.squares.iter().map(|it| it.len()).max().unwrap_or_default();
-        let store = |((id, standing), squares): ((StoreId, StoreStanding), &Rc<Vec<_>>)| {
+        let store = |((id, standing), squares): ((StoreId, StoreStatus), &Rc<Vec<_>>)| {
             let (name, count) = (store_name(id), measure.counts[id.index()]);
             let named = |(range, square): &(RangeId, Square)| {
                 let requests = moment.range(*range).map_or(0, |it| it.requests);
@@ -227,7 +227,7 @@ impl FleetPage {
 }
 
 /// What has befallen a store, and what can be done to it. The first button stays in its place, and so keeps the keyboard.
-fn faults(moment: &Moment, name: &str, StoreStanding { health, since, .. }: StoreStanding) -> Html {
+fn faults(moment: &Moment, name: &str, StoreStatus { health, since, .. }: StoreStatus) -> Html {
     let (data, says, statement) = match health {
         Health::Up => (icon::POWER, "Crash", format!("crash {name}")),
         Health::Down => (icon::RESET, "Restart", format!("restart {name}")),
@@ -250,7 +250,7 @@ fn faults(moment: &Moment, name: &str, StoreStanding { health, since, .. }: Stor
 
 fn balance(moment: &Moment) -> Html {
     let (measures, setup) = (Measure::all(moment), moment.session.fleet().setup());
-    let row = |(store, standing): (StoreId, StoreStanding)| {
+    let row = |(store, standing): (StoreId, StoreStatus)| {
         html! {
             <tr>
                 <th scope="row">

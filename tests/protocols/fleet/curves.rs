@@ -61,8 +61,8 @@ fn packing_saves_packets_and_sleeping_saves_work() {
             "cluster multi-raft ranges={ranges}\nset latency 0.5ms\nset keepalive range\nrun until leaderless = 0 within 30s"
         ));
         // Only stores that have a leader and its follower have something to pack.
-        let standings = &session.fleet().history().present.ranges;
-        let pairs: std::collections::BTreeSet<_> = standings
+        let statuses = &session.fleet().history().present.ranges;
+        let pairs: std::collections::BTreeSet<_> = statuses
             .iter()
             .flat_map(|it| it.replicas.iter().map(|store| (it.leader, Some(store))))
             .filter(|(from, to)| from != to)

@@ -1,7 +1,8 @@
-//! The standing of every range and store, as an observer sees it, and all changes to it: enough to draw any moment of the past
+//! The status of every range and store, as an observer sees it, and all changes to it: enough to draw any moment of the past
 //! without running anything.
 
 use super::*;
+pub use crate::deprecated::fleet_history::*;
 use std::collections::VecDeque;
 
 /// The most changes that are kept, and the most remarks; older ones are forgotten.
@@ -12,7 +13,7 @@ pub const GRAIN: u64 = 10_000;
 
 /// A range at one instant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Standing {
+pub struct RangeStatus {
     /// Its newest descriptor; none before its birth, and once it is merged.
     pub descriptor: Option<Rc<Descriptor>>,
     /// The stores that hold a replica of it.
@@ -48,7 +49,7 @@ pub enum Health {
 
 /// A store at one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct StoreStanding {
+pub struct StoreStatus {
     /// What it is up to.
     pub health: Health,
     /// Since when.
@@ -84,7 +85,7 @@ impl Tally {
     }
 
     /// Counts a range in, or with a sign of -1 out.
-    fn count(&mut self, range: &Standing, sign: i32) {
+    fn count(&mut self, range: &RangeStatus, sign: i32) {
         if range.descriptor.is_none() {
             return;
         }
@@ -105,15 +106,15 @@ impl Tally {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Overview {
     /// The ranges, in the order of their numbers.
-    pub ranges: Vec<Standing>,
+    pub ranges: Vec<RangeStatus>,
     /// The stores.
-    pub stores: Vec<StoreStanding>,
+    pub stores: Vec<StoreStatus>,
     /// The sums.
     pub tally: Tally,
 }
 
 impl Overview {
-    fn replace(&mut self, range: RangeId, new: Standing) -> Standing {
+    fn replace(&mut self, range: RangeId, new: RangeStatus) -> RangeStatus {
         self.tally.count(&new, 1);
         let old = std::mem::replace(&mut self.ranges[range.index()], new);
         self.tally.count(&old, -1);
@@ -141,16 +142,16 @@ pub struct History {
     pub begins: Micros,
     /// The instant at which the first invariant broke.
     pub broken_at: Option<Micros>,
-    /// Grows with every change of a standing.
+    /// Grows with every change of a status.
     pub revision: u64,
     /// The number of ranges without a leader, from each instant on.
     pub leaderless: VecDeque<(Micros, u32)>,
     /// The stores, from each instant on.
-    pub stores: Vec<(Micros, Vec<StoreStanding>)>,
+    pub stores: Vec<(Micros, Vec<StoreStatus>)>,
     /// The latest remarks.
     pub remarks: VecDeque<Remark>,
     /// Each change of a range, with what it was before.
-    changes: VecDeque<(Micros, RangeId, Standing)>,
+    changes: VecDeque<(Micros, RangeId, RangeStatus)>,
 }
 
 /// Adds an item to a list of the latest ones, and returns the one that has to leave.
@@ -173,15 +174,15 @@ impl History {
         past
     }
 
-    fn note(&mut self, now: Micros, range: RangeId, standing: Standing) {
+    fn note(&mut self, now: Micros, range: RangeId, status: RangeStatus) {
         if self.present.ranges.len() <= range.index() {
-            self.present.ranges.resize(range.index() + 1, Standing::default());
+            self.present.ranges.resize(range.index() + 1, RangeStatus::default());
         }
-        if self.present.ranges[range.index()] == standing {
+        if self.present.ranges[range.index()] == status {
             return;
         }
         self.revision += 1;
-        let before = self.present.replace(range, standing);
+        let before = self.present.replace(range, status);
         if now > Micros::ZERO
             && let Some((forgotten, ..)) =
                 keep(&mut self.changes, CHANGES_MAX, (now, range, before))
@@ -195,7 +196,7 @@ impl History {
         }
     }
 
-    pub(super) fn note_stores(&mut self, now: Micros, stores: Vec<StoreStanding>) {
+    pub(super) fn note_stores(&mut self, now: Micros, stores: Vec<StoreStatus>) {
         self.revision += 1;
         self.present.stores.clone_from(&stores);
         self.stores.push((now, stores));
@@ -219,16 +220,16 @@ impl Fleet {
         self.history.tell(self.now, Some(rule), says);
     }
 
-    pub(super) fn note_standing(&mut self, id: RangeId) {
-        let standing = if self.range(id).merged_in.is_some() {
-            Standing::default()
+    pub(super) fn note_status(&mut self, id: RangeId) {
+        let status = if self.range(id).merged_in.is_some() {
+            RangeStatus::default()
         } else {
-            self.standing(id)
+            self.status(id)
         };
-        self.history.note(self.now, id, standing);
+        self.history.note(self.now, id, status);
     }
 
-    fn standing(&self, id: RangeId) -> Standing {
+    fn status(&self, id: RangeId) -> RangeStatus {
         let range = self.range(id);
         let voters = range.descriptor.voters;
         let holders = range.replicas.iter().filter(|it| it.descriptor.is_some());
@@ -247,7 +248,7 @@ impl Fleet {
                     )
             })
         });
-        Standing {
+        RangeStatus {
             descriptor: Some(Rc::clone(&range.descriptor)),
             replicas: holders.map(|it| it.store).collect(),
             leader: leader.map(|it| it.store),

@@ -58,7 +58,7 @@ impl Traffic {
 
 /// The stores as they will be when all operators are done.
 #[derive(Default)]
-struct Census {
+struct StoreCounts {
     live: StoreSet,
     leaders: [i64; STORES_MAX],
     replicas: [i64; STORES_MAX],
@@ -68,7 +68,7 @@ struct Census {
     others: usize,
 }
 
-impl Census {
+impl StoreCounts {
     /// All pairs of live stores of which the first has more than the second by more than a gap, the widest first.
     fn slopes(&self, counts: &[i64], gap: i64) -> Vec<(StoreId, StoreId)> {
         let slope = |(from, to): &(StoreId, StoreId)| counts[from.index()] - counts[to.index()];
@@ -85,7 +85,7 @@ impl Census {
 
 /// A goal for a range, and the reason in words.
 type Work = Option<(RangeId, Goal, String)>;
-type Search = fn(&Fleet, &Census) -> Work;
+type Search = fn(&Fleet, &StoreCounts) -> Work;
 
 /// The rules, the most urgent first.
 static SEARCHES: [(&Rule, Search); 8] = [
@@ -174,10 +174,10 @@ impl Fleet {
 
     pub(super) fn look_for_work(&mut self) {
         let mut rest = self.placer.round.map(|(_, rest)| LONGEST_REST.min(rest + rest));
-        let mut census = self.census();
+        let mut counts = self.store_counts();
         self.follows(&BALANCE_TOLERANCE);
         for (rule, search) in SEARCHES {
-            while let Some((range, goal, why)) = search(self, &census) {
+            while let Some((range, goal, why)) = search(self, &counts) {
                 let what = match &goal {
                     Goal::Transfer(to) => {
                         format!("transfers leadership of {range} to {}", store_name(*to))
@@ -189,7 +189,7 @@ impl Fleet {
                     Goal::Merge(_) | Goal::RollBack => format!("merges {range} with its neighbor"),
                 };
                 self.tell(rule, format!("The allocator {what} because {why}."));
-                self.expect(&mut census, range, &goal);
+                self.expect(&mut counts, range, &goal);
                 self.begin(range, goal, false);
                 rest = Some(SHORTEST_REST);
             }
@@ -197,46 +197,46 @@ impl Fleet {
         self.rest(rest);
     }
 
-    fn census(&self) -> Census {
-        let mut census = Census { live: self.live_stores(), ..Census::default() };
-        for standing in &self.history.present.ranges {
-            let Some(descriptor) = &standing.descriptor else { continue };
-            descriptor.voters.iter().for_each(|store| census.replicas[store.index()] += 1);
-            if let Some(store) = standing.elected {
-                census.leaders[store.index()] += 1;
-                census.requests[store.index()] += i64::from(standing.requests);
+    fn store_counts(&self) -> StoreCounts {
+        let mut counts = StoreCounts { live: self.live_stores(), ..StoreCounts::default() };
+        for status in &self.history.present.ranges {
+            let Some(descriptor) = &status.descriptor else { continue };
+            descriptor.voters.iter().for_each(|store| counts.replicas[store.index()] += 1);
+            if let Some(store) = status.elected {
+                counts.leaders[store.index()] += 1;
+                counts.requests[store.index()] += i64::from(status.requests);
             }
         }
         self.placer
             .operators
             .iter()
-            .for_each(|(range, it)| self.expect(&mut census, *range, &it.goal));
-        census
+            .for_each(|(range, it)| self.expect(&mut counts, *range, &it.goal));
+        counts
     }
 
     /// Counts a goal as if it were reached.
-    fn expect(&self, census: &mut Census, range: RangeId, goal: &Goal) {
+    fn expect(&self, counts: &mut StoreCounts, range: RangeId, goal: &Goal) {
         let range = self.range(range);
         match (goal, range.led_by()) {
             (Goal::Transfer(to), Some(from)) => {
-                census.transfers += 1;
-                census.leaders[from.index()] -= 1;
-                census.leaders[to.index()] += 1;
+                counts.transfers += 1;
+                counts.leaders[from.index()] -= 1;
+                counts.leaders[to.index()] += 1;
             }
             (Goal::Move(from, to), _) => {
-                census.moves += 1;
-                census.replicas[from.index()] -= i64::from(range.descriptor.voters.contains(*from));
-                census.replicas[to.index()] += i64::from(!range.descriptor.voters.contains(*to));
+                counts.moves += 1;
+                counts.replicas[from.index()] -= i64::from(range.descriptor.voters.contains(*from));
+                counts.replicas[to.index()] += i64::from(!range.descriptor.voters.contains(*to));
             }
             (Goal::RollBack, _) => {}
-            _ => census.others += 1,
+            _ => counts.others += 1,
         }
     }
 
     /// True if a range can be given a goal: it has had a leader, has a live majority, and has no other goal.
-    fn is_free(&self, range: &Range, census: &Census) -> bool {
+    fn is_free(&self, range: &Range, counts: &StoreCounts) -> bool {
         let Descriptor { range: id, voters, .. } = *range.descriptor;
-        let has_majority = 2 * (voters & census.live).len() > voters.len();
+        let has_majority = 2 * (voters & counts.live).len() > voters.len();
         range.merged_in.is_none()
             && range.leader.is_some()
             && has_majority
@@ -244,8 +244,8 @@ impl Fleet {
             && self.operator_of(id).is_none()
     }
 
-    fn can_move(&self, range: &Range, census: &Census) -> bool {
-        range.replicas.len() < LIVES_MAX && self.is_free(range, census)
+    fn can_move(&self, range: &Range, counts: &StoreCounts) -> bool {
+        range.replicas.len() < LIVES_MAX && self.is_free(range, counts)
     }
 
     pub(super) fn requests(&self, range: RangeId) -> u32 {
@@ -272,28 +272,28 @@ impl Fleet {
     }
 
     /// The best place for a replica that leaves a store: zones count first.
-    fn best_store(&self, range: &Range, from: StoreId, census: &Census) -> Option<StoreId> {
-        (census.live - range.descriptor.voters)
+    fn best_store(&self, range: &Range, from: StoreId, counts: &StoreCounts) -> Option<StoreId> {
+        (counts.live - range.descriptor.voters)
             .iter()
-            .min_by_key(|to| (-self.zones_gained(range, from, *to), census.replicas[to.index()]))
+            .min_by_key(|to| (-self.zones_gained(range, from, *to), counts.replicas[to.index()]))
     }
 
     fn tolerance(&self, usual: i64) -> i64 {
         if self.enforces(&BALANCE_TOLERANCE) { usual } else { 0 }
     }
 
-    fn repair(&self, census: &Census) -> Work {
+    fn repair(&self, counts: &StoreCounts) -> Work {
         let limit = self.options.settings.length(&DEAD_AFTER)?;
-        let dead = self.silent_for(limit) - census.live;
-        if dead.is_empty() || census.moves >= AT_ONCE {
+        let dead = self.silent_for(limit) - counts.live;
+        if dead.is_empty() || counts.moves >= AT_ONCE {
             return None;
         }
         self.ranges.iter().find_map(|it| {
             let from = (it.descriptor.voters & dead)
                 .iter()
                 .next()
-                .filter(|_| self.can_move(it, census))?;
-            let goal = Goal::Move(from, self.best_store(it, from, census)?);
+                .filter(|_| self.can_move(it, counts))?;
+            let goal = Goal::Move(from, self.best_store(it, from, counts)?);
             Some((
                 it.descriptor.range,
                 goal,
@@ -302,18 +302,18 @@ impl Fleet {
         })
     }
 
-    fn diversify(&self, census: &Census) -> Work {
-        let possible = self.setup.diversity(census.live).min(self.setup.replicas);
-        if possible < 2 || census.moves > 0 {
+    fn diversify(&self, counts: &StoreCounts) -> Work {
+        let possible = self.setup.diversity(counts.live).min(self.setup.replicas);
+        if possible < 2 || counts.moves > 0 {
             return None;
         }
         let mut narrow = self.ranges.iter().filter(|it| {
-            self.setup.diversity(it.descriptor.voters) < possible && self.can_move(it, census)
+            self.setup.diversity(it.descriptor.voters) < possible && self.can_move(it, counts)
         });
         narrow.find_map(|it| {
             it.descriptor.voters.iter().find_map(|from| {
                 let to = self
-                    .best_store(it, from, census)
+                    .best_store(it, from, counts)
                     .filter(|to| self.zones_gained(it, from, *to) > 0)?;
                 Some((
                     it.descriptor.range,
@@ -324,39 +324,39 @@ impl Fleet {
         })
     }
 
-    fn balance_leaders(&self, census: &Census) -> Work {
-        if census.transfers >= AT_ONCE {
+    fn balance_leaders(&self, counts: &StoreCounts) -> Work {
+        if counts.transfers >= AT_ONCE {
             return None;
         }
-        census.slopes(&census.leaders, 2 * self.tolerance(5)).into_iter().find_map(|(from, to)| {
+        counts.slopes(&counts.leaders, 2 * self.tolerance(5)).into_iter().find_map(|(from, to)| {
             let fits = |it: &&Range| {
                 it.descriptor.voters.contains(to)
                     && it.led_by() == Some(from)
                     && !self.is_hot(it)
-                    && self.is_free(it, census)
+                    && self.is_free(it, counts)
             };
             Some((
                 self.ranges.iter().find(fits)?.descriptor.range,
                 Goal::Transfer(to),
-                compared("leaders", &census.leaders, from, to),
+                compared("leaders", &counts.leaders, from, to),
             ))
         })
     }
 
-    fn balance_replicas(&self, census: &Census) -> Work {
-        if census.moves > 0 {
+    fn balance_replicas(&self, counts: &StoreCounts) -> Work {
+        if counts.moves > 0 {
             return None;
         }
-        let tolerance = self.tolerance((census.replicas.iter().max()? / 200).max(1));
-        census.slopes(&census.replicas, 2 * tolerance).into_iter().find_map(|(from, to)| {
+        let tolerance = self.tolerance((counts.replicas.iter().max()? / 200).max(1));
+        counts.slopes(&counts.replicas, 2 * tolerance).into_iter().find_map(|(from, to)| {
             let fits = |it: &&Range| {
                 let voters = it.descriptor.voters;
                 voters.contains(from)
                     && !voters.contains(to)
-                    && (voters - census.live).is_empty()
+                    && (voters - counts.live).is_empty()
                     && self.zones_gained(it, from, to) >= 0
                     && !self.is_hot(it)
-                    && self.can_move(it, census)
+                    && self.can_move(it, counts)
             };
             // One that has seldom moved, and whose leader can stay.
             let range = self
@@ -367,28 +367,28 @@ impl Fleet {
             Some((
                 range.descriptor.range,
                 Goal::Move(from, to),
-                compared("replicas", &census.replicas, from, to),
+                compared("replicas", &counts.replicas, from, to),
             ))
         })
     }
 
     /// The split of a range at a key that was written, if it can be made.
-    fn split_near(&self, range: &Range, key: &str, census: &Census, why: String) -> Work {
+    fn split_near(&self, range: &Range, key: &str, counts: &StoreCounts, why: String) -> Work {
         let (id, goal) =
             (range.descriptor.range, Goal::Split(key.trim_end_matches(client::LOAD_MARK).into()));
-        (census.others < AT_ONCE
-            && self.is_free(range, census)
+        (counts.others < AT_ONCE
+            && self.is_free(range, counts)
             && self.check_goal(id, &goal).is_ok())
         .then_some((id, goal, why))
     }
 
-    fn split_hot(&self, census: &Census) -> Work {
+    fn split_hot(&self, counts: &StoreCounts) -> Work {
         self.placer.traffic.iter().filter(|(_, it)| it.hot_for >= HOT_FOR).find_map(
             |(range, it)| {
                 self.split_near(
                     self.range(*range),
                     &it.last[it.last.len() / 2],
-                    census,
+                    counts,
                     format!(
                         "the range gets {} requests per second, half on each side of that key",
                         grouped(it.rate().into())
@@ -398,13 +398,13 @@ impl Fleet {
         )
     }
 
-    fn spread_hot(&self, census: &Census) -> Work {
-        if census.transfers > 0 {
+    fn spread_hot(&self, counts: &StoreCounts) -> Work {
+        if counts.transfers > 0 {
             return None;
         }
-        let mean = census.requests.iter().sum::<i64>() / census.live.len().max(1) as i64;
-        census.slopes(&census.requests, 0).into_iter().find_map(|(from, to)| {
-            let (high, low) = (census.requests[from.index()], census.requests[to.index()]);
+        let mean = counts.requests.iter().sum::<i64>() / counts.live.len().max(1) as i64;
+        counts.slopes(&counts.requests, 0).into_iter().find_map(|(from, to)| {
+            let (high, low) = (counts.requests[from.index()], counts.requests[to.index()]);
             if 100 * high <= 105 * mean || 100 * low >= 95 * mean {
                 return None;
             }
@@ -421,17 +421,17 @@ impl Fleet {
                     && it.led_by() == Some(from)
                     && it.descriptor.voters.contains(to)
                     && self.is_hot(it)
-                    && self.is_free(it, census)
+                    && self.is_free(it, counts)
             })?;
             Some((
                 range.descriptor.range,
                 Goal::Transfer(to),
-                compared("requests per second", &census.requests, from, to),
+                compared("requests per second", &counts.requests, from, to),
             ))
         })
     }
 
-    fn split_large(&self, census: &Census) -> Work {
+    fn split_large(&self, counts: &StoreCounts) -> Work {
         let [limit, value] = [&SPLIT_SIZE, &VALUE_SIZE].map(|it| self.options.settings.count(it));
         self.ranges.iter().find_map(|it| {
             let map = it.replicas[it.leader?.0.index()].map.map();
@@ -441,26 +441,26 @@ impl Fleet {
             self.split_near(
                 it,
                 key,
-                census,
+                counts,
                 format!("the range has grown to {} MB", self.size(it) / 1_000),
             )
         })
     }
 
-    fn merge_small(&self, census: &Census) -> Work {
+    fn merge_small(&self, counts: &StoreCounts) -> Work {
         let wait = self
             .options
             .settings
             .length(&MERGE_AFTER)
-            .filter(|it| *it <= self.now && census.others == 0)?;
+            .filter(|it| *it <= self.now && counts.others == 0)?;
         let limit = self.options.settings.count(&SPLIT_SIZE) * 9 / 16;
         let is_small = |it: &Range| {
-            let is_whole = (it.descriptor.voters - census.live).is_empty();
+            let is_whole = (it.descriptor.voters - counts.live).is_empty();
             it.split_at + wait <= self.now
                 && is_whole
                 && self.size(it) < limit
                 && !self.is_hot(it)
-                && self.can_move(it, census)
+                && self.can_move(it, counts)
         };
         self.ranges.iter().filter(|it| is_small(it)).find_map(|left| {
             let right =

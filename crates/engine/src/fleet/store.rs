@@ -1,6 +1,6 @@
 //! Stores: their faults, which befall all their replicas at once, and the one disk that these share.
 
-use super::history::{Health, StoreStanding};
+use super::history::{Health, StoreStatus};
 use super::keepalive::SUPPORT;
 use super::*;
 use crate::protocol::outbox::WriteId;
@@ -224,7 +224,7 @@ impl Fleet {
     /// Closes an action on stores: finds who reaches whom now, and wakes the ranges to which a store has returned.
     pub(super) fn survey(&mut self) {
         let (all, running) = (self.all_stores(), self.stores_where(Store::is_running));
-        let (mut gained, mut standings) = (Vec::new(), Vec::new());
+        let (mut gained, mut statuses) = (Vec::new(), Vec::new());
         for id in all.iter() {
             let linked: StoreSet =
                 all.iter().filter(|it| !self.is_cut(id, *it) && !self.is_cut(*it, id)).collect();
@@ -253,13 +253,9 @@ impl Fleet {
                 .get(id.index())
                 .copied()
                 .filter(|it| it.health == health);
-            standings.push(before.unwrap_or(StoreStanding {
-                health,
-                since: self.now,
-                noticed: None,
-            }));
+            statuses.push(before.unwrap_or(StoreStatus { health, since: self.now, noticed: None }));
         }
-        self.history.note_stores(self.now, standings);
+        self.history.note_stores(self.now, statuses);
         for range in self.all_ranges() {
             self.touch(range);
             let stores: StoreSet =

@@ -106,7 +106,7 @@ impl Fleet {
         &self.history.present.tally
     }
 
-    fn seen(&self, range: RangeId) -> &history::Standing {
+    fn seen(&self, range: RangeId) -> &history::RangeStatus {
         &self.history.present.ranges[range.index()]
     }
 

@@ -251,8 +251,8 @@ impl MembersView {
 
 impl NodeView {
     /// A view with this status and nothing else; its badge is the letter with the epoch.
-    pub fn new(standing: NodeStatus, glyph: Glyph, letter: &str) -> NodeView {
-        let NodeStatus { role, epoch, leads } = standing;
+    pub fn new(status: NodeStatus, glyph: Glyph, letter: &str) -> NodeView {
+        let NodeStatus { role, epoch, leads } = status;
         NodeView {
             role,
             glyph,
