@@ -40,9 +40,9 @@ fn a_branch_is_called_what_was_done() {
         (&long, "what if: request x=yyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyyy…"),
     ];
     let mut session = three();
-    for (deed, _) in said {
+    for (action, _) in said {
         does(&mut session, "switch main at 1");
-        does(&mut session, deed);
+        does(&mut session, action);
     }
     let expected: Vec<&str> = ["main"].into_iter().chain(said.map(|(_, name)| name)).collect();
     assert_eq!(names(&session), expected);

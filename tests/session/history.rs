@@ -79,13 +79,13 @@ fn with_names(names: &[String], text: &str) -> String {
 }
 
 #[derive(Clone, Debug)]
-enum Deed {
+enum RandomAction {
     Say(String),
     Step,
     Seek(u64),
 }
 
-fn deed() -> impl Strategy<Value = Deed> {
+fn action() -> impl Strategy<Value = RandomAction> {
     let fixed = select(vec![
         "step 3",
         "run 3ms",
@@ -145,22 +145,22 @@ fn deed() -> impl Strategy<Value = Deed> {
         "title a story",
     ]);
     prop_oneof![
-        6 => fixed.prop_map(|text| Deed::Say(text.to_string())),
-        2 => Just(Deed::Step),
-        1 => (0..60_u64).prop_map(Deed::Seek),
-        1 => (0..9_u8, 0..40_u64).prop_map(|(n, at)| Deed::Say(format!("branch \"b{n}\" at {at}"))),
+        6 => fixed.prop_map(|text| RandomAction::Say(text.to_string())),
+        2 => Just(RandomAction::Step),
+        1 => (0..60_u64).prop_map(RandomAction::Seek),
+        1 => (0..9_u8, 0..40_u64).prop_map(|(n, at)| RandomAction::Say(format!("branch \"b{n}\" at {at}"))),
     ]
 }
 
-/// Does deeds, impossible ones included: those must change nothing.
-fn play(session: &mut Session, deeds: &[Deed]) {
-    for deed in deeds {
-        match deed {
-            Deed::Step => {
+/// Performs the actions, including impossible ones, which must change nothing.
+fn play(session: &mut Session, actions: &[RandomAction]) {
+    for action in actions {
+        match action {
+            RandomAction::Step => {
                 session.step();
             }
-            Deed::Seek(step) => session.seek(*step),
-            Deed::Say(text) => {
+            RandomAction::Seek(step) => session.seek(*step),
+            RandomAction::Say(text) => {
                 let before = (session.fingerprint(), session.position());
                 let text = &with_names(&session.facts().names(), text);
                 if let Err(refusal) = perform(session, text) {
@@ -179,9 +179,9 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(150))]
 
     #[test]
-    fn what_is_printed_replays_to_the_same_state(set_up in set_up(), deeds in vec(deed(), 0..60)) {
+    fn what_is_printed_replays_to_the_same_state(set_up in set_up(), actions in vec(action(), 0..60)) {
         let mut session = open(&set_up);
-        play(&mut session, &deeds);
+        play(&mut session, &actions);
         let printed = session.to_scenario();
         let again = replay(&printed);
         prop_assert_eq!(again.fingerprint(), session.fingerprint(), "{}", printed);
@@ -194,11 +194,11 @@ proptest! {
     #[test]
     fn the_whole_history_is_told_and_done_again(
         set_up in set_up(),
-        deeds in vec(deed(), 0..50),
+        actions in vec(action(), 0..50),
         deletes in any::<bool>(),
     ) {
         let mut session = open(&set_up);
-        play(&mut session, &deeds);
+        play(&mut session, &actions);
         if deletes && let Some(line) = session.branches().get(1) {
             session.delete_branch(&line.name).unwrap();
         }
@@ -222,11 +222,11 @@ proptest! {
     #[test]
     fn a_deletion_can_be_undone(
         set_up in set_up(),
-        deeds in vec(deed(), 0..50),
+        actions in vec(action(), 0..50),
         which in any::<prop::sample::Index>(),
     ) {
         let mut session = open(&set_up);
-        play(&mut session, &deeds);
+        play(&mut session, &actions);
         let before = session.branches();
         let whole = session.to_whole_scenario().to_string();
         let seen = (session.position(), session.fingerprint());
@@ -257,12 +257,12 @@ proptest! {
     #[test]
     fn two_branches_are_compared_step_by_step(
         set_up in set_up(),
-        deeds in vec(deed(), 0..60),
+        actions in vec(action(), 0..60),
         one in any::<prop::sample::Index>(),
         other in any::<prop::sample::Index>(),
     ) {
         let mut session = open(&set_up);
-        play(&mut session, &deeds);
+        play(&mut session, &actions);
         let lines = session.branches();
         let (one, other) = (one.get(&lines), other.get(&lines));
         let last = one.last_step.min(other.last_step);
@@ -306,11 +306,11 @@ proptest! {
     #[test]
     fn seeking_back_and_forth_finds_the_same_states(
         set_up in set_up(),
-        deeds in vec(deed(), 0..60),
+        actions in vec(action(), 0..60),
         places in vec(0..600_u64, 1..30),
     ) {
         let mut session = open(&set_up);
-        play(&mut session, &deeds);
+        play(&mut session, &actions);
         session.seek(u64::MAX);
         let last = session.last_step();
         let end = session.fingerprint();

@@ -15,10 +15,10 @@ fn lab() -> LabState {
     lab
 }
 
-fn does(lab: &mut LabState, deeds: &[&str]) {
-    for deed in deeds {
-        lab.apply(UiAction::parse(deed).unwrap_or_else(|| panic!("{deed} is no deed")));
-        assert_eq!(lab.refusal, "", "{deed}");
+fn does(lab: &mut LabState, actions: &[&str]) {
+    for action in actions {
+        lab.apply(UiAction::parse(action).unwrap_or_else(|| panic!("{action} is no action")));
+        assert_eq!(lab.refusal, "", "{action}");
     }
 }
 
@@ -185,9 +185,9 @@ fn a_long_line_is_searched_in_pieces() {
 fn an_address_is_asked_for_when_something_changed() {
     let mut lab = lab();
     assert!(lab.update_moment() && !lab.update_moment());
-    for deed in ["step", "back", "view tables", "do crash A"] {
-        does(&mut lab, &[deed]);
-        assert!(lab.update_moment() && !lab.update_moment(), "{deed}");
+    for action in ["step", "back", "view tables", "do crash A"] {
+        does(&mut lab, &[action]);
+        assert!(lab.update_moment() && !lab.update_moment(), "{action}");
     }
     let fragment = |lab: &mut LabState, link: Link| lab.addressed("https://example.org/", Ok(link));
     let (link, _) = lab.link();
