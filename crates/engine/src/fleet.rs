@@ -1,7 +1,7 @@
 //! Multi-Raft: thousands of Raft groups on a few stores, as CockroachDB and TiKV run them.
 //!
 //! The keys are cut into **ranges**. Each range is a Raft group, and each of its **replicas** is the same
-//! [`Raft`] server that the lab runs, checked by the same invariants. Replicas meet in their **stores**, which crash and are
+//! [`Raft`](crate::protocols::raft::Raft) server that the lab runs, checked by the same invariants. Replicas meet in their **stores**, which crash and are
 //! cut off as a whole, and in the **placer**, which says where they should be. A range records its inputs, so that a lab can
 //! run it again alone. A quiet range sleeps, and has no events.
 //!
@@ -36,22 +36,17 @@ pub mod variables;
 
 pub use network::{Fate, Label};
 
-use crate::protocol::Protocol;
-use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
-use crate::protocol::erased::{AnyProtocol, AnyStable, Input};
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::erased::{AnyProtocol, AnyStable};
 use crate::protocol::outbox::Environment;
 use crate::protocol::rule::Rule;
 use crate::protocol::time::Micros;
-use crate::protocols::raft::Raft;
-use crate::protocols::raft::node::RaftTimer;
 use crate::sim::random::{Source, Streams};
 use crate::sim::world::Breach;
-use descriptor::{Descriptor, Key, RangeId};
+use descriptor::{Descriptor, RangeId};
 use history::History;
-use options::{Keepalive, Options};
-use range::{Range, Replica, ReplicaId};
-use record::Recorded;
-use rules::*;
+use options::Options;
+use range::{Range, Replica};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use store::Store;

@@ -1,9 +1,15 @@
 //! What a committed entry does to a replica's descriptor, and which keys a replica may hold on its store.
 
-use super::descriptor::{Change, Pairs};
+use super::descriptor::{Change, Descriptor, Key, Pairs, RangeId};
+use super::range::{Range, ReplicaId};
+use super::record::Recorded;
+use super::rules::{FREEZE_BEFORE_MERGE, KEEP_VOTE_AT_SPLIT, REMOVE_STALE, SPLIT_IN_LOG};
 use super::step::Applied;
-use super::*;
+use super::{Fleet, StoreId};
+use crate::protocol::Protocol;
+use crate::protocols::raft::node::RaftTimer;
 use crate::sim::disk::Disk;
+use std::rc::Rc;
 
 impl Fleet {
     pub(super) fn apply(&mut self, id: ReplicaId, entry: Applied) {

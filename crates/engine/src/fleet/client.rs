@@ -3,15 +3,22 @@
 //! A request reaches every running store at once. One that a leader has taken into its log is never sent again: if no answer
 //! comes, its outcome is unknown.
 
-use super::descriptor::{WORDS, check_word, word};
+use super::descriptor::{Descriptor, Key, WORDS, check_word, word};
 use super::options::{KEYS, STALE_ROUTE};
-use super::*;
+use super::range::ReplicaId;
+use super::rules::CHECK_ROUTE;
+use super::{Event, Fleet, NEVER, STORES_MAX, StoreId, StoreSet, store_name};
+use crate::protocol::Protocol;
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{Operation, Reply};
+use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
+use crate::protocols::raft::Raft;
 use crate::sim::linearize::CallRecord;
 use crate::sim::load::{CLIENTS, ENTRY_COST, RATE};
+use crate::sim::random::Source;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// The time after which a client that found no leader tries again, and that after which it gives up.
 const BACKOFF: Micros = Micros::from_millis(100);

@@ -1,9 +1,17 @@
 //! The status of every range and store, as an observer sees it, and all changes to it: enough to draw any moment of the past
 //! without running anything.
 
-use super::*;
+use super::descriptor::{Descriptor, RangeId};
+use super::range::Replica;
+use super::{Fleet, STORES_MAX, StoreId, StoreSet};
 pub use crate::deprecated::fleet_history::*;
+use crate::protocol::Protocol;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::rule::Rule;
+use crate::protocol::time::Micros;
+use crate::protocols::raft::Raft;
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 /// The most changes that are kept, and the most remarks; older ones are forgotten.
 const CHANGES_MAX: usize = 1 << 16;

@@ -1,10 +1,16 @@
 //! What must hold in a fleet: all of Raft's invariants in every range, those between ranges, and what a calm fleet comes to.
 
-use super::descriptor::END;
-use super::*;
+use super::descriptor::{Descriptor, END, RangeId};
+use super::range::{Range, Replica, ReplicaId};
+use super::{Fleet, SECOND};
+use crate::protocol::Protocol;
+use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::command::{Command, Operation, Origin};
-use crate::protocol::erased::{AnyNode, Witness};
+use crate::protocol::erased::{AnyNode, AnyStable, Witness};
 use crate::protocol::invariant::Invariant;
+use crate::protocol::time::Micros;
+use crate::sim::world::Breach;
+use std::rc::Rc;
 
 const fn invariant(name: &'static str, description: &'static str) -> Invariant {
     Invariant { name, section: "Our own rule", description }
@@ -268,7 +274,10 @@ impl Witness for Group<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::fleet::Setup;
+    use crate::fleet::options::Options;
     use crate::protocol::erased::Erased;
+    use crate::protocols::raft::Raft;
 
     /// No rule that can be switched off leads straight to these two.
     #[test]

@@ -2,10 +2,20 @@
 //!
 //! Sleeping means that timers stand still. Raft's safety depends on no timer, so it can cost progress and nothing else.
 
+use super::descriptor::RangeId;
 use super::network::{Body, Letter};
-use super::*;
+use super::options::Keepalive;
+use super::range::ReplicaId;
+use super::rules::{CHECK_LAST_HEARTBEAT, SLEEP_ONLY_WHEN_EQUAL, WAKE_ON_LOSS, WAKE_ON_RETURN};
+use super::store::Store;
+use super::{Event, Fleet, NEVER, STORES_MAX, StoreId, StoreSet, store_name};
+use crate::protocol::Protocol;
+use crate::protocol::cluster::NodeSet;
+use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
+use crate::protocols::raft::Raft;
 use crate::protocols::raft::message::RaftMessage;
+use crate::protocols::raft::node::RaftTimer;
 
 /// The time without a write after which a leader may sleep.
 const QUIET: Micros = Micros::from_millis(3_000);

@@ -1,12 +1,19 @@
 //! Messages to replicas, and the packets in which they cross from store to store.
 
-use super::descriptor::Epoch;
+use super::descriptor::{Descriptor, Epoch, RangeId};
 use super::operator::Order;
-use super::*;
-use crate::protocol::erased::AnyMessage;
+use super::options::Keepalive;
+use super::range::ReplicaId;
+use super::record::Recorded;
+use super::{Fleet, NEVER, StoreId};
+use crate::protocol::cluster::NodeId;
+use crate::protocol::erased::{AnyMessage, Input};
+use crate::protocol::time::Micros;
 use crate::protocols::raft::message::RaftMessage;
 use crate::protocols::raft::options::CHECK_QUORUM;
 use crate::sim::network::{LATENCY, LOSS};
+use crate::sim::random::Source;
+use std::rc::Rc;
 
 /// The most messages of a range that are in flight, and the most while further ones would wait at a paused store. Buffers
 /// that are full lose what comes.

@@ -3,10 +3,22 @@
 //! An operator remembers nothing but its goal. Its next order follows from the newest descriptor, and is repeated until that
 //! changes; so orders may be lost, late or doubled, and leaders may change.
 
-use super::descriptor::{Change, Epoch, check_word};
+use super::descriptor::{Change, Descriptor, Epoch, Key, RangeId, check_word};
 use super::network::{Body, Envelope};
-use super::*;
+use super::range::{Range, ReplicaId};
+use super::rules::{
+    ASK_BEFORE_TRANSFER, FREEZE_BEFORE_MERGE, LEARNER_FIRST, MERGE_SAME_STORES, ORDER_EPOCH,
+    ROLL_BACK, SPLIT_IN_LOG,
+};
+use super::store::Store;
+use super::{Event, Fleet, NEVER, REPLICAS_MAX, SECOND, StoreId, StoreSet, store_name};
+use crate::protocol::Protocol;
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::erased::Input;
 use crate::protocol::membership::{AdminRequest, JoinAs};
+use crate::protocol::time::Micros;
+use crate::protocols::raft::node::RaftTimer;
+use std::rc::Rc;
 
 /// The time after which an order is repeated.
 const REPEAT: Micros = Micros::from_millis(100);

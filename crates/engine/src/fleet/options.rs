@@ -1,13 +1,19 @@
 //! The options of a fleet, with the sources of their defaults.
 
-use super::*;
+use super::record::Recorded;
+use super::rules::RULES;
+use super::{Fleet, SECOND};
+use crate::protocol::erased::AnyProtocol;
 use crate::protocol::options::{OptionKind, OptionSpec, Settings};
+use crate::protocol::rule::Rule;
+use crate::protocol::time::Micros;
 use crate::protocols::raft::options::{
     BATCH, CHECK_QUORUM, ELECTION_TIMEOUT, HEARTBEAT_INTERVAL, PARALLEL_DISK, PIPELINE, PRE_VOTE,
 };
 use crate::sim::load::{CLIENTS, ENTRY_COST, RATE};
 use crate::sim::network::{DISK, LATENCY, LOSS};
 use std::ops::RangeInclusive;
+use std::rc::Rc;
 
 /// See [`Keepalive`].
 pub static KEEPALIVE: OptionSpec = OptionSpec {

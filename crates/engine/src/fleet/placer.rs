@@ -1,11 +1,21 @@
 //! The placer: what leaders report to it, and the rules by which it finds work, which are adapted from PD's. It never touches data.
 
+use super::descriptor::{Descriptor, Key, RangeId};
 use super::operator::{Goal, LIVES_MAX, Operator};
 use super::options::{DEAD_AFTER, MERGE_AFTER, SPLIT_RATE, SPLIT_SIZE, VALUE_SIZE};
-use super::*;
+use super::range::{Range, ReplicaId};
+use super::rules::{
+    BALANCE_LEADERS, BALANCE_REPLICAS, BALANCE_TOLERANCE, DIVERSITY, MERGE_SMALL, REPAIR,
+    SPLIT_HOT, SPLIT_LARGE, SPREAD_HOT,
+};
+use super::{Event, Fleet, NEVER, SECOND, STORES_MAX, StoreId, StoreSet, client, store_name};
+use crate::protocol::Protocol;
+use crate::protocol::rule::Rule;
+use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// The time between two rounds while they find work, and the longest while they do not.
 const SHORTEST_REST: Micros = Micros::from_millis(10);

@@ -1,18 +1,26 @@
 //! Ranges and their replicas, and how they come to be.
 
-use super::descriptor::Pairs;
+use super::descriptor::{Descriptor, Pairs, RangeId};
 use super::network::Envelope;
-use super::record::Record;
-use super::*;
+use super::options::Options;
+use super::record::{Record, Recorded};
+use super::store::Store;
+use super::{Fleet, NEVER, StoreId, StoreSet, descriptor, store_name};
 use crate::machine::key_value::KeyValue;
+use crate::protocol::Protocol;
+use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::digest::Digest;
-use crate::protocol::erased::{AnyGhost, AnyMessage, AnyNode};
+use crate::protocol::erased::{AnyGhost, AnyMessage, AnyNode, AnyStable};
 use crate::protocol::membership::Configuration;
-use crate::protocol::outbox::WriteId;
+use crate::protocol::outbox::{Environment, WriteId};
+use crate::protocol::time::Micros;
 use crate::protocol::{Given, Timer};
-use crate::protocols::raft::node::Persistent;
+use crate::protocols::raft::Raft;
+use crate::protocols::raft::node::{Persistent, RaftTimer};
 use crate::sim::disk::Disk;
+use crate::sim::random::Streams;
 use std::any::Any;
+use std::rc::Rc;
 
 /// The number of a server's timers.
 pub const TIMERS: usize = RaftTimer::ALL.len();

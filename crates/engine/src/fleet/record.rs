@@ -1,9 +1,12 @@
 //! The inputs of a range, and the scenario in which an ordinary Raft lab gets the same.
 
-use super::range::BIRTH;
-use super::*;
-use crate::protocol::time::LONGEST;
+use super::descriptor::RangeId;
+use super::range::{BIRTH, Range};
+use super::{Fleet, NEVER, SECOND, StoreId};
+use crate::protocol::cluster::NodeId;
+use crate::protocol::time::{LONGEST, Micros};
 use std::fmt::Write;
+use std::rc::Rc;
 
 /// The inputs that all ranges together keep.
 const SHARED: usize = 320_000;

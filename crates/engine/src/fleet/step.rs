@@ -1,17 +1,22 @@
 //! The steps of a replica's server, and their effects. These are carried out in the order in which a world does it, so that
 //! a lab numbers the same messages alike and draws the same timeouts.
 
-use super::descriptor::{Change, Pairs};
-use super::range::{Due, TIMERS};
-use super::*;
+use super::descriptor::{Change, Pairs, RangeId};
+use super::options::Keepalive;
+use super::range::{Due, Replica, ReplicaId, TIMERS};
+use super::record::Recorded;
+use super::{Fleet, NEVER, StoreId, store_name};
 use crate::machine::key_value::KeyValue;
 use crate::protocol::clock::{Clock, PendingTimer};
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{Command, Operation, Reply};
-use crate::protocol::erased::Step;
+use crate::protocol::erased::{AnyProtocol, Input, Step};
 use crate::protocol::fact::Citation;
 use crate::protocol::outbox::{Effect, Request, When};
 use crate::protocol::snapshot::SavedState;
+use crate::protocol::time::Micros;
+use crate::protocols::raft::node::RaftTimer;
+use crate::sim::random::Source;
 use std::collections::VecDeque;
 use std::mem::take;
 use std::ops::RangeInclusive;

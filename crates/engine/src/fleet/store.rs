@@ -1,9 +1,14 @@
 //! Stores: their faults, which befall all their replicas at once, and the one disk that these share.
 
+use super::descriptor::Key;
 use super::history::{Health, StoreStatus};
 use super::keepalive::SUPPORT;
-use super::*;
+use super::range::{Range, ReplicaId};
+use super::record::Recorded;
+use super::{Event, Fleet, NEVER, STORES_MAX, StoreId, StoreSet, store_name};
+use crate::protocol::cluster::NodeId;
 use crate::protocol::outbox::WriteId;
+use crate::protocol::time::Micros;
 use std::collections::BTreeMap;
 use std::mem::take;
 

@@ -1,10 +1,13 @@
 //! The values that conditions can name: of the fleet, of a store, of a range, of a replica and of a client.
 
-use super::*;
-use crate::protocol::cluster::ClientId;
+use super::descriptor::RangeId;
+use super::range::ReplicaId;
+use super::{Fleet, StoreId, StoreSet, history, store_name};
+use crate::protocol::cluster::{ClientId, Cluster, NodeId};
 use crate::protocol::command::Reply;
 use crate::protocol::inspect::{Inspect, Variable};
 use crate::protocol::value::Value;
+use crate::protocols::raft::node::RaftTimer;
 
 /// A name, and how its value is found for one of several things.
 pub type Named<T> = (&'static str, fn(&Fleet, T) -> Value);
