@@ -1,18 +1,19 @@
 //! Multi-Raft: thousands of Raft groups on a few stores, as CockroachDB and TiKV run them.
 //!
-//! The keys are cut into **ranges**. Each range is a Raft group, and each of its **replicas** is the same
-//! [`Raft`](crate::protocols::raft::Raft) server that the lab runs, checked by the same invariants. Replicas meet in their **stores**, which crash and are
-//! cut off as a whole, and in the **placer**, which says where they should be. A range records its inputs, so that a lab can
-//! run it again alone. A quiet range sleeps, and has no events.
+//! The keys are divided into **ranges**. Each range is a Raft group, and each of its **replicas** is the same
+//! [`Raft`](crate::protocols::raft::Raft) server that the lab runs, checked by the same invariants. Replicas live on
+//! **stores**, which crash and are partitioned as a whole, and the **placer** decides which stores they should be on. A
+//! range records its inputs, so that a lab can replay it alone. An idle range quiesces (the code says that it sleeps),
+//! and then has no events.
 //!
 //! | file | what is in it |
 //! |---|---|
 //! | `range`, `step`, `network` | replicas, the steps of their servers, and messages between them |
 //! | `store` | faults, and the disk that all replicas of a store share |
-//! | `keepalive` | falling asleep, waking, and stores that watch each other |
+//! | `keepalive` | quiescence, and the liveness pings between stores |
 //! | [`descriptor`], `apply` | spans and epochs, and what splits and merges do to them |
-//! | `placer`, [`operator`] | what should change, and the orders that bring it about |
-//! | `client` | requests by key, with caches that may be old |
+//! | `placer`, [`operator`] | deciding what to change, and the orders that change it |
+//! | `client` | requests by key, with caches that may be stale |
 //! | [`history`], [`record`] | what is kept to go back in time, and to open a range |
 //!
 //! `docs/multi-raft.md` has the sources, and what is simplified.
@@ -51,19 +52,19 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 use store::Store;
 
-/// A store, by its place among all: `s1` is the first.
+/// The index of a store, where `s1` is 0.
 pub type StoreId = NodeId;
-/// Some stores.
+/// A set of stores.
 pub type StoreSet = NodeSet;
 
-/// The most stores.
+/// The maximum number of stores.
 pub const STORES_MAX: usize = 9;
-/// The most replicas of all ranges together: they take about 120 MB in the page.
+/// The maximum number of replicas in all ranges together. They take about 120 MB in the page.
 pub const REPLICAS_MAX: u32 = 60_000;
 /// One second.
 pub const SECOND: Micros = Micros::from_millis(1_000);
 
-/// The time of what is not going to happen.
+/// The due time of an event that is not scheduled.
 const NEVER: Micros = Micros(u64::MAX);
 
 /// The name of a store.
@@ -71,20 +72,20 @@ pub fn store_name(store: StoreId) -> String {
     format!("s{}", store.0 + 1)
 }
 
-/// The beginning of a fleet.
+/// The initial shape of a cluster.
 #[derive(Clone, Copy, Debug)]
 pub struct Setup {
     /// The number of stores.
     pub stores: u32,
     /// The number of ranges.
     pub ranges: u32,
-    /// The replicas of each.
+    /// The number of replicas of each range.
     pub replicas: u32,
-    /// The number of zones, to which the stores belong in turn.
+    /// The number of zones. Stores are assigned to them round-robin.
     pub zones: u32,
     /// The seed of all randomness.
     pub seed: u32,
-    /// A range that keeps its inputs for as long as a lab can hold them, where others have only their share of the room.
+    /// A range that records as many inputs as a lab can replay. The other ranges share a fixed budget.
     pub watched: Option<RangeId>,
 }
 
@@ -100,35 +101,35 @@ impl Setup {
     }
 }
 
-/// Something that is due.
+/// A scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Event {
     /// A whole second.
     Tick,
     /// The next message or timer of a range.
     Range(RangeId),
-    /// One store asks another whether it is there, in a message that left at this time.
+    /// A liveness ping from one store arrives at another. It was sent at this time.
     Ping(StoreId, StoreId, Micros),
-    /// The answer is back.
+    /// The reply to a ping arrives.
     Pong(StoreId, StoreId, Micros),
-    /// The sync of a store ends.
+    /// A store's fsync finishes.
     Sync(StoreId),
     /// The placer looks for work.
     Round,
-    /// The placer looks how far its work on a range has come.
+    /// The placer checks the progress of its operator on a range.
     Operator(RangeId),
     /// The next write of an open loop.
     Load,
-    /// A client tries again, or gives up.
+    /// A client retries or gives up.
     Call(u64),
 }
 
-/// What has happened, in numbers.
+/// Counters of what has happened.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Counts {
     /// Events of all kinds.
     pub events: u64,
-    /// Inputs that a server handled, or a store.
+    /// Inputs that a server or a store handled.
     pub steps: u64,
     /// Packets between stores.
     pub packets: u64,
@@ -145,13 +146,13 @@ pub struct Fleet {
     raft: &'static dyn AnyProtocol,
     setup: Setup,
     options: Options,
-    /// What ranges on the same stores share: all that their servers know before they start, and an empty disk.
+    /// The environment and the empty disk that ranges on the same stores share.
     placements: Vec<(Environment, AnyStable)>,
     now: Micros,
     queue: BTreeSet<(Micros, Event)>,
-    /// All that there ever were, in the order of their numbers.
+    /// All ranges that ever existed, in the order of their numbers.
     ranges: Vec<Range>,
-    /// Those that the present event may have changed.
+    /// The ranges that the current event may have changed.
     touched: Vec<RangeId>,
     stores: Vec<Store>,
     placer: placer::Placer,
@@ -167,7 +168,7 @@ pub struct Fleet {
 }
 
 impl Fleet {
-    /// Ranges of equal spans, each on stores that are drawn from as many zones as possible. Nobody leads yet.
+    /// Creates ranges of equal span, each on stores from as many zones as possible. No range has a leader yet.
     pub fn new(setup: Setup, options: Options) -> Fleet {
         let mut fleet = Fleet {
             raft: options.raft,
@@ -190,9 +191,9 @@ impl Fleet {
             scratch: step::Scratch::default(),
         };
         fleet.survey();
-        for place in 0..setup.ranges {
+        for index in 0..setup.ranges {
             let stores = fleet.draw_stores();
-            let descriptor = Rc::new(Descriptor::first(place, setup.ranges, stores));
+            let descriptor = Rc::new(Descriptor::first(index, setup.ranges, stores));
             fleet.create_range(Rc::clone(&descriptor), None);
             fleet
                 .replicas_of(descriptor.range)
@@ -245,8 +246,8 @@ impl Fleet {
         true
     }
 
-    /// True if it keeps so many messages, writes, keys and terms that a page may run out of memory. To count them takes a pass
-    /// over all ranges, so it looks only now and then.
+    /// True if the cluster holds so many messages, writes, keys and terms that a page may run out of memory. Counting
+    /// them takes a pass over all ranges, so it is done only once every 16,384 events.
     pub fn is_full(&self) -> bool {
         let of_replica = |it: &Replica| it.unsent.len() + it.map.map().len();
         let of_range = |it: &Range| {
@@ -262,7 +263,7 @@ impl Fleet {
             && self.ranges.iter().map(of_range).sum::<usize>() + others() > 1_500_000
     }
 
-    /// Moves the clock on, to an instant before which nothing is due.
+    /// Moves the clock to an instant. No event may be due before it.
     pub fn wait_until(&mut self, instant: Micros) {
         let passed = (instant.0 / SECOND.0).saturating_sub(self.now.0 / SECOND.0);
         for _ in 0..passed.min(2) {
@@ -271,7 +272,7 @@ impl Fleet {
         self.now = self.now.max(instant);
     }
 
-    /// Closes an event or an action: each range that it touched is checked, recorded and queued anew.
+    /// Finishes an event or an action by checking, recording and requeuing each range that it touched.
     fn finish(&mut self) {
         while let Some(id) = self.touched.pop() {
             self.check_quiet(id);
@@ -318,12 +319,12 @@ impl Fleet {
         is_on
     }
 
-    /// The rules that were cited since they were last forgotten.
+    /// The rules cited since the last call of [`Fleet::forget_cited`].
     pub fn cited(&self) -> &[&'static Rule] {
         &self.cited
     }
 
-    /// Forgets them.
+    /// Clears the list of cited rules.
     pub fn forget_cited(&mut self) {
         self.cited.clear();
     }
@@ -333,7 +334,7 @@ impl Fleet {
         self.now
     }
 
-    /// How it began.
+    /// The initial shape of the cluster.
     pub fn setup(&self) -> &Setup {
         &self.setup
     }
@@ -348,12 +349,12 @@ impl Fleet {
         self.counts
     }
 
-    /// By how much a count grew in the last whole second.
+    /// How much a counter grew in the last whole second.
     pub fn last_second(&self, count: fn(&Counts) -> u64) -> u64 {
         count(&self.seconds[1]) - count(&self.seconds[0])
     }
 
-    /// The invariants that broke, in order.
+    /// The violations of invariants, in order.
     pub fn breaches(&self) -> &[Breach] {
         &self.breaches
     }

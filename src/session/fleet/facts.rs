@@ -1,4 +1,4 @@
-//! The facts of a fleet that conditions ask for. Its stores stand where a cluster has its nodes.
+//! The facts of a Multi-Raft cluster that conditions can read. Its stores take the role of nodes.
 
 use super::perform::stores;
 use crate::catalog::find_protocol;
@@ -23,7 +23,7 @@ fn read<T>(fleet: &Fleet, table: &[Named<T>], name: &str, owner: T) -> Option<Va
     table.iter().find(|(known, _)| *known == name).map(|(_, value)| value(fleet, owner))
 }
 
-/// The variables of the replica on a store. Its log is indexed from 1, with `-` for what a snapshot stands for.
+/// The variables of the replica on a store. Its log is indexed from 1, with `-` for each entry that a snapshot covers.
 fn replica(fleet: &Fleet, range: RangeId, node: NodeId) -> Value {
     let lost = ["role", "state", "commitIndex", "lastApplied"].map(|name| (name, Value::None));
     let mut all = [&lost[..], &fleet.variables(range, node)].concat();
@@ -65,7 +65,7 @@ impl Facts for Fleet {
         names(GLOBALS)
     }
 
-    /// All values of a range that is not born yet are none, so that one can wait for them.
+    /// All values of a range that does not exist yet are `none`, so that a scenario can wait for them.
     fn field(&self, owner: &str, name: &str) -> Option<Result<Value, String>> {
         if let Some(client) = client_of(owner) {
             return Some(

@@ -10,7 +10,8 @@ use crate::scenario::parse::parse_statement;
 use crate::session::Session;
 use crate::session::open::open_scenario;
 
-/// A copy of a range, which has had all its inputs up to an instant and stands there. Behind that it wakes, and goes on by itself.
+/// Replays a range's inputs up to an instant in a lab. The session is positioned there, and its recorded future wakes
+/// the range so that it runs by itself.
 pub fn open_range(fleet: &Fleet, range: RangeId, instant: Micros) -> Result<Session, Unrecorded> {
     let unfit = |error: Diagnostic| {
         Unrecorded::Unfit(format!("the lab cannot replay this range: {}", error.message))
@@ -33,14 +34,14 @@ pub fn open_range(fleet: &Fleet, range: RangeId, instant: Micros) -> Result<Sess
         parse_statement(&note).and_then(|note| session.perform(&note)).map_err(unfit)?;
     }
     let here = session.position();
-    go_on(&mut session, fleet.options().disk()).map_err(unfit)?;
+    wake(&mut session, fleet.options().disk()).map_err(unfit)?;
     session.seek(here);
     Ok(session)
 }
 
-/// Timers that stood still in the fleet are long overdue here, and would all fire at once. So the leader speaks first, or else
-/// the follower with the shortest timeout.
-fn go_on(session: &mut Session, disk: Micros) -> Result<(), Diagnostic> {
+/// Switches to automatic timers. Those that were stopped by quiescence are long overdue and would all fire at once, so
+/// the leader sends a heartbeat first, or else the follower with the shortest timeout times out.
+fn wake(session: &mut Session, disk: Micros) -> Result<(), Diagnostic> {
     session.perform(&parse_statement(&format!("set disk {disk}"))?)?;
     session.perform(&parse_statement("settle")?)?;
     let world = session.world();

@@ -1,4 +1,4 @@
-//! The statements that do something to a fleet. One that is refused changes nothing.
+//! The actions and settings of Multi-Raft. A statement that is rejected changes nothing.
 
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::operator::Goal;
@@ -182,7 +182,7 @@ fn tell_placer(fleet: &mut Fleet, verb: FleetVerb, rest: &Word) -> Result<(), Di
     fleet.order(id, goal).map_err(Diagnostic::impossible)
 }
 
-/// The places of the messages that a selector means, among those in flight in a range. The placer is called `placer`.
+/// The indexes of the messages that a selector matches, among those in flight in a range. The placer is called `placer`.
 fn select(fleet: &Fleet, range: RangeId, selector: &Selector) -> Result<Vec<usize>, Diagnostic> {
     let ends = |it: &Label| (it.from.map_or("placer".to_string(), store_name), store_name(it.to));
     let is = |end: &LinkEnd, name: &str| !matches!(end, LinkEnd::Node(word) if word.text != name);
@@ -196,11 +196,11 @@ fn select(fleet: &Fleet, range: RangeId, selector: &Selector) -> Result<Vec<usiz
         }
     };
     let labels = fleet.in_flight(range);
-    let mut places = (0..labels.len()).filter(|place| is_meant(&labels[*place]));
+    let mut indexes = (0..labels.len()).filter(|index| is_meant(&labels[*index]));
     if matches!(selector, Selector::All | Selector::Link { all: true, .. }) {
-        return Ok(places.collect());
+        return Ok(indexes.collect());
     }
-    places.next().map(|first| vec![first]).ok_or_else(|| {
+    indexes.next().map(|first| vec![first]).ok_or_else(|| {
         let there: Vec<String> = labels
             .iter()
             .take(8)

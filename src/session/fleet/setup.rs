@@ -13,7 +13,7 @@ use crate::scenario::token::split_again;
 use crate::scenario::word::{Word, unknown};
 use crate::session::setup::set_up;
 
-/// The fleet before anything has happened, and the lines that say so.
+/// The cluster before anything has happened, and the setup lines that describe it.
 pub fn read(scenario: &Scenario, watched: Option<RangeId>) -> Result<(Fleet, String), Diagnostic> {
     let Some((line, ClusterSpec { members: Members::Fleet(numbers), .. })) = scenario.cluster()
     else {
@@ -53,17 +53,17 @@ fn size(numbers: &Word) -> Result<Setup, Diagnostic> {
                 "\"{word}\" should be a name and a number, such as stores=6 or ranges=2400"
             ))
         })?;
-        let place = NAMES
+        let index = NAMES
             .iter()
             .position(|it| *it == name.text)
             .ok_or_else(|| name.error(unknown("parameter", &name.text, &NAMES)))?;
-        said[place] = (count(&value, 0..=u64::MAX)?, value.column);
+        said[index] = (count(&value, 0..=u64::MAX)?, value.column);
     }
-    let within = |place: usize, most: u32, why: &str| match said[place] {
+    let within = |index: usize, most: u32, why: &str| match said[index] {
         (number, _) if (1..=u64::from(most)).contains(&number) => Ok(number as u32),
         (number, column) => Err(Diagnostic::at(
             column,
-            format!("{why}: write {}={}", NAMES[place], number.clamp(1, most.into())),
+            format!("{why}: write {}={}", NAMES[index], number.clamp(1, most.into())),
         )),
     };
     let stores = within(

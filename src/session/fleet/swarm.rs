@@ -1,4 +1,5 @@
-//! Random runs of a fleet: splits, moves, merges and requests among faults of stores; then the faults end, and all must be well.
+//! Random runs of Multi-Raft: splits, moves, merges and requests while stores fail. Then the faults end, and the cluster
+//! must recover.
 
 use super::FleetSession;
 use crate::fleet::descriptor::RangeId;
@@ -8,12 +9,12 @@ use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::parse_statement;
 use crate::sim::random::{Source, Streams};
 
-/// The keys that clients use: few, so that they meet.
+/// The keys that clients use. There are only a few, so that requests conflict.
 const KEYS: [&str; 8] = ["b", "e", "h", "k", "n", "q", "t", "w"];
 
 /// A random run.
 pub struct Run {
-    /// The fleet as far as it has come.
+    /// The session so far.
     pub session: FleetSession,
     dice: Dice,
 }
@@ -62,7 +63,7 @@ impl Dice {
         })
     }
 
-    /// A statement, which the fleet may well refuse.
+    /// A random statement, which may be impossible.
     fn statement(&mut self, fleet: &Fleet) -> String {
         let letters: String = (0..2).map(|_| char::from(b'a' + self.below(26) as u8)).collect();
         let range: RangeId = fleet.locate(&letters);
@@ -104,7 +105,7 @@ impl Run {
         Ok(Run { session, dice })
     }
 
-    /// Carries out a line, unless it is impossible now. The error has the line that failed, and why.
+    /// Performs a line, unless it is impossible now. The error has the line that failed, and why.
     fn attempt(&mut self, line: &str) -> Result<(), (String, String)> {
         match parse_statement(line).and_then(|it| self.session.perform(&it)) {
             Err(error) if error.kind != ErrorKind::Impossible => {
@@ -116,7 +117,7 @@ impl Run {
         }
     }
 
-    /// Tries so many random statements, with events or time between them.
+    /// Tries this many random statements, with events or time between them.
     pub fn disturb(&mut self, statements: u64) -> Result<(), (String, String)> {
         for _ in 0..statements {
             let statement = self.dice.statement(self.session.fleet());
@@ -130,7 +131,8 @@ impl Run {
         Ok(())
     }
 
-    /// Ends all faults. Then every range must have a leader, every replica catch up, the placer rest, and every key be read.
+    /// Ends all faults, and checks that every range elects a leader, every replica catches up, the placer finishes, and
+    /// every key can be read.
     pub fn recover(&mut self) -> Result<(), (String, String)> {
         for store in self.session.fleet().all_stores().iter().map(store_name) {
             self.attempt(&format!("restart {store}"))?;

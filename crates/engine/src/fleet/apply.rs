@@ -41,7 +41,8 @@ impl Fleet {
         self.change(id, new);
     }
 
-    /// A replica has a new descriptor. A leader lets its followers know at once, and the first to have it tells the placer.
+    /// Gives a replica a new descriptor. A leader notifies its followers at once, and the first replica to have it
+    /// reports it to the placer.
     fn change(&mut self, id: ReplicaId, descriptor: Descriptor) {
         let (descriptor, now) = (Rc::new(descriptor), self.now);
         self.replica_mut(id).move_timer(RaftTimer::Heartbeat, now);
@@ -51,7 +52,7 @@ impl Fleet {
         }
     }
 
-    /// The keys from here on become a new range on the same stores. No data moves.
+    /// Splits the keys from this one on into a new range on the same stores. No data moves.
     pub(super) fn split(&mut self, id: ReplicaId, mut left: Descriptor, key: Key, pairs: Pairs) {
         left.epoch.version += 1;
         let known = self
@@ -105,7 +106,7 @@ impl Fleet {
         }
     }
 
-    /// With its rule off, the split writes a new disk over that of the placeholder.
+    /// Overwrites the placeholder's disk, which a split does only if the rule against it is off.
     fn overwrite(&mut self, id: ReplicaId) {
         self.stop(id);
         self.record(id.range, Recorded::Overwritten);
@@ -114,7 +115,7 @@ impl Fleet {
         self.start(id);
     }
 
-    /// The range widens, and the replica of its neighbour on this store ends.
+    /// Widens the range, and removes its neighbor's replica on this store.
     fn merge(&mut self, id: ReplicaId, mut wide: Descriptor, right: RangeId, version: u32) {
         wide.epoch.version = wide.epoch.version.max(version) + 1;
         if self.range(right).merged_in.is_none() {
@@ -133,7 +134,7 @@ impl Fleet {
         self.change(id, wide);
     }
 
-    /// From now on a replica holds these keys on its store. If it was a placeholder, its election timer starts.
+    /// Makes a replica hold these keys on its store. If it was a placeholder, its election timer starts.
     pub(super) fn hold(&mut self, id: ReplicaId, descriptor: Rc<Descriptor>) {
         self.check_overlap(id, &descriptor);
         let (start, now) = (Rc::clone(&descriptor.start), self.now);
@@ -171,8 +172,8 @@ impl Fleet {
             .collect()
     }
 
-    /// A replica that gets its data from the leader, and not by its own log, takes the leader's descriptor with it. False if it
-    /// cannot, since another replica of its store has yet to give up some of the keys.
+    /// Gives the leader's descriptor to a replica that gets its data from the leader instead of from its own log.
+    /// Returns false if another replica on the store still holds some of the keys.
     pub(super) fn adopt(&mut self, id: ReplicaId, offered: &Rc<Descriptor>) -> bool {
         let own = self.replica(id).descriptor.as_ref().map(|it| it.epoch);
         if own >= Some(offered.epoch) {
@@ -183,7 +184,7 @@ impl Fleet {
         }
         let mut others = self.in_the_way(id, offered);
         others.retain(|(other, _)| !self.remove_if_stale(*other));
-        // Older ranges into which its own span has grown were taken in, by merges that the snapshot stands for.
+        // The snapshot covers merges, which absorbed the older ranges that now lie in this replica's span.
         if !others.iter().all(|(_, it)| own.is_some() && it.epoch.version < offered.epoch.version) {
             return false;
         }
@@ -196,10 +197,10 @@ impl Fleet {
     pub(super) fn remove_if_stale(&mut self, id: ReplicaId) -> bool {
         let (Range { descriptor: newest, merged_in, .. }, replica) =
             (self.range(id.range), self.replica(id));
-        // Until the next change is committed, that may be the one that adds it.
+        // The next change may be the one that adds this replica, so wait until it is committed.
         let is_left_out =
             !newest.members.contains(id.node) && newest.epoch.conf_ver > replica.added_in;
-        // One that was merged keeps its keys free for a left neighbour that has yet to apply the merge.
+        // A merged replica reserves its keys for a left neighbor that has not yet applied the merge.
         let is_taken_in = merged_in.is_some_and(|version| {
             let left = self.holders_before(replica.store, &newest.start).next();
             !left.is_some_and(|(_, it)| it.end == newest.start && it.epoch.version < version)

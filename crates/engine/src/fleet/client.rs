@@ -1,7 +1,7 @@
-//! Clients: they find a key's range in a cache that may be old, and follow refusals. And the load, which goes on asking.
+//! Clients, which look up a key's range in a cache that may be stale and follow redirects, and the load generator.
 //!
-//! A request reaches every running store at once. One that a leader has taken into its log is never sent again: if no answer
-//! comes, its outcome is unknown.
+//! A request reaches any running store instantly. Once a leader has appended it, it is never retried, so without a reply
+//! its outcome is unknown.
 
 use super::descriptor::{Descriptor, Key, WORDS, check_word, word};
 use super::options::{KEYS, STALE_ROUTE};
@@ -20,29 +20,29 @@ use crate::sim::random::Source;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The time after which a client that found no leader tries again, and that after which it gives up.
+/// How long a client that found no leader waits before it retries, and how long until it gives up.
 const BACKOFF: Micros = Micros::from_millis(100);
 const PATIENCE: Micros = Micros::from_millis(10_000);
-/// The most stores that it asks in one go.
+/// The maximum number of stores that a client tries in one attempt.
 const HOPS_MAX: usize = 2 * STORES_MAX;
-/// The end of the keys that the load writes, which no other client can name.
+/// The last character of the load's keys. No other client can use it in a key.
 pub const LOAD_MARK: char = '.';
-/// The most calls of a load: the invariants remember every entry.
+/// The maximum number of calls in a load, because the invariants remember every entry.
 const LOAD_MAX: u64 = 300_000;
 
-/// A request that is under way.
+/// A request in flight.
 struct Call {
-    /// Its place in the record; none for the load, which is only counted.
+    /// The call's index in the record, or `None` for a call of the load, which is only counted.
     record: Option<usize>,
     key: Key,
     operation: Operation,
     /// The store to ask first, whatever the cache says.
     first: Option<StoreId>,
-    /// The store whose processor has worked on it.
+    /// The store whose CPU has already processed the call.
     worked_on: Option<StoreId>,
-    /// True once a leader has refused its route.
+    /// True once a leader has rejected the call's route.
     was_misrouted: bool,
-    /// The leader that has it in its log.
+    /// The leader that has appended the call to its log.
     taken_by: Option<ReplicaId>,
     deadline: Micros,
     due: Micros,
@@ -52,11 +52,11 @@ struct Call {
 type Route = (Rc<Descriptor>, Option<StoreId>);
 
 enum Refusal {
-    /// The store is silent, or has no leader of this range; it may know who has.
+    /// The store does not reply, or does not lead this range. It may name the store that does.
     NotLeader(Option<StoreId>),
-    /// The range is no longer what the client takes it for; the store has these.
+    /// The client's descriptor is stale, and these are the store's.
     WrongRange(Vec<Rc<Descriptor>>),
-    /// The leader takes nothing just now.
+    /// The leader is not accepting requests at the moment.
     Busy,
 }
 
@@ -64,14 +64,14 @@ enum Refusal {
 pub struct Clients {
     calls: BTreeMap<u64, Call>,
     numbered: u64,
-    /// What each client, and the load, knows of ranges, by their first keys.
+    /// The cached routes of each client and of the load, by the first key of the range.
     caches: BTreeMap<Option<ClientId>, BTreeMap<Key, Route>>,
     pub record: Vec<CallRecord>,
     /// For each call of the record, how often a store was asked.
     pub hops: Vec<u64>,
-    /// Counts the beginnings and ends of those calls.
+    /// A logical clock that orders the starts and ends of the recorded calls.
     clock: u64,
-    /// The writes of the load that are under way.
+    /// The number of the load's writes in flight.
     loaded: u64,
     /// The time of the next write of an open loop, in nanoseconds.
     next_write: Option<u64>,
@@ -97,17 +97,17 @@ impl Fleet {
         };
         check_word(key)?;
         let Clients { record, hops, clock, .. } = &mut self.clients;
-        let place = record.len();
+        let index = record.len();
         *clock += 1;
         record.push(CallRecord {
             client,
-            sequence: place as u64,
+            sequence: index as u64,
             operation: operation.clone(),
             invoked: *clock,
             answered: None,
         });
         hops.push(0);
-        let number = self.call(Some(place), key.as_str().into(), operation, first);
+        let number = self.call(Some(index), key.as_str().into(), operation, first);
         self.attempt(number);
         self.finish();
         Ok(())
@@ -176,11 +176,11 @@ impl Fleet {
     }
 
     fn cache(&mut self, call: &Call) -> &mut BTreeMap<Key, Route> {
-        let client = call.record.map(|place| self.clients.record[place].client);
+        let client = call.record.map(|index| self.clients.record[index].client);
         self.clients.caches.entry(client).or_default()
     }
 
-    /// Takes the route of a call out of its client's cache; after a miss, asks the placer.
+    /// Takes a call's route out of its client's cache, or asks the placer after a miss.
     fn take_route(&mut self, call: &Call) -> Route {
         let cache = self.cache(call);
         let start = cache
@@ -198,7 +198,7 @@ impl Fleet {
         self.cache(call).insert(Rc::clone(&route.0.start), route);
     }
 
-    /// Asks store after store. A route that leads to nobody is forgotten.
+    /// Tries one store after another, and forgets a route that leads to no leader.
     fn find_leader(&mut self, call: &mut Call) -> Option<ReplicaId> {
         let (mut known, mut hint) = self.take_route(call);
         hint = call.first.take().or(hint);
@@ -207,8 +207,8 @@ impl Fleet {
             let store =
                 hint.into_iter().chain(known.voters.iter()).find(|it| !asked.contains(*it))?;
             asked.insert(store);
-            if let Some(place) = call.record.filter(|_| call.worked_on != Some(store)) {
-                self.clients.hops[place] += 1;
+            if let Some(index) = call.record.filter(|_| call.worked_on != Some(store)) {
+                self.clients.hops[index] += 1;
             }
             match self.ask(store, &known, &call.key) {
                 Ok(leader) => {
@@ -251,7 +251,7 @@ impl Fleet {
         Ok(id)
     }
 
-    /// The replica that took a call answers when it applies it.
+    /// Replies to a call, when the replica that appended it applies it.
     pub(super) fn answer(&mut self, id: ReplicaId, number: u64, reply: Reply) {
         if self.clients.calls.get(&number).is_some_and(|it| it.taken_by == Some(id))
             && let Some(call) = self.take_call(number)
@@ -262,7 +262,7 @@ impl Fleet {
     }
 
     fn end(&mut self, call: &Call, reply: Option<Reply>) {
-        let Some(place) = call.record else {
+        let Some(index) = call.record else {
             self.clients.loaded -= 1;
             // A client of a closed loop keeps its key.
             return if self.clients.loaded < self.closed_loop() {
@@ -282,20 +282,20 @@ impl Fleet {
             .unwrap_or_default();
         let Clients { record, hops, clock, .. } = &mut self.clients;
         *clock += 1;
-        record[place].answered = reply.map(|reply| (*clock, reply));
-        let way = match hops[place] {
+        record[index].answered = reply.map(|reply| (*clock, reply));
+        let way = match hops[index] {
             _ if call.was_misrouted => {
                 " The client had to retry because its cached route was stale.".to_string()
             }
             1 => String::new(),
             tries => format!(" The client made {tries} attempts."),
         };
-        let client = record[place].client;
+        let client = record[index].client;
         let says = format!("Client {client}: {} {outcome}{range}.{way}", call.operation);
         self.history.tell(self.now, None, says);
     }
 
-    /// The clients of a closed loop; an open one takes its place.
+    /// The number of clients in a closed loop. An open loop replaces the closed one.
     fn closed_loop(&self) -> u64 {
         if self.options.settings.count(&RATE) > 0 {
             0
@@ -348,7 +348,7 @@ impl Fleet {
         };
         let number = self.call(None, key, operation, None);
         self.clients.loaded += 1;
-        // Time has to pass also where a write takes none.
+        // The clock must advance even if a write takes no time.
         self.reschedule(Event::Call(number), NEVER, self.now + Micros(1));
         if number == LOAD_MAX {
             self.history.tell(

@@ -11,12 +11,12 @@ use std::rc::Rc;
 pub struct RangeId(pub u32);
 
 impl RangeId {
-    /// The range at a place in a list of all.
+    /// The range at an index in the list of all ranges.
     pub fn at(index: usize) -> RangeId {
         RangeId(index as u32 + 1)
     }
 
-    /// Its place there.
+    /// The range's index in the list of all ranges.
     pub fn index(self) -> usize {
         self.0 as usize - 1
     }
@@ -45,9 +45,9 @@ pub const END: &str = "~";
 /// The number of words of four letters.
 pub(super) const WORDS: u64 = 26_u64.pow(4);
 
-/// The word at this place among them, in the order of the alphabet; an `a` at its end is left out.
-pub(super) fn word(place: u64) -> String {
-    let letter = |power: u32| char::from(b'a' + (place / 26_u64.pow(power) % 26) as u8);
+/// The four-letter word at a position in alphabetical order, without any trailing `a`.
+pub(super) fn word(position: u64) -> String {
+    let letter = |power: u32| char::from(b'a' + (position / 26_u64.pow(power) % 26) as u8);
     let letters: String = (0..4).rev().map(letter).collect();
     letters.trim_end_matches('a').to_string()
 }
@@ -62,7 +62,7 @@ pub(super) fn check_word(text: &str) -> Result<(), String> {
     }
 }
 
-/// The age of a descriptor, as TiKV counts it.
+/// The version of a descriptor, as TiKV counts it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Epoch {
     /// Grows with each split and merge.
@@ -77,22 +77,22 @@ impl fmt::Display for Epoch {
     }
 }
 
-/// What a range is. Each one was committed in the range's log; a copy may be old.
+/// A range's span, members and epoch. Every descriptor was committed in the range's log, but a copy may be stale.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Descriptor {
     /// The range.
     pub range: RangeId,
     /// Its first key, which never changes.
     pub start: Key,
-    /// The first key behind it.
+    /// The first key after the range.
     pub end: Key,
-    /// Its age.
+    /// The version of this descriptor.
     pub epoch: Epoch,
     /// The stores of the replicas that vote, old and new ones.
     pub voters: StoreSet,
-    /// The stores of the others.
+    /// The stores of the replicas that do not vote.
     pub learners: StoreSet,
-    /// The left neighbour that may take it in, as long as that has this epoch.
+    /// The left neighbor that may absorb this range, as long as the neighbor has this epoch.
     pub frozen_for: Option<(RangeId, Epoch)>,
     /// The replicas, by their numbers in the group.
     pub(super) members: NodeSet,
@@ -102,7 +102,7 @@ pub struct Descriptor {
 }
 
 impl Descriptor {
-    /// That of a new range.
+    /// The descriptor of a new range.
     pub(super) fn new(
         range: RangeId,
         start: Key,
@@ -125,19 +125,19 @@ impl Descriptor {
         }
     }
 
-    /// That of one among so many ranges with which a fleet begins.
-    pub(super) fn first(place: u32, of: u32, stores: StoreSet) -> Self {
-        let border = |place: u32| {
-            if place == of {
+    /// The descriptor of the initial range at a position, out of `of` ranges.
+    pub(super) fn first(position: u32, of: u32, stores: StoreSet) -> Self {
+        let border = |position: u32| {
+            if position == of {
                 END.into()
             } else {
-                word(u64::from(place) * WORDS / u64::from(of)).into()
+                word(u64::from(position) * WORDS / u64::from(of)).into()
             }
         };
         Descriptor::new(
-            RangeId(place + 1),
-            border(place),
-            border(place + 1),
+            RangeId(position + 1),
+            border(position),
+            border(position + 1),
             Epoch { version: 1, conf_ver: 1 },
             stores,
         )
@@ -155,15 +155,15 @@ impl Descriptor {
 
     /// A short key near its middle.
     pub fn middle(&self) -> Option<String> {
-        let place = |key: &str| {
+        let position = |key: &str| {
             let digits = key
                 .bytes()
                 .chain([b'a'; 4])
                 .take(4)
                 .map(|it| u64::from(it.saturating_sub(b'a').min(26)));
-            digits.fold(0, |place, digit| place * 26 + digit)
+            digits.fold(0, |position, digit| position * 26 + digit)
         };
-        let middle = format!("{:a<4}", word(place(&self.start).midpoint(place(&self.end))));
+        let middle = format!("{:a<4}", word(position(&self.start).midpoint(position(&self.end))));
         let keys = (1..=4).map(|letters| middle[..letters].to_string());
         keys.chain([format!("{}m", self.start)]).find(|key| self.can_split_at(key))
     }
@@ -189,16 +189,17 @@ impl Descriptor {
 pub(super) enum Change {
     /// The keys from here on become a new range.
     Split(Key),
-    /// The range takes no more requests, so that its left neighbour can take it in.
+    /// The range stops accepting requests, so that its left neighbor can absorb it.
     Freeze(RangeId, Epoch),
-    /// The range takes its right neighbour in.
+    /// The range absorbs its right neighbor.
     Merge { right: RangeId, version: u32, end: Key },
-    /// The merge is off. In the left range this ends the epoch in which it could happen; after that, the right one thaws by it.
+    /// The merge is canceled. In the left range this ends the epoch in which the merge was possible, and afterwards it
+    /// unfreezes the right range.
     Rollback,
 }
 
 impl Change {
-    /// As a log has it. A merge lists what the neighbour held, so that the log can be run alone.
+    /// The change as a log entry. A merge lists the neighbor's contents, so that the log can be replayed alone.
     pub fn operation(&self, pairs: &[(String, String)]) -> Operation {
         let words = match self {
             Change::Split(key) => format!("split:{key}"),
@@ -213,7 +214,7 @@ impl Change {
         )
     }
 
-    /// The change that an operation is.
+    /// The change that an operation encodes.
     pub fn of(operation: &Operation) -> Option<Change> {
         let Operation::Range(words) = operation else { return None };
         Some(match words.split(':').collect::<Vec<_>>()[..] {

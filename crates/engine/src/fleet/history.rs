@@ -1,5 +1,5 @@
-//! The status of every range and store, as an observer sees it, and all changes to it: enough to draw any moment of the past
-//! without running anything.
+//! The status of every range and store, and a log of its changes, from which any past moment can be drawn without a
+//! replay.
 
 use super::descriptor::{Descriptor, RangeId};
 use super::range::Replica;
@@ -13,56 +13,56 @@ use crate::protocols::raft::Raft;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The most changes that are kept, and the most remarks; older ones are forgotten.
+/// The maximum numbers of changes and of remarks that are kept. Older ones are dropped.
 const CHANGES_MAX: usize = 1 << 16;
 const REMARKS_MAX: usize = 2_000;
-/// Changes of the count of ranges without a leader within this time are one point of its curve.
+/// Changes in the number of leaderless ranges within this many microseconds become one point of the curve.
 pub const GRAIN: u64 = 10_000;
 
 /// A range at one instant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct RangeStatus {
-    /// Its newest descriptor; none before its birth, and once it is merged.
+    /// The newest descriptor, or `None` before the range is created and after it is merged away.
     pub descriptor: Option<Rc<Descriptor>>,
     /// The stores that hold a replica of it.
     pub replicas: StoreSet,
     /// The store whose replica leads, and reaches a majority that has no later term.
     pub leader: Option<StoreId>,
-    /// The store that was elected last, whatever has become of it.
+    /// The store that was elected last, even if it has failed since.
     pub elected: Option<StoreId>,
-    /// The stores whose replicas stand for election.
+    /// The stores whose replicas are candidates.
     pub candidates: StoreSet,
     /// The term of its leader, or else the highest.
     pub term: u32,
     /// Its requests in the last whole second.
     pub requests: u32,
-    /// True if some of its replicas run, and all of these sleep.
+    /// True if at least one replica is running, and all running replicas are quiesced.
     pub is_asleep: bool,
     /// True if some voter reaches a majority.
     pub has_majority: bool,
 }
 
-/// What a store is up to.
+/// The health of a store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Health {
-    /// It runs, and has links to most stores.
+    /// The store is running and can reach most stores.
     Up,
-    /// It has crashed.
+    /// The store has crashed.
     Down,
-    /// It is paused.
+    /// The store is paused.
     Paused,
-    /// It runs in the smaller part of a partition.
+    /// The store is running on the minority side of a partition.
     CutOff,
 }
 
 /// A store at one instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct StoreStatus {
-    /// What it is up to.
+    /// The store's health.
     pub health: Health,
-    /// Since when.
+    /// The time at which the health last changed.
     pub since: Micros,
-    /// The time at which the others gave it up, and woke its followers.
+    /// The time at which the other stores detected the failure and woke the followers of this store's leaders.
     pub noticed: Option<Micros>,
 }
 
@@ -71,17 +71,17 @@ pub struct StoreStatus {
 pub struct Tally {
     /// All ranges.
     pub ranges: u32,
-    /// Those without a leader.
+    /// The ranges without a leader.
     pub leaderless: u32,
-    /// Those without a majority.
+    /// The ranges without a quorum.
     pub unavailable: u32,
-    /// Those that sleep.
+    /// The quiesced ranges.
     pub asleep: u32,
     /// The leaders on each store.
     pub leaders: [u32; STORES_MAX],
-    /// The replicas on each.
+    /// The replicas on each store.
     pub replicas: [u32; STORES_MAX],
-    /// The requests a second to the ranges that each leads.
+    /// The requests per second to the ranges that each store leads.
     pub requests: [u32; STORES_MAX],
 }
 
@@ -92,7 +92,7 @@ impl Tally {
         Some((NodeId(store), (100 * most).checked_div(self.requests.iter().sum())?))
     }
 
-    /// Counts a range in, or with a sign of -1 out.
+    /// Adds a range to the sums, or subtracts it if `sign` is -1.
     fn count(&mut self, range: &RangeStatus, sign: i32) {
         if range.descriptor.is_none() {
             return;
@@ -133,22 +133,22 @@ impl Overview {
 /// Something that happened, in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
-    /// When.
+    /// The time of the remark.
     pub at: Micros,
-    /// The rule that it carried out.
+    /// The rule that was applied.
     pub rule: Option<&'static Rule>,
-    /// What, and why.
+    /// What happened, and why.
     pub says: String,
 }
 
-/// The present, and the way back.
+/// The current status of the cluster, and the changes that led to it.
 #[derive(Default)]
 pub struct History {
     /// The fleet as it is now.
     pub present: Overview,
     /// The first instant that can still be drawn.
     pub begins: Micros,
-    /// The instant at which the first invariant broke.
+    /// The instant of the first violation of an invariant.
     pub broken_at: Option<Micros>,
     /// Grows with every change of a status.
     pub revision: u64,
@@ -162,7 +162,7 @@ pub struct History {
     changes: VecDeque<(Micros, RangeId, RangeStatus)>,
 }
 
-/// Adds an item to a list of the latest ones, and returns the one that has to leave.
+/// Appends an item to a bounded list, and returns the item that is evicted.
 fn keep<T>(list: &mut VecDeque<T>, most: usize, item: T) -> Option<T> {
     let oldest = if list.len() == most { list.pop_front() } else { None };
     list.push_back(item);

@@ -1,4 +1,5 @@
-//! What must hold in a fleet: all of Raft's invariants in every range, those between ranges, and what a calm fleet comes to.
+//! What must hold in Multi-Raft: Raft's invariants in every range, the invariants between ranges, and the liveness
+//! properties.
 
 use super::descriptor::{Descriptor, END, RangeId};
 use super::range::{Range, Replica, ReplicaId};
@@ -41,10 +42,10 @@ const ENOUGH: Invariant = invariant(
     "Moving a replica never reduces the number of voters that hold the range's data.",
 );
 
-/// What becomes true once faults and requests have ended, by name.
+/// A named property that must become true once faults and requests have stopped.
 pub type Outcome = (&'static str, fn(&Fleet) -> bool);
 
-/// All of these.
+/// All such properties.
 pub static OUTCOMES: [Outcome; 3] = [
     ("A Leader for Every Range", |fleet| fleet.history.present.tally.leaderless == 0),
     ("Everyone Catches Up", |fleet| fleet.ranges.iter().all(has_caught_up)),
@@ -54,7 +55,7 @@ pub static OUTCOMES: [Outcome; 3] = [
     }),
 ];
 
-/// True if all members have applied the same whole log, and nobody else holds keys of the range.
+/// True if all members have applied the whole log, and no other replica holds keys of the range.
 fn has_caught_up(range: &Range) -> bool {
     let leader = range.leader.map(|(node, _)| &range.replicas[node.index()]);
     let last = leader.and_then(Replica::raft).map(|it| it.stable().log.last_index());
@@ -186,7 +187,8 @@ impl Fleet {
             );
         }
 
-        // A first replica that still waits for its split only lags; one that came by a move counts once it holds the keys.
+        // An initial replica that is still waiting for its split is only lagging. A replica that was added by a move
+        // counts once it holds the keys.
         let (founders, wanted) = (self.cluster(new.range).founders(), self.setup.replicas as usize);
         let voters = self
             .range(new.range)
@@ -217,7 +219,7 @@ impl Fleet {
                     else {
                         return false;
                     };
-                    // One that has restarted knows no leader, and has lost its commitIndex.
+                    // A replica that has restarted knows no leader, and has lost its commitIndex.
                     let has_agreed = replica.is_asleep && Protocol::leader(follower).is_some();
                     follower.stable().log.end() != leader.stable().log.end()
                         || has_agreed && follower.commit_index() != leader.commit_index()
@@ -279,7 +281,7 @@ mod tests {
     use crate::protocol::erased::Erased;
     use crate::protocols::raft::Raft;
 
-    /// No rule that can be switched off leads straight to these two.
+    /// No rule can be switched off to violate these two invariants directly.
     #[test]
     fn a_range_that_shrinks_without_a_split_breaks_tiling_and_epochs() {
         let setup = Setup { stores: 3, ranges: 2, replicas: 3, zones: 1, seed: 1, watched: None };

@@ -1,6 +1,7 @@
-//! Ranges that sleep, and stores that watch each other in their place.
+//! Quiescence: idle ranges stop their heartbeats, and stores ping each other instead.
 //!
-//! Sleeping means that timers stand still. Raft's safety depends on no timer, so it can cost progress and nothing else.
+//! A quiesced (sleeping) replica's timers are stopped. Raft's safety does not depend on timers, so quiescence can only
+//! cost progress.
 
 use super::descriptor::RangeId;
 use super::network::{Body, Letter};
@@ -17,14 +18,14 @@ use crate::protocols::raft::Raft;
 use crate::protocols::raft::message::RaftMessage;
 use crate::protocols::raft::node::RaftTimer;
 
-/// The time without a write after which a leader may sleep.
+/// How long a leader must have had no writes before it may quiesce.
 const QUIET: Micros = Micros::from_millis(3_000);
 
-/// The time for which one store's answer to another counts.
+/// How long a store counts as live after it has replied to a ping.
 pub const SUPPORT: Micros = Micros::from_millis(3_000);
 
 impl Fleet {
-    /// Before a heartbeat: if nothing is left to do, it is the last.
+    /// Called before a heartbeat. If the leader has nothing left to do, it quiesces, and this heartbeat is its last.
     pub(super) fn sleep_if_quiet(&mut self, id: ReplicaId) {
         let replica = self.replica(id);
         let (Some(raft), Some(descriptor)) = (replica.raft(), replica.ready()) else { return };
@@ -48,7 +49,8 @@ impl Fleet {
         }
     }
 
-    /// Every message wakes its receiver, but for a last heartbeat that fits, and the answer to one.
+    /// Wakes the receiver of a message, unless the message is a last heartbeat that matches its state, or the reply to
+    /// one.
     pub(super) fn sleep_or_wake(&mut self, id: ReplicaId, letter: &Letter) {
         let replica = self.replica(id);
         let Some(raft) = replica.raft() else { return };
@@ -61,7 +63,8 @@ impl Fleet {
             RaftMessage::AppendEntriesReply { .. } if is_last => {}
             RaftMessage::AppendEntries { prev, leader_commit, .. } if is_last && is_from_leader => {
                 let fits = raft.stable().log.end() == *prev && prev.index == *leader_commit;
-                // Nobody would wake it for a store that is given up already.
+                // A follower must stay awake if its leader's store is already suspected, because nothing would wake it
+                // again.
                 let is_watched = !self
                     .store(replica.store)
                     .lost
@@ -75,7 +78,7 @@ impl Fleet {
         }
     }
 
-    /// True if a follower would still hold to its leader, had its server's clock stood still while it slept.
+    /// True if a follower would still trust its leader, had its clock been stopped while it was quiesced.
     pub(super) fn has_slept_on_leader(&self, id: ReplicaId) -> bool {
         let replica = self.replica(id);
         let is_supported = |leader| {
@@ -88,8 +91,8 @@ impl Fleet {
         follows && (replica.is_asleep || has_just_woken && !replica.is_set(RaftTimer::CheckQuorum))
     }
 
-    /// The timers of a sleeper run again: the election timer and a leader's CheckQuorum from their beginning,
-    /// the heartbeat in its old rhythm.
+    /// Restarts a quiesced replica's timers. The election timer and CheckQuorum start over, and the heartbeat keeps its
+    /// old phase.
     pub(super) fn wake(&mut self, id: ReplicaId) {
         if !self.replica(id).is_asleep {
             return;
@@ -109,7 +112,7 @@ impl Fleet {
         );
     }
 
-    /// A follower that somebody else wakes tells its leader, or it would depose one that only sleeps.
+    /// Wakes a follower and notifies its leader. Otherwise the follower would depose a leader that is only quiesced.
     pub(super) fn wake_with_leader(&mut self, id: ReplicaId) {
         let replica = self.replica(id);
         if replica.is_asleep
@@ -124,12 +127,13 @@ impl Fleet {
         self.replicas_of(range).for_each(|id| self.wake(id));
     }
 
-    /// The store may lag, and after a restart it knows of nothing committed until it hears its leader.
+    /// Wakes a range to which a store has returned. The store may lag, and after a restart it knows of no committed
+    /// entry until it hears from the leader.
     pub(super) fn wake_on_return(&mut self, range: RangeId) {
         if self.follows(&WAKE_ON_RETURN) {
             self.wake_range(range);
         }
-        // A replica in which no timer runs has no other occasion to ask whether it is still wanted.
+        // A replica without a running timer has no other occasion to check whether it is still a member.
         for id in self.replicas_of(range) {
             let replica = self.replica(id);
             if replica.descriptor.is_none() || !replica.is_set(RaftTimer::Election) {
@@ -138,7 +142,7 @@ impl Fleet {
         }
     }
 
-    /// The stores begin to watch each other anew.
+    /// Resets the stores' liveness information about each other.
     pub(super) fn renew_support(&mut self) {
         for store in &mut self.stores {
             (store.support, store.lost) = ([self.now + SUPPORT; STORES_MAX], StoreSet::EMPTY);
@@ -146,7 +150,7 @@ impl Fleet {
         self.await_tick();
     }
 
-    /// Once a second each store asks every other, and gives up those whose last answer has run out.
+    /// Runs once a second: each store pings every other, and suspects those whose last reply has expired.
     pub(super) fn watch_stores(&mut self) {
         if self.options.keepalive() != Keepalive::Store {
             return;
@@ -172,7 +176,7 @@ impl Fleet {
         self.await_tick();
     }
 
-    /// Wakes the sleepers on one store whose leader is on another, and returns their number.
+    /// Wakes the quiesced followers on one store whose leader is on another, and returns their number.
     fn wake_followers(&mut self, store: StoreId, lost: StoreId) -> u64 {
         let mut followers = self.store(store).holders();
         followers.retain(|id| {

@@ -15,8 +15,8 @@ use crate::sim::network::{LATENCY, LOSS};
 use crate::sim::random::Source;
 use std::rc::Rc;
 
-/// The most messages of a range that are in flight, and the most while further ones would wait at a paused store. Buffers
-/// that are full lose what comes.
+/// The maximum number of a range's messages in flight, in general and while they would wait at a paused store. A full
+/// buffer drops new messages.
 const IN_FLIGHT_MAX: usize = 1_024;
 const WAITING_MAX: usize = 32;
 
@@ -28,7 +28,7 @@ pub(super) struct Envelope {
 }
 
 pub(super) enum Body {
-    /// One of Raft's.
+    /// A Raft message.
     Raft(Letter),
     /// This follower was woken, and wants heartbeats again.
     Wake(NodeId),
@@ -43,10 +43,10 @@ pub(super) enum Body {
 /// A message of Raft, with what its store adds.
 pub(super) struct Letter {
     pub from: NodeId,
-    /// Its number in the range's lab.
+    /// The number that the message has when the range is replayed in a lab.
     pub number: u32,
     pub message: AnyMessage,
-    /// It is a last heartbeat, or the answer of a follower that fell asleep by one.
+    /// True for a last heartbeat, and for the reply of a follower that quiesced on one.
     pub is_last: bool,
     pub descriptor: Option<Rc<Descriptor>>,
 }
@@ -65,35 +65,36 @@ impl Body {
 
 /// A message in flight, as a statement can name it.
 pub struct Label {
-    /// Its number, if it is one of Raft's.
+    /// The message's number, if it is a Raft message.
     pub number: Option<u32>,
     /// The store that sent it; none for the placer.
     pub from: Option<StoreId>,
-    /// The store that it is for.
+    /// The store that it is sent to.
     pub to: StoreId,
-    /// Its kind.
+    /// The kind of message.
     pub kind: &'static str,
 }
 
 /// What can be done to a message in flight.
 #[derive(Clone, Copy)]
 pub enum Fate {
-    /// It arrives now.
+    /// Deliver the message now.
     Deliver,
-    /// It is lost.
+    /// Drop the message.
     Drop,
-    /// It arrives so much later.
+    /// Delay the message by this much.
     Delay(Micros),
 }
 
 impl Fleet {
-    /// The time at which something that leaves now arrives.
+    /// The arrival time of a message that is sent now.
     pub(super) fn arrival(&mut self) -> Micros {
         self.now
             + self.streams.length(Source::Latency(0, 0), &self.options.settings.range(&LATENCY))
     }
 
-    /// The same for a packet between stores; none if it is lost. Where they are packed, all messages of an instant share one.
+    /// The arrival time of a packet between stores, or `None` if it is lost. With packing, all messages of an instant
+    /// share one packet.
     pub(super) fn packet(&mut self, from: StoreId, to: StoreId) -> Option<Micros> {
         let (left_at, mut due) = self.store(from).last_packets[to.index()].unwrap_or((NEVER, None));
         if left_at != self.now || self.options.keepalive() != Keepalive::Packed {
@@ -136,8 +137,8 @@ impl Fleet {
         }
     }
 
-    pub(super) fn arrive(&mut self, range: RangeId, place: usize) {
-        let Envelope { to, body, .. } = self.range_mut(range).in_flight.remove(place);
+    pub(super) fn arrive(&mut self, range: RangeId, index: usize) {
+        let Envelope { to, body, .. } = self.range_mut(range).in_flight.remove(index);
         let id = ReplicaId { range, node: to };
         match (body, self.replica(id).server.is_some()) {
             (Body::Raft(letter), true) => self.receive(id, letter),
@@ -200,26 +201,26 @@ impl Fleet {
         range.in_flight.iter().map(label).collect()
     }
 
-    /// Does something to the messages at these places of that list.
+    /// Delivers, drops or delays the messages at these indexes of [`Fleet::in_flight`].
     pub fn intervene(
         &mut self,
         range: RangeId,
-        places: &[usize],
+        indexes: &[usize],
         fate: Fate,
     ) -> Result<(), String> {
         let labels = self.in_flight(range);
-        let paused = places.iter().map(|it| labels[*it].to).find(|it| self.store(*it).is_paused);
+        let paused = indexes.iter().map(|it| labels[*it].to).find(|it| self.store(*it).is_paused);
         if let (Fate::Deliver, Some(store)) = (fate, paused) {
             return self.check_running(store);
         }
-        for (gone, place) in places.iter().enumerate() {
+        for (gone, index) in indexes.iter().enumerate() {
             match fate {
-                Fate::Deliver => self.arrive(range, place - gone),
+                Fate::Deliver => self.arrive(range, index - gone),
                 Fate::Drop => {
-                    let lost = self.range_mut(range).in_flight.remove(place - gone);
+                    let lost = self.range_mut(range).in_flight.remove(index - gone);
                     self.lose(range, &lost.body);
                 }
-                Fate::Delay(by) => self.range_mut(range).in_flight[*place].due += by,
+                Fate::Delay(by) => self.range_mut(range).in_flight[*index].due += by,
             }
         }
         self.finish();

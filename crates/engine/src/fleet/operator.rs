@@ -1,7 +1,7 @@
 //! Operators, as PD calls them: a goal for one range, which the placer reaches order by order.
 //!
-//! An operator remembers nothing but its goal. Its next order follows from the newest descriptor, and is repeated until that
-//! changes; so orders may be lost, late or doubled, and leaders may change.
+//! An operator remembers only its goal. Its next order follows from the newest descriptor, and is repeated until that
+//! descriptor changes. So orders may be lost, delayed or duplicated, and leaders may change.
 
 use super::descriptor::{Change, Descriptor, Epoch, Key, RangeId, check_word};
 use super::network::{Body, Envelope};
@@ -22,29 +22,29 @@ use std::rc::Rc;
 
 /// The time after which an order is repeated.
 const REPEAT: Micros = Micros::from_millis(100);
-/// The time after which a goal is given up.
+/// The time after which an operator gives up.
 const PATIENCE: Micros = Micros::from_millis(15_000);
-/// The most replicas that a range can have in its life: each has a place of its own in a set of nodes.
+/// The maximum number of replicas over a range's lifetime, because each needs its own bit in a set of nodes.
 pub(super) const LIVES_MAX: usize = 32;
 
-/// What is to become of a range.
+/// The goal of an operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Goal {
-    /// This store leads it.
+    /// Transfer the leadership to this store.
     Transfer(StoreId),
-    /// Its replica goes from one store to another.
+    /// Move a replica from the first store to the second.
     Move(StoreId, StoreId),
-    /// It splits at this key.
+    /// Split at this key.
     Split(Key),
-    /// It takes in this range, its right neighbour.
+    /// Merge with this range, which is the right neighbor.
     Merge(RangeId),
-    /// A move or a merge that is half done is undone.
+    /// Undo a move or a merge that is half done.
     RollBack,
 }
 
 pub(super) struct Operator {
     pub goal: Goal,
-    /// True if a statement set the goal, so that no rule has told of it.
+    /// True if a statement set the goal, so that no rule has been cited for it.
     is_by_hand: bool,
     deadline: Micros,
     due: Micros,
@@ -54,7 +54,7 @@ pub(super) struct Operator {
 pub(super) enum Order {
     Transfer(StoreId),
     Add(StoreId, JoinAs),
-    /// The learner on the second store takes the place of the voter on the first.
+    /// Replace the voter on the first store with the learner on the second.
     Replace(StoreId, StoreId),
     Remove(StoreId),
     Append(Change),
@@ -87,7 +87,7 @@ impl Fleet {
         self.placer.directory.get(&self.range(range).descriptor.end).copied()
     }
 
-    /// Gives the placer a goal, whether it is on or not; or says what would do instead.
+    /// Gives the placer a goal, even if it is off. The error says what would be possible instead.
     pub fn order(&mut self, range: RangeId, goal: Goal) -> Result<(), String> {
         self.check_goal(range, &goal)?;
         let other = if let Goal::Merge(right) = goal { right } else { range };
@@ -185,7 +185,7 @@ impl Fleet {
         }
     }
 
-    /// The range whose operator works on this one: itself, or the neighbour that takes it in.
+    /// The range whose operator is working on this range: the range itself, or the neighbor that is absorbing it.
     pub(super) fn operator_of(&self, range: RangeId) -> Option<RangeId> {
         self.placer
             .operators
@@ -194,7 +194,7 @@ impl Fleet {
             .map(|(id, _)| *id)
     }
 
-    /// There is news of a range: its operator goes on. What is half done and has none is undone.
+    /// Continues a range's operator after the range has changed. A half-done change without an operator is rolled back.
     pub(super) fn attend(&mut self, range: RangeId) {
         match self.operator_of(range) {
             Some(owner) => self.operate_at(owner, self.now),
@@ -317,7 +317,8 @@ impl Fleet {
         let it = &self.range(range).descriptor;
         match (it.frozen_for, it.learners.iter().next()) {
             _ if self.range(range).merged_in.is_some() => Next::Done,
-            // The merge may lie in some log of the left range, and be committed as long as that has this epoch.
+            // The merge may be in some log of the left range, and can still be committed as long as that range has this
+            // epoch.
             (Some((left, epoch)), _) if self.range(left).descriptor.epoch == epoch => {
                 Next::Send(left, Order::Append(Change::Rollback))
             }
@@ -337,7 +338,8 @@ impl Fleet {
             .all(|it| self.reaches_placer(it.store) && it.descriptor.as_ref() == Some(descriptor))
     }
 
-    /// An order goes to the leader that reported last. If that is silent, it wakes the others, so that they elect one.
+    /// Sends an order to the leader that reported last. If that leader is silent, the other replicas are woken so that
+    /// they elect a new one.
     fn send_order(&mut self, id: RangeId, order: Order) {
         self.placer.orders += 1;
         self.placer.last_order = self.now;
@@ -379,7 +381,7 @@ impl Fleet {
         }
     }
 
-    /// An order arrives. A leader carries out one at a time, and ignores those that do not fit.
+    /// Handles an order. A leader works on one order at a time, and ignores orders that do not match its state.
     pub(super) fn obey(&mut self, id: ReplicaId, order: Order, epoch: Epoch) {
         self.wake_with_leader(id);
         let (Some(raft), Some(own)) = (self.replica(id).raft(), self.free_leader(id).cloned())
@@ -451,7 +453,8 @@ impl Fleet {
         self.step(id, line.into(), Input::Admin(request));
     }
 
-    /// The leader takes the keys from the neighbour's replica on its own store; only with a rule off there is none.
+    /// Proposes a merge, with the keys from the neighbor's replica on the same store. That replica is missing only if a
+    /// rule is off.
     fn propose_merge(&mut self, id: ReplicaId, own: &Descriptor, right: RangeId) {
         let source =
             self.replica_on(right, self.replica(id).store).or(self.replicas_of(right).next());

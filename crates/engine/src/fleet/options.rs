@@ -22,7 +22,7 @@ pub static KEEPALIVE: OptionSpec = OptionSpec {
     default: "store",
     description: "How followers learn that their leader is still alive.",
 };
-/// CockroachDB goes by the key, TiKV by the epoch.
+/// CockroachDB detects a stale route by the key, and TiKV by the epoch.
 pub static STALE_ROUTE: OptionSpec = OptionSpec {
     name: "stale-route",
     kind: OptionKind::Word(&["key", "epoch"]),
@@ -71,7 +71,7 @@ pub static VALUE_SIZE: OptionSpec = OptionSpec {
     default: "1",
     description: "How much each key adds to the size of its range.",
 };
-/// PD's hour.
+/// The default is PD's: one hour.
 pub static MERGE_AFTER: OptionSpec = OptionSpec {
     name: "merge-after",
     kind: OptionKind::LengthOrOff { least: SECOND },
@@ -91,9 +91,9 @@ static OWN: [&OptionSpec; 9] = [
     &VALUE_SIZE,
     &MERGE_AFTER,
 ];
-/// Those of networks, disks and loads.
+/// The options for networks, disks and loads.
 static OF_WORLD: [&OptionSpec; 6] = [&LATENCY, &LOSS, &DISK, &CLIENTS, &RATE, &ENTRY_COST];
-/// Those of Raft that can be set.
+/// The Raft options that can be set.
 static OF_RAFT: [&OptionSpec; 7] = [
     &ELECTION_TIMEOUT,
     &HEARTBEAT_INTERVAL,
@@ -104,7 +104,7 @@ static OF_RAFT: [&OptionSpec; 7] = [
     &PARALLEL_DISK,
 ];
 
-/// CockroachDB's times and safeguards, and logs that stay short.
+/// The Raft settings: CockroachDB's timeouts and safeguards, and compaction that keeps logs short.
 const RUNS_WITH: [(&str, &str); 6] = [
     ("pre-vote", "on"),
     ("check-quorum", "on"),
@@ -114,7 +114,7 @@ const RUNS_WITH: [(&str, &str); 6] = [
     ("snapshot-records", "10000"),
 ];
 
-/// The ways in which followers learn that their leader is there.
+/// The ways in which followers learn that their leader is alive.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Keepalive {
     /// Every leader sends its own heartbeats, as in the paper.
@@ -123,7 +123,7 @@ pub enum Keepalive {
     Packed,
     /// A quiet range stops its timers.
     Sleep,
-    /// The same, and stores watch each other.
+    /// A quiet range stops its timers, and stores ping each other.
     Store,
 }
 
@@ -142,7 +142,7 @@ pub struct Options {
     pub settings: Settings,
     /// The rules that are off, the fleet's and Raft's.
     pub rules_off: Vec<&'static Rule>,
-    /// The lines that give the servers of a lab the same.
+    /// The scenario lines that give a lab's servers the same options.
     pub(super) lines: Rc<String>,
 }
 
@@ -159,7 +159,7 @@ impl Options {
         options
     }
 
-    /// All that can be set.
+    /// All options that can be set.
     pub fn all() -> impl Iterator<Item = &'static OptionSpec> {
         OWN.into_iter().chain(OF_WORLD).chain(OF_RAFT)
     }
@@ -196,7 +196,7 @@ impl Options {
         }
     }
 
-    /// The way in which ranges keep alive.
+    /// How followers learn that their leader is alive.
     pub fn keepalive(&self) -> Keepalive {
         match self.settings.word(&KEEPALIVE) {
             "range" => Keepalive::Range,
@@ -221,14 +221,14 @@ impl Options {
         self.settings.range(&ELECTION_TIMEOUT)
     }
 
-    /// The length of a sync.
+    /// The duration of an fsync.
     pub fn disk(&self) -> Micros {
         self.settings.length(&DISK).unwrap_or_default()
     }
 }
 
 impl Fleet {
-    /// Goes on with a changed copy of its options.
+    /// Replaces the options of a running cluster.
     pub fn configure(&mut self, options: Options) -> Result<(), String> {
         if options.disk() != self.options.disk() {
             return Err("disk latency cannot change during a Multi-Raft run: put `set disk` before the first action"

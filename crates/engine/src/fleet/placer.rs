@@ -17,22 +17,22 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The time between two rounds while they find work, and the longest while they do not.
+/// The pause between two rounds that find work, and the longest pause between rounds that do not.
 const SHORTEST_REST: Micros = Micros::from_millis(10);
 const LONGEST_REST: Micros = Micros::from_millis(5_000);
-/// The most operators of one kind at a time.
+/// The maximum number of concurrent operators of one kind.
 const AT_ONCE: usize = 4;
 /// The seconds for which a range has too many requests before it is split.
 const HOT_FOR: u32 = 10;
 
 #[derive(Default)]
 pub struct Placer {
-    /// The time of its next round and the rest before that; none while it is off.
+    /// The time of the next round and the pause before it, or `None` while the placer is off.
     round: Option<(Micros, Micros)>,
     /// The ranges by their first keys.
     pub directory: BTreeMap<Key, RangeId>,
     pub(super) operators: BTreeMap<RangeId, Operator>,
-    /// Of the ranges that have had requests lately.
+    /// The traffic of the ranges that have had requests recently.
     pub traffic: BTreeMap<RangeId, Traffic>,
     pub orders: u64,
     pub last_order: Micros,
@@ -44,11 +44,11 @@ pub struct Placer {
 /// The requests to a range.
 #[derive(Default)]
 pub struct Traffic {
-    /// Their keys in this second.
+    /// The keys requested in the current second.
     pub keys: Vec<Key>,
-    /// Those of the last one, in order.
+    /// The keys requested in the previous second, sorted.
     last: Vec<Key>,
-    /// The seconds in a row in which they were too many.
+    /// The number of consecutive seconds with too many requests.
     hot_for: u32,
 }
 
@@ -57,7 +57,7 @@ impl Traffic {
         self.last.len() as u32
     }
 
-    /// Takes out the requests from a key on. Neither part has been hot yet.
+    /// Splits off the requests from a key on. Neither part counts as hot afterwards.
     pub fn split_off(&mut self, start: &Key) -> Traffic {
         self.hot_for = 0;
         let [keys, last] = [&mut self.keys, &mut self.last]
@@ -66,7 +66,7 @@ impl Traffic {
     }
 }
 
-/// The stores as they will be when all operators are done.
+/// The counts for each store as they will be when all operators are done.
 #[derive(Default)]
 struct StoreCounts {
     live: StoreSet,
@@ -119,7 +119,7 @@ impl Fleet {
             .map_or(RangeId(1), |(_, range)| *range)
     }
 
-    /// The placer hears of a new descriptor, and tells the replicas that it leaves out.
+    /// Handles the report of a new descriptor, and notifies the replicas that it no longer includes.
     pub(super) fn report(&mut self, new: Rc<Descriptor>) {
         let old = std::mem::replace(&mut self.range_mut(new.range).descriptor, Rc::clone(&new));
         self.check_change(&old, &new);
@@ -164,7 +164,7 @@ impl Fleet {
         self.placer.round.is_some()
     }
 
-    /// Lets it do so, or not. What it has begun goes on.
+    /// Turns the placer on or off. Operators that have begun continue.
     pub fn switch_placer(&mut self, is_on: bool) {
         self.rest(is_on.then_some(SHORTEST_REST));
     }
@@ -262,7 +262,7 @@ impl Fleet {
         self.placer.traffic.get(&range).map_or(0, |it| it.rate())
     }
 
-    /// True from a tenth of the requests at which it would be split.
+    /// True if a range has at least a tenth of the request rate at which it would be split.
     fn is_hot(&self, range: &Range) -> bool {
         10 * u64::from(self.requests(range.descriptor.range))
             > self.options.settings.count(&SPLIT_RATE)
@@ -281,7 +281,7 @@ impl Fleet {
             - i64::from(self.setup.diversity(voters))
     }
 
-    /// The best place for a replica that leaves a store: zones count first.
+    /// The best store for a replica that leaves another store. Zone diversity comes first.
     fn best_store(&self, range: &Range, from: StoreId, counts: &StoreCounts) -> Option<StoreId> {
         (counts.live - range.descriptor.voters)
             .iter()
@@ -368,7 +368,7 @@ impl Fleet {
                     && !self.is_hot(it)
                     && self.can_move(it, counts)
             };
-            // One that has seldom moved, and whose leader can stay.
+            // Prefer a range that has rarely moved, and whose leader can stay.
             let range = self
                 .ranges
                 .iter()
@@ -418,7 +418,7 @@ impl Fleet {
             if 100 * high <= 105 * mean || 100 * low >= 95 * mean {
                 return None;
             }
-            // A range that is all of its store's load would only make another store the busiest.
+            // Moving a range that makes up all of its store's load would only make another store the busiest.
             let mut helpful = self
                 .placer
                 .traffic
@@ -480,7 +480,7 @@ impl Fleet {
     }
 }
 
-/// "s1 has 30 leaders and s2 has 0".
+/// A comparison such as "s1 has 30 leaders and s2 has 0".
 fn compared(what: &str, counts: &[i64], from: StoreId, to: StoreId) -> String {
     let [high, low] = [from, to].map(|it| grouped(counts[it.index()].unsigned_abs()));
     format!("{} has {high} {what} and {} has {low}", store_name(from), store_name(to))

@@ -1,4 +1,4 @@
-//! Ranges and their replicas, and how they come to be.
+//! Ranges and their replicas, and how they are created.
 
 use super::descriptor::{Descriptor, Pairs, RangeId};
 use super::network::Envelope;
@@ -25,8 +25,8 @@ use std::rc::Rc;
 /// The number of a server's timers.
 pub const TIMERS: usize = RaftTimer::ALL.len();
 
-/// The index and the term after which the log of a range begins that is born of a split, as in TiKV: an empty replica
-/// cannot be filled from such a log, and has to get a snapshot.
+/// The index and term after which the log of a split-off range begins, as in TiKV. An empty replica cannot catch up from
+/// such a log, so it has to get a snapshot.
 pub const BIRTH: &str = "5";
 
 /// A replica: its range, and its number in that group, which is never used again.
@@ -49,8 +49,8 @@ pub struct Replica {
     /// The length that was last drawn for the election timer.
     pub election_timeout: Micros,
     pub map: KeyValue,
-    /// The keys that it holds on its store; a crash leaves that as it is. Without any it is a placeholder, which may vote,
-    /// takes no entries and never campaigns.
+    /// The keys that the replica holds on its store, which survive a crash. Without them it is a placeholder, which may
+    /// vote but accepts no entries and never campaigns.
     pub descriptor: Option<Rc<Descriptor>>,
     /// The `conf_ver` of its range when it was made.
     pub added_in: u32,
@@ -58,7 +58,7 @@ pub struct Replica {
     pub is_asleep: bool,
     /// The time at which it last wrote or woke.
     pub active_at: Micros,
-    /// The followers without which it fell asleep.
+    /// The followers that were lagging when this leader quiesced.
     pub lagging: NodeSet,
 }
 
@@ -101,8 +101,8 @@ impl Replica {
         }
     }
 
-    /// The descriptor of a leader that can judge a request by it: it has committed an entry of its term, so it knows all
-    /// changes before, and neither a change of its own nor a transfer is under way.
+    /// The descriptor, if this replica is a leader that can check a request against it. The leader must have committed
+    /// an entry of its term, so that it knows all earlier changes, and no change or transfer may be in progress.
     pub fn ready(&self) -> Option<&Rc<Descriptor>> {
         let raft = self.raft().filter(|it| it.leads())?;
         let (Persistent { log, current_term, .. }, commit) = (raft.stable(), raft.commit_index());
@@ -116,7 +116,7 @@ impl Replica {
         })
     }
 
-    /// What its map holds from a key on.
+    /// The replica's keys and values from a key on.
     pub fn pairs_from(&self, start: &str) -> Pairs {
         self.map
             .map()
@@ -129,30 +129,30 @@ impl Replica {
 
 /// A Raft group.
 pub struct Range {
-    /// The newest one that a replica has applied, and so reported to the placer.
+    /// The newest descriptor that a replica has applied, and so reported to the placer.
     pub descriptor: Rc<Descriptor>,
     /// The latest leader that has reported, and its term.
     pub leader: Option<(NodeId, u64)>,
-    /// The version with which its left neighbour took it in.
+    /// The version at which its left neighbor absorbed it.
     pub merged_in: Option<u32>,
-    /// The time of its birth, or of its last split.
+    /// The time of its creation, or of its last split.
     pub split_at: Micros,
     /// The ranges that were split off, each with its first version.
     pub children: Vec<(u32, RangeId)>,
     /// What it held when it was split off.
     pub born_with: Option<Pairs>,
-    /// Its place in the fleet's list of placements.
+    /// The range's index in the list of placements.
     pub placement: usize,
-    /// All that it ever had.
+    /// All replicas that the range ever had.
     pub replicas: Vec<Replica>,
     pub in_flight: Vec<Envelope>,
-    /// The number of Raft's messages that have left.
+    /// The number of Raft messages sent so far.
     pub messages: u32,
-    /// The lengths of its timers.
+    /// The random streams for the lengths of its timers.
     pub streams: Streams,
     pub ghost: AnyGhost,
     pub record: Record,
-    /// The time for which it is in the queue.
+    /// The time at which the range is queued.
     pub due: Micros,
 }
 
@@ -166,7 +166,7 @@ pub enum Due {
 impl Range {
     /// Its replicas with their numbers.
     pub fn iter(&self) -> impl Iterator<Item = (NodeId, &Replica)> + Clone {
-        self.replicas.iter().enumerate().map(|(place, replica)| (NodeId(place as u8), replica))
+        self.replicas.iter().enumerate().map(|(index, replica)| (NodeId(index as u8), replica))
     }
 
     pub fn store_of(&self, node: NodeId) -> StoreId {
@@ -182,7 +182,8 @@ impl Range {
         self.leader.map(|(node, _)| self.store_of(node))
     }
 
-    /// Messages wait for a paused store, and timers stand still there, as they do in sleepers and placeholders.
+    /// The range's next event. Messages wait at a paused store, and timers are stopped there, as they are in quiesced
+    /// replicas and placeholders.
     pub fn next(&self, stores: &[Store]) -> Option<(Micros, Due)> {
         let is_paused = |node| stores[self.store_of(node).index()].is_paused;
         let messages = self.in_flight.iter().enumerate().filter(|(_, it)| !is_paused(it.to));
@@ -193,7 +194,7 @@ impl Range {
             let (timer, due) = replica.timers.iter().enumerate().min_by_key(|(_, due)| **due)?;
             (*due != NEVER).then_some((*due, Due::Timer(node, timer)))
         });
-        messages.map(|(place, it)| (it.due, Due::Message(place))).chain(timers).min()
+        messages.map(|(index, it)| (it.due, Due::Message(index))).chain(timers).min()
     }
 }
 
@@ -236,7 +237,7 @@ impl Fleet {
         nodes.iter().map(move |node| ReplicaId { range, node })
     }
 
-    /// The one on a store: that which holds keys, or else the newest.
+    /// The range's replica on a store: the one that holds keys, or else the newest.
     pub(super) fn replica_on(&self, range: RangeId, store: StoreId) -> Option<ReplicaId> {
         self.replicas_of(range)
             .filter(|id| self.replica(*id).store == store)
@@ -322,7 +323,7 @@ impl Fleet {
         disk
     }
 
-    /// A further replica, empty and not yet running. A second one on `s1` is called `s1v2`.
+    /// Creates another replica, which is empty and not yet running. A second one on `s1` is called `s1v2`.
     pub(super) fn create_replica(&mut self, range: RangeId, store: StoreId) -> ReplicaId {
         let mut cluster = self.cluster(range).clone();
         let node = NodeId(cluster.size() as u8);

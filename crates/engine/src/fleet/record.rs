@@ -1,4 +1,4 @@
-//! The inputs of a range, and the scenario in which an ordinary Raft lab gets the same.
+//! The inputs of a range, and the scenario that replays them in an ordinary Raft lab.
 
 use super::descriptor::RangeId;
 use super::range::{BIRTH, Range};
@@ -8,12 +8,12 @@ use crate::protocol::time::{LONGEST, Micros};
 use std::fmt::Write;
 use std::rc::Rc;
 
-/// The inputs that all ranges together keep.
+/// The number of inputs that all ranges together can record.
 const SHARED: usize = 320_000;
-/// The most that one keeps: with the waits between them they fill a scenario.
+/// The maximum for one range. With the waits between them, this many inputs fill a scenario.
 const INPUTS_MAX: usize = 20_000;
 
-/// An input, as a lab would be told it.
+/// An input, in the form in which a lab replays it.
 pub(super) enum Recorded {
     Deliver(u32),
     Drop(u32),
@@ -23,9 +23,9 @@ pub(super) enum Recorded {
     Restart(NodeId),
     Pause(NodeId),
     Resume(NodeId),
-    /// Any rarer one. The pointer is thin, so that the others stay small.
+    /// Any less common input. The pointer is thin, so that the enum stays small.
     Line(Rc<String>),
-    /// With a rule off, something happened to a disk that no statement does.
+    /// With a rule off, a disk was overwritten, which no statement can express.
     Overwritten,
 }
 
@@ -35,12 +35,12 @@ impl From<String> for Recorded {
     }
 }
 
-/// The inputs of a range from its birth on, as far as there is room.
+/// The inputs of a range since its creation, up to its limit.
 pub(super) struct Record {
-    /// The lines that set the options of that time.
+    /// The lines that set the options as they were at the range's creation.
     options: Rc<String>,
     inputs: Vec<(Micros, Recorded)>,
-    /// The time of the first input that found no room.
+    /// The time of the first input that was over the limit.
     full_at: Micros,
 }
 
@@ -53,13 +53,14 @@ impl Record {
 /// Why a range has no scenario.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Unrecorded {
-    /// It has had more inputs than its share: the same run has them all if the range is [watched](Setup::watched).
+    /// The range had more inputs than its share. The same run records them all if the range is
+    /// [watched](super::Setup::watched).
     Unwatched,
-    /// No lab can hold it, for this reason.
+    /// No lab can replay the range, for this reason.
     Unfit(String),
 }
 
-/// The lines that let so much time pass, which may be more than one of them can name.
+/// The `run` lines for a duration, which may be too long for a single line.
 pub fn run_lines(length: Micros) -> String {
     format!("run {LONGEST}\n").repeat((length.0 / LONGEST.0) as usize)
         + &format!("run {}\n", Micros(length.0 % LONGEST.0))
@@ -123,7 +124,7 @@ impl Fleet {
                 let _ = writeln!(text, "given {name} state=[{}]", words.join(" "));
             }
         }
-        // Options that were set later are no set-up, even at the first instant.
+        // Options that were set later are not part of the setup, even at the first instant.
         text += "run 0ms\n";
         let mut now = Micros::ZERO;
         for (at, input) in record.inputs.iter().take_while(|(at, _)| *at <= until) {

@@ -1,5 +1,5 @@
-//! The steps of a replica's server, and their effects. These are carried out in the order in which a world does it, so that
-//! a lab numbers the same messages alike and draws the same timeouts.
+//! The steps of a replica's server, and their effects. Effects are applied in the same order as in a world, so that a
+//! lab gives messages the same numbers and draws the same timeouts.
 
 use super::descriptor::{Change, Pairs, RangeId};
 use super::options::Keepalive;
@@ -43,7 +43,7 @@ impl Fleet {
     pub(super) fn run_range(&mut self, range: RangeId) {
         self.range_mut(range).due = NEVER;
         match self.range(range).next(&self.stores) {
-            Some((_, Due::Message(place))) => self.arrive(range, place),
+            Some((_, Due::Message(index))) => self.arrive(range, index),
             Some((_, Due::Timer(node, timer))) => self.fire(ReplicaId { range, node }, timer),
             None => {}
         }
@@ -99,7 +99,7 @@ impl Fleet {
         );
     }
 
-    /// The input by which a replica puts its map in the place of its log.
+    /// The input that makes a replica replace its log with a snapshot of its map.
     pub(super) fn snapshot(&self, id: ReplicaId) -> Input {
         Input::Snapshot(SavedState { records: self.replica(id).map.save(), applied: 0 })
     }
@@ -112,7 +112,7 @@ impl Fleet {
         self.run_inputs(id);
     }
 
-    /// Ends it: its disk keeps what was synced.
+    /// Stops a server. Its disk keeps what was synced.
     pub(super) fn stop(&mut self, id: ReplicaId) {
         let replica = self.replica_mut(id);
         if replica.server.take().is_none() {
@@ -190,7 +190,8 @@ impl Fleet {
         (self.scratch.effects, self.scratch.citations) = (effects, citations);
     }
 
-    /// Writes come first, since a message waits for all of its step. The last one holds all that the others do.
+    /// Handles the writes first, because a message waits for all writes of its step. The last write includes the earlier
+    /// ones.
     fn write(&mut self, id: ReplicaId, effects: &[Effect]) {
         let Some(Effect::Write { write, saved }) =
             effects.iter().rfind(|it| matches!(it, Effect::Write { .. }))
@@ -209,7 +210,7 @@ impl Fleet {
         self.scratch.inputs.push_back(Input::Synced(*write));
     }
 
-    /// The oldest writes of a replica are durable: the messages that waited for them leave.
+    /// Marks a replica's oldest writes as durable, and sends the messages that waited for them.
     pub(super) fn complete_write(&mut self, id: ReplicaId) {
         let now = self.now;
         let replica = self.replica_mut(id);
@@ -259,7 +260,7 @@ impl Fleet {
     fn set_timer(&mut self, id: ReplicaId, timer: usize, after: &RangeInclusive<Micros>) {
         let length =
             self.range_mut(id.range).streams.length(Source::Timer(id.node.0.into()), after);
-        // Words that are drawn ahead would be a sixth of the memory of a range.
+        // Buffered random numbers would take a sixth of a range's memory.
         self.range_mut(id.range).streams.shrink();
         let is_packed =
             timer == RaftTimer::Heartbeat as usize && self.options.keepalive() == Keepalive::Packed;

@@ -1,4 +1,4 @@
-//! Stores: their faults, which befall all their replicas at once, and the one disk that these share.
+//! Stores: their faults, which affect all their replicas at once, and the one disk that those replicas share.
 
 use super::descriptor::Key;
 use super::history::{Health, StoreStatus};
@@ -12,7 +12,7 @@ use crate::protocol::time::Micros;
 use std::collections::BTreeMap;
 use std::mem::take;
 
-/// A store counts as live for so long after its last report to the placer, as a node of CockroachDB does.
+/// How long a store counts as live after its last report to the placer, as with a node in CockroachDB.
 const LIVE_FOR: Micros = Micros::from_millis(6_000);
 
 /// One direction between two stores.
@@ -27,22 +27,23 @@ pub struct Store {
     cut: StoreSet,
     /// The running stores that it can talk with, itself included; none unless it runs.
     pub reach: StoreSet,
-    /// The time since which it does not report to the placer, which stands with the larger part of a partition, or else with s1.
+    /// When the store stopped reporting to the placer. The placer is on the larger side of a partition, or on the side
+    /// of s1 if there is a tie.
     pub silent_since: Option<Micros>,
-    /// For each store, the time until which its last answer counts.
+    /// For each store, the time at which its last reply expires.
     pub support: [Micros; STORES_MAX],
-    /// The stores whose answers have run out.
+    /// The stores whose last reply has expired.
     pub lost: StoreSet,
     /// For each store, when the last packet to it left, and when it arrives.
     pub last_packets: [Option<(Micros, Option<Micros>)>; STORES_MAX],
-    /// The replicas that hold keys, by their first.
+    /// The replicas that hold keys, by their first key.
     pub spans: BTreeMap<Key, ReplicaId>,
     /// The end of the sync in progress.
     sync_ends: Option<Micros>,
-    /// The writes that it covers, and those that wait for the next.
+    /// The writes that the current fsync covers, and those that wait for the next.
     syncing: Vec<(ReplicaId, WriteId)>,
     pub unsynced: Vec<(ReplicaId, WriteId)>,
-    /// The time at which its processor is through with all commands, in nanoseconds.
+    /// The time at which the CPU finishes all queued commands, in nanoseconds.
     pub busy_until: u64,
 }
 
@@ -70,7 +71,7 @@ impl Fleet {
         self.all_stores().iter().filter(|it| holds(self.store(*it))).collect()
     }
 
-    /// The stores that the placer has not heard from for so long.
+    /// The stores that the placer has not heard from for at least this long.
     pub(super) fn silent_for(&self, length: Micros) -> StoreSet {
         self.stores_where(|it| it.silent_since.is_some_and(|since| since + length <= self.now))
     }
@@ -114,7 +115,7 @@ impl Fleet {
             .collect()
     }
 
-    /// A store stops: what its disk had not synced is lost, of all ranges.
+    /// Crashes a store. All its ranges lose the writes that were not synced.
     pub fn crash(&mut self, store: StoreId) -> Result<(), String> {
         let it = &mut self.stores[store.index()];
         if it.is_down {
@@ -134,7 +135,7 @@ impl Fleet {
         Ok(())
     }
 
-    /// It starts from its disk. Where ranges sleep, its replicas begin asleep.
+    /// Restarts a store from its disk. If quiescence is on, its replicas start quiesced.
     pub fn restart(&mut self, store: StoreId) -> Result<(), String> {
         if !take(&mut self.stores[store.index()].is_down) {
             return Err(format!("{} is not down", store_name(store)));
@@ -148,7 +149,7 @@ impl Fleet {
         Ok(())
     }
 
-    /// It handles nothing, and loses nothing.
+    /// Pauses a store, which then handles nothing and loses nothing.
     pub fn pause(&mut self, store: StoreId) -> Result<(), String> {
         self.check_running(store)?;
         self.stores[store.index()].is_paused = true;
@@ -159,7 +160,7 @@ impl Fleet {
         Ok(())
     }
 
-    /// It goes on.
+    /// Resumes a paused store.
     pub fn resume(&mut self, store: StoreId) -> Result<(), String> {
         if !take(&mut self.stores[store.index()].is_paused) {
             return Err(format!("{} is not paused", store_name(store)));
@@ -192,7 +193,7 @@ impl Fleet {
         Ok(())
     }
 
-    /// Heals them.
+    /// Heals directions between stores.
     pub fn heal(&mut self, links: &[Link]) -> Result<(), String> {
         let healed: Vec<Link> = links
             .iter()
@@ -207,7 +208,7 @@ impl Fleet {
         Ok(())
     }
 
-    /// A further store joins, empty.
+    /// Adds an empty store.
     pub fn add_store(&mut self, name: &str) -> Result<(), String> {
         let next = store_name(NodeId(self.stores.len() as u8));
         if self.stores.len() == STORES_MAX {
@@ -226,7 +227,8 @@ impl Fleet {
         Ok(())
     }
 
-    /// Closes an action on stores: finds who reaches whom now, and wakes the ranges to which a store has returned.
+    /// Finishes an action on stores: recomputes which stores reach each other, and wakes the ranges to which a store has
+    /// returned.
     pub(super) fn survey(&mut self) {
         let (all, running) = (self.all_stores(), self.stores_where(Store::is_running));
         let (mut gained, mut statuses) = (Vec::new(), Vec::new());

@@ -9,7 +9,7 @@ use crate::protocol::inspect::{Inspect, Variable};
 use crate::protocol::value::Value;
 use crate::protocols::raft::node::RaftTimer;
 
-/// A name, and how its value is found for one of several things.
+/// A variable's name, and the function that reads it.
 pub type Named<T> = (&'static str, fn(&Fleet, T) -> Value);
 
 fn number(count: impl TryInto<i64>) -> Value {
@@ -24,7 +24,7 @@ fn stores(set: StoreSet) -> Value {
     Value::List(set.iter().map(store_name).map(Value::Word).collect())
 }
 
-/// Those of the whole fleet.
+/// The variables of the whole cluster.
 pub static GLOBALS: &[Named<()>] = &[
     ("time", |it, ()| Value::Duration(it.now)),
     ("safe", |it, ()| Value::Bool(it.breaches.is_empty())),
@@ -51,7 +51,7 @@ pub static GLOBALS: &[Named<()>] = &[
     ("moves", |it, ()| number(it.placer.moves)),
 ];
 
-/// Those of a store.
+/// The variables of a store.
 pub static OF_STORES: &[Named<StoreId>] = &[
     ("up", |it, id| Value::Bool(!it.store(id).is_down)),
     ("live", |it, id| Value::Bool(it.live_stores().contains(id))),
@@ -61,7 +61,7 @@ pub static OF_STORES: &[Named<StoreId>] = &[
     ("requests", |it, id| number(it.tally().requests[id.index()])),
 ];
 
-/// Those of a range, beside its replicas.
+/// The variables of a range, other than its replicas.
 pub static OF_RANGES: &[Named<RangeId>] = &[
     ("leader", |it, id| it.seen(id).leader.map(store_name).map_or(Value::None, Value::Word)),
     ("term", |it, id| number(it.seen(id).term)),
@@ -80,11 +80,11 @@ pub static OF_RANGES: &[Named<RangeId>] = &[
     ("inFlight", |it, id| number(it.range(id).in_flight.len())),
 ];
 
-/// Those of a client's last call.
+/// The variables of a client's last call.
 pub static OF_CLIENTS: &[Named<ClientId>] = &[
-    ("hops", |it, id| number(it.last_call(id).map_or(0, |place| it.clients.hops[place]))),
+    ("hops", |it, id| number(it.last_call(id).map_or(0, |index| it.clients.hops[index]))),
     ("reply", |it, id| {
-        match it.last_call(id).and_then(|place| it.clients.record[place].answered.as_ref()) {
+        match it.last_call(id).and_then(|index| it.clients.record[index].answered.as_ref()) {
             Some((_, Reply::Value(value))) => {
                 Value::from_text(value.as_deref().unwrap_or("nothing"))
             }
@@ -122,7 +122,8 @@ impl Fleet {
         self.replica_on(range, store).map(|id| id.node)
     }
 
-    /// The variables of a replica: those that its store adds, and those that a lab shows, but for what a crash took.
+    /// The variables of a replica: those that its store adds, and those that a lab shows, except for any that a crash
+    /// has erased.
     pub fn variables(&self, range: RangeId, node: NodeId) -> Vec<(&'static str, Value)> {
         let replica = self.replica(ReplicaId { range, node });
         let mut all = Collector(
