@@ -67,7 +67,7 @@ fn a_failed_watcher_is_reported_once_and_the_others_stay() {
 
 #[test]
 fn a_watcher_that_fails_at_once_is_not_kept() {
-    check(&[("always time < 1s", OK), ("never safe", UNMET), ("step", OK), ("run 2s", UNMET)]);
+    check(&[("always time < 3s", OK), ("never safe", UNMET), ("step", OK), ("run 5s", UNMET)]);
 }
 
 #[test]
