@@ -217,5 +217,7 @@ fn piece(token: &Token, from: usize, to: usize) -> Token {
 /// True if a value would be rewritten in a `given` line, so that it has to be printed in quotes.
 pub(super) fn alters_value(value: &str) -> bool {
     let is_joined = command::starts_with_assignment(value) || command::ends_with_assignment(value);
-    is_joined || lists::has_separator(value) || lists::value(value) != value
+    // A value stands alone in a list. Elsewhere it forms one word with its variable, which can make a comma look like a separator.
+    let is_split = lists::has_separator(value) || lists::has_separator(&format!("name={value}"));
+    is_joined || is_split || lists::value(value) != value
 }

@@ -140,6 +140,13 @@ fn other_spellings_print_canonically() {
 }
 
 #[test]
+fn a_value_keeps_its_quotes_if_its_comma_would_separate_two_variables() {
+    for text in ["given A a=\",:A\"", "given A a=\"x,b=y\""] {
+        assert_eq!(parse_statement(text).unwrap().to_string(), text);
+    }
+}
+
+#[test]
 fn comments_and_blank_lines_survive() {
     let text = "# A story.\n\ncluster raft 3 # three\n#\ndeliver #41 #no space after it\n   # indented\nnote a # b\n";
     let printed = "# A story.\n\ncluster raft 3 # three\n#\ndeliver #41 #no space after it\n# indented\nnote a # b\n";
