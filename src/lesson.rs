@@ -47,7 +47,7 @@ pub struct Lesson {
     pub lang: String,
     /// The languages in which a translation lies beside it.
     pub translations: Vec<String>,
-    /// Its place in its course, if it has one.
+    /// Its position in its course, if it has one.
     pub place: Option<Place>,
     /// The papers and sections that it teaches.
     pub papers: Vec<String>,
@@ -64,7 +64,7 @@ pub struct Lesson {
     pub recalls: Vec<String>,
 }
 
-/// The place of a lesson in its course.
+/// The position of a lesson in its course.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Place {
     /// Its number, from 1.

@@ -45,10 +45,10 @@ presets! {
 
 /// The protocol and the name of each, without its text.
 static NAMES: [(&str, &str); PRESETS.len()] = {
-    let (mut names, mut place) = ([("", ""); PRESETS.len()], 0);
-    while place < names.len() {
-        names[place] = (PRESETS[place].protocol, PRESETS[place].name);
-        place += 1;
+    let (mut names, mut index) = ([("", ""); PRESETS.len()], 0);
+    while index < names.len() {
+        names[index] = (PRESETS[index].protocol, PRESETS[index].name);
+        index += 1;
     }
     names
 };
@@ -58,7 +58,7 @@ pub fn names(protocol: &str) -> impl Iterator<Item = &'static str> {
     NAMES.iter().filter(move |it| it.0 == protocol).map(|it| it.1)
 }
 
-/// The place of a scenario beside the page.
+/// The path of a scenario's file, relative to the page.
 pub fn file(protocol: &str, name: &str) -> String {
     format!("scenarios/{protocol}.{name}.scenario")
 }

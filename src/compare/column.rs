@@ -84,8 +84,8 @@ impl Column<'_> {
 fn ordinary(scenario: &Scenario, own: u32, said: &phrase::ColumnSpec) -> Scenario {
     let mut lines: Vec<Line> = Vec::new();
     let end = end_of_set_up(scenario);
-    for (place, known) in scenario.lines.iter().enumerate() {
-        if place == end {
+    for (index, known) in scenario.lines.iter().enumerate() {
+        if index == end {
             lines.extend(options(own, said));
         }
         match &known.statement {
@@ -119,7 +119,7 @@ pub fn line(number: u32, statement: Statement) -> Line {
     Line { number, statement: Some(statement), comment: None }
 }
 
-/// The place behind the last line of the set-up.
+/// The index of the first line after the setup.
 pub fn end_of_set_up(scenario: &Scenario) -> usize {
     let is_set_up = |line: &Line| match &line.statement {
         Some(statement) => matches!(statement.place(), Place::SetUp | Place::Anywhere),

@@ -140,8 +140,8 @@ impl Reader {
         let mut all = vec![Parameter::Nodes, Parameter::Leader, Parameter::Down, Parameter::Seed];
         all.extend(self.options.iter().map(|it| Parameter::Option(Word::new(*it))));
         let names: Vec<String> = all.iter().map(Parameter::to_string).collect();
-        let place = names.iter().position(|it| *it == name.text);
-        place
+        let index = names.iter().position(|it| *it == name.text);
+        index
             .map(|it| all.remove(it))
             .ok_or_else(|| name.error(unknown("parameter", &name.text, &names)))
     }
@@ -307,8 +307,8 @@ fn steps(word: &Word, by: Option<Word>) -> Result<Vec<Word>, Diagnostic> {
             "this range has more than {POINTS_MAX} values: use a larger step, such as {tenth}"
         )));
     }
-    let value = |place: usize| {
-        let number = first + step * place as f64;
+    let value = |index: usize| {
+        let number = first + step * index as f64;
         let text = match unit {
             "ms" => OptionValue::Nanos((number * 1e6).round() as u64).to_string(),
             _ => format!("{}{unit}", rounded(number)),

@@ -32,7 +32,7 @@ pub struct Answer {
     pub ask: String,
     /// The right choice.
     pub right: String,
-    /// The place of the right choice, from 0.
+    /// The position of the right choice, from 0.
     pub place: usize,
     /// The lengths of all choices.
     pub lengths: Vec<usize>,

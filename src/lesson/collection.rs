@@ -306,7 +306,7 @@ impl Collection {
         self.number(title.unwrap_or_else(|| "Lessons".to_string()));
     }
 
-    /// Makes the list of a course, and tells each lesson its place.
+    /// Makes the list of a course, and tells each lesson its position.
     pub fn number(&mut self, title: String) {
         let listed = |(_, Source { lesson, about, .. }): &(String, Source)| Listed {
             id: lesson.id.clone(),
@@ -324,7 +324,7 @@ impl Collection {
         self.outline = Some(Outline { title, lessons });
     }
 
-    /// A translation has the place of its original, and may differ from it in words alone: a solution counts in both.
+    /// A translation has the position of its original, and may differ from it in words alone: a solution counts in both.
     fn join_translations(&mut self) {
         for (path, Source { lesson, id_line, lines, .. }) in &mut self.translations {
             let mut complain =

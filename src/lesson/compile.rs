@@ -218,7 +218,7 @@ fn split(text: &str) -> Result<[(&str, u32); 2], Diagnostic> {
         .map(|span| (&text[span.clone()], 1 + lines(text, span.start))))
 }
 
-/// The number of lines that end before this place.
+/// The number of lines that end before this position.
 fn lines(text: &str, at: usize) -> u32 {
     let breaks = text.as_bytes().iter().take(at).filter(|byte| **byte == b'\n').count();
     u32::try_from(breaks).unwrap_or(u32::MAX)

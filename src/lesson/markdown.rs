@@ -36,7 +36,7 @@ pub(super) fn read(
 ) -> (Vec<(u32, Prose)>, Vec<RawPart>) {
     let text = &with_one_word_addresses(text);
     let events = Parser::new_ext(text, Options::empty()).into_offset_iter();
-    // A line's end inside a paragraph joins the words about it, and becomes a space when its place is known.
+    // A line's end inside a paragraph joins the words about it, and becomes a space when its position is known.
     let events = events.map(|(event, span)| match event {
         Event::SoftBreak => (Event::Text("\n".into()), span),
         other => (other, span),

@@ -249,9 +249,9 @@ impl Player {
     fn answer(&mut self, block: usize, predict: &Predict, session: &dyn Simulation) {
         let mut right = Vec::new();
         let mut wrong = Vec::new();
-        for (place, choice) in predict.choices.iter().enumerate() {
+        for (index, choice) in predict.choices.iter().enumerate() {
             match holds(&choice.holds, session) {
-                Ok(true) => right.push(place),
+                Ok(true) => right.push(index),
                 Ok(false) => {}
                 Err(message) => wrong.push(format!("\"{}\": {message}", choice.holds)),
             }
@@ -261,7 +261,7 @@ impl Player {
             _ => Outcome::Astray,
         };
         if outcome == Outcome::Astray && wrong.is_empty() {
-            let names = right.iter().map(|place| format!("\"{}\"", predict.choices[*place].holds));
+            let names = right.iter().map(|index| format!("\"{}\"", predict.choices[*index].holds));
             wrong.push(match right.len() {
                 0 => format!(
                     "none of the answers is true after the question's step{}",

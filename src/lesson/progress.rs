@@ -30,9 +30,9 @@ impl Progress {
 
     /// Adds a part that was done; true if that is new.
     pub fn add(&mut self, lesson: &str, part: usize) -> bool {
-        let Err(place) = self.parts(lesson).binary_search(&part) else { return false };
+        let Err(index) = self.parts(lesson).binary_search(&part) else { return false };
         match self.lessons.iter_mut().find(|(known, _)| known == lesson) {
-            Some((_, parts)) => parts.insert(place, part),
+            Some((_, parts)) => parts.insert(index, part),
             None => self.lessons.push((lesson.to_string(), vec![part])),
         }
         true

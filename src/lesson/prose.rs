@@ -191,13 +191,13 @@ fn worded(value: &Value) -> String {
 
 /// The target of a scene that a link leads to; none if it is not there now.
 pub fn resolve_target(target: &str, scene: &Scene) -> Option<Target> {
-    let place = |name: &str| match name {
+    let node = |name: &str| match name {
         "leader" => scene.leader(),
         _ => scene.nodes.iter().position(|node| node.name == name),
     };
     let (first, kind) = target.split_once(' ').unwrap_or((target, ""));
     if let Some((from, to)) = first.split_once("->") {
-        let (from, to) = (place(from)?, place(to)?);
+        let (from, to) = (node(from)?, node(to)?);
         let is_meant = |message: &&MessageScene| {
             message.from == MessageEnd::Node(from)
                 && message.to == MessageEnd::Node(to)
@@ -206,13 +206,13 @@ pub fn resolve_target(target: &str, scene: &Scene) -> Option<Target> {
         return scene.messages.iter().find(is_meant).map(|message| Target::Message(message.number));
     }
     if let Some((one, other)) = first.split_once('-') {
-        let (one, other) = (place(one)?, place(other)?);
+        let (one, other) = (node(one)?, node(other)?);
         return Some(Target::Link(one.min(other), one.max(other)));
     }
     let Some((name, variable)) = first.split_once('.') else {
-        return place(first).map(Target::Node);
+        return node(first).map(Target::Node);
     };
-    let at = place(name)?;
+    let at = node(name)?;
     if let Some(index) = variable.split_once('[').and_then(|(_, rest)| rest.strip_suffix(']')) {
         return index.parse().ok().map(|index| Target::Cell(at, index));
     }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-/// An error with its place.
+/// An error with its position.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Diagnostic {
     /// The line, from 1; 0 where there is but one, or while it is not known.
@@ -57,7 +57,7 @@ impl Diagnostic {
         Diagnostic { line, ..self }
     }
 
-    /// The place and the error as a sentence for the page. What a text quotes of itself may be long and unreadable.
+    /// The position and the error as a sentence for the page. What a text quotes of itself may be long and unreadable.
     pub fn sentence(&self) -> String {
         const LETTERS: usize = 400;
         let Diagnostic { line, column, message, .. } = self;

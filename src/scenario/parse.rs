@@ -1,4 +1,4 @@
-//! Parses a scenario line by line, and reports every bad line with its place.
+//! Parses a scenario line by line, and reports every bad line with its position.
 
 pub use crate::deprecated::scenario::parse::*;
 
@@ -59,7 +59,7 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
     if errors.is_empty() { Ok(scenario) } else { Err(errors) }
 }
 
-/// Reads one statement; its place in a scenario is not checked.
+/// Reads one statement; its position in a scenario is not checked.
 pub fn parse_statement(text: &str) -> Result<Statement, Diagnostic> {
     let mut statements = parse_line(text)?;
     match statements.len() {

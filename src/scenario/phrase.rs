@@ -156,9 +156,9 @@ pub struct ColumnSpec {
 impl fmt::Display for ColumnSpec {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}", self.cluster)?;
-        let lead = |place| if place == 0 { " with" } else { "" };
+        let lead = |index| if index == 0 { " with" } else { "" };
         let mut options = self.options.iter().enumerate();
-        options.try_for_each(|(place, (name, value))| write!(f, "{} {name}={value}", lead(place)))
+        options.try_for_each(|(index, (name, value))| write!(f, "{} {name}={value}", lead(index)))
     }
 }
 

@@ -67,12 +67,13 @@ fn order(names: &[String], left: &Value, right: &Value) -> Result<Ordering, Stri
     }
 }
 
-/// `2.P1` by round and then by the proposer's place in the cluster; `1.7` by epoch and then by counter.
+/// `2.P1` by round and then by the proposer's position in the cluster; `1.7` by epoch and then by counter.
 fn rank(names: &[String], number: &str) -> Option<(u64, u64)> {
     let (round, tail) = number.split_once('.')?;
-    let place =
-        || names.iter().position(|name| name == tail).and_then(|place| u64::try_from(place).ok());
-    Some((round.parse().ok()?, tail.parse().ok().or_else(place)?))
+    let position = || {
+        names.iter().position(|name| name == tail).and_then(|position| u64::try_from(position).ok())
+    };
+    Some((round.parse().ok()?, tail.parse().ok().or_else(position)?))
 }
 
 /// The part of a value that an index and the names after the dots ask for. Every part of nothing is nothing.
@@ -130,11 +131,11 @@ fn element(
             let index: u64 = index
                 .parse()
                 .map_err(|_| format!("{path}: \"{index}\" is not a valid index: expected a whole number, starting at 1"))?;
-            let place =
-                index.checked_sub(first_index).and_then(|place| usize::try_from(place).ok());
-            Ok(place
-                .filter(|place| *place < items.len())
-                .map_or(Value::None, |place| items.swap_remove(place)))
+            let position =
+                index.checked_sub(first_index).and_then(|position| usize::try_from(position).ok());
+            Ok(position
+                .filter(|position| *position < items.len())
+                .map_or(Value::None, |position| items.swap_remove(position)))
         }
         other => Err(format!("{path}: {} cannot be indexed", other.kind())),
     }

@@ -51,7 +51,7 @@ pub trait Service: Clone + 'static {
     /// What only an observer knows.
     type Ghost: Clone + Default + 'static;
 
-    /// Reads the words of a client's command. An error has the place of the word that is wrong.
+    /// Reads the words of a client's command. An error has the position of the word that is wrong.
     fn parse(client: ClientId, words: &[&str]) -> Result<Payload, (usize, String)>;
     /// The sentence of the step in which a client is told a command; none if it just sends it.
     fn told(client: ClientId, operation: &Operation) -> Option<String>;
@@ -237,12 +237,14 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
 
     /// Sets a timer.
     pub fn set_timer(&mut self, timer: S::Timer, after: Micros) {
-        self.step.effects.push(Effect::SetTimer { timer: self.place(timer), after: after..=after });
+        self.step
+            .effects
+            .push(Effect::SetTimer { timer: self.timer_index(timer), after: after..=after });
     }
 
     /// Sets a timer, unless it ran when this step began.
     pub fn keep_timer(&mut self, timer: S::Timer, after: Micros) {
-        if !self.step.clock.is_set(self.place(timer)) {
+        if !self.step.clock.is_set(self.timer_index(timer)) {
             self.set_timer(timer, after);
         }
     }
@@ -257,10 +259,10 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
 
     /// Stops a timer.
     pub fn cancel_timer(&mut self, timer: S::Timer) {
-        self.step.effects.push(Effect::CancelTimer(self.place(timer)));
+        self.step.effects.push(Effect::CancelTimer(self.timer_index(timer)));
     }
 
-    fn place(&self, timer: S::Timer) -> usize {
+    fn timer_index(&self, timer: S::Timer) -> usize {
         self.parts.below.timer_count()
             + S::Timer::ALL.iter().position(|it| *it == timer).unwrap_or_default()
     }
@@ -297,13 +299,13 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
 
     fn heartbeat_timer(&self) -> Option<usize> {
         let below = self.parts.below;
-        (0..below.timer_count()).find(|place| below.timer(*place).name == "heartbeat")
+        (0..below.timer_count()).find(|index| below.timer(*index).name == "heartbeat")
     }
 
     /// The leader's server: true if the member has been stalled for this many heartbeat intervals.
     pub(super) fn has_missed_heartbeats(&self, count: u64) -> bool {
         let clock = &self.step.clock;
-        let pending = self.heartbeat_timer().and_then(|place| clock.timers[place]);
+        let pending = self.heartbeat_timer().and_then(|index| clock.timers[index]);
         pending.is_some_and(|it| it.due + Micros(it.length.0 * (count - 1)) <= clock.now)
     }
 

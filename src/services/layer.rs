@@ -147,8 +147,8 @@ impl<S: Service> Node<S> {
     }
 
     /// What the protocol has meant for the map and for clients goes to the server. The world still sees what is applied.
-    fn take_effects(&mut self, mut place: usize, out: &mut Outbox<S>) {
-        while let Some(effect) = out.step.effects.get_mut(place) {
+    fn take_effects(&mut self, mut index: usize, out: &mut Outbox<S>) {
+        while let Some(effect) = out.step.effects.get_mut(index) {
             match effect {
                 Effect::Write { write, .. } => out.step.last_write = *write,
                 Effect::Apply { origin, command, answer, .. } => {
@@ -163,7 +163,7 @@ impl<S: Service> Node<S> {
                 }
                 Effect::Read { client, sequence, .. } | Effect::Reply { client, sequence, .. } => {
                     let call = CallId { client: *client, sequence: *sequence }.into();
-                    match out.step.effects.remove(place) {
+                    match out.step.effects.remove(index) {
                         Effect::Read { .. } => self.process.read(call, out),
                         _ => self.process.on_refused(call, out),
                     }
@@ -171,7 +171,7 @@ impl<S: Service> Node<S> {
                 }
                 _ => {}
             }
-            place += 1;
+            index += 1;
         }
     }
 }
@@ -232,12 +232,12 @@ impl<S: Service> AnyProtocol for Layer<S> {
         self.below().timer_count() + S::Timer::ALL.len()
     }
 
-    fn timer(&self, place: usize) -> TimerNames {
-        match place.checked_sub(self.below().timer_count()) {
+    fn timer(&self, index: usize) -> TimerNames {
+        match index.checked_sub(self.below().timer_count()) {
             Some(own) => {
                 TimerNames { name: S::Timer::ALL[own].name(), variable: None, is_extension: true }
             }
-            None => self.below().timer(place),
+            None => self.below().timer(index),
         }
     }
 
@@ -282,8 +282,8 @@ impl<S: Service> AnyProtocol for Layer<S> {
             Input::Message { from, letter } if self.owns(&letter) => {
                 process.on_message(from, letter.open(), out)
             }
-            Input::Timer(place) if place >= timers => {
-                process.on_timer(S::Timer::ALL[place - timers], out)
+            Input::Timer(index) if index >= timers => {
+                process.on_timer(S::Timer::ALL[index - timers], out)
             }
             Input::Link(peer, state)
                 if node.member.is_none() || out.cluster().program(peer).is_some() =>

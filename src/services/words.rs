@@ -4,7 +4,7 @@ use crate::protocol::value::COUNTER_MAX;
 use crate::scenario::word::unknown;
 use std::rc::Rc;
 
-/// A value, or the place of the word that is wrong and a sentence.
+/// A value, or the position of the word that is wrong and a sentence.
 pub type Parsed<T> = Result<T, (usize, String)>;
 
 /// The words of a command, taken one after the other; an error shows its form.
@@ -86,7 +86,7 @@ impl<'a> Words<'a> {
         Some(value)
     }
 
-    /// The place of the next word among these.
+    /// The position of the next word among these.
     pub fn one_of(&mut self, what: &str, known: &[&str]) -> Parsed<usize> {
         let word = self.option("").ok_or_else(|| self.wanted(&format!("the {what}")))?;
         known
@@ -99,9 +99,9 @@ impl<'a> Words<'a> {
     pub fn form(&mut self, what: &str, forms: &[&'static str]) -> Parsed<&'static str> {
         let verbs: Vec<&str> =
             forms.iter().map(|form| form.split(' ').next().unwrap_or(form)).collect();
-        let place = self.one_of(what, &verbs)?;
-        self.usage = forms[place];
-        Ok(verbs[place])
+        let index = self.one_of(what, &verbs)?;
+        self.usage = forms[index];
+        Ok(verbs[index])
     }
 
     pub fn number(&mut self, what: &str, least: u64) -> Parsed<u64> {

@@ -1,4 +1,4 @@
-//! A place in a history to come back to.
+//! A position in a history to come back to.
 
 use super::Session;
 use crate::scenario::statement::Statement;
@@ -15,7 +15,7 @@ pub struct Bookmark {
 }
 
 impl Bookmark {
-    /// The present place of a session.
+    /// The present position of a session.
     pub fn of(session: &Session) -> Bookmark {
         let present = session.branches().into_iter().find(|branch| branch.is_current);
         let branch = present.map(|branch| branch.name).unwrap_or_default();
@@ -38,7 +38,7 @@ pub struct BranchPoint {
 }
 
 impl BranchPoint {
-    /// The present place of a session.
+    /// The present position of a session.
     pub fn of(session: &Session) -> BranchPoint {
         BranchPoint { branch: Bookmark::of(session).branch, at: HistoryPoint::of(session.world()) }
     }

@@ -47,20 +47,20 @@ pub fn causal_past(branch: &[&[Record]], step: u64) -> CausalPast {
     let mut number = branch.iter().map(|piece| piece.len() as u64).sum::<u64>();
     for record in branch.iter().rev().flat_map(|piece| piece.iter().rev()) {
         if number <= step && number >= first {
-            let has_place = is_at_its_node(record);
-            let is_known = (has_place && met[usize::from(record.node)])
-                || usize::try_from(number - first).is_ok_and(|place| is_cause[place]);
+            let has_node = is_at_its_node(record);
+            let is_known = (has_node && met[usize::from(record.node)])
+                || usize::try_from(number - first).is_ok_and(|index| is_cause[index]);
             if is_known && number != step {
                 steps.push(number);
             }
             if is_known || number == step {
-                met[usize::from(record.node)] |= has_place;
+                met[usize::from(record.node)] |= has_node;
                 let cause = u64::from(record.cause);
                 if cause >= first
                     && cause < number
-                    && let Ok(place) = usize::try_from(cause - first)
+                    && let Ok(index) = usize::try_from(cause - first)
                 {
-                    is_cause[place] = true;
+                    is_cause[index] = true;
                 }
             }
         }

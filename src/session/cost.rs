@@ -75,7 +75,7 @@ struct Entry {
     kind: EventKind,
     time: Micros,
     node: Option<NodeId>,
-    /// The message that arrived in it, by its place among all.
+    /// The message that arrived in it, by its position among all.
     message: Option<usize>,
     /// The step that caused it; 0 for a person and for the set-up.
     cause: u64,
@@ -117,9 +117,9 @@ impl Ledger {
             world.cluster().nodes().map(|node| world.host(node).disk.synced.0).collect();
         if let Some(event) = event {
             let message = event.message.as_ref().filter(|_| event.kind == EventKind::Deliver);
-            let place = |number| self.messages.binary_search_by_key(&number, |sent| sent.number);
-            let message = message.and_then(|label| place(label.number).ok());
-            let place = event.node.map_or(usize::MAX, NodeId::index);
+            let position = |number| self.messages.binary_search_by_key(&number, |sent| sent.number);
+            let message = message.and_then(|label| position(label.number).ok());
+            let position = event.node.map_or(usize::MAX, NodeId::index);
             let cause = match (message, event.cause) {
                 (Some(message), _) => self.messages[message].made_in,
                 (None, Cause::Step(step)) => step,
@@ -131,7 +131,7 @@ impl Ledger {
                 node: event.node,
                 message,
                 cause,
-                synced: syncs.get(place) > self.syncs.get(place),
+                synced: syncs.get(position) > self.syncs.get(position),
             });
             self.take_down_messages(world, &event);
         } else {
@@ -147,8 +147,8 @@ impl Ledger {
             let is_between_nodes = are_nodes(label.from, label.to);
             let (number, kind, step) = (label.number, label.kind, event.step);
             let sent = Sent { number, kind, made_in: step, left_in: step, is_between_nodes };
-            let place = self.messages.partition_point(|other| other.number < number);
-            self.messages.insert(place, sent);
+            let position = self.messages.partition_point(|other| other.number < number);
+            self.messages.insert(position, sent);
         }
     }
 

@@ -213,9 +213,9 @@ pub fn between(
     groups: &[Vec<Word>],
 ) -> Result<Vec<(NodeId, NodeId)>, Diagnostic> {
     let mut group_of = vec![groups.len(); cluster.size()];
-    for (place, group) in groups.iter().enumerate() {
+    for (index, group) in groups.iter().enumerate() {
         for word in group {
-            group_of[node(cluster, word)?.index()] = place;
+            group_of[node(cluster, word)?.index()] = index;
         }
     }
     let pairs = cluster.nodes().flat_map(|a| cluster.others(a).map(move |b| (a, b)));
@@ -266,9 +266,9 @@ pub fn operation(
             )
         }
         (CommandText::Words(words), Some(service)) => {
-            service.parse(client, &texts(words)).map_err(|(place, message)| {
+            service.parse(client, &texts(words)).map_err(|(index, message)| {
                 Diagnostic::at(
-                    words.get(place).map_or_else(|| words[place - 1].end(), |word| word.column),
+                    words.get(index).map_or_else(|| words[index - 1].end(), |word| word.column),
                     message,
                 )
             })

@@ -59,7 +59,7 @@ pub struct Goal {
     pub hints: usize,
     /// True if the solution was played.
     pub was_shown: bool,
-    /// The last place at which it could still be reached.
+    /// The last position at which it could still be reached.
     pub in_reach: Option<Bookmark>,
     /// True if it can no longer be reached from the present one.
     pub is_lost: bool,

@@ -43,8 +43,8 @@ impl Calls {
     pub fn new(out: &Outbox) -> Calls {
         let servers = out.cluster().servers(out.me);
         let kind = out.cluster().running(out.cluster().program(out.me));
-        let place = kind.iter().filter(|other| *other < out.me).count();
-        let server = servers.iter().nth(place % servers.len()).unwrap_or_default();
+        let index = kind.iter().filter(|other| *other < out.me).count();
+        let server = servers.iter().nth(index % servers.len()).unwrap_or_default();
         Calls {
             server,
             open: Vec::new(),
@@ -79,11 +79,11 @@ impl Calls {
 
     /// A reply has come. The call is over, unless it is a watch that `goes_on`.
     pub fn on_reply(&mut self, number: u64, goes_on: bool, out: &mut Outbox) {
-        let Some(place) = self.open.iter().position(|call| call.number == number) else { return };
+        let Some(index) = self.open.iter().position(|call| call.number == number) else { return };
         if goes_on {
-            (self.open[place].deadline, self.retries) = (None, 0);
+            (self.open[index].deadline, self.retries) = (None, 0);
         } else {
-            self.open.remove(place);
+            self.open.remove(index);
         }
         self.set_timer(out);
     }
@@ -158,6 +158,6 @@ impl Calls {
 
 /// Takes what a program has noted for a call out of its list.
 pub fn take<T>(noted: &mut Vec<(u64, T)>, number: u64) -> Option<T> {
-    let place = noted.iter().position(|(known, _)| *known == number)?;
-    Some(noted.remove(place).1)
+    let index = noted.iter().position(|(known, _)| *known == number)?;
+    Some(noted.remove(index).1)
 }

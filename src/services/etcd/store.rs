@@ -90,7 +90,7 @@ impl Store {
 
     /// A key that lives.
     pub fn get(&self, key: &str) -> Option<&Rc<KeyValue>> {
-        self.keys.get(self.place(key).ok()?)
+        self.keys.get(self.search(key).ok()?)
     }
 
     /// A lease that has not ended.
@@ -163,12 +163,12 @@ impl Store {
                 Ok(Outcome::Ttl(self.lease(id).ok_or(Error::LeaseNotFound)?.ttl))
             }
             Request::Revoke(id) => {
-                let place = self
+                let index = self
                     .leases
                     .iter()
                     .position(|lease| lease.id == id)
                     .ok_or(Error::LeaseNotFound)?;
-                let lease = Rc::make_mut(&mut self.leases).remove(place);
+                let lease = Rc::make_mut(&mut self.leases).remove(index);
                 self.delete(&|key| lease.keys.contains(key), next);
                 Ok(Outcome::Ok)
             }
@@ -269,16 +269,16 @@ impl Store {
 
     /// Replaces the living version of a key, and returns the old one.
     fn set(&mut self, key: &str, new: Option<Rc<KeyValue>>) -> Option<Rc<KeyValue>> {
-        let found @ (Ok(place) | Err(place)) = self.place(key);
+        let found @ (Ok(index) | Err(index)) = self.search(key);
         let keys = Rc::make_mut(&mut self.keys);
-        let old = found.is_ok().then(|| keys.remove(place));
+        let old = found.is_ok().then(|| keys.remove(index));
         if let Some(new) = new {
-            keys.insert(place, new);
+            keys.insert(index, new);
         }
         old
     }
 
-    fn place(&self, key: &str) -> Result<usize, usize> {
+    fn search(&self, key: &str) -> Result<usize, usize> {
         self.keys.binary_search_by(|known| (*known.key).cmp(key))
     }
 }

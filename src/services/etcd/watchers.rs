@@ -74,8 +74,8 @@ impl Watchers {
     }
 
     pub fn on_no_leader(&mut self, out: &mut Outbox) {
-        while let Some(place) = self.0.iter().position(|(_, watch)| watch.requires_leader) {
-            cancel_without_leader(self.0.remove(place).0, out);
+        while let Some(index) = self.0.iter().position(|(_, watch)| watch.requires_leader) {
+            cancel_without_leader(self.0.remove(index).0, out);
         }
     }
 }

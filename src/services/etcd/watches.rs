@@ -31,7 +31,7 @@ impl Watches {
         self.0.push(Stream { instruction, watch, call, is_resumed: false, has_begun: false });
     }
 
-    fn place(&self, number: u64) -> Option<usize> {
+    fn index_of(&self, number: u64) -> Option<usize> {
         self.0.iter().position(|it| it.call.is_some_and(|(known, _)| known == number))
     }
 
@@ -45,7 +45,7 @@ impl Watches {
 
     /// Notes that a revision has arrived. False if the call is none of these watches.
     pub fn on_event(&mut self, number: u64, revision: u64) -> bool {
-        self.place(number).map(|place| self.0[place].watch.from = revision + 1).is_some()
+        self.index_of(number).map(|index| self.0[index].watch.from = revision + 1).is_some()
     }
 
     /// The instruction that a reply answers; none if the application does not see the reply.
@@ -56,8 +56,8 @@ impl Watches {
         calls: &mut Calls,
         out: &mut Outbox,
     ) -> Option<Instruction> {
-        let place = self.place(number)?;
-        let stream = &mut self.0[place];
+        let index = self.index_of(number)?;
+        let stream = &mut self.0[index];
         match answer.outcome {
             Outcome::Watching => {
                 if stream.watch.from == 0 {
@@ -71,7 +71,7 @@ impl Watches {
             Outcome::Error(Error::NotSupportedForLearner) if stream.is_resumed => {
                 calls.move_on(out)
             }
-            _ => return Some(self.0.remove(place).instruction),
+            _ => return Some(self.0.remove(index).instruction),
         }
         stream.call = None;
         calls.back_off(Timer::Resume, out);

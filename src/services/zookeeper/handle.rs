@@ -194,10 +194,10 @@ impl Handle {
         outcome: Outcome,
         out: &mut Outbox,
     ) -> Vec<Notice> {
-        let Some(place) = self.pending.iter().position(|(_, it)| it.xid == xid) else {
+        let Some(index) = self.pending.iter().position(|(_, it)| it.xid == xid) else {
             return Vec::new();
         };
-        let (caller, Packet { request, .. }) = self.pending.remove(place);
+        let (caller, Packet { request, .. }) = self.pending.remove(index);
         out.cite(&HEAR, facts![server = self.server, answer = Text(&outcome)]);
         self.seen = self.seen.max(zxid);
         self.watches.set(&request, &outcome);

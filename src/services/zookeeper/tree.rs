@@ -129,12 +129,12 @@ impl Default for Tree {
 }
 
 impl Tree {
-    fn place(&self, path: &str) -> Result<usize, usize> {
+    fn search(&self, path: &str) -> Result<usize, usize> {
         self.nodes.binary_search_by(|node| (*node.path).cmp(path))
     }
 
     pub fn get(&self, path: &str) -> Option<&Rc<Znode>> {
-        self.nodes.get(self.place(path).ok()?)
+        self.nodes.get(self.search(path).ok()?)
     }
 
     pub fn children(&self, path: &str) -> impl Iterator<Item = &Rc<Znode>> {
@@ -258,8 +258,8 @@ impl Tree {
         for change in changes {
             match change {
                 Change::Create(node, creates) => {
-                    if let Err(place) = self.place(&node.path) {
-                        Rc::make_mut(&mut self.nodes).insert(place, node.clone());
+                    if let Err(index) = self.search(&node.path) {
+                        Rc::make_mut(&mut self.nodes).insert(index, node.clone());
                     }
                     self.edit(parent_of(&node.path), &|it| {
                         (it.creates, it.pzxid) = (*creates, zxid)
@@ -283,8 +283,8 @@ impl Tree {
     }
 
     fn edit(&mut self, path: &str, edit: &dyn Fn(&mut Znode)) {
-        if let Ok(place) = self.place(path) {
-            edit(Rc::make_mut(&mut Rc::make_mut(&mut self.nodes)[place]));
+        if let Ok(index) = self.search(path) {
+            edit(Rc::make_mut(&mut Rc::make_mut(&mut self.nodes)[index]));
         }
     }
 }

@@ -9,7 +9,7 @@ pub struct PendingTimer {
     pub due: Micros,
     /// The length that was drawn.
     pub length: Micros,
-    /// Its place among all that is scheduled.
+    /// The order in which it was scheduled, which breaks ties in time.
     pub order: u64,
     /// The step that set it.
     pub set_in: u64,
@@ -22,7 +22,7 @@ pub struct Clock<'a> {
     pub now: Micros,
     /// Its speed, in thousandths.
     pub rate: u32,
-    /// The node's timers, by place.
+    /// The node's timers, by position.
     pub timers: &'a [Option<PendingTimer>],
 }
 

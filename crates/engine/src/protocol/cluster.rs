@@ -4,12 +4,12 @@ use super::service::Program;
 use std::fmt;
 use std::ops::{BitAnd, BitOr, Sub};
 
-/// A node, by its place in the `cluster` line, from 0.
+/// A node, by its position in the `cluster` line, from 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeId(pub u8);
 
 impl NodeId {
-    /// The node's place as an index into lists by node.
+    /// The node's index into lists that have an item for each node.
     pub fn index(self) -> usize {
         usize::from(self.0)
     }

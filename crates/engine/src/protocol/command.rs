@@ -212,7 +212,7 @@ pub enum Reply {
 pub struct Origin {
     /// The term, ballot or epoch of the primary that first sent it.
     pub epoch: u64,
-    /// Its place among that primary's broadcasts; greater is later.
+    /// Its position among that primary's broadcasts; greater is later.
     pub counter: u64,
 }
 

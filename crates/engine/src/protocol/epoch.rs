@@ -7,7 +7,7 @@ use std::fmt;
 pub struct Epoch {
     /// The term, the epoch, or the ballot's round.
     pub number: u64,
-    /// The place of the ballot's proposer in the cluster.
+    /// The position of the ballot's proposer in the cluster.
     pub proposer: Option<u8>,
 }
 
@@ -21,7 +21,7 @@ impl Epoch {
         let Some(before) = self.number.checked_sub(1) else { return 0 };
         match self.proposer {
             None => before % HUES + 1,
-            Some(place) => (before % HUES * 5 + u64::from(place)) % HUES + 1,
+            Some(index) => (before % HUES * 5 + u64::from(index)) % HUES + 1,
         }
     }
 }
@@ -45,7 +45,7 @@ mod tests {
     #[test]
     fn terms_go_round_and_rivals_differ() {
         assert_eq!([0, 1, 8, 9, 17].map(|term| Epoch::from(term).hue()), [0, 1, 8, 1, 1]);
-        let ballot = |number, place| Epoch { number, proposer: Some(place) }.hue();
+        let ballot = |number, index| Epoch { number, proposer: Some(index) }.hue();
         let hues: Vec<u64> =
             (1..=3).flat_map(|round| [ballot(round, 0), ballot(round, 1)]).collect();
         assert!((0..6).all(|at| !hues[..at].contains(&hues[at])), "{hues:?}");

@@ -48,8 +48,8 @@ pub trait AnyProtocol: Sync {
     fn messages(&self) -> &'static [&'static str];
     /// The number of timers that a node has.
     fn timer_count(&self) -> usize;
-    /// The timer at this place among all of them.
-    fn timer(&self, place: usize) -> TimerNames;
+    /// The timer at this position among all of them.
+    fn timer(&self, index: usize) -> TimerNames;
     /// The invariants.
     fn invariants(&self) -> Vec<Invariant>;
 
@@ -168,8 +168,8 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
     fn timer_count(&self) -> usize {
         P::Timer::ALL.len()
     }
-    fn timer(&self, place: usize) -> TimerNames {
-        let timer = P::Timer::ALL[place];
+    fn timer(&self, index: usize) -> TimerNames {
+        let timer = P::Timer::ALL[index];
         let (name, variable) = (timer.name(), timer.variable());
         TimerNames { name, variable, is_extension: timer.is_extension() }
     }

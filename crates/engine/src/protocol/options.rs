@@ -70,7 +70,7 @@ pub enum OptionValue {
     Range(RangeInclusive<Micros>),
     /// A share in tenths of a percent, 0 to 1000.
     Share(u16),
-    /// A word, by its place among those allowed.
+    /// A word, by its position among those allowed.
     Word(&'static str),
     /// A length in nanoseconds.
     Nanos(u64),

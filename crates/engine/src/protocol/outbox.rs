@@ -48,16 +48,16 @@ pub enum Effect {
     },
     /// A timer is set, or set anew; the world draws the length, and a node never does.
     SetTimer {
-        /// Its place among all timers of the protocol.
+        /// Its position among all timers of the protocol.
         timer: usize,
         /// The lengths from which one is drawn.
         after: RangeInclusive<Micros>,
     },
-    /// The timer at this place is stopped.
+    /// The timer at this position is stopped.
     CancelTimer(usize),
     /// A primary sends a command for the first time.
     NoteBroadcast {
-        /// The primary's epoch, and the command's place in it.
+        /// The primary's epoch, and the command's position in it.
         origin: Origin,
     },
     /// The next entry is applied to this node's copy of the replicated machine.
@@ -191,23 +191,23 @@ impl<'a, P: Protocol> Outbox<'a, P> {
     /// Sets a timer to a length drawn from this range.
     #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn set_timer(&mut self, timer: P::Timer, after: RangeInclusive<Micros>) {
-        self.effects.push(Effect::SetTimer { timer: place(timer), after });
+        self.effects.push(Effect::SetTimer { timer: timer_index(timer), after });
     }
 
     /// Stops a timer.
     #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn cancel_timer(&mut self, timer: P::Timer) {
-        self.effects.push(Effect::CancelTimer(place(timer)));
+        self.effects.push(Effect::CancelTimer(timer_index(timer)));
     }
 
     /// True if a timer is set, also if it should have fired.
     pub fn is_set(&self, timer: P::Timer) -> bool {
-        self.clock.is_set(place(timer))
+        self.clock.is_set(timer_index(timer))
     }
 
     /// The time that a timer still runs, by this node's clock; none if it is not set, or should have fired.
     pub fn left(&self, timer: P::Timer) -> Option<Micros> {
-        self.clock.left(place(timer))
+        self.clock.left(timer_index(timer))
     }
 
     /// Tells the observers that a primary sends a command for the first time.
@@ -236,7 +236,7 @@ impl<'a, P: Protocol> Outbox<'a, P> {
     }
 }
 
-fn place<T: Timer>(timer: T) -> usize {
+fn timer_index<T: Timer>(timer: T) -> usize {
     T::ALL.iter().position(|known| *known == timer).unwrap_or_default()
 }
 

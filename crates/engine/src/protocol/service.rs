@@ -52,7 +52,7 @@ impl Hash for Program {
 
 /// What the simulation asks of a service, beyond what it asks of every protocol.
 pub trait AnyService {
-    /// Reads the words of a client's command. An error has the place of the word that is wrong.
+    /// Reads the words of a client's command. An error has the position of the word that is wrong.
     fn parse(&self, client: ClientId, words: &[&str]) -> Result<Operation, (usize, String)>;
     /// The sentence of the step in which a client is told a command; none if it just sends it.
     fn told(&self, client: ClientId, operation: &Operation) -> Option<String>;

@@ -6,11 +6,12 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// The places in a chunk.
-const PLACES: usize = 32;
+/// The capacity of a chunk.
+const CHUNK_CAPACITY: usize = 32;
 
-/// The places with which the first chunks begin: the logs of a fleet are many, and most have an entry or two.
-const FIRST_PLACES: usize = 2;
+/// The initial capacity of the first chunk. It is small because Multi-Raft has many logs, and most have only an entry or
+/// two.
+const FIRST_CAPACITY: usize = 2;
 
 /// A vector in shared chunks.
 ///
@@ -37,33 +38,34 @@ struct Item<T> {
     prefix: u64,
 }
 
-/// An array that is filled from the left. A free place can be filled although copies share it: each knows its own
+/// An array that is filled from the left. A free position can be filled although copies share it: each knows its own
 /// length.
 #[derive(Clone)]
 struct Chunk<T>(Rc<[OnceCell<T>]>);
 
 impl<T: Clone> Chunk<T> {
-    fn new(places: usize) -> Self {
-        Chunk((0..places).map(|_| OnceCell::new()).collect())
+    fn new(capacity: usize) -> Self {
+        Chunk((0..capacity).map(|_| OnceCell::new()).collect())
     }
 
-    fn get(&self, place: usize) -> Option<&T> {
-        self.0.get(place)?.get()
+    fn get(&self, index: usize) -> Option<&T> {
+        self.0.get(index)?.get()
     }
 
-    /// Fills a place. If another copy has filled it, or it lacks the place, returns a new chunk with the places before it copied.
-    fn put(&self, place: usize, value: T) -> Option<Self> {
-        let (value, places) = match self.0.get(place) {
+    /// Fills the cell at an index. If another copy has filled that cell, or the chunk is too small, returns a new chunk
+    /// with the earlier cells copied.
+    fn put(&self, index: usize, value: T) -> Option<Self> {
+        let (value, capacity) = match self.0.get(index) {
             Some(cell) => (cell.set(value).err()?, self.0.len()),
-            None => (value, PLACES.min(4 * place)),
+            None => (value, CHUNK_CAPACITY.min(4 * index)),
         };
-        let copy = Chunk::new(places);
-        for (at, item) in self.0[..place].iter().enumerate() {
+        let copy = Chunk::new(capacity);
+        for (at, item) in self.0[..index].iter().enumerate() {
             if let Some(item) = item.get() {
                 copy.put(at, item.clone());
             }
         }
-        copy.put(place, value);
+        copy.put(index, value);
         Some(copy)
     }
 }
@@ -102,20 +104,20 @@ impl<T: Clone + Hash> SharedVec<T> {
     /// Adds an item at the end.
     pub fn push(&mut self, value: T) {
         let prefix = Digest::of(&(self.prefix_digest(self.len), &value));
-        let (rack, shelf, place) = address(self.len);
-        let places = if self.len == 0 { FIRST_PLACES } else { PLACES };
+        let (rack, shelf, index) = address(self.len);
+        let capacity = if self.len == 0 { FIRST_CAPACITY } else { CHUNK_CAPACITY };
         self.len += 1;
         let racks = self.racks.get_or_insert_with(|| Rc::new(Vec::with_capacity(1)));
         if rack == racks.len() {
-            Rc::make_mut(racks).push(Chunk::new(places));
+            Rc::make_mut(racks).push(Chunk::new(capacity));
         }
         let changed = match racks[rack].get(shelf) {
             // A copy of this sequence has grown by the same item.
-            Some(known) if known.get(place).is_some_and(|item| item.prefix == prefix) => None,
-            Some(known) => known.put(place, Item { value, prefix }),
+            Some(known) if known.get(index).is_some_and(|item| item.prefix == prefix) => None,
+            Some(known) => known.put(index, Item { value, prefix }),
             None => {
-                let new = Chunk::new(places);
-                new.put(place, Item { value, prefix });
+                let new = Chunk::new(capacity);
+                new.put(index, Item { value, prefix });
                 Some(new)
             }
         };
@@ -129,7 +131,7 @@ impl<T: Clone + Hash> SharedVec<T> {
         if len >= self.len {
             return;
         }
-        let full = len.div_ceil(PLACES * PLACES);
+        let full = len.div_ceil(CHUNK_CAPACITY * CHUNK_CAPACITY);
         if let Some(racks) = self.racks.as_mut().filter(|racks| racks.len() > full) {
             Rc::make_mut(racks).truncate(full);
         }
@@ -173,14 +175,18 @@ impl<T: Clone + Hash> SharedVec<T> {
         if position >= self.len {
             return None;
         }
-        let (rack, shelf, place) = address(position);
-        self.racks.as_ref()?.get(rack)?.get(shelf)?.get(place)
+        let (rack, shelf, index) = address(position);
+        self.racks.as_ref()?.get(rack)?.get(shelf)?.get(index)
     }
 }
 
-/// The address of a position: rack, shelf, place.
+/// The address of a position: its rack, its shelf, and its index in the chunk.
 fn address(position: usize) -> (usize, usize, usize) {
-    (position / PLACES / PLACES, position / PLACES % PLACES, position % PLACES)
+    (
+        position / CHUNK_CAPACITY / CHUNK_CAPACITY,
+        position / CHUNK_CAPACITY % CHUNK_CAPACITY,
+        position % CHUNK_CAPACITY,
+    )
 }
 
 impl<T: Clone + Hash> Default for SharedVec<T> {

@@ -5,15 +5,15 @@
 
 /// Sorts items by a number; those with the same number stay in their order.
 pub fn sort_by_number<T>(items: &mut Vec<T>, number: impl Fn(&T) -> u64) {
-    let mut places: Vec<(u64, usize)> = items.iter().map(number).zip(0..).collect();
-    sort(&mut places);
+    let mut indexes: Vec<(u64, usize)> = items.iter().map(number).zip(0..).collect();
+    sort(&mut indexes);
     let mut slots: Vec<Option<T>> = items.drain(..).map(Some).collect();
-    items.extend(places.iter().filter_map(|(_, place)| slots[*place].take()));
+    items.extend(indexes.iter().filter_map(|(_, index)| slots[*index].take()));
 }
 
 /// The one copy.
-fn sort(places: &mut [(u64, usize)]) {
-    places.sort_unstable();
+fn sort(indexes: &mut [(u64, usize)]) {
+    indexes.sort_unstable();
 }
 
 #[cfg(test)]

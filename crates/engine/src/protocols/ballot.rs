@@ -6,7 +6,7 @@ use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Variable;
 use crate::protocol::value::{COUNTER_MAX, Value};
 
-/// A ballot: ordered by round, then by the proposer's place in the cluster.
+/// A ballot: ordered by round, then by the proposer's position in the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
     /// The round; compared first.

@@ -1,6 +1,6 @@
 //! The smallest protocol: a register that every node may write, last write wins, and no quorum asks anybody.
 //!
-//! It is no consensus protocol. A node stamps a write with a counter and its own place, stores it and sends it to the
+//! It is no consensus protocol. A node stamps a write with a counter and its own position, stores it and sends it to the
 //! others; a node that receives a write stores the one with the greater stamp. Cut a link and two nodes answer
 //! differently, each sure of itself: that is what the other protocols are for.
 //!

@@ -18,7 +18,7 @@ pub enum Action {
     Duplicate(u64),
     /// A message arrives later than it would have.
     Delay(u64, Micros),
-    /// A timer fires now: the node, and the timer's place among the protocol's timers.
+    /// A timer fires now: the node, and the timer's position among the protocol's timers.
     Fire(NodeId, usize),
     /// A sync in progress completes now.
     Sync(NodeId),

@@ -27,7 +27,7 @@ pub struct Client {
     pub heard: Option<Reply>,
     /// The greatest number of applied commands that a node has given with a reply.
     pub seen: u64,
-    /// The time of its next retry, and its place among all that is scheduled.
+    /// The time of the next retry, and the order in which it was scheduled.
     pub retry: Option<(Micros, u64)>,
     /// The step in which it last sent.
     pub sent_in: u64,
@@ -159,11 +159,11 @@ impl Clients {
     /// Every call with its first outcome, for the check of linearizability.
     pub fn calls(&self) -> Vec<CallRecord> {
         let mut calls: Vec<CallRecord> = Vec::new();
-        let mut places: LiteMap<(ClientId, u64), usize> = LiteMap::new();
+        let mut indexes: LiteMap<(ClientId, u64), usize> = LiteMap::new();
         for moment in self.record.iter() {
             match moment {
                 CallEvent::Asked { client, sequence, operation, step } => {
-                    places.insert((*client, *sequence), calls.len());
+                    indexes.insert((*client, *sequence), calls.len());
                     let (client, sequence, operation) = (*client, *sequence, operation.clone());
                     calls.push(CallRecord {
                         client,
@@ -174,8 +174,8 @@ impl Clients {
                     });
                 }
                 CallEvent::Heard { client, sequence, reply, step } => {
-                    if let Some(place) = places.get(&(*client, *sequence)) {
-                        calls[*place].answered.get_or_insert((*step, reply.clone()));
+                    if let Some(index) = indexes.get(&(*client, *sequence)) {
+                        calls[*index].answered.get_or_insert((*step, reply.clone()));
                     }
                 }
             }

@@ -29,7 +29,7 @@ pub struct PendingSync {
     pub began: Micros,
     /// The time at which it ends.
     pub due: Micros,
-    /// Its place among all that is scheduled.
+    /// The order in which it was scheduled, which breaks ties in time.
     pub order: u64,
     /// The step of the last write that it covers.
     pub written_in: u64,

@@ -139,12 +139,12 @@ impl History {
         &self.branches.0
     }
 
-    /// The place of the current branch among them.
+    /// The position of the current branch among them.
     pub fn current(&self) -> usize {
         self.current
     }
 
-    /// The current branch and those that it came from, the first branch last, by their places; each with the point up
+    /// The current branch and those that it came from, the first branch last, by their positions; each with the point up
     /// to which it is shared.
     pub fn ancestry(&self) -> Vec<(usize, HistoryPoint)> {
         self.branches.ancestry(self.current)
@@ -286,7 +286,7 @@ impl History {
         name: &str,
     ) -> Result<String, String> {
         let name = self.free_name(name);
-        let parent = self.place_of(parent)?;
+        let parent = self.index_of(parent)?;
         self.check_step(parent, at.step)?;
         self.world = self.branches.world_at_point(parent, at);
         self.current = parent;
@@ -296,7 +296,7 @@ impl History {
 
     /// Goes to another branch: to a step of it, or to its end.
     pub fn switch(&mut self, name: &str, at: Option<u64>) -> Result<(), String> {
-        let index = self.place_of(name)?;
+        let index = self.index_of(name)?;
         if let Some(step) = at {
             self.check_step(index, step)?;
         }
@@ -322,12 +322,13 @@ impl History {
         let (root, here) = (&self.branches.0[index], (self.current, self.world.steps()));
         let (parent, split) = (root.parent.unwrap_or_default(), root.start());
         let branches = self.branches.take_out(index);
-        let is_here = branches.iter().any(|(place, _)| *place == self.current);
+        let is_here = branches.iter().any(|(position, _)| *position == self.current);
         if is_here {
-            // A parent comes before its branches, so its place is unchanged.
+            // A parent comes before its branches, so its position is unchanged.
             self.go(parent, split);
         } else {
-            self.current -= branches.iter().filter(|(place, _)| *place < self.current).count();
+            self.current -=
+                branches.iter().filter(|(position, _)| *position < self.current).count();
         }
         self.deleted = Some(Deleted { branches, left: is_here.then_some(here) });
         Ok(())
@@ -342,8 +343,8 @@ impl History {
                     .to_string(),
             );
         };
-        let places = self.branches.put_back(branches);
-        self.current = places[self.current];
+        let positions = self.branches.put_back(branches);
+        self.current = positions[self.current];
         if let Some((index, step)) = left {
             self.go(index, step);
         }
@@ -357,7 +358,7 @@ impl History {
         self.seek(step);
     }
 
-    fn place_of(&self, name: &str) -> Result<usize, String> {
+    fn index_of(&self, name: &str) -> Result<usize, String> {
         let branches = &self.branches.0;
         branches.iter().position(|branch| branch.name == name).ok_or_else(|| {
             let names: Vec<&str> = branches.iter().map(|branch| branch.name.as_str()).collect();
@@ -365,9 +366,9 @@ impl History {
         })
     }
 
-    /// The place of any branch but the first, whose name scenarios rely on.
+    /// The position of any branch but the first, whose name scenarios rely on.
     fn changeable(&self, name: &str, what: &str) -> Result<usize, String> {
-        match self.place_of(name)? {
+        match self.index_of(name)? {
             0 => Err(format!("{MAIN} is the root branch and cannot be {what}")),
             index => Ok(index),
         }
@@ -377,14 +378,14 @@ impl History {
     fn free_name(&self, name: &str) -> String {
         let numbered = (2..).map(|number| format!("{name} {number}"));
         let mut names = std::iter::once(name.to_string()).chain(numbered);
-        names.find(|name| self.place_of(name).is_err()).unwrap_or_default()
+        names.find(|name| self.index_of(name).is_err()).unwrap_or_default()
     }
 
     fn check_name(&self, name: &str) -> Result<(), String> {
         if name.is_empty() || name.contains(char::is_control) || name.len() > NAME_MAX {
             return Err(format!("a branch name must be a single line of 1 to {NAME_MAX} bytes"));
         }
-        match self.place_of(name) {
+        match self.index_of(name) {
             Ok(_) => Err(format!("a branch named \"{name}\" already exists")),
             Err(_) => Ok(()),
         }

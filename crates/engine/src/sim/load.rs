@@ -123,7 +123,7 @@ pub struct Load {
     pub cause: u64,
     /// For each client the number of its write, and its ticket; none once it is answered.
     writes: Vec<Option<(u64, Ticket)>>,
-    /// The places of those that are answered.
+    /// The indexes of the clients whose writes have been acknowledged.
     idle: Vec<usize>,
     /// The earliest time of the next write, in nanoseconds.
     next: u64,
@@ -185,7 +185,7 @@ impl Load {
         self.retry_at = now + PATIENCE;
         self.sent += self.under_way();
         let waiting = self.writes.iter().enumerate();
-        waiting.filter_map(|(place, write)| Some(request(place, (*write)?.0))).collect()
+        waiting.filter_map(|(index, write)| Some(request(index, (*write)?.0))).collect()
     }
 
     /// The writes that are new now.
@@ -200,11 +200,11 @@ impl Load {
         while let Some(came) = self.next_write().filter(|came| *came <= now) {
             // A write of an open loop has waited since it came, also while nobody led.
             let ticket = meter.ask(if self.rate > 0 { came } else { now });
-            let place = self.idle.pop().unwrap_or(self.writes.len());
-            self.writes.resize(self.writes.len().max(place + 1), None);
+            let index = self.idle.pop().unwrap_or(self.writes.len());
+            self.writes.resize(self.writes.len().max(index + 1), None);
             self.sent += 1;
-            self.writes[place] = Some((self.sent, ticket));
-            requests.push(request(place, self.sent));
+            self.writes[index] = Some((self.sent, ticket));
+            requests.push(request(index, self.sent));
             if let Some(mean) = 1_000_000_000_u64.checked_div(self.rate) {
                 self.next += streams.exponential(Source::Load, mean);
             }
@@ -214,9 +214,9 @@ impl Load {
 
     /// One of these clients hears that a write is done; the ticket, unless it knew.
     pub fn hear(&mut self, client: ClientId, sequence: u64, now: Micros) -> Option<Ticket> {
-        let place = usize::from(client.0 - FIRST);
-        let (_, ticket) = self.writes[place].take_if(|(number, _)| *number == sequence)?;
-        self.idle.push(place);
+        let index = usize::from(client.0 - FIRST);
+        let (_, ticket) = self.writes[index].take_if(|(number, _)| *number == sequence)?;
+        self.idle.push(index);
         if self.retry_at > now {
             self.retry_at = now + PATIENCE;
         }
@@ -228,7 +228,7 @@ impl Load {
     }
 }
 
-fn request(place: usize, number: u64) -> Request {
+fn request(index: usize, number: u64) -> Request {
     let operation = Operation::Put { key: KEY.to_string(), value: number.to_string() };
-    Request { client: ClientId(FIRST + place as u16), sequence: number, operation, seen: 0 }
+    Request { client: ClientId(FIRST + index as u16), sequence: number, operation, seen: 0 }
 }

@@ -206,7 +206,7 @@ pub struct Packet {
     pub sent: Micros,
     /// The time at which it arrives.
     pub due: Micros,
-    /// Its place among all that is scheduled: ties in time go by this number.
+    /// The order in which it was scheduled, which breaks ties in time.
     pub order: u64,
     /// The step in which its sender made it.
     pub made_in: u64,

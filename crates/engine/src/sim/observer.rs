@@ -30,7 +30,7 @@ pub struct Observer {
     committed: SharedVec<(Origin, Command)>,
     /// For each epoch, the commands that its primary had delivered when it first broadcast.
     begun: LiteMap<u64, SharedVec<Origin>>,
-    /// A node delivered another command than it, or another node, had delivered at the same place.
+    /// A node delivered another command than it, or another node, had delivered at the same position.
     disagreed: bool,
 }
 
@@ -119,20 +119,21 @@ impl Observer {
     /// For all a and b that one primary broadcast in one epoch, a before b: a node that delivered b delivered a before
     /// it.
     fn local_order_holds(&self, delivered: &SharedVec<Origin>) -> bool {
-        let mut place: LiteMap<Origin, usize> = LiteMap::new();
+        let mut position_of: LiteMap<Origin, usize> = LiteMap::new();
         for (at, origin) in delivered.iter().enumerate() {
-            place.insert(*origin, at);
+            position_of.insert(*origin, at);
         }
         let mut by_primary: LiteMap<(NodeId, u64), Vec<Origin>> = LiteMap::new();
         for (primary, origin) in self.broadcasts.iter() {
             by_primary.entry((*primary, origin.epoch)).or_default().push(*origin);
         }
         by_primary.values().all(|sent| {
-            let places: Vec<Option<&usize>> = sent.iter().map(|origin| place.get(origin)).collect();
+            let positions: Vec<Option<&usize>> =
+                sent.iter().map(|origin| position_of.get(origin)).collect();
             let in_front_of_last =
-                places.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
-            places[..in_front_of_last].iter().all(Option::is_some)
-                && places[..in_front_of_last].is_sorted()
+                positions.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
+            positions[..in_front_of_last].iter().all(Option::is_some)
+                && positions[..in_front_of_last].is_sorted()
         })
     }
 

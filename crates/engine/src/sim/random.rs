@@ -136,14 +136,14 @@ impl Streams {
     fn word(&mut self, source: Source) -> u32 {
         let seed = self.seed;
         let stream = self.streams.entry(source).or_default();
-        let place = (stream.drawn % BUFFER as u64) as usize;
-        if place == 0 {
+        let index = (stream.drawn % BUFFER as u64) as usize;
+        if index == 0 {
             stream.block = None;
         }
         let block =
             stream.block.get_or_insert_with(|| block(seed, source, stream.drawn / BUFFER as u64));
         stream.drawn += 1;
-        block[place]
+        block[index]
     }
 }
 

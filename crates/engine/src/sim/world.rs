@@ -153,9 +153,9 @@ pub struct Host {
     healed_at: LiteMap<NodeId, Micros>,
     /// Its disk.
     pub disk: Disk,
-    /// Its timers, by place.
+    /// Its timers, by position.
     pub timers: Vec<Option<PendingTimer>>,
-    /// The timer that fires next: its time and order, and its place. Every event asks for it.
+    /// The timer that fires next: its time and order, and its position. Every event asks for it.
     next_timer: Option<((Micros, u64), usize)>,
     /// Its copy of the replicated machine.
     pub machine: KeyValue,
@@ -342,14 +342,14 @@ impl Host {
     }
 
     /// Sets or stops a timer.
-    fn put_timer(&mut self, place: usize, timer: Option<PendingTimer>) {
-        self.timers[place] = timer;
+    fn put_timer(&mut self, index: usize, timer: Option<PendingTimer>) {
+        self.timers[index] = timer;
         self.find_next_timer();
     }
 
     fn find_next_timer(&mut self) {
         let timers = self.timers.iter().enumerate();
-        let due = timers.filter_map(|(place, it)| it.map(|it| ((it.due, it.order), place)));
+        let due = timers.filter_map(|(index, it)| it.map(|it| ((it.due, it.order), index)));
         self.next_timer = due.min();
     }
 

@@ -41,10 +41,10 @@ pub fn broken<'c>(
     CHECKS.iter().find_map(|(name, check)| Some((*name, check(&committed, calls).err()?)))
 }
 
-/// The committed sequence: places count from 1, and place 0 is before all of it.
+/// The committed sequence: positions count from 1, and position 0 is before all of it.
 struct Committed {
     commands: Vec<Command>,
-    /// The written values: the place from which on a key has a value, the key, and the value.
+    /// The written values: the position from which on a key has a value, the key, and the value.
     values: Vec<(usize, String, String)>,
 }
 
@@ -52,31 +52,31 @@ impl Committed {
     fn new<'c>(commands: impl Iterator<Item = &'c Command>) -> Self {
         let mut committed = Committed { commands: commands.cloned().collect(), values: Vec::new() };
         let mut machine = KeyValue::default();
-        for (command, place) in committed.commands.iter().zip(1..) {
+        for (command, position) in committed.commands.iter().zip(1..) {
             machine.apply(command, true);
             if let Some(key) = written_key(command.operation())
                 && let Some(value) = machine.map().get(key)
             {
-                committed.values.push((place, key.to_string(), value.clone()));
+                committed.values.push((position, key.to_string(), value.clone()));
             }
         }
         committed
     }
 
-    /// The first place of a call; a retried one may have two, and the second changes nothing.
-    fn place(&self, record: &CallRecord) -> Option<usize> {
+    /// The first position of a call; a retried one may have two, and the second changes nothing.
+    fn position_of(&self, record: &CallRecord) -> Option<usize> {
         let call = Some(CallId { client: record.client, sequence: record.sequence });
         self.commands.iter().position(|command| command.call() == call).map(|index| index + 1)
     }
 
-    /// The first place from `least` on at which a key has this value.
-    fn first_place(&self, key: &str, value: Option<&str>, least: usize) -> Option<usize> {
+    /// The first position from `least` on at which a key has this value.
+    fn first_position(&self, key: &str, value: Option<&str>, least: usize) -> Option<usize> {
         let (mut since, mut present) = (0, None);
-        for (place, _, next) in self.values.iter().filter(|(_, written, _)| written == key) {
-            if present == value && *place > least {
+        for (position, _, next) in self.values.iter().filter(|(_, written, _)| written == key) {
+            if present == value && *position > least {
                 break;
             }
-            (since, present) = (*place, Some(&**next));
+            (since, present) = (*position, Some(&**next));
         }
         (present == value).then_some(since.max(least))
     }
@@ -84,14 +84,14 @@ impl Committed {
     /// Every answered write is in the sequence, and one that was answered before another was sent comes before it.
     fn orders_writes(&self, calls: &[CallRecord]) -> Result<(), String> {
         let writes = calls.iter().filter(|record| written_key(&record.operation).is_some());
-        let writes: Vec<_> = writes.map(|record| (record, self.place(record))).collect();
-        let answered = |(record, place): &(&CallRecord, Option<usize>)| {
-            Some((record.answered.as_ref()?.0, (*place)?))
+        let writes: Vec<_> = writes.map(|record| (record, self.position_of(record))).collect();
+        let answered = |(record, position): &(&CallRecord, Option<usize>)| {
+            Some((record.answered.as_ref()?.0, (*position)?))
         };
-        for (later, place) in &writes {
+        for (later, position) in &writes {
             for earlier in &writes {
                 let Some((event, before)) = answered(earlier) else { continue };
-                if event < later.invoked && place.is_some_and(|place| place < before) {
+                if event < later.invoked && position.is_some_and(|position| position < before) {
                     return Err(format!(
                         "{}'s {} was acknowledged at event {event}, but is not ordered before {}'s {}, which was sent at event {}",
                         earlier.0.client,
@@ -102,7 +102,7 @@ impl Committed {
                     ));
                 }
             }
-            if let (None, Some((event, _))) = (place, &later.answered) {
+            if let (None, Some((event, _))) = (position, &later.answered) {
                 let CallRecord { client, operation, .. } = later;
                 return Err(format!(
                     "{client}'s {operation} was acknowledged at event {event}, but was never committed"
@@ -112,7 +112,7 @@ impl Committed {
         Ok(())
     }
 
-    /// For each client there are places in the sequence that never fall and explain its replies. The smallest place
+    /// For each client there are positions in the sequence that never fall and explain its replies. The smallest position
     /// that explains a reply leaves most room for the next one, so no other needs to be tried. Where a client gave up
     /// waiting for one reply and sent something else, neither has to be the later one.
     fn never_goes_back(&self, calls: &[CallRecord]) -> Result<(), String> {
@@ -122,10 +122,10 @@ impl Committed {
             let Some((event, reply)) = &record.answered else { continue };
             let before =
                 views.iter().filter(|(who, heard, _)| (*who, *heard < *invoked) == (*client, true));
-            let seen = before.map(|(_, _, place)| *place).max().unwrap_or(0);
-            let place = match (operation, reply) {
+            let seen = before.map(|(_, _, position)| *position).max().unwrap_or(0);
+            let position = match (operation, reply) {
                 (Operation::Get { key }, Reply::Value(value)) => {
-                    self.first_place(key, value.as_deref(), seen).ok_or_else(|| {
+                    self.first_position(key, value.as_deref(), seen).ok_or_else(|| {
                         format!(
                             "{client}'s {operation} returned {} at event {event}, but {client} had already seen the state after commit {seen}, \
                              and {key} never has that value from then on",
@@ -133,9 +133,9 @@ impl Committed {
                         )
                     })?
                 }
-                _ => self.place(record).map_or(seen, |place| place.max(seen)),
+                _ => self.position_of(record).map_or(seen, |position| position.max(seen)),
             };
-            views.push((*client, *event, place));
+            views.push((*client, *event, position));
         }
         Ok(())
     }
@@ -150,7 +150,7 @@ mod tests {
     /// for done).
     fn call(text: &str) -> CallRecord {
         let words: Vec<&str> = text.split(' ').collect();
-        let number = |place: usize| words[place].parse::<u64>().expect(text);
+        let number = |position: usize| words[position].parse::<u64>().expect(text);
         let heard = |word: &str| match word {
             "ok" => Reply::Done,
             "-" => Reply::Value(None),

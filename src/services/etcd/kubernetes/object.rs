@@ -263,8 +263,8 @@ impl Objects {
         self.revision = event.revision;
         for object in &event.items {
             match self.items.iter().position(|known| known.id == object.id) {
-                Some(place) if object.is_gone => drop(self.items.remove(place)),
-                Some(place) => self.items[place] = object.clone(),
+                Some(index) if object.is_gone => drop(self.items.remove(index)),
+                Some(index) => self.items[index] = object.clone(),
                 None if object.is_gone => {}
                 None => self.items.push(object.clone()),
             }

@@ -24,7 +24,7 @@ pub enum Input {
         /// The message.
         letter: AnyMessage,
     },
-    /// The timer at this place fires.
+    /// The timer at this position fires.
     Timer(usize),
     /// A client's request arrives.
     Request(Request),
@@ -122,7 +122,7 @@ pub(super) fn handle<P: Protocol>(node: &mut dyn AnyNode, input: Input, step: &m
     let (node, mut out): (&mut P, _) = (own(node.downcast_mut()), outbox(step));
     match input {
         Input::Message { from, letter } => node.on_message(from, letter.open(), &mut out),
-        Input::Timer(place) => node.on_timer(P::Timer::ALL[place], &mut out),
+        Input::Timer(index) => node.on_timer(P::Timer::ALL[index], &mut out),
         Input::Request(request) => node.on_request(request, &mut out),
         Input::Requests(requests) => node.on_requests(requests, &mut out),
         Input::Propose(proposal) => node.on_propose(proposal, &mut out),

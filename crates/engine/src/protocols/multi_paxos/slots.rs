@@ -106,22 +106,22 @@ impl<T> Default for Shelf<T> {
     }
 }
 
-/// The address of a slot: the shelf, and the place on it. Slots count from 1.
-fn place(slot: u64) -> Option<(usize, usize)> {
-    let place = usize::try_from(slot.checked_sub(1)?).ok()?;
-    Some((place / SHELF, place % SHELF))
+/// The address of a slot: the shelf, and the position on it. Slots count from 1.
+fn address(slot: u64) -> Option<(usize, usize)> {
+    let index = usize::try_from(slot.checked_sub(1)?).ok()?;
+    Some((index / SHELF, index % SHELF))
 }
 
-/// The slot at a place of a shelf.
-fn slot_at(shelf: usize, place: usize) -> u64 {
-    (shelf * SHELF + place) as u64 + 1
+/// The slot at a position of a shelf.
+fn slot_at(shelf: usize, index: usize) -> u64 {
+    (shelf * SHELF + index) as u64 + 1
 }
 
 impl<T: Clone> Slots<T> {
     /// The value in a slot.
     pub fn get(&self, slot: u64) -> Option<&T> {
-        let (shelf, place) = place(slot)?;
-        self.shelves.get(shelf)?.values.get(place)?.as_ref()
+        let (shelf, index) = address(slot)?;
+        self.shelves.get(shelf)?.values.get(index)?.as_ref()
     }
 
     /// True if a slot has a value.
@@ -142,26 +142,26 @@ impl<T: Clone> Slots<T> {
 
     /// Replaces the value in a slot by one made of it.
     pub fn change(&mut self, slot: u64, of: impl FnOnce(Option<T>) -> T) {
-        let Some((shelf, place)) = place(slot) else { return };
+        let Some((shelf, index)) = address(slot) else { return };
         let shelves = Rc::make_mut(&mut self.shelves);
         if shelves.len() <= shelf {
             shelves.resize_with(shelf + 1, Rc::default);
         }
         let shelf = Rc::make_mut(&mut shelves[shelf]);
-        if shelf.values.len() <= place {
-            shelf.values.resize_with(place + 1, || None);
+        if shelf.values.len() <= index {
+            shelf.values.resize_with(index + 1, || None);
         }
-        let value = of(shelf.values[place].take());
-        shelf.values[place] = Some(value);
+        let value = of(shelf.values[index].take());
+        shelf.values[index] = Some(value);
         shelf.digest.set(None);
     }
 
     /// The value in a slot, to be changed.
     pub fn get_mut(&mut self, slot: u64) -> Option<&mut T> {
-        let (shelf, place) = place(slot).filter(|_| self.has(slot))?;
+        let (shelf, index) = address(slot).filter(|_| self.has(slot))?;
         let shelf = Rc::make_mut(&mut Rc::make_mut(&mut self.shelves)[shelf]);
         shelf.digest.set(None);
-        shelf.values[place].as_mut()
+        shelf.values[index].as_mut()
     }
 
     /// All values with their slots, in order.
@@ -171,7 +171,7 @@ impl<T: Clone> Slots<T> {
 
     /// The values from a slot on, in order.
     pub fn from(&self, slot: u64) -> impl DoubleEndedIterator<Item = (u64, &T)> {
-        let first = place(slot).map_or(0, |(shelf, _)| shelf);
+        let first = address(slot).map_or(0, |(shelf, _)| shelf);
         let shelves = self.shelves.iter().enumerate().skip(first);
         let all = shelves.flat_map(|(shelf, it)| on_shelf(shelf, it));
         all.filter(move |(at, _)| *at >= slot)
@@ -196,7 +196,7 @@ impl<T: Clone + PartialEq> Slots<T> {
 
 fn on_shelf<T>(shelf: usize, it: &Shelf<T>) -> impl DoubleEndedIterator<Item = (u64, &T)> {
     let values = it.values.iter().enumerate();
-    values.filter_map(move |(place, value)| Some((slot_at(shelf, place), value.as_ref()?)))
+    values.filter_map(move |(index, value)| Some((slot_at(shelf, index), value.as_ref()?)))
 }
 
 impl<T> Default for Slots<T> {
@@ -260,14 +260,14 @@ pub struct Filled<'a, T>(pub &'a Slots<T>);
 
 impl<T: Clone + Hash> Variable for Filled<'_, T> {
     fn value(&self, cluster: &Cluster) -> Value {
-        let mut places: Vec<Places> = Vec::new();
+        let mut runs: Vec<Places> = Vec::new();
         for (slot, _) in self.0.iter() {
-            match places.last_mut() {
+            match runs.last_mut() {
                 Some(Places(_, _, last)) if *last + 1 == slot => *last = slot,
-                _ => places.push(Places("slot", slot, slot)),
+                _ => runs.push(Places("slot", slot, slot)),
             }
         }
-        Value::List(places.iter().map(|places| places.value(cluster)).collect())
+        Value::List(runs.iter().map(|run| run.value(cluster)).collect())
     }
     fn digest(&self) -> u64 {
         Digest::of(self.0)

@@ -53,19 +53,19 @@ impl Learner {
 
     /// Adds an acceptor that has accepted, and returns all that count with it.
     fn take_down(&mut self, acceptor: NodeId, proposal: &Vote, out: &mut Outbox<Paxos>) -> NodeSet {
-        let place = self.accepts.iter().position(|(known, _)| known == proposal);
-        let place = place.unwrap_or_else(|| {
-            let place = self.accepts.partition_point(|(known, _)| known.n <= proposal.n);
-            self.accepts.insert(place, (proposal.clone(), NodeSet::EMPTY));
-            place
+        let index = self.accepts.iter().position(|(known, _)| known == proposal);
+        let index = index.unwrap_or_else(|| {
+            let index = self.accepts.partition_point(|(known, _)| known.n <= proposal.n);
+            self.accepts.insert(index, (proposal.clone(), NodeSet::EMPTY));
+            index
         });
-        self.accepts[place].1.insert(acceptor);
+        self.accepts[index].1.insert(acceptor);
         let same_value = |(known, _): &&(Vote, NodeSet)| known.value == proposal.value;
         if self.accepts.iter().filter(same_value).count() > 1 {
             out.cite(&COUNT_ONE_NUMBER, &[]);
         }
         if out.enforces(&COUNT_ONE_NUMBER) {
-            return self.accepts[place].1;
+            return self.accepts[index].1;
         }
         self.accepts.iter().filter(same_value).flat_map(|(_, nodes)| nodes.iter()).collect()
     }

@@ -58,7 +58,7 @@ impl Raft {
         self.hold_to_leader(out);
     }
 
-    /// A refusal of `prev`, with the last place where the follower's log may agree with the leader's.
+    /// Rejects `prev`, with the last position at which the follower's log may agree with the leader's.
     fn refusal(&self, prev: Position) -> Outcome {
         let hint = self.stable.log.find_conflict_by_term(prev.term, prev.index);
         Outcome::Conflicts { prev_log_index: prev.index, hint }

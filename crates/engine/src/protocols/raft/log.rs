@@ -169,8 +169,8 @@ impl Log {
 
     /// The last entry up to `index` that says who the members are, with its index.
     pub fn config_before(&self, index: u64) -> Option<(u64, &Configuration)> {
-        let places = (self.start.0.index + 1..=index.min(self.last_index())).rev();
-        places.into_iter().find_map(|index| Some((index, self.get(index)?.command.config()?)))
+        let indexes = (self.start.0.index + 1..=index.min(self.last_index())).rev();
+        indexes.into_iter().find_map(|index| Some((index, self.get(index)?.command.config()?)))
     }
 
     /// True if the other log begins with all of this one.

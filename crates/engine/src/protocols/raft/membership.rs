@@ -126,9 +126,9 @@ impl Raft {
         progress.sent_snapshot.resize(size, None);
         progress.reads.resize(size);
         for server in new.iter() {
-            let place = server.index();
-            (progress.next_index[place], progress.match_index[place]) = (next, 0);
-            (progress.in_flight[place], progress.sent_snapshot[place]) = (Vec::new(), None);
+            let peer = server.index();
+            (progress.next_index[peer], progress.match_index[peer]) = (next, 0);
+            (progress.in_flight[peer], progress.sent_snapshot[peer]) = (Vec::new(), None);
             progress.probing.remove(server);
         }
     }

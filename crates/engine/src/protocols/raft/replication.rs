@@ -180,14 +180,14 @@ impl Raft {
     pub(super) fn update_match(&mut self, follower: NodeId, vouched: u64, out: &mut Outbox<Self>) {
         let last = self.stable.log.last_index();
         let Role::Leader(progress) = &mut self.role else { return };
-        let place = follower.index();
-        progress.in_flight[place].retain(|end| *end > vouched);
+        let peer = follower.index();
+        progress.in_flight[peer].retain(|end| *end > vouched);
         let holds = if out.enforces(&MATCH_WHAT_WAS_SENT) { vouched } else { last };
-        let matches = progress.match_index[place].max(holds);
-        progress.match_index[place] = matches;
-        progress.next_index[place] = progress.next_index[place].max(matches + 1);
+        let matches = progress.match_index[peer].max(holds);
+        progress.match_index[peer] = matches;
+        progress.next_index[peer] = progress.next_index[peer].max(matches + 1);
         progress.maybe_wiped.remove(follower);
-        if progress.in_flight[place].is_empty()
+        if progress.in_flight[peer].is_empty()
             || last.saturating_sub(matches) <= out.settings().count(&BATCH)
         {
             progress.probing.remove(follower);
@@ -209,19 +209,19 @@ impl Raft {
     ) -> bool {
         let agreed = self.stable.log.find_conflict_by_term(hint.term, hint.index).index;
         let Role::Leader(progress) = &mut self.role else { return false };
-        let place = follower.index();
-        let (matches, next) = (progress.match_index[place], progress.next_index[place]);
+        let peer = follower.index();
+        let (matches, next) = (progress.match_index[peer], progress.next_index[peer]);
         let is_old = refused < matches || refused >= next;
         // A refusal of confirmed entries is older than their confirmation, unless the disk was wiped: then the next one
         // is the same.
         let is_asked_again =
-            progress.maybe_wiped.contains(follower) && !progress.in_flight[place].is_empty();
+            progress.maybe_wiped.contains(follower) && !progress.in_flight[peer].is_empty();
         let is_doubtful = !is_old && hint.index < matches && !is_asked_again;
         if is_doubtful {
             progress.maybe_wiped.insert(follower);
         }
         if !is_old {
-            progress.in_flight[place].clear();
+            progress.in_flight[peer].clear();
         }
         if out.enforces(&IGNORE_STALE_REFUSAL) && (is_old || is_doubtful) {
             let rule = if is_old { &IGNORE_STALE_REFUSAL } else { &DOUBT_REFUSAL };
@@ -231,10 +231,10 @@ impl Raft {
         let mut next = refused.min(agreed + 1);
         if out.enforces(&IGNORE_STALE_REFUSAL) {
             let matches = matches.min(agreed);
-            progress.match_index[place] = matches;
+            progress.match_index[peer] = matches;
             next = next.max(matches + 1);
         }
-        progress.next_index[place] = next;
+        progress.next_index[peer] = next;
         progress.probing.insert(follower);
         out.cite(&BACK_UP, facts![follower, refused, next, before = next - 1]);
         true
@@ -287,7 +287,7 @@ impl Raft {
         let share = Share(self.config(), holders);
         out.cite(&COMMIT_MAJORITY, facts![index, holders, share, of_term]);
         if of_term == term && log.term(self.commit_index + 1) < Some(term) {
-            let is_earlier = |place: &u64| log.term(*place) < Some(term);
+            let is_earlier = |index: &u64| log.term(*index) < Some(term);
             let last = (self.commit_index + 1..index).take_while(is_earlier).last();
             let places = Places("entry", self.commit_index + 1, last.unwrap_or_default());
             out.cite(&COMMIT_EARLIER, facts![places]);

@@ -61,7 +61,7 @@ pub struct Annotation {
 pub struct Branch {
     /// Its name.
     pub name: String,
-    /// The place of the branch that it left; none for the first.
+    /// The position of the branch that it left; none for the first.
     pub parent: Option<usize>,
     /// The world at which it left its parent, and every few hundred steps from there.
     pub(super) checkpoints: Vec<World>,
@@ -119,8 +119,8 @@ impl Branch {
 
     /// The timeline's record of one of its own steps.
     pub fn record(&self, step: u64) -> Option<&Record> {
-        let place = step.checked_sub(self.start())?.checked_sub(1)?;
-        self.records.get(usize::try_from(place).ok()?)
+        let position = step.checked_sub(self.start())?.checked_sub(1)?;
+        self.records.get(usize::try_from(position).ok()?)
     }
 
     /// Notes the members after a step, if they are others than before it.
@@ -135,8 +135,8 @@ impl Branch {
     }
 
     pub(super) fn remark(&mut self, remark: Annotation) {
-        let place = self.remarks.partition_point(|known| known.at <= remark.at);
-        self.remarks.insert(place, remark);
+        let position = self.remarks.partition_point(|known| known.at <= remark.at);
+        self.remarks.insert(position, remark);
     }
 }
 
@@ -169,8 +169,8 @@ impl Branches {
     }
 
     /// The branch on which a point lies.
-    pub fn owner_of(&self, index: usize, place: HistoryPoint) -> usize {
-        self.owner(index, |branch| place < branch.begins())
+    pub fn owner_of(&self, index: usize, position: HistoryPoint) -> usize {
+        self.owner(index, |branch| position < branch.begins())
     }
 
     /// The branch that is left by one opened at this step: one that had begun by then.
@@ -265,17 +265,17 @@ impl Branches {
         None
     }
 
-    /// Removes a branch and all that left it, and returns each with its place. A branch always comes after its parent.
+    /// Removes a branch and all that left it, and returns each with its position. A branch always comes after its parent.
     pub fn take_out(&mut self, index: usize) -> Vec<(usize, Branch)> {
-        let mut new_places: Vec<Option<usize>> = Vec::new();
+        let mut new_positions: Vec<Option<usize>> = Vec::new();
         let (mut kept, mut taken) = (Vec::new(), Vec::new());
-        for (place, mut branch) in std::mem::take(&mut self.0).into_iter().enumerate() {
-            let parent = branch.parent.map(|parent| new_places[parent]);
-            if place == index || parent == Some(None) {
-                new_places.push(None);
-                taken.push((place, branch));
+        for (position, mut branch) in std::mem::take(&mut self.0).into_iter().enumerate() {
+            let parent = branch.parent.map(|parent| new_positions[parent]);
+            if position == index || parent == Some(None) {
+                new_positions.push(None);
+                taken.push((position, branch));
             } else {
-                new_places.push(Some(kept.len()));
+                new_positions.push(Some(kept.len()));
                 branch.parent = parent.flatten();
                 kept.push(branch);
             }
@@ -284,17 +284,17 @@ impl Branches {
         taken
     }
 
-    /// Restores the branches removed last, while none was added since. Returns the new places of the others.
+    /// Restores the branches removed last, while none was added since. Returns the new positions of the others.
     pub fn put_back(&mut self, taken: Vec<(usize, Branch)>) -> Vec<usize> {
         let all = 0..self.0.len() + taken.len();
-        let places: Vec<usize> =
-            all.filter(|place| taken.iter().all(|(gap, _)| gap != place)).collect();
+        let positions: Vec<usize> =
+            all.filter(|position| taken.iter().all(|(gap, _)| gap != position)).collect();
         for branch in &mut self.0 {
-            branch.parent = branch.parent.map(|parent| places[parent]);
+            branch.parent = branch.parent.map(|parent| positions[parent]);
         }
-        for (place, branch) in taken {
-            self.0.insert(place, branch);
+        for (position, branch) in taken {
+            self.0.insert(position, branch);
         }
-        places
+        positions
     }
 }

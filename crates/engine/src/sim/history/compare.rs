@@ -29,7 +29,7 @@ pub struct Difference {
 impl History {
     /// Compares two branches by name.
     pub fn compare(&self, one: &str, other: &str) -> Result<Comparison, String> {
-        let (one, other) = (self.place_of(one)?, self.place_of(other)?);
+        let (one, other) = (self.index_of(one)?, self.index_of(other)?);
         let split = self.split(one, other).step;
         let branches = &self.branches;
         let mut worlds = (branches.world_at(one, split), branches.world_at(other, split));

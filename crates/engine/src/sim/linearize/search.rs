@@ -120,9 +120,9 @@ impl Search {
         self.calls.get(first).map_or(u64::MAX, |call| call.answered)
     }
 
-    /// The ready call after this place in the ring. A call made at the event of an answer need not come after it.
-    fn ready(&self, place: usize) -> Option<(usize, Call)> {
-        let number = self.ring[place][1];
+    /// The ready call after this position in the ring. A call made at the event of an answer need not come after it.
+    fn ready(&self, position: usize) -> Option<(usize, Call)> {
+        let number = self.ring[position][1];
         let call = *self.calls.get(number)?;
         (call.invoked <= self.first_answer()).then_some((number, call))
     }
@@ -167,15 +167,15 @@ impl Search {
     fn writers(&self) -> LiteMap<Value, Move> {
         let mut writers: LiteMap<Value, Move> = LiteMap::new();
         let mut wanted = Vec::new();
-        let mut place = self.calls.len();
-        while let Some((number, call)) = self.ready(place) {
+        let mut position = self.calls.len();
+        while let Some((number, call)) = self.ready(position) {
             if call.write {
                 let writer = writers.entry(call.value).or_insert_with(|| Move::Call(number));
                 *writer = Move::Call(number).min(*writer);
             } else {
                 wanted.push(call.value);
             }
-            place = number;
+            position = number;
         }
         let first_answer = self.first_answer();
         for value in wanted {
@@ -196,12 +196,12 @@ impl Search {
 
     /// Takes every ready read of the present value: it changes nothing, so it can move to the front of any rest.
     fn take_reads(&mut self) {
-        let mut place = self.calls.len();
-        while let Some((number, call)) = self.ready(place) {
+        let mut position = self.calls.len();
+        while let Some((number, call)) = self.ready(position) {
             if !call.write && call.value == self.value {
                 self.apply(Move::Call(number), true);
             }
-            place = number;
+            position = number;
         }
     }
 

@@ -101,7 +101,7 @@ impl FaultInjector {
                 let node = nodes(&|node| up(node) && !paused(node)).choose(rng).copied()?;
                 let timers = world.host(node).timers.iter().enumerate();
                 let pending: Vec<usize> =
-                    timers.filter(|(_, timer)| timer.is_some()).map(|(place, _)| place).collect();
+                    timers.filter(|(_, timer)| timer.is_some()).map(|(index, _)| index).collect();
                 Action::Fire(node, pending.choose(rng).copied()?)
             }
             Fault::Sync => Action::Sync(
@@ -285,6 +285,6 @@ fn links(world: &World) -> Vec<Link> {
 
 fn message(rng: &mut ChaCha8Rng, world: &World) -> Option<u64> {
     let flight = world.in_flight();
-    let place = (0..flight.len()).choose(rng)?;
-    flight.get(place).map(|packet| packet.number)
+    let index = (0..flight.len()).choose(rng)?;
+    flight.get(index).map(|packet| packet.number)
 }

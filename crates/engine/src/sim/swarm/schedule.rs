@@ -12,7 +12,7 @@ use crate::sim::world::{Setup, World};
 use std::collections::BTreeMap;
 use std::hash::Hasher;
 
-/// A message, by its origin: the line whose step made it, its ends, its kind, and its place among its equals.
+/// A message, by its origin: the line whose step made it, its ends, its kind, and its position among its equals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct MessageName {
     made_in: usize,
@@ -186,9 +186,9 @@ impl Recorder {
             EventKind::Sync => event.node.map(|node| RecordedAction::Move(Action::Sync(node))),
             EventKind::Timer => {
                 let protocol = world.protocol();
-                let is_it = |place: &usize| Some(protocol.timer(*place).name) == event.timer;
-                let place = (0..protocol.timer_count()).find(is_it)?;
-                event.node.map(|node| RecordedAction::Move(Action::Fire(node, place)))
+                let is_it = |index: &usize| Some(protocol.timer(*index).name) == event.timer;
+                let index = (0..protocol.timer_count()).find(is_it)?;
+                event.node.map(|node| RecordedAction::Move(Action::Fire(node, index)))
             }
             EventKind::Retry => {
                 let mut clients = world.clients().iter();
@@ -201,19 +201,19 @@ impl Recorder {
 }
 
 /// The lines without one that copies a message, and with the message itself in the place of its copy; none for another line.
-pub fn without_copy(lines: &[Line], place: usize) -> Option<Vec<Line>> {
-    let (number, RecordedAction::Duplicate(first)) = *lines.get(place)? else { return None };
+pub fn without_copy(lines: &[Line], index: usize) -> Option<Vec<Line>> {
+    let (number, RecordedAction::Duplicate(first)) = *lines.get(index)? else { return None };
     let is_copy = |it: &MessageName| {
         let is_later = it.made_in == number || (it.made_in == first.made_in && it.nth > first.nth);
         is_later && (it.from, it.to, it.kind) == (first.from, first.to, first.kind)
     };
-    let later = lines[place + 1..].iter().map(|line| match line {
+    let later = lines[index + 1..].iter().map(|line| match line {
         (number, RecordedAction::Deliver(name)) if is_copy(name) => {
             (*number, RecordedAction::Deliver(first))
         }
         other => other.clone(),
     });
-    Some(lines[..place].iter().cloned().chain(later).collect())
+    Some(lines[..index].iter().cloned().chain(later).collect())
 }
 
 /// The outcome of a replayed schedule.

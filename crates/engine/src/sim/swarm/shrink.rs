@@ -157,8 +157,8 @@ impl Shrinker {
 
     /// A copy that arrives where its message does not is one line too many, which no block would leave out.
     fn leave_out_copies(&mut self) {
-        for place in (0..self.lines.len().min(SHORT)).rev() {
-            if let Some(lines) = without_copy(&self.lines, place) {
+        for index in (0..self.lines.len().min(SHORT)).rev() {
+            if let Some(lines) = without_copy(&self.lines, index) {
                 self.try_out(self.setup.clone(), &lines);
             }
         }
@@ -168,9 +168,9 @@ impl Shrinker {
     fn leave_out_options(&mut self) {
         let lines = self.lines.clone();
         self.try_seed(Setup { seed: 1, ..self.setup.clone() }, &lines);
-        for place in (0..self.setup.options.len()).rev() {
+        for index in (0..self.setup.options.len()).rev() {
             let mut setup = self.setup.clone();
-            setup.options.remove(place);
+            setup.options.remove(index);
             let lines = self.lines.clone();
             self.try_out(setup, &lines);
         }

@@ -235,7 +235,7 @@ impl World {
             return Ok(());
         }
         let set = host.timers.iter().enumerate().filter(|(_, pending)| pending.is_some());
-        let set: Vec<&str> = set.map(|(place, _)| self.protocol.timer(place).name).collect();
+        let set: Vec<&str> = set.map(|(index, _)| self.protocol.timer(index).name).collect();
         let has = if set.is_empty() { "none".to_string() } else { set.join(", ") };
         Err(format!(
             "{name}'s {} timer is not running; running timers: {has}",

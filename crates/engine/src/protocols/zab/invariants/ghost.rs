@@ -46,8 +46,8 @@ pub(super) struct Remembered {
 impl Ghost {
     /// The command first seen under a zxid.
     pub(super) fn broadcast(&self, zxid: Zxid) -> Option<&Command> {
-        let place = usize::try_from(zxid.counter.checked_sub(1)?).ok()?;
-        self.broadcast.get(&zxid.epoch)?.get(place)
+        let position = usize::try_from(zxid.counter.checked_sub(1)?).ok()?;
+        self.broadcast.get(&zxid.epoch)?.get(position)
     }
 
     /// The number of transactions that have been delivered, at least once, in epochs before this one.
