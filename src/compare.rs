@@ -127,6 +127,26 @@ impl Comparison {
         self.watched.as_deref().map(written)
     }
 
+    /// The time at which the comparison opens, before its answer is known: when the watched command first reaches a log.
+    pub fn start(&self) -> Micros {
+        let copies =
+            self.runs.iter().filter_map(|run| run.fate.as_ref()).flat_map(|fate| &fate.copies);
+        copies.filter(|copies| copies.count > 0).map(|copies| copies.from).min().unwrap_or_default()
+    }
+
+    /// The times that a presenter stops at, in order: the actions, the notes, and each commit of the watched command.
+    pub fn stops(&self) -> Vec<Micros> {
+        let commits = self
+            .runs
+            .iter()
+            .filter_map(|run| Some(run.fate.as_ref()?.committed.as_ref()?.event.time));
+        let scripted = self.moves.iter().map(|it| it.at).chain(self.captions.iter().map(|it| it.0));
+        let mut stops: Vec<Micros> = scripted.chain(commits).collect();
+        stops.sort_unstable();
+        stops.dedup();
+        stops
+    }
+
     /// Runs a comparison to its end. The errors are those of all bad lines, or of the first that cannot be carried out.
     pub fn open(text: &str) -> Result<Comparison, Vec<Diagnostic>> {
         let scenario = parse(text)?;

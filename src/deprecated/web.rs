@@ -2,6 +2,8 @@
 
 #[cfg(target_arch = "wasm32")]
 mod chunks;
+#[cfg(target_arch = "wasm32")]
+pub mod compare;
 
 pub mod root {
     /// The old name of [`crate::web::lab::view_options`].

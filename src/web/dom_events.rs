@@ -3,7 +3,7 @@
 use super::action::{UiAction, fill};
 use super::keys::Key;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, Event, EventTarget, KeyboardEvent};
+use web_sys::{DragEvent, Element, Event, EventTarget, File, KeyboardEvent};
 
 /// The action of a click: that of the element, or of the target that it shows.
 pub fn click_action(event: &Event) -> Option<UiAction> {
@@ -132,4 +132,13 @@ pub fn value(control: &Element) -> String {
         return if is_on { "on" } else { "off" }.to_string();
     }
     read("value").and_then(|value| value.as_string()).unwrap_or_default()
+}
+
+/// The file that was dropped on the page. This also has to be called for `dragover`, or the browser sends no `drop`.
+pub fn dropped(event: &Event) -> Option<File> {
+    if element(event.target())?.matches("input").unwrap_or_default() {
+        return None;
+    }
+    event.prevent_default();
+    event.dyn_ref::<DragEvent>()?.data_transfer()?.files()?.get(0)
 }

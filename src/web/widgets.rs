@@ -1,7 +1,9 @@
-//! Small parts that know no page: fields, icons, pictures, dialogs and the playback controls.
+//! Small parts that know no page: fields, icons, pictures, dialogs, the text editor and the playback controls.
 
+pub mod editor;
 pub mod field;
 pub mod icon;
+pub mod measured;
 pub mod memo;
 pub mod root;
 pub mod sheet;

@@ -10,7 +10,7 @@ use gloo_utils::{document, window};
 use js_sys::futures::JsFuture;
 use js_sys::{Promise, Uint8Array};
 use wasm_bindgen::prelude::*;
-use web_sys::{DragEvent, Event, File, HtmlElement, HtmlInputElement, Response, Storage, Url};
+use web_sys::{File, HtmlElement, HtmlInputElement, Response, Storage, Url};
 
 /// The bytes of a file of the page's own host, or why they do not come.
 pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
@@ -42,11 +42,6 @@ pub async fn fetch_text(address: &str) -> Result<String, String> {
 /// The message of an exception.
 pub fn message(error: &JsValue) -> String {
     error.dyn_ref::<js_sys::Error>().map(|error| error.message().into()).unwrap_or_default()
-}
-
-/// The file that was dropped with this event.
-pub fn dropped(event: &Event) -> Option<File> {
-    event.dyn_ref::<DragEvent>()?.data_transfer()?.files()?.get(0)
 }
 
 /// The file that was chosen in the sheet.

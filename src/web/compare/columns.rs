@@ -1,10 +1,10 @@
 //! A run of the comparison: as a column with a small picture, the leaders over time and the answer; or as a row on the
 //! common clock.
 
-use super::Compare;
+use super::page::{Command, ComparePage};
 use crate::compare::report::{milliseconds, status};
 use crate::compare::{Comparison, Run, picture, timeline};
-use crate::link::{Link, Source};
+use crate::language::tr;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::headline::capitalised;
 use crate::protocol::time::Micros;
@@ -124,16 +124,16 @@ fn band_words(comparison: &Comparison, run: &Run, names: &[String]) -> String {
     format!("Leaders: {}", reigns.collect::<Vec<_>>().join(", "))
 }
 
-impl Compare {
+impl ComparePage {
     /// The column on the page.
     pub(super) fn column(&self, comparison: &Comparison, place: usize, column: &Column) -> Html {
         let Some(run) = comparison.runs.get(place) else { return Html::default() };
-        let first = if place == 0 { self.stage.clone() } else { NodeRef::default() };
+        let first = if place == 0 { self.stage.node.clone() } else { NodeRef::default() };
         let number = format!("{} {}", capitalised(column.word), column.epoch);
         html! {
             <section class="col" aria-label={run.title.clone()} key={place}>
                 <header>
-                    <h2>{ self.way(run, place, column.step) }</h2>
+                    <h2>{ title(run, place) }</h2>
                     if column.epoch.number > 0 {
                         <span class={format!("pill tb {}", hue(column.epoch))}>{ number }</span>
                     }
@@ -155,7 +155,7 @@ impl Compare {
         html! {
             <section class="run" aria-label={run.title.clone()} key={place}>
                 <header>
-                    <h2>{ self.way(run, place, column.step) }</h2>
+                    <h2>{ title(run, place) }</h2>
                     <span class="dim">{ format!("{} messages", column.sent) }</span>
                     if let Some(line) = safe {
                         <p class="verdict">{ format!("{command} is committed at ") }<b>{ milliseconds(line.event.time) }</b></p>
@@ -163,27 +163,22 @@ impl Compare {
                         <p class="verdict">{ format!("{command} is not committed yet") }</p>
                     }
                 </header>
-                <div class="leaders">{ memo(column.band.clone()) }</div>
+                <div class="leaders" ref={if place == 0 { self.row.node.clone() } else { NodeRef::default() }}>{ memo(column.band.clone()) }</div>
                 if let Some((says, why, section)) = safe.map(TraceLine::brief) {
                     <p class="because"><b>{ says.to_string() }</b>{ format!(" {why} ") }<span class="cite">{ section.to_string() }</span></p>
                 }
             </section>
         }
     }
+}
 
-    /// The link to the column's lab, at the same moment.
-    fn way(&self, run: &Run, place: usize, step: u64) -> Html {
-        let (protocol, options) = run.title.split_once(", ").unwrap_or((&run.title, ""));
-        let title = html! { <>{ protocol.to_string() } if !options.is_empty() { { " " }<span>{ options.to_string() }</span> }</> };
-        match self.packed.columns.get(place) {
-            Some(Some(bytes)) => {
-                let source = Some(Source::Packed(bytes.clone()));
-                let link = Link { source, step: Some(step), ..Link::default() };
-                let address = format!("#/lab/{}?{}", run.session.protocol(), link.print());
-                html! { <a href={address} title="Open this run in the lab">{ title }</a> }
-            }
-            _ => title,
-        }
+/// The title of a run, as a button that opens the run in its lab at the same time.
+fn title(run: &Run, index: usize) -> Html {
+    let (protocol, options) = run.title.split_once(", ").unwrap_or((&run.title, ""));
+    html! {
+        <button type="button" title={tr!("Open this run in the lab")} data-do={Command::OpenInLab(index)}>
+            { protocol }if !options.is_empty() { { " " }<span>{ options }</span> }
+        </button>
     }
 }
 

@@ -1,19 +1,17 @@
-//! The list of comparisons, with the problem of an address that names none of them.
+//! The list of comparisons, each with its question.
 
+use super::page::Command;
 use crate::compare::{COMPARISONS, ComparisonPreset};
+use crate::language::tr;
 use yew::prelude::*;
 
-/// All of them, each with its question.
-pub fn list(problem: &str, again: Callback<MouseEvent>) -> Html {
+/// The list. `has_failed` is true if the comparison in the address could not be loaded.
+pub fn list(has_failed: bool) -> Html {
     html! {
         <div class="all">
-            <h1>{ "Compare protocols side by side" }</h1>
-            if problem.is_empty() {
-                <p class="mid">{ "Each comparison runs the same actions at the same times with the same seed, so only the protocol differs." }</p>
-            } else {
-                <p role="alert">{ problem.to_string() }</p>
-                <p><button type="button" class="btn" onclick={again}>{ "Try again" }</button></p>
-            }
+            <h1>{ tr!("Compare protocols side by side") }</h1>
+            <p class="mid">{ tr!("Each comparison runs the same actions at the same times with the same seed, so only the protocol differs.") }</p>
+            if has_failed { <p><button type="button" class="btn" data-do={Command::Retry}>{ tr!("Try again") }</button></p> }
             <ul class="cards">{ for COMPARISONS.iter().map(card) }</ul>
         </div>
     }

@@ -102,8 +102,18 @@ impl Subject {
         match self.clone() {
             Subject::Lab { protocol, query } => Route::Lab { protocol, query },
             Subject::Lesson { lesson, query } => Route::Learn { lesson, query },
-            Subject::Page { path, query } => Route::parse(&format!("{path}?{query}")),
+            Subject::Page { .. } => Route::parse(&self.address()),
         }
+    }
+
+    /// The address of that page, from its `#` on.
+    pub fn address(&self) -> String {
+        let (path, query) = match self {
+            Subject::Lab { protocol, query } => (format!("lab/{protocol}"), query),
+            Subject::Lesson { lesson, query } => (format!("{LESSONS}/{lesson}"), query),
+            Subject::Page { path, query } => (path.clone(), query),
+        };
+        Query::parse(query).address(&format!("#/{}", path.trim_end_matches('/')))
     }
 }
 
@@ -176,6 +186,13 @@ impl Options {
             }
         }
         Ok(())
+    }
+
+    /// The CSS classes of the embed.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn class(&self) -> String {
+        let fits = if self.fits_content { " fits" } else { "" };
+        format!("embed{fits}{}", if self.has_faults { "" } else { " tame" })
     }
 
     /// True if this part is shown.

@@ -3,7 +3,7 @@
 use super::drawing::Drawing;
 use super::focus::Focus;
 use super::host::{Handled, HostProp, LabHost};
-use super::navigation::{dropped, visited};
+use super::navigation::visited;
 use super::pointer::{Pointed, Pointer};
 use super::rule_source::{self, Sources};
 use super::scrolling::Scrolling;
@@ -95,9 +95,10 @@ impl Component for Lab {
                 listen(ctx, "pointermove", |event| Some(Message::Pointer(event.clone()))),
                 listen(ctx, "pointerup", |event| Some(Message::Pointer(event.clone()))),
                 listen(ctx, "hashchange", |event| Some(Message::Visited(visited(event)))),
-                // Without `prevent_default` on the first there is no second.
-                listen(ctx, "dragover", |event| dropped(event).and(None)),
-                listen(ctx, "drop", dropped),
+                listen(ctx, "dragover", |event| dom_events::dropped(event).and(None)),
+                listen(ctx, "drop", |event| {
+                    Some(Message::Task(Task::Dropped(dom_events::dropped(event)?)))
+                }),
             ],
         };
         lab.arrive(ctx);

@@ -5,8 +5,7 @@ use super::presenting::own_host;
 use super::state::{SEED, fresh_text};
 use super::tasks::{self, Task};
 use crate::link::Query;
-use crate::web::browser::{files, location};
-use crate::web::dom_events;
+use crate::web::browser::location;
 use yew::prelude::*;
 
 impl Lab {
@@ -67,16 +66,6 @@ impl Lab {
             self.run(ctx, Task::MakeAddress(revision));
         }
     }
-}
-
-/// A file was dropped on the page. What is dropped into a text field is the field's.
-pub fn dropped(event: &web_sys::Event) -> Option<Message> {
-    let target = dom_events::element(event.target())?;
-    if target.matches("input").unwrap_or_default() {
-        return None;
-    }
-    event.prevent_default();
-    Some(Message::Task(Task::Dropped(files::dropped(event)?)))
 }
 
 /// The address that the page went to. The address bar may have followed the step before in the meantime.

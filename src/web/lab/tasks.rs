@@ -1,19 +1,19 @@
-//! Tasks: work on links, files, branches and search that waits for the browser.
+//! A lab's tasks: work on links, files, branches and search that has to wait for the browser.
 //!
-//! One function takes the state and a task, and returns the task that follows when the browser has done its part. The
-//! state is changed in [`super::lab::state::sharing`], and its browser effects are carried out here.
+//! [`run`] takes the state and a task, and returns the task that follows once the browser has done its part. The state
+//! changes in [`super::sharing`], and the effects on the browser happen here.
 
 use super::sharing::address::TOO_LONG;
 use super::sharing::branch_edits::UNDO_MS;
 use super::sharing::{BrowserEffect, ScenarioText};
 use super::state::LabState;
 use crate::link::route::Route;
-use crate::link::{Link, Source, TEXT_MAX};
+use crate::link::{Link, Query, Source};
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::stage;
-use crate::web::browser::files::Unreadable;
 use crate::web::browser::lazy::missing_protocols;
 use crate::web::browser::{files, location, set_theme};
+use crate::web::player::address::{REST_MS, packed, read_file, unpack};
 use gloo_timers::future::TimeoutFuture;
 use std::pin::Pin;
 use web_sys::File;
@@ -48,9 +48,6 @@ pub enum Task {
 
 /// The task that follows.
 pub type Next = Pin<Box<dyn Future<Output = Task>>>;
-
-/// The time that the reader rests before the address follows, in milliseconds.
-pub(crate) const REST_MS: u32 = 500;
 
 fn then(next: impl Future<Output = Task> + 'static) -> Option<Next> {
     Some(Box::pin(next))
@@ -178,6 +175,14 @@ fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
         return None;
     }
     let (link, mut problems) = Link::parse(&query);
+    // A run that is too long for a link is rebuilt by the page that it came from.
+    if let (None, Some(from)) = (&link.source, &link.from)
+        && Query::split(from).1.get("open").is_some()
+        && !state.sharing.is_embedded
+    {
+        location::replace(from);
+        return None;
+    }
     if link.is_dark.is_some() {
         set_theme(link.is_dark);
     }
@@ -203,13 +208,7 @@ fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
 /// Unpacks the text of a link, or fetches the one that it names.
 pub async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, String> {
     let text = match source {
-        Source::Packed(bytes) => match files::unpack(&bytes, TEXT_MAX).await {
-            Ok(text) => Ok(ScenarioText::Packed(text)),
-            Err(Unreadable::Damaged) => Err("This link is damaged or incomplete.".to_string()),
-            Err(Unreadable::TooLong) => {
-                Err("The scenario in this link is too large to open.".to_string())
-            }
-        },
+        Source::Packed(bytes) => unpack(&bytes).await.map(ScenarioText::Packed),
         Source::Named(name) => {
             let text = files::fetch_text(&LabState::preset_file(protocol, &name)?).await;
             text.map(|text| ScenarioText::Preset(name, text)).map_err(|_| {
@@ -225,14 +224,7 @@ pub async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, Str
 
 fn read(file: File) -> Option<Next> {
     then(async move {
-        let name = file.name();
-        Task::Read(match files::text(&file, TEXT_MAX).await {
-            Ok(text) => Ok(ScenarioText::File(name, text)),
-            Err(Unreadable::Damaged) => Err(format!("Couldn't read \"{name}\" as a text file.")),
-            Err(Unreadable::TooLong) => {
-                Err(format!("\"{name}\" is too large to open. The limit is {TEXT_MAX} bytes."))
-            }
-        })
+        Task::Read(read_file(&file).await.map(|text| ScenarioText::File(file.name(), text)))
     })
 }
 
@@ -251,14 +243,7 @@ fn make_address(state: &mut LabState, changes: u64) -> Option<Next> {
         address(state, Err(TOO_LONG));
         return None;
     }
-    then(async move {
-        let packed = files::pack(&text).await;
-        let made = packed.map(|bytes| Link { source: Some(Source::Packed(bytes)), ..link });
-        Task::Packed(
-            changes,
-            made.ok_or("Couldn't create a link in this browser. Save the run to a file instead."),
-        )
-    })
+    then(async move { Task::Packed(changes, packed(&text, link).await) })
 }
 
 fn address(state: &mut LabState, made: Result<Link, &'static str>) {

@@ -82,6 +82,11 @@ fn preferences(open: Option<Sheet>) -> Html {
     }
 }
 
+/// The name of a section as a link to it, followed by the name of the current page.
+pub fn crumb(address: String, section: &'static str, current: Html) -> Html {
+    html! { <nav class="crumb" aria-label={tr!("Breadcrumb")}><a href={address}><b>{ section }</b></a>{ current }</nav> }
+}
+
 /// A button with an icon and no visible label.
 pub fn tool(data: &'static str, name: &str, action: &str) -> Html {
     button("btn icon quiet", name, data, action)

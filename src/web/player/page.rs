@@ -3,9 +3,11 @@
 use crate::link::Query;
 use crate::link::lesson_source::LessonSource;
 use crate::web::embed::options::Options;
+use crate::web::widgets::still_buttons::Stills;
 use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
+use yew::Callback;
 
 /// The page that a run is handed to.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +25,8 @@ pub enum Mode {
     Alone,
     /// In a frame on another site.
     Embedded(Rc<Embedding>),
+    /// Hidden, and only to make its picture for the embed studio.
+    Still(Callback<Option<Stills>>),
 }
 
 /// The settings of an embed.

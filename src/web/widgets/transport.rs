@@ -21,6 +21,12 @@ impl Speeds {
         Speeds { all, current, label: tr!("Speed: {speed}", speed = current.name()) }
     }
 
+    /// The speed that is this many entries faster than the current one, as far as the list goes.
+    pub fn further(&self, by: i32) -> Speed {
+        let index = self.all.iter().take_while(|(speed, _)| speed.0 < self.current.0).count();
+        self.all[index.saturating_add_signed(by as isize).min(self.all.len() - 1)].0
+    }
+
     fn menu(&self) -> Html {
         html! {
             <label class="btn quiet speed">

@@ -137,9 +137,7 @@ impl LabHost for EmbedHost {
 
     fn class(&self) -> String {
         let inner = self.inner().map_or_else(|| "app lab".to_string(), LabHost::class);
-        let fits = if self.options.fits_content { " fits" } else { "" };
-        let tame = if self.options.has_faults { "" } else { " tame" };
-        format!("{inner} embed{fits}{tame}")
+        format!("{inner} {}", self.options.class())
     }
 
     fn view(&self, state: &LabState, parts: &LabParts) -> Html {

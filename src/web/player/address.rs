@@ -1,0 +1,72 @@
+//! Links that contain a text: making them, and reading the text back.
+
+use super::Snapshot;
+use crate::language::{msg, tr};
+use crate::link::{LINK_MAX, Link, Source, TEXT_MAX, quotable};
+use crate::web::browser::files::{self, Unreadable};
+use crate::web::browser::location;
+use web_sys::File;
+
+/// How long the address waits after a change, in milliseconds, because browsers limit how often it may be replaced.
+pub const REST_MS: u32 = 500;
+
+const TOO_LONG: &str = msg!("This run is too long to fit in a link. Save it to a file instead.");
+
+/// A link that contains a text. The error says why there is none.
+pub async fn packed(text: &str, link: Link) -> Result<Link, &'static str> {
+    let bytes = files::pack(text).await;
+    let bytes = bytes
+        .ok_or(msg!("Couldn't create a link in this browser. Save the run to a file instead."))?;
+    Ok(Link { source: Some(Source::Packed(bytes)), ..link })
+}
+
+impl Snapshot {
+    /// The address, from its `#` on.
+    pub async fn address(self) -> Result<String, &'static str> {
+        let link = match &self.text {
+            Some(text) => packed(text, self.link).await?,
+            None => self.link,
+        };
+        let address = link.query().and(self.own).address(&self.path);
+        Some(address).filter(|it| location::page().len() + it.len() <= LINK_MAX).ok_or(TOO_LONG)
+    }
+}
+
+/// The address of a scenario's step in its lab, with a link back to the page at `from`. Returns `None` if it is too long.
+pub async fn in_lab(protocol: &str, text: &str, step: u64, from: Option<String>) -> Option<String> {
+    let link = packed(text, Link { step: Some(step), from, ..Link::default() }).await.ok()?;
+    link.address(&location::page(), &format!("#/lab/{protocol}"))
+}
+
+/// The text in a link's `s` parameter.
+pub async fn unpack(bytes: &[u8]) -> Result<String, String> {
+    files::unpack(bytes, TEXT_MAX).await.map_err(|error| match error {
+        Unreadable::Damaged => tr!("This link is damaged or incomplete.").to_string(),
+        Unreadable::TooLong => tr!("The scenario in this link is too large to open.").to_string(),
+    })
+}
+
+/// The text that a link contains or refers to. `named` finds a built-in one.
+pub async fn text_of(
+    source: Source,
+    named: fn(&str) -> Option<&'static str>,
+) -> Result<String, String> {
+    match source {
+        Source::Packed(bytes) => unpack(&bytes).await,
+        Source::File(file) => files::fetch_text(&file).await,
+        Source::Named(name) => named(&name)
+            .map(str::to_string)
+            .ok_or_else(|| tr!("There is no scenario named \"{name}\".", name = quotable(&name))),
+    }
+}
+
+/// The text of a file that the reader chose or dropped.
+pub async fn read_file(file: &File) -> Result<String, String> {
+    let name = file.name();
+    files::text(file, TEXT_MAX).await.map_err(|error| match error {
+        Unreadable::Damaged => tr!("Couldn't read \"{name}\" as a text file.", name),
+        Unreadable::TooLong => {
+            tr!("\"{name}\" is too large to open. The limit is {TEXT_MAX} bytes.", name, TEXT_MAX)
+        }
+    })
+}
