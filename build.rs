@@ -68,7 +68,12 @@ fn main() {
         "page.rs",
         &page().map_or("None".to_string(), |zip| format!("Some(include_bytes!({zip:?}))")),
     );
-    write("experiments.rs", &format!("&{:?}", experiments()));
+    let experiments = experiments();
+    let titles = experiments.iter().map(|(name, text)| {
+        (name, text.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or(name))
+    });
+    write("experiment_titles.rs", &format!("&{:?}", titles.collect::<Vec<_>>()));
+    write("experiments.rs", &format!("&{experiments:?}"));
     write("languages.rs", &format!("&{:?}", languages()));
 }
 
@@ -102,7 +107,7 @@ fn page() -> Option<PathBuf> {
     env::var_os("QUORARIUM_PAGE").map(PathBuf::from).or_else(packaged)
 }
 
-/// The name and the text of each experiment, so that the command line can run them by name.
+/// The name and the text of each experiment, in the order of their files.
 fn experiments() -> Vec<(String, String)> {
     println!("cargo::rerun-if-changed={EXPERIMENTS}");
     let experiment = |path: PathBuf| {
@@ -111,9 +116,9 @@ fn experiments() -> Vec<(String, String)> {
     };
     let folders = [PathBuf::from(EXPERIMENTS), Path::new(EXPERIMENTS).join("more")];
     let files = folders.into_iter().flat_map(fs::read_dir).flatten();
-    let mut all: Vec<_> = files.flatten().filter_map(|entry| experiment(entry.path())).collect();
-    all.sort();
-    all
+    let mut paths: Vec<PathBuf> = files.flatten().map(|entry| entry.path()).collect();
+    paths.sort();
+    paths.into_iter().filter_map(experiment).collect()
 }
 
 struct Lesson {

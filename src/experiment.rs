@@ -30,7 +30,16 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::RangeInclusive;
 
-/// An experiment that was read, and whose set-up is right for every value.
+/// The name and the text of each built-in experiment. The page fetches them instead.
+#[cfg(not(target_arch = "wasm32"))]
+pub const EXPERIMENTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/experiments.rs"));
+
+/// The name and the title of each built-in experiment.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) const TITLES: &[(&str, &str)] =
+    include!(concat!(env!("OUT_DIR"), "/experiment_titles.rs"));
+
+/// A parsed experiment, whose setup is valid for every value.
 #[derive(Clone, Debug)]
 pub struct Experiment {
     /// What all runs have in common.
@@ -47,18 +56,18 @@ pub struct Experiment {
     pub points: Vec<(usize, usize)>,
 }
 
-/// What can be turned.
+/// What an experiment can vary.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Parameter {
     /// An option.
     Option(Word),
     /// An option of one link or one node.
     Local(LocalOption),
-    /// The cluster has only its first so many nodes.
+    /// The number of nodes. The cluster keeps its first N.
     Nodes,
     /// The node whose timer fires first.
     Leader,
-    /// So many of the leader's nearest followers crash before anything is measured.
+    /// The number of the leader's nearest followers that crash before anything is measured.
     Down,
     /// The seed.
     Seed,
@@ -93,11 +102,11 @@ struct Curve {
 worded! {
     /// What a run gives.
     Measure {
-        /// The mean wait for an answer, in milliseconds.
+        /// The mean time until a client gets its reply, in milliseconds.
         Latency = "latency",
-        /// The answers a second.
+        /// The number of replies per second.
         Throughput = "throughput",
-        /// The time from the last move until somebody leads, in milliseconds.
+        /// The time from the last statement until a node is the leader, in milliseconds.
         TimeToLeader = "time-to-leader",
     }
 }
@@ -131,7 +140,7 @@ impl Experiment {
         self.points.len() * self.repeats()
     }
 
-    /// What is turned.
+    /// The parameter that it varies.
     pub fn parameter(&self) -> &Parameter {
         &self.values[0].parameter
     }

@@ -40,6 +40,16 @@ pub fn is_known(name: &str) -> bool {
     name == ADVERSARY || protocol.is_some_and(|it| Case::named(it, name).is_some())
 }
 
+/// Every safety rule with the name of a protocol that has it. Unlike [`Case::all`], it needs no protocol's code.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) fn listed_rules() -> impl Iterator<Item = (&'static str, &'static Row)> {
+    RULES.iter().map(|row| match row.rule.split('.').next().unwrap_or_default() {
+        "kubernetes" => ("etcd", row),
+        "recipe" => ("zookeeper", row),
+        protocol => (protocol, row),
+    })
+}
+
 /// A safety rule that is off.
 #[derive(Clone)]
 pub struct Case {

@@ -3,11 +3,13 @@
 //! The parameter `s` holds the format version `1`, followed by the scenario text as raw deflate in base64url. The page
 //! compresses and decompresses the text with the browser's CompressionStream.
 
+mod kind;
 pub mod lesson_source;
 mod query;
 pub mod route;
 mod view;
 
+pub use kind::Kind;
 pub use query::{Parameter, Query};
 pub use view::View;
 pub(crate) use view::names;

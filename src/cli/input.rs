@@ -3,6 +3,7 @@
 
 use super::Failure;
 use quorarium::compare::COMPARISONS;
+use quorarium::experiment::EXPERIMENTS;
 use quorarium::lesson::collection::File;
 use quorarium::scenario::diagnostic::{Diagnostic, ErrorKind};
 use quorarium::scenario::word::did_you_mean;
@@ -12,9 +13,6 @@ use std::fs;
 use std::io::{self, Read};
 use std::path::Path;
 use unicode_width::UnicodeWidthChar;
-
-/// The name and the text of each experiment in `content/experiments/`.
-const EXPERIMENTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/experiments.rs"));
 
 /// The limits that keep a mistake from using up the machine's memory.
 #[derive(clap::Args, Clone, Copy)]

@@ -90,7 +90,7 @@ struct Drawing<'a> {
 }
 
 impl Experiment {
-    /// True if its plot shows when the answers reach a leader.
+    /// True if its plot shows when the acknowledgments reach a leader.
     pub fn compares_leaders(&self) -> bool {
         *self.parameter() == Parameter::Leader
             && self.measure == Measure::Latency
@@ -98,7 +98,7 @@ impl Experiment {
             && self.load().is_none()
     }
 
-    /// The load in words, which names the loop that runs.
+    /// Describes the workload, and says whether it is an open or a closed loop.
     fn load(&self) -> Option<String> {
         let scenario = self.scenario_at(self.points[self.points.len() - 1], None)?;
         let set = |name: &str| {
@@ -204,7 +204,7 @@ impl Drawing<'_> {
         self.marks.push(mark);
     }
 
-    /// A run that gave nothing.
+    /// Marks a run that gave no result.
     fn cross(&mut self, mark: Mark) {
         if self.chosen == Some(mark.run) {
             self.pen.circle("chosen", mark.x, mark.y, 12);
@@ -213,7 +213,7 @@ impl Drawing<'_> {
         self.marks.push(mark);
     }
 
-    /// A number against a number, with a line for each series.
+    /// Plots the measurement against the parameter, with a line for each series.
     fn lines(&mut self, unit: &str, has_handle: bool) {
         let Drawing { experiment, points, .. } = *self;
         let (right, bottom) =
@@ -371,7 +371,7 @@ impl Drawing<'_> {
                 .trim(),
             );
             for (run, number) in point.dots.iter().copied() {
-                // Runs are spread over the height of the row, which means nothing.
+                // Runs are spread over the height of the row only to keep their dots apart.
                 let aside =
                     if experiment.seeds.is_some() { (run * 12 % 31) as i32 - 15 } else { 0 };
                 self.dot(Mark { run, x: across.at(number), y: y + aside, row }, 3);

@@ -4,6 +4,8 @@
 pub mod snippets;
 pub mod spec;
 
+#[cfg(any(test, target_arch = "wasm32"))]
+mod content;
 #[cfg(target_arch = "wasm32")]
 mod form;
 #[cfg(target_arch = "wasm32")]

@@ -1,5 +1,12 @@
 //! The embed studio: a choice is seen in the embed, stands in the address, and is copied for every tool.
 
+use quorarium::catalog::entries;
+use quorarium::compare::COMPARISONS;
+use quorarium::experiment::EXPERIMENTS;
+use quorarium::presets;
+use quorarium::session::fleet;
+use quorarium::session::runner::end_of_scenario;
+use quorarium::web::studio::snippets::Tool;
 use serde_json::Value;
 use thirtyfour::prelude::*;
 
@@ -23,6 +30,12 @@ impl Page {
         Ok(())
     }
 
+    /// The labels of the form's controls.
+    async fn labels(&self) -> WebDriverResult<Vec<String>> {
+        let script = "return [...document.querySelectorAll('.choices label > span')].map(it => it.textContent)";
+        self.evaluate(script).await?.convert()
+    }
+
     /// Presses a button that copies, and returns the copied text.
     async fn copied(&self, button: &str) -> WebDriverResult<String> {
         self.press_button(button).await?;
@@ -36,10 +49,14 @@ impl Page {
 #[test]
 fn what_is_chosen_is_seen_and_copied() {
     let Some(browser) = Browser::open() else { return };
+    let text = presets::named("raft", "figure-8").unwrap().text;
+    let last = end_of_scenario(text, "figure-8").ok().unwrap().last_step();
+    let shows =
+        |step: u64| format!("document.body.textContent.includes('shows step {step} of {last}')");
     browser.run(async |page| {
         page.viewport(1440, 900).await?;
         page.open("#/studio/raft/figure-8?k=20&size=720x420").await?;
-        page.until("the step of the preview", "document.body.textContent.includes('shows step 20 of 125')")
+        page.until("the step of the preview", &shows(20))
             .await?;
         let size = format!("({FRAME}).clientWidth === 720 && ({FRAME}).clientHeight === 420");
         page.until("the size", &size).await?;
@@ -55,11 +72,11 @@ fn what_is_chosen_is_seen_and_copied() {
         let address = "#/studio/raft/figure-8?k=20&theme=dark&controls=step&faults=off&size=480x420&lang=en";
         page.until("the address", &format!("location.hash === '{address}'")).await?;
         // A step in the preview is offered, and taken.
-        page.until("the preview", "document.body.textContent.includes('shows step 20 of 125')").await?;
+        page.until("the preview", &shows(20)).await?;
         page.find(By::Css(".preview iframe")).await?.enter_frame().await?;
         page.query(By::Css("[data-do=step]")).first().await?.click().await?;
         page.enter_default_frame().await?;
-        page.until("another step", "document.body.textContent.includes('shows step 21 of 125')").await?;
+        page.until("another step", &shows(21)).await?;
         page.find(By::Css(".seen .btn")).await?.click().await?;
         page.until("its step", "location.hash.includes('k=21')").await?;
         // The lines of every tool.
@@ -68,7 +85,7 @@ fn what_is_chosen_is_seen_and_copied() {
             .evaluate("return [...document.querySelectorAll('.snippets .seg button')].map(it => it.textContent)")
             .await?
             .convert()?;
-        assert_eq!(tabs.len(), 11);
+        assert_eq!(tabs, Tool::ALL.map(|(_, name)| name));
         for tab in &tabs {
             page.press_labeled(".snippets .seg button", tab).await?;
             let lines = page.copied("Copy the embed code").await?;
@@ -82,8 +99,53 @@ fn what_is_chosen_is_seen_and_copied() {
         let address = frame.split('\"').nth(1).unwrap_or_default().replace("&amp;", "&");
         assert!(address.starts_with(page.base()), "{address}");
         page.open(address.strip_prefix(page.base()).unwrap_or_default()).await?;
-        page.until("the moment", "document.querySelector('.count')?.textContent.trim() === '21 / 125'")
+        page.until("the moment", &format!("document.querySelector('.count')?.textContent.trim() === '21 / {last}'"))
             .await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn each_kind_lists_its_own_content_and_options() {
+    let Some(browser) = Browser::open() else { return };
+    let optional = ["Step", "Time (ms)", "View", "Logs next to the cluster", "Timeline"];
+    let [step, time, view, logs, timeline] = optional;
+    let labs = entries().map(|it| {
+        (it.name, Some(1 + presets::of(it.name).count()), vec![step, view, logs, timeline])
+    });
+    let pages = [
+        ("learn", None, vec![logs, timeline]),
+        ("multi-raft", Some(fleet::presets::PRESETS.len()), vec![time, view, timeline]),
+        ("speed", Some(EXPERIMENTS.len()), vec![]),
+        ("find/adversary", Some(1), vec![step, timeline]),
+        ("find", None, vec![step, view, timeline]),
+        ("compare", Some(COMPARISONS.len()), vec![time, view, timeline]),
+    ];
+    let kinds: Vec<_> = labs.chain(pages).collect();
+    browser.run(async |page| {
+        page.open("#/studio").await?;
+        page.query(By::Css(".choices select")).first().await?;
+        let select =
+            |index: usize| format!("document.querySelectorAll('.choices select')[{index}]");
+        page.until("the kinds", &format!("{}.length === {}", select(0), kinds.len())).await?;
+        for (kind, count, expected) in &kinds {
+            page.set("Kind", kind).await?;
+            let is_shown = format!("({FRAME}).src.includes('#/embed/' + {}.value)", select(1));
+            page.until(kind, &format!("{}.value.startsWith('{kind}') && {is_shown}", select(1)))
+                .await?;
+            if let Some(count) = count {
+                page.until("its content", &format!("{}.length === {count}", select(1))).await?;
+            }
+            let mut labels = page.labels().await?;
+            labels.retain(|it| optional.contains(&it.as_str()));
+            assert_eq!(labels, *expected, "{kind}");
+        }
+        page.set("Content", "compare/lost-leader").await?;
+        page.until("the content", "location.hash.startsWith('#/studio/compare/lost-leader')")
+            .await?;
+        page.set("Time (ms)", "250").await?;
+        page.sees(".seen", "The preview shows 250 ms of").await?;
+        page.sees(".lines pre", "scenario=\"compare/lost-leader\" step=\"250000\"").await?;
         page.assert_no_console_errors().await
     });
 }

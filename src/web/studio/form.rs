@@ -1,210 +1,254 @@
 //! The form of the studio.
 
+use super::content::{Item, items, section_of, sections};
 use super::spec::{HEIGHTS, SIZES, Size, Spec, WIDTHS, language};
-use crate::catalog;
-use crate::language::LANGUAGES;
-use crate::lesson::course::lessons;
-use crate::link::View;
-use crate::presets::PRESETS;
+use crate::language::{LANGUAGES, tr};
+use crate::link::Kind;
 use crate::web::dom_events;
 use crate::web::embed::options::{Controls, Panel, Theme};
-use crate::web::lab::toolbar::view_label;
 use yew::prelude::*;
 
-/// The form; every change calls back with a new choice.
+/// The current choice, and the callback that receives a changed one.
+struct Form<'a> {
+    spec: &'a Spec,
+    chosen: &'a Callback<Spec>,
+}
+
+/// Draws the form. `seen` is the position that the preview shows, and its last position.
 pub fn form(spec: &Spec, seen: Option<(u64, u64)>, chosen: &Callback<Spec>) -> Html {
-    let change = |then: fn(&mut Spec, &str)| {
-        let (spec, chosen) = (spec.clone(), chosen.clone());
+    let form = Form { spec, chosen };
+    html! {
+        <form class="choices" onsubmit={|event: SubmitEvent| event.prevent_default()}>
+            { form.content() }
+            if !matches!(spec.kind(), Kind::Lesson | Kind::Experiment) { { form.starting_point(seen) } }
+            { form.size() }
+            { form.appearance() }
+        </form>
+    }
+}
+
+impl Form<'_> {
+    /// A callback that applies the value of a control to the choice.
+    fn change(&self, apply: fn(&mut Spec, &str)) -> Callback<Event> {
+        let (spec, chosen) = (self.spec.clone(), self.chosen.clone());
         Callback::from(move |event: Event| {
             let mut spec = spec.clone();
             let control = dom_events::element(event.target());
-            then(&mut spec, &control.as_ref().map(dom_events::value).unwrap_or_default());
+            apply(&mut spec, &control.as_ref().map(dom_events::value).unwrap_or_default());
             chosen.emit(spec);
         })
-    };
-    html! {
-        <form class="choices" onsubmit={|event: SubmitEvent| event.prevent_default()}>
-            <label class="wide">
-                <span>{ "Content" }</span>
-                <select class="field" onchange={change(|spec, name| spec.choose(name))}>{ subjects(spec) }</select>
-            </label>
-            if !spec.is_lesson() { { moment(spec, seen, chosen, &change) } }
+    }
+
+    fn content(&self) -> Html {
+        let (spec, section) = (self.spec, section_of(self.spec));
+        let all = items(section);
+        let item = |it: &Item| option(&it.address, &it.title, it.is_shown_by(spec));
+        let group = |group: &[Item]| match group[0].group {
+            "" => group.iter().map(item).collect(),
+            label => html! { <optgroup {label}>{ for group.iter().map(item) }</optgroup> },
+        };
+        let choose_section = self.change(|spec, section| {
+            if let Some(first) = items(section).first() {
+                spec.choose(&first.address);
+            }
+        });
+        // A browser ignores `selected` on an option that the reader has used, so each section gets a new select.
+        html! {
             <fieldset>
-                <legend>{ "Size" }</legend>
                 <label class="wide">
-                    <span>{ "Preset" }</span>
-                    <select class="field" onchange={change(|spec, at| {
-                        if let Some(size) = at.parse().ok().and_then(|at: usize| SIZES.get(at)) {
+                    <span>{ tr!("Kind") }</span>
+                    <select class="field" onchange={choose_section}>
+                        { for sections().map(|(name, title)| option(name, title, name == section)) }
+                    </select>
+                </label>
+                <>
+                    <label class="wide" key={section}>
+                        <span>{ tr!("Content") }</span>
+                        <select class="field" onchange={self.change(Spec::choose)}>
+                            if !all.iter().any(|it| it.is_shown_by(spec)) {
+                                <option value="" selected=true disabled=true>{ tr!("The run from your link") }</option>
+                            }
+                            { for all.chunk_by(|one, next| one.group == next.group).map(group) }
+                        </select>
+                    </label>
+                </>
+            </fieldset>
+        }
+    }
+
+    /// The step or the time, and the view.
+    fn starting_point(&self, seen: Option<(u64, u64)>) -> Html {
+        let (spec, views) = (self.spec, views(self.spec.kind()));
+        let is_time = spec.kind().counts_time();
+        let view = spec.parameter("v").or(views.first().map(|it| it.0));
+        let value = spec.step().or((spec.kind() == Kind::Lab).then_some(0));
+        let choose_view = self.change(|spec, name| {
+            let is_default = self::views(spec.kind()).first().is_some_and(|it| it.0 == name);
+            spec.set_parameter("v", (!is_default).then(|| name.to_string()));
+        });
+        html! {
+            <>
+                <fieldset key={spec.name.clone()}>
+                    <legend>{ tr!("Starting point") }</legend>
+                    <label>
+                        <span>{ if is_time { tr!("Time (ms)") } else { tr!("Step") } }</span>
+                        <input class="field" type="number" min="0" step={is_time.then_some("any")}
+                            max={seen.map(|(_, last)| spec.position_text(last))}
+                            value={value.map(|it| spec.position_text(it)).unwrap_or_default()}
+                            onchange={self.change(Spec::enter_position)} />
+                    </label>
+                    if !views.is_empty() {
+                        { select(tr!("View"), choose_view, views.iter().map(|(name, label)| option(name, label, Some(*name) == view)).collect()) }
+                    }
+                    { for seen.map(|seen| self.preview_position(seen)) }
+                </fieldset>
+            </>
+        }
+    }
+
+    fn preview_position(&self, (position, last): (u64, u64)) -> Html {
+        let (mut spec, chosen) = (self.spec.clone(), self.chosen.clone());
+        let (now, last) = (spec.position_text(position), spec.position_text(last));
+        let (says, button) = match spec.kind().counts_time() {
+            true => (
+                tr!("The preview shows {time} ms of {last} ms.", time = now, last),
+                tr!("Use this time"),
+            ),
+            false => (
+                tr!("The preview shows step {step} of {last}.", step = now, last),
+                tr!("Use this step"),
+            ),
+        };
+        let disabled = spec.step().unwrap_or_default() == position;
+        spec.set_position(position);
+        html! {
+            <p class="wide seen">
+                <span class="mid">{ says }</span>
+                <button type="button" class="btn" {disabled} onclick={move |_| chosen.emit(spec.clone())}>{ button }</button>
+            </p>
+        }
+    }
+
+    fn size(&self) -> Html {
+        let size = self.spec.size;
+        html! {
+            <fieldset>
+                <legend>{ tr!("Size") }</legend>
+                <label class="wide">
+                    <span>{ tr!("Preset") }</span>
+                    <select class="field" onchange={self.change(|spec, index| {
+                        if let Some(size) = index.parse().ok().and_then(|index: usize| SIZES.get(index)) {
                             spec.size = *size;
                         }
                     })}>
-                        <option value="" selected={!SIZES.contains(&spec.size)}>{ "Custom" }</option>
-                        { for SIZES.iter().enumerate().map(|(at, size)| html! {
-                            <option value={at.to_string()} selected={*size == spec.size}>
-                                { format!("{} × {}", size.width, size.height.unwrap_or_default()) }
-                            </option>
+                        { option("", tr!("Custom"), !SIZES.contains(&size)) }
+                        { for SIZES.iter().enumerate().map(|(index, it)| {
+                            option(&index.to_string(), &format!("{} × {}", it.width, it.height.unwrap_or_default()), *it == size)
                         }) }
                     </select>
                 </label>
-                { number("Width", spec.size.width, WIDTHS, change(|spec, text| {
+                { number(tr!("Width"), size.width, WIDTHS, self.change(|spec, text| {
                     if let Ok(width) = text.parse::<u32>() {
                         spec.size.width = width.clamp(WIDTHS.0, WIDTHS.1);
                     }
                 })) }
-                if let Some(height) = spec.size.height {
-                    { number("Height", height, HEIGHTS, change(|spec, text| {
+                if let Some(height) = size.height {
+                    { number(tr!("Height"), height, HEIGHTS, self.change(|spec, text| {
                         if let Ok(height) = text.parse::<u32>() {
                             spec.size.height = Some(height.clamp(HEIGHTS.0, HEIGHTS.1));
                         }
                     })) }
                 }
-                { tick("Fit height to content", spec.size.height.is_none(), change(|spec, on| {
+                { checkbox(tr!("Fit height to content"), size.height.is_none(), self.change(|spec, on| {
                     spec.size = Size { height: (on != "on").then_some(420), ..spec.size };
                     spec.options.fits_content = spec.size.height.is_none();
                 })) }
             </fieldset>
+        }
+    }
+
+    fn appearance(&self) -> Html {
+        let (spec, options) = (self.spec, &self.spec.options);
+        html! {
             <fieldset>
-                <legend>{ "Appearance" }</legend>
-                { choice("Controls", &Controls::ALL, spec.options.controls, change(|spec, name| {
-                    spec.options.controls = found(&Controls::ALL, name);
-                })) }
-                { choice("Theme", &Theme::ALL, spec.options.theme, change(|spec, name| {
+                <legend>{ tr!("Appearance") }</legend>
+                if spec.has_playback() {
+                    { choice(tr!("Controls"), &Controls::ALL, options.controls, self.change(|spec, name| {
+                        spec.options.controls = found(&Controls::ALL, name);
+                    })) }
+                }
+                { choice(tr!("Theme"), &Theme::ALL, options.theme, self.change(|spec, name| {
                     spec.options.theme = found(&Theme::ALL, name);
                 })) }
                 <label class="wide">
-                    <span>{ "Language" }</span>
-                    <select class="field" onchange={change(|spec, tag| spec.language = language(tag))}>
+                    <span>{ tr!("Language") }</span>
+                    <select class="field" onchange={self.change(|spec, tag| spec.language = language(tag))}>
                         { for LANGUAGES.iter().map(|(tag, name)| html! {
                             <option value={*tag} lang={*tag} selected={spec.language == Some(tag)}>{ *name }</option>
                         }) }
                     </select>
                 </label>
-                { tick("Logs next to the cluster", spec.options.has(Panel::Logs), change(|spec, on| spec.options.put(Panel::Logs, on == "on"))) }
-                { tick("Step explanations", spec.options.has(Panel::Caption), change(|spec, on| spec.options.put(Panel::Caption, on == "on"))) }
-                { tick("Timeline", spec.options.has(Panel::Timeline), change(|spec, on| spec.options.put(Panel::Timeline, on == "on"))) }
-                { tick("Let readers inject faults", spec.options.has_faults, change(|spec, on| spec.options.has_faults = on == "on")) }
+                if spec.has_logs() {
+                    { checkbox(tr!("Logs next to the cluster"), options.has(Panel::Logs), self.change(|spec, on| spec.options.put(Panel::Logs, on == "on"))) }
+                }
+                if spec.has_playback() {
+                    { checkbox(tr!("Step explanations"), options.has(Panel::Caption), self.change(|spec, on| spec.options.put(Panel::Caption, on == "on"))) }
+                    { checkbox(tr!("Timeline"), options.has(Panel::Timeline), self.change(|spec, on| spec.options.put(Panel::Timeline, on == "on"))) }
+                }
+                if spec.takes_faults() {
+                    { checkbox(tr!("Let readers inject faults"), options.has_faults, self.change(|spec, on| spec.options.has_faults = on == "on")) }
+                }
             </fieldset>
-        </form>
+        }
     }
 }
 
-/// The choices of content: clusters, presets and lessons, and the present one if it is none of them.
-fn subjects(spec: &Spec) -> Html {
-    let option = |name: String, title: String| {
-        let is_chosen = name == spec.name && spec.parameter("s").is_none();
-        html! { <option value={name} selected={is_chosen}>{ title }</option> }
+/// The value and the label of each view, the default first.
+fn views(kind: Kind) -> Vec<(&'static str, &'static str)> {
+    let (names, labels) = match kind {
+        Kind::Lab => (kind.views(), [tr!("Cluster"), tr!("Space-time"), tr!("Tables")]),
+        Kind::MultiRaft => (kind.views(), [tr!("Stores"), tr!("Ranges"), tr!("Balance")]),
+        Kind::Comparison => (kind.views(), [tr!("Timeline"), tr!("Clusters"), tr!("Numbers")]),
+        // The diagram has no name in addresses.
+        Kind::Counterexample => return vec![("", tr!("Diagram")), ("stage", tr!("Side by side"))],
+        _ => return Vec::new(),
     };
-    let titled = |text: &str, name: &str| {
-        let title = text.lines().find_map(|line| line.strip_prefix("title "));
-        title.unwrap_or(name).to_string()
-    };
-    let is_known = spec.parameter("s").is_none() && spec.parameter("scenario").is_none();
-    html! {
-        <>
-            if !is_known { <option value="" selected=true disabled=true>{ "The run from your link" }</option> }
-            <optgroup label="New cluster">
-                { for catalog::entries().map(|entry| option(entry.name.to_string(), entry.title.to_string())) }
-            </optgroup>
-            { for catalog::entries().map(|entry| html! {
-                <optgroup label={entry.title}>
-                    { for PRESETS.iter().filter(|it| it.protocol == entry.name).map(|it| {
-                        option(format!("{}/{}", it.protocol, it.name), titled(it.text, it.name))
-                    }) }
-                </optgroup>
-            }) }
-            <optgroup label="Lessons">
-                { for lessons().flat_map(|entry| (1..=entry.parts).map(move |part| (entry, part))).map(|(entry, part)| {
-                    option(format!("learn/{}/{part}", entry.id), format!("{}, part {part}", entry.title))
-                }) }
-            </optgroup>
-        </>
-    }
+    names.iter().copied().zip(labels).collect()
 }
 
-/// The step and the view.
-fn moment(
-    spec: &Spec,
-    seen: Option<(u64, u64)>,
-    chosen: &Callback<Spec>,
-    change: &impl Fn(fn(&mut Spec, &str)) -> Callback<Event>,
-) -> Html {
-    let take = |step: u64| {
-        let (mut spec, chosen) = (spec.clone(), chosen.clone());
-        spec.set_parameter("f", None);
-        spec.set_parameter("k", Some(step.to_string()));
-        Callback::from(move |_: MouseEvent| chosen.emit(spec.clone()))
-    };
-    let view = spec.parameter("v").and_then(View::parse).unwrap_or(View::Stage);
-    html! {
-        <fieldset>
-            <legend>{ "Starting point" }</legend>
-            <label>
-                <span>{ "Step" }</span>
-                <input class="field" type="number" min="0" max={seen.map(|(_, last)| last.to_string())}
-                    value={spec.parameter("k").unwrap_or("0").to_string()}
-                    onchange={change(|spec, text| {
-                        if let Ok(step) = text.parse::<u64>() {
-                            spec.set_parameter("f", None);
-                            spec.set_parameter("k", Some(step.to_string()));
-                        }
-                    })} />
-            </label>
-            <label>
-                <span>{ "View" }</span>
-                <select class="field" onchange={change(|spec, name| {
-                    spec.set_parameter("v", Some(name.to_string()).filter(|name| name != View::Stage.name()));
-                })}>
-                    { for View::ALL.iter().map(|it| html! {
-                        <option value={it.name()} selected={*it == view}>{ view_label(*it).1 }</option>
-                    }) }
-                </select>
-            </label>
-            if let Some((step, last)) = seen {
-                <p class="wide seen">
-                    <span class="mid">{ format!("The preview shows step {step} of {last}.") }</span>
-                    <button type="button" class="btn" disabled={spec.step().unwrap_or_default() == step} onclick={take(step)}>
-                        { "Use this step" }
-                    </button>
-                </p>
-            }
-        </fieldset>
-    }
+fn option(value: &str, label: &str, selected: bool) -> Html {
+    html! { <option value={value.to_string()} {selected}>{ label }</option> }
 }
 
-fn number(name: &'static str, value: u32, within: (u32, u32), change: Callback<Event>) -> Html {
+fn select(label: &'static str, onchange: Callback<Event>, options: Html) -> Html {
+    html! { <label><span>{ label }</span><select class="field" {onchange}>{ options }</select></label> }
+}
+
+fn number(label: &'static str, value: u32, within: (u32, u32), change: Callback<Event>) -> Html {
     html! {
         <label>
-            <span>{ name }</span>
+            <span>{ label }</span>
             <input class="field" type="number" min={within.0.to_string()} max={within.1.to_string()}
                 value={value.to_string()} onchange={change} />
         </label>
     }
 }
 
-fn tick(name: &'static str, is_on: bool, change: Callback<Event>) -> Html {
+fn checkbox(label: &'static str, is_on: bool, change: Callback<Event>) -> Html {
     html! {
         <label class="wide tick">
-            <input type="checkbox" checked={is_on} onchange={change} /><span>{ name }</span>
+            <input type="checkbox" checked={is_on} onchange={change} /><span>{ label }</span>
         </label>
     }
 }
 
 fn choice<T: Copy + PartialEq>(
-    name: &'static str,
+    label: &'static str,
     all: &[(T, &'static str)],
-    present: T,
+    current: T,
     change: Callback<Event>,
 ) -> Html {
-    html! {
-        <label>
-            <span>{ name }</span>
-            <select class="field" onchange={change}>
-                { for all.iter().map(|(it, name)| html! {
-                    <option value={*name} selected={*it == present}>{ *name }</option>
-                }) }
-            </select>
-        </label>
-    }
+    select(label, change, all.iter().map(|(it, name)| option(name, name, *it == current)).collect())
 }
 
 fn found<T: Copy + Default>(all: &[(T, &str)], name: &str) -> T {

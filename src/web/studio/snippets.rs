@@ -1,7 +1,8 @@
 //! The lines that put an embed into a page, for each tool that makes pages.
 
 use super::spec::{Size, Spec};
-use crate::link::Query;
+use crate::find::undecided::Undecided;
+use crate::link::{Kind, Query};
 
 /// A tool that makes pages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,8 +85,8 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
             format!("{}\n<noscript>{}</noscript>", iframe(spec, page), still.html()),
             None,
         ),
-        // The block knows presets and lessons, and draws their stills itself; all else is the element.
-        Tool::MdBook if !spec.is_named() => (
+        // The preprocessor draws the stills of built-in content itself. Anything else needs the element.
+        Tool::MdBook if !has_block(spec) => (
             "Paste this into a chapter.",
             format!("{tag}\n<div>{}</div>", element(still.html())),
             None,
@@ -161,7 +162,7 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
     Snippet { once, place, lines }
 }
 
-/// The picture that stands beside a page, for readers without scripts, for slow networks and for paper.
+/// The fallback image, for readers without scripts, for slow networks and for paper.
 struct Still {
     file: String,
     caption: String,
@@ -220,7 +221,7 @@ fn attributes(spec: &Spec) -> Vec<(&'static str, String)> {
             "controls" => all.push(("controls", value.to_string())),
             "faults" => all.push(("faults", value.to_string())),
             "panels" => all.push(("panels", value.to_string())),
-            // The element sees to its height itself.
+            // The element adjusts its own height.
             "fit" => {}
             _ => rest.push(pair),
         }
@@ -256,11 +257,22 @@ const NAMES: &[&str] = &[
     "scenario", "lesson", "step", "view", "theme", "controls", "faults", "panels", "height", "lang",
 ];
 
+/// True if a block of mdbook-quorarium can name this content.
+fn has_block(spec: &Spec) -> bool {
+    let is_supported = |key: &str| ["k", "v", "rule", "guess", "moves", "range"].contains(&key);
+    spec.is_named() && (spec.is_lesson() || spec.moment.iter().all(|(key, _)| is_supported(key)))
+}
+
 fn block(spec: &Spec) -> String {
     let mut spec = spec.clone();
-    // A block without a step is about the last one, and an address about the first.
-    if spec.step().is_none() && !spec.is_lesson() {
-        spec.set_parameter("k", Some("0".to_string()));
+    // Without a step, a block shows the end of these runs, while an address shows their start.
+    let first = match spec.kind() {
+        Kind::Lab | Kind::Comparison => Some(0),
+        Kind::Adversary => Some(Undecided::FIRST),
+        _ => None,
+    };
+    if spec.step().is_none() {
+        spec.set_parameter("k", first.map(|step| step.to_string()));
     }
     let pairs = attributes(&spec).into_iter();
     let said: Vec<String> = pairs.map(|(name, value)| format!("{name}={value}")).collect();
@@ -350,7 +362,20 @@ mod tests {
             lines(Tool::MdBook, "learn/quorums/1", "size=720xauto"),
             "```quorarium lesson=quorums/1\n```"
         );
-        for (name, query) in [("raft", "size=720xauto"), ("raft", "s=1abc&size=720xauto")] {
+        for (name, query, options) in [
+            ("speed/disk", "", "speed/disk"),
+            ("compare/lost-leader", "v=stage", "compare/lost-leader view=stage step=0"),
+            ("multi-raft/calm", "k=5000", "multi-raft/calm step=5000"),
+            ("find/zab", "rule=zab.fifo&guess=1", "find/zab?rule=zab.fifo&guess=1"),
+        ] {
+            assert_eq!(
+                lines(Tool::MdBook, name, query),
+                format!("```quorarium scenario={options}\n```")
+            );
+        }
+        for (name, query) in
+            [("raft", ""), ("raft", "s=1abc"), ("speed", "s=1abc"), ("raft/pause", "b=x")]
+        {
             assert!(lines(Tool::MdBook, name, query).contains("<quorarium-stage "));
         }
         let once = snippet(Tool::Hugo, &Spec::parse("raft", "").0, PAGE, "").once.unwrap().1;

@@ -1,9 +1,9 @@
 //! The choice made in the studio, and its addresses.
 
 use crate::language::{ENGLISH, LANGUAGES};
-use crate::link::{Query, quotable};
+use crate::link::{Kind, Query, quotable};
 use crate::protocol::digest::Digest;
-use crate::web::embed::options::{Options, Subject, is_lesson};
+use crate::web::embed::options::{Controls, Options, Panel, Subject, is_lesson};
 
 /// The size of an embed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,9 +14,9 @@ pub struct Size {
     pub height: Option<u32>,
 }
 
-/// The least and the most width.
+/// The smallest and the largest width.
 pub const WIDTHS: (u32, u32) = (320, 1_200);
-/// The least and the most height.
+/// The smallest and the largest height.
 pub const HEIGHTS: (u32, u32) = (360, 700);
 
 /// The sizes that are offered.
@@ -27,12 +27,12 @@ pub const SIZES: [Size; 4] = [
     Size { width: 1_200, height: Some(700) },
 ];
 
-/// A choice.
+/// What the form has chosen.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Spec {
     /// The name of the content: the part after `#/embed/`, up to the `?`.
     pub name: String,
-    /// The parameters of the moment: `k`, `v`, `s` and the like.
+    /// The parameters that select the run and the position in it: `k`, `v`, `s` and the like.
     pub moment: Vec<(String, String)>,
     /// The options of the embed.
     pub options: Options,
@@ -89,10 +89,41 @@ impl Spec {
         self.moment.extend(value.map(|value| (key.to_string(), value)));
     }
 
-    /// Chooses other content, without a moment.
-    pub fn choose(&mut self, name: &str) {
+    /// Chooses other content by the part of its address after `#/embed/`. Options that it does not have are reset,
+    /// because the form no longer shows them.
+    pub fn choose(&mut self, address: &str) {
+        let (name, query) = Query::split(address);
         self.name = name.to_string();
-        self.moment.clear();
+        self.moment = query
+            .parameters()
+            .iter()
+            .map(|it| (it.name().to_string(), it.raw().to_string()))
+            .collect();
+        self.options.has_faults |= !self.takes_faults();
+        if !self.has_logs() {
+            self.options.put(Panel::Logs, true);
+        }
+        if !self.has_playback() {
+            self.options.controls = Controls::default();
+            self.options.panels = Panel::ALL.map(|(panel, _)| panel).to_vec();
+        }
+    }
+
+    /// The kind of the content.
+    pub(super) fn kind(&self) -> Kind {
+        Kind::of(&self.name)
+    }
+
+    pub(super) fn has_logs(&self) -> bool {
+        matches!(self.kind(), Kind::Lab | Kind::Lesson)
+    }
+
+    pub(super) fn has_playback(&self) -> bool {
+        self.kind() != Kind::Experiment
+    }
+
+    pub(super) fn takes_faults(&self) -> bool {
+        matches!(self.kind(), Kind::Lab | Kind::Lesson | Kind::MultiRaft)
     }
 
     /// The step, if it is chosen.
@@ -100,7 +131,7 @@ impl Spec {
         self.parameter("k")?.parse().ok()
     }
 
-    /// True if it has a name of its own: a preset, or a lesson.
+    /// True if the content is built in, such as a preset or a lesson.
     pub fn is_named(&self) -> bool {
         self.name.contains('/') && self.parameter("s").is_none()
     }
@@ -136,12 +167,19 @@ impl Spec {
 
     /// The name of the file of its still.
     pub fn still(&self) -> String {
-        let name: String =
-            self.name.chars().map(|it| if it.is_ascii_alphanumeric() { it } else { '-' }).collect();
-        // Two histories of one's own must not share a file.
-        let own = self
-            .parameter("s")
-            .or(self.parameter("file"))
+        // A lab has one still for all of its views.
+        let view = self.parameter("v").filter(|_| self.kind() != Kind::Lab);
+        let parts: Vec<&str> =
+            [Some(&*self.name), self.parameter("rule"), view].into_iter().flatten().collect();
+        let name: String = parts
+            .join("-")
+            .chars()
+            .map(|it| if it.is_ascii_alphanumeric() { it } else { '-' })
+            .collect();
+        // Two custom runs must not share a file.
+        let own = ["s", "file", "moves"]
+            .into_iter()
+            .find_map(|key| self.parameter(key))
             .map(|it| format!("-{:04x}", Digest::of(it) as u16));
         let step = self.step().map(|step| format!("-{step}"));
         format!("{name}{}{}.svg", own.unwrap_or_default(), step.unwrap_or_default())
@@ -168,6 +206,38 @@ impl Spec {
     }
 }
 
+/// The form shows a time in milliseconds, while an address has it in microseconds.
+#[cfg(any(test, target_arch = "wasm32"))]
+impl Spec {
+    /// A step or a time as the form shows it.
+    pub(super) fn position_text(&self, position: u64) -> String {
+        if !self.kind().counts_time() {
+            return position.to_string();
+        }
+        let text = format!("{}.{:03}", position / 1_000, position % 1_000);
+        text.trim_end_matches('0').trim_end_matches('.').to_string()
+    }
+
+    /// Sets the step or the time from the text of the form. An invalid text changes nothing.
+    pub(super) fn enter_position(&mut self, text: &str) {
+        let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+        let digits = if self.kind().counts_time() {
+            format!("{whole}{fraction:0<3.3}")
+        } else {
+            text.to_string()
+        };
+        if let Ok(position) = digits.parse() {
+            self.set_position(position);
+        }
+    }
+
+    /// Sets the step or the time, and drops the fingerprint, which belonged to the earlier one.
+    pub(super) fn set_position(&mut self, position: u64) {
+        self.set_parameter("f", None);
+        self.set_parameter("k", Some(position.to_string()));
+    }
+}
+
 /// The tag of one of the page's languages.
 pub(super) fn language(tag: &str) -> Option<&'static str> {
     LANGUAGES.iter().map(|(known, _)| *known).find(|known| *known == tag)
@@ -190,7 +260,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_was_chosen_stands_in_the_address() {
+    fn a_choice_round_trips_through_its_address() {
         for (name, query) in [
             ("raft/figure-8", "k=20&controls=step&size=480x420"),
             ("zab", "theme=dark&faults=off&panels=logs&size=1200xauto"),
@@ -211,7 +281,36 @@ mod tests {
     }
 
     #[test]
-    fn a_size_that_is_none_is_said() {
+    fn choosing_other_content_resets_the_options_that_it_lacks() {
+        let (mut spec, _) =
+            Spec::parse("raft", "k=3&controls=step&faults=off&panels=caption&size=720x420");
+        spec.choose("find/raft?rule=raft.majority&guess=1");
+        assert_eq!(
+            spec.frame(),
+            "#/embed/find/raft?rule=raft.majority&guess=1&controls=step&panels=logs,caption"
+        );
+        assert_eq!(spec.outside(), "#/find/raft?rule=raft.majority&guess=1");
+        assert_eq!(spec.still(), "find-raft-raft-majority.svg");
+        spec.choose("speed/disk");
+        assert_eq!(spec.frame(), "#/embed/speed/disk");
+    }
+
+    #[test]
+    fn a_time_is_entered_in_milliseconds() {
+        let (mut spec, _) = Spec::parse("compare/lost-leader", "");
+        for (text, micros) in [("0", 0), ("250", 250_000), ("1.5", 1_500), ("0.007", 7)] {
+            spec.enter_position(text);
+            assert_eq!((spec.step(), &*spec.position_text(micros)), (Some(micros), text));
+        }
+        spec.enter_position("-1");
+        assert_eq!(spec.step(), Some(7));
+        spec.choose("raft");
+        spec.enter_position("250");
+        assert_eq!(spec.step(), Some(250));
+    }
+
+    #[test]
+    fn an_invalid_size_is_reported() {
         for size in ["", "720", "0x0", "720x9000", "ax420", "autox420"] {
             let (spec, problems) = Spec::parse("raft", &format!("size={size}"));
             assert_eq!((problems.len(), spec.size.width), (1, 720), "{size}");

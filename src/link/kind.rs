@@ -1,0 +1,54 @@
+//! The kinds of content that an embed can show, and what their addresses have in common.
+
+use crate::find::ADVERSARY;
+
+/// What the name after `#/embed/` selects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Kind {
+    /// The lab of a protocol or a service: `raft/figure-8`.
+    Lab,
+    /// A part of a lesson: `learn/raft-roles/2`.
+    Lesson,
+    /// A Multi-Raft cluster: `multi-raft/losing-a-store`.
+    MultiRaft,
+    /// A comparison of protocols: `compare/lost-leader`.
+    Comparison,
+    /// The plot of an experiment: `speed/disk`.
+    Experiment,
+    /// What goes wrong without a rule: `find/raft`, with the rule in the query.
+    Counterexample,
+    /// The adversary that keeps Paxos undecided: `find/adversary`.
+    Adversary,
+}
+
+impl Kind {
+    /// The kind of a name without its query. Any name that is no other kind is taken for a lab.
+    pub fn of(name: &str) -> Kind {
+        match name.split_once('/').unwrap_or((name, "")) {
+            ("learn", _) => Kind::Lesson,
+            ("multi-raft", _) => Kind::MultiRaft,
+            ("compare", _) => Kind::Comparison,
+            ("speed", _) => Kind::Experiment,
+            ("find", ADVERSARY) => Kind::Adversary,
+            ("find", _) => Kind::Counterexample,
+            _ => Kind::Lab,
+        }
+    }
+
+    /// The values that the parameter `v` accepts.
+    pub fn views(self) -> &'static [&'static str] {
+        match self {
+            Kind::Lab => &["stage", "space-time", "tables"],
+            Kind::MultiRaft => &["stores", "ranges", "balance"],
+            Kind::Comparison => &["space-time", "stage", "tables"],
+            Kind::Counterexample => &["stage"],
+            Kind::Lesson | Kind::Experiment | Kind::Adversary => &[],
+        }
+    }
+
+    /// True if the parameter `k` is a simulated time in microseconds instead of a step.
+    pub fn counts_time(self) -> bool {
+        matches!(self, Kind::MultiRaft | Kind::Comparison)
+    }
+}

@@ -1,0 +1,138 @@
+//! The content that the studio offers, in two levels: sections, and the items of each section.
+
+use super::spec::Spec;
+use crate::catalog::{entries, find_protocol};
+use crate::compare::COMPARISONS;
+use crate::experiment::TITLES;
+use crate::find::listed_rules;
+use crate::language::{lookup, msg, tr};
+use crate::lesson::course::COURSE;
+use crate::link::Kind;
+use crate::presets::{self, Preset};
+use crate::session::fleet;
+
+const ADVERSARY: &str = "find/adversary";
+
+/// The sections after the labs, each with the beginning of its addresses.
+const PAGES: [(&str, &str); 6] = [
+    ("learn", msg!("Lessons")),
+    ("multi-raft", msg!("Multi-Raft")),
+    ("compare", msg!("Comparisons")),
+    ("speed", msg!("Experiments")),
+    ("find", msg!("Counterexamples")),
+    (ADVERSARY, msg!("The adversary")),
+];
+
+/// One thing to embed.
+pub struct Item {
+    /// The heading that it is listed under, which may be empty.
+    pub group: &'static str,
+    /// The part of its address after `#/embed/`.
+    pub address: String,
+    pub title: String,
+}
+
+/// The name and the title of each section.
+pub fn sections() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let labs = entries().map(|entry| (entry.name, entry.title));
+    labs.chain(PAGES).map(|(name, title)| (name, lookup(title)))
+}
+
+/// The name of the section that a choice belongs to.
+pub fn section_of(spec: &Spec) -> &str {
+    match spec.kind() {
+        Kind::Adversary => ADVERSARY,
+        _ => spec.name.split('/').next().unwrap_or_default(),
+    }
+}
+
+/// The items of a section.
+pub fn items(section: &str) -> Vec<Item> {
+    let mut all = Vec::new();
+    let mut add = |group, address: String, title: &str| {
+        all.push(Item { group: lookup(group), address, title: lookup(title).to_string() })
+    };
+    let named = |name: &str| format!("{section}/{name}");
+    match Kind::of(section) {
+        Kind::Lab => {
+            add("", section.to_string(), tr!("New cluster"));
+            presets::of(section).for_each(|it| add("", named(it.name), title(it)));
+        }
+        Kind::Lesson => {
+            for (group, lesson) in
+                COURSE.iter().flat_map(|it| it.lessons.iter().map(|lesson| (it.title, lesson)))
+            {
+                for part in 1..=lesson.parts {
+                    let title = tr!("{title}, part {part}", title = lookup(lesson.title), part);
+                    add(group, format!("learn/{}/{part}", lesson.id), &title);
+                }
+            }
+        }
+        Kind::MultiRaft => {
+            fleet::presets::PRESETS.iter().for_each(|it| add("", named(it.name), title(it)))
+        }
+        Kind::Comparison => COMPARISONS.iter().for_each(|it| add("", named(it.name), it.asks().0)),
+        Kind::Experiment => TITLES.iter().for_each(|(name, title)| add("", named(name), title)),
+        Kind::Counterexample => {
+            for (protocol, row) in listed_rules() {
+                let address = format!("find/{protocol}?rule={}&guess={}", row.rule, row.position);
+                add(find_protocol(protocol).map_or("", |it| it.title), address, row.title);
+            }
+        }
+        // The chart is empty at the first step, so the item starts after ten proposals.
+        Kind::Adversary => add("", format!("{ADVERSARY}?k=120"), tr!("Dueling proposers")),
+    }
+    all
+}
+
+fn title(preset: &Preset) -> &'static str {
+    preset.text.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or(preset.name)
+}
+
+impl Item {
+    /// True if a choice shows this item, at whatever step and in whatever view.
+    pub fn is_shown_by(&self, spec: &Spec) -> bool {
+        let mut own = spec.clone();
+        own.choose(&self.address);
+        let sources = ["s", "scenario", "file", "rule", "moves"];
+        own.name == spec.name && sources.iter().all(|key| own.parameter(key) == spec.parameter(key))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::find::Case;
+
+    #[test]
+    fn every_item_selects_itself_and_nothing_else() {
+        let mut spec = Spec::parse("", "").0;
+        for (section, _) in sections() {
+            let all = items(section);
+            assert!(!all.is_empty(), "{section}");
+            for item in &all {
+                spec.choose(&item.address);
+                assert_eq!((section_of(&spec), spec.kind()), (section, Kind::of(section)));
+                assert_eq!(
+                    all.iter().filter(|it| it.is_shown_by(&spec)).count(),
+                    1,
+                    "{}",
+                    item.address
+                );
+                assert!(!item.title.is_empty(), "{}", item.address);
+                assert_eq!(item.group.is_empty(), !["learn", "find"].contains(&section));
+            }
+        }
+        let (shared, _) = Spec::parse("compare/lost-leader", "s=1abc");
+        assert!(!items("compare").iter().any(|it| it.is_shown_by(&shared)));
+    }
+
+    #[test]
+    fn every_counterexample_opens_with_the_right_guess() {
+        for (protocol, row) in listed_rules() {
+            let protocol = find_protocol(protocol).and_then(|it| it.protocol()).unwrap();
+            let case = Case::named(protocol, row.rule).unwrap();
+            assert_eq!(case.guesses().get(row.position), Some(&case.description()), "{}", row.rule);
+        }
+    }
+}
