@@ -1,10 +1,14 @@
 //! A fenced block as its author writes it: `quorarium scenario=raft/figure-8 step=50`, with a scenario as its body or none.
 
 use crate::settings::Settings;
+use quorarium::link::{Kind, Query};
+use quorarium::protocol::time::Micros;
+use quorarium::scenario::parse::parse_statement;
+use quorarium::scenario::statement::Statement;
 use quorarium::scenario::word::unknown;
 use quorarium::text::closing_quotes;
 
-/// What the first word of a fence is that this preprocessor answers to.
+/// The first word of the fences that this preprocessor handles.
 pub const WORD: &str = "quorarium";
 
 /// A block.
@@ -14,12 +18,16 @@ pub struct Block {
     pub subject: Subject,
     /// The step that it shows; none for the last one.
     pub step: Option<u64>,
+    /// The simulated time that it shows, for content that is not counted in steps.
+    pub time: Option<Micros>,
     /// The first step of its sequence diagram.
     pub from: Option<u64>,
-    /// What the live cluster is called by those who do not see it; none for the scenario's own title.
+    /// The embed's name for screen readers, if it is not the scenario's title.
     pub label: Option<String>,
     /// How it is shown.
     pub settings: Settings,
+    /// The names of the options that the block itself sets.
+    given: Vec<String>,
 }
 
 /// What a block shows.
@@ -27,6 +35,8 @@ pub struct Block {
 pub enum Subject {
     /// A scenario of Quorarium, by its protocol and its name.
     Named(String, String),
+    /// Any other built-in content, by the part of its address after `#/embed/`.
+    Page(String),
     /// The scenario that is the block's body.
     Inline(String),
     /// A part of a lesson, `raft-roles/2`.
@@ -42,7 +52,7 @@ impl Block {
     /// Reads the line after the backticks and the lines below it. The error is a sentence without its place.
     pub fn read(info: &str, body: &str, defaults: &Settings) -> Result<Block, String> {
         let (mut scenario, mut lesson) = (None, None);
-        let (mut step, mut from, mut label) = (None, None, None);
+        let (mut step, mut time, mut from, mut label) = (None, None, None, None);
         let mut settings = defaults.clone();
         let mut seen: Vec<String> = Vec::new();
         for (name, value) in options(info)? {
@@ -53,11 +63,12 @@ impl Block {
                 "scenario" => scenario = Some(value),
                 "lesson" => lesson = Some(value),
                 "step" => step = Some(number("step", &value)?),
+                "time" => time = Some(duration(&value)?),
                 "from" => from = Some(number("from", &value)?),
                 "label" => label = Some(value),
                 _ if settings.take(&name, &value)? => {}
                 _ => {
-                    let own = ["scenario", "lesson", "step", "from", "label"];
+                    let own = ["scenario", "lesson", "step", "time", "from", "label"];
                     return Err(unknown("option", &name, &[&own[..], &Settings::names()].concat()));
                 }
             }
@@ -82,12 +93,49 @@ impl Block {
         if matches!(subject, Subject::Lesson(_)) && (step.is_some() || from.is_some()) {
             return Err("step and from do not apply to a lesson: choose a part instead, such as lesson=raft-roles/2".to_string());
         }
-        Ok(Block { subject, step, from, label, settings })
+        if step.is_some() && time.is_some() {
+            return Err(
+                "step and time both set the starting point: give only one of them".to_string()
+            );
+        }
+        Ok(Block { subject, step, time, from, label, settings, given: seen })
+    }
+
+    /// True if the block sets this option itself, instead of inheriting it from `book.toml`.
+    pub fn gives(&self, option: &str) -> bool {
+        self.given.iter().any(|it| it == option)
+    }
+
+    /// The view for this kind of content. A default from `book.toml` that the content does not have is ignored.
+    pub fn view(&self, kind: Kind) -> Result<Option<&str>, String> {
+        // A lesson ignores its view, but has always accepted those of a lab.
+        let views = if kind == Kind::Lesson { Kind::Lab.views() } else { kind.views() };
+        match self.settings.attribute("view") {
+            Some(view) if views.contains(&view) => Ok(Some(view)),
+            Some(view) if self.gives("view") => Err(match views {
+                [] => "this scenario has only one view: remove the option view".to_string(),
+                _ => format!("this scenario has no view \"{view}\": use {}", views.join(" or ")),
+            }),
+            _ => Ok(None),
+        }
+    }
+
+    /// Checks that the option `time` is given only for content that is counted in time.
+    pub fn check_time(&self, kind: Kind) -> Result<(), String> {
+        match self.time.is_some() && !kind.counts_time() {
+            true => {
+                Err("the option time applies only to Multi-Raft and to comparisons".to_string())
+            }
+            false => Ok(()),
+        }
     }
 }
 
 fn named(name: &str) -> Result<Subject, String> {
     match name.split_once('/') {
+        _ if !matches!(Kind::of(Query::split(name).0), Kind::Lab | Kind::Lesson) => {
+            Ok(Subject::Page(name.to_string()))
+        }
         Some((protocol, name)) => Ok(Subject::Named(protocol.to_string(), name.to_string())),
         None => Err(format!(
             "\"{name}\" is not a scenario name, such as raft/figure-8. To define your own cluster, \
@@ -98,6 +146,13 @@ fn named(name: &str) -> Result<Subject, String> {
 
 fn number(name: &str, value: &str) -> Result<u64, String> {
     value.parse().map_err(|_| format!("{name} must be a step number, not \"{value}\""))
+}
+
+fn duration(value: &str) -> Result<Micros, String> {
+    match parse_statement(&format!("run {value}")) {
+        Ok(Statement::Run(time)) => Ok(time),
+        _ => Err(format!("time must be a duration such as 250ms or 3s, not \"{value}\"")),
+    }
 }
 
 /// The options after the first word, `name=value` each, with spaces between them; a value in quotes may have spaces.

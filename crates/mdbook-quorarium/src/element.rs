@@ -1,12 +1,12 @@
-//! A moment as a chapter has it: in HTML as the element with its still inside, and for other renderers as the still.
+//! Writes a block into its chapter: in HTML as the element with its still inside, and for other renderers as the still.
 //!
-//! In HTML everything stands on one line, so that nothing in it ends the block of HTML, also inside a list or a quotation.
-//! A picture is an image of its own (`data:`) and not part of the page: its ids, classes and styles meet neither those of
-//! the book nor those of the next picture. Its colours follow the book's theme, since an image sees the `color-scheme` of
-//! the element that it stands in, and mdBook's themes set it.
+//! The HTML is a single line, so that nothing in it ends Markdown's HTML block, even inside a list or a quotation. A
+//! picture is a separate `data:` image, so its ids, classes and styles cannot conflict with those of the book or of
+//! another picture. Its colors follow the book's theme, because an image inherits the `color-scheme` that mdBook sets.
 
 use crate::block::Block;
 use crate::moment::{Moment, Twin};
+use quorarium::link::Kind;
 use std::fmt::Write;
 
 /// The element, with the still and a link inside for those who have no script, and for print.
@@ -15,7 +15,12 @@ pub fn html(moment: &Moment, block: &Block, page: &str) -> String {
     let mut attributes = format!(" {name}=\"{}\"", escaped(subject));
     let step = moment.step.map(|step| ("step", step.to_string()));
     let label = ("label", block.label.clone().unwrap_or_else(|| moment.title.clone()));
-    let settings = block.settings.attributes().map(|(name, value)| (name, value.to_string()));
+    let has_view = matches!(block.view(moment.kind), Ok(Some(_)));
+    let settings = block
+        .settings
+        .attributes()
+        .filter(|(name, _)| has_view || *name != "view")
+        .map(|(name, value)| (name, value.to_string()));
     for (name, value) in step.into_iter().chain([label]).chain(settings) {
         let _ = write!(attributes, " {name}=\"{}\"", escaped(&value));
     }
@@ -52,7 +57,7 @@ pub fn markdown(moment: &Moment, page: Option<&str>) -> Vec<String> {
     lines
 }
 
-/// What makes the elements of a chapter live.
+/// The script tag that defines the element.
 pub fn script(page: &str) -> String {
     format!("<script src=\"{}embed.js\" defer></script>", escaped(page))
 }
@@ -63,9 +68,10 @@ fn live(moment: &Moment, page: &str) -> String {
 
 fn invitation(moment: &Moment) -> String {
     let title = &moment.title;
-    match moment.step {
-        Some(step) => format!("Open step {step} in the lab: {title}"),
-        None => format!("Open the lesson: {title}"),
+    match (moment.kind, moment.step) {
+        (Kind::Lab, Some(step)) => format!("Open step {step} in the lab: {title}"),
+        (Kind::Lesson, _) => format!("Open the lesson: {title}"),
+        _ => format!("Open in Quorarium: {title}"),
     }
 }
 
@@ -78,7 +84,7 @@ fn fenced(kind: &str, text: &str) -> Vec<String> {
     lines
 }
 
-/// An SVG as an address. Letters in percent are longer than base64 at first, and shorter where pages are compressed.
+/// An SVG as a data URL. Percent-encoding is longer than base64, but it compresses better.
 fn data(svg: &str) -> String {
     let mut address = "data:image/svg+xml,".to_string();
     for byte in svg.trim_end().bytes() {
@@ -95,7 +101,7 @@ fn data(svg: &str) -> String {
     address
 }
 
-/// A text as HTML has it, on one line.
+/// Escapes a text for HTML, on one line.
 fn escaped(text: &str) -> String {
     let mut html = String::with_capacity(text.len());
     for letter in text.trim_end().chars() {
@@ -111,7 +117,7 @@ fn escaped(text: &str) -> String {
     html
 }
 
-/// A text in which Markdown finds nothing of its own.
+/// Escapes a text for Markdown.
 fn plain(text: &str) -> String {
     let mut all = String::with_capacity(text.len());
     for letter in text.chars() {

@@ -1,14 +1,15 @@
-//! An mdBook preprocessor: a fenced block `quorarium` becomes a live cluster of consensus nodes, with a still of the same
-//! step inside, so that the book reads well without a script and on paper.
+//! An mdBook preprocessor that turns a fenced `quorarium` block into a live embed. The embed contains a still of the same
+//! step, so that the book also reads well without scripts and on paper.
 //!
-//! | room | what is in it |
+//! | module | purpose |
 //! |---|---|
-//! | `config` | the table in `book.toml` |
-//! | `settings` | what a block may say, and `book.toml` for all of them |
-//! | `block` | a block as its author writes it |
-//! | `moment` | what it shows, opened: the step, its addresses, its still |
-//! | `element` | the same as HTML and as Markdown |
-//! | `chapter` | a chapter with its blocks in place |
+//! | `config` | reads the table in `book.toml` |
+//! | `settings` | the options that both a block and `book.toml` can set |
+//! | `block` | parses a block |
+//! | `moment` | opens a lab or a lesson, and gives its addresses and its still |
+//! | `pages` | does the same for Multi-Raft, comparisons, experiments, counterexamples and the adversary |
+//! | `element` | writes the result as HTML or Markdown |
+//! | `chapter` | replaces the blocks of a chapter |
 //!
 //! `README.md` is for authors.
 #![forbid(unsafe_code)]
@@ -19,6 +20,7 @@ mod chapter;
 mod config;
 mod element;
 mod moment;
+mod pages;
 mod settings;
 
 use anyhow::{Result, bail};

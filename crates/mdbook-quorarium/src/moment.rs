@@ -1,35 +1,34 @@
-//! What a block shows, opened: a step of a scenario with its addresses and its stills, or a part of a lesson.
+//! Opens the content of a block, and gives its addresses and its still.
 
 use crate::block::{Block, Subject};
+use crate::pages;
 use crate::settings::{Settings, Still};
 use miniz_oxide::deflate::compress_to_vec;
 use quorarium::catalog;
 use quorarium::catalog::find_protocol;
 use quorarium::lesson::course;
-use quorarium::link::{LINK_MAX, Link, Source, to_base64url};
+use quorarium::link::{Kind, LINK_MAX, Link, Source, View, to_base64url};
 use quorarium::presets;
-use quorarium::render::stylesheet::stylesheet;
 use quorarium::render::{mermaid, still};
 use quorarium::scenario::word::unknown;
 use quorarium::session::{Session, runner};
 
-/// The width of a picture where nobody says: that of mdBook's column of text.
-const WIDTH: u32 = 750;
-
-/// How hard a scenario is pressed together, from 0 to 10.
+/// The compression level of a scenario in a link, from 0 to 10.
 const EFFORT: u8 = 10;
 
 /// What a block shows.
 pub struct Moment {
+    /// The kind of content.
+    pub kind: Kind,
     /// The attribute that names it, and its value.
     pub attribute: (&'static str, String),
-    /// The step, where there are steps.
+    /// The step, or the time in microseconds. Lessons and plots have neither.
     pub step: Option<u64>,
-    /// What it is called.
+    /// Its title.
     pub title: String,
-    /// What an address says after the page's own, to open it there.
+    /// The URL fragment that opens it in the full page.
     pub address: String,
-    /// What stands where the live cluster does not.
+    /// The still that readers see without the embed.
     pub twin: Twin,
     /// A problem that does not stop the build.
     pub warning: Option<String>,
@@ -43,14 +42,19 @@ pub enum Twin {
     Diagram(String),
     /// Plain text.
     Text(String),
-    /// The link alone: a lesson is no moment.
+    /// No still, because a lesson has no single step to show.
     Nothing,
 }
 
 /// Opens what a block shows. Every problem is a line without its place.
 pub fn open(block: &Block) -> Result<Moment, String> {
     match &block.subject {
-        Subject::Lesson(name) => lesson(name),
+        Subject::Lesson(name) => {
+            block.check_time(Kind::Lesson)?;
+            block.view(Kind::Lesson)?;
+            lesson(name)
+        }
+        Subject::Page(address) => pages::named(address, block),
         Subject::Named(protocol, name) => {
             let protocol = &protocol.to_ascii_lowercase();
             let titles: Vec<&str> = catalog::entries().map(|entry| entry.name).collect();
@@ -63,6 +67,9 @@ pub fn open(block: &Block) -> Result<Moment, String> {
             scenario(preset.text, format!("{protocol}/{name}"), source, block)
         }
         Subject::Inline(text) => {
+            if let Some(opened) = pages::inline(text, block) {
+                return opened;
+            }
             let bytes = compress_to_vec(text.as_bytes(), EFFORT);
             let address = format!("?s=1{}", to_base64url(&bytes));
             scenario(text, address, Source::Packed(bytes), block)
@@ -71,6 +78,7 @@ pub fn open(block: &Block) -> Result<Moment, String> {
 }
 
 fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<Moment, String> {
+    block.check_time(Kind::Lab)?;
     let opened = runner::end_of_scenario(text, "scenario");
     let mut session = opened.map_err(|outcome| outcome.complaint)?;
     let last = session.last_step();
@@ -94,17 +102,12 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
     let link = Link {
         source: Some(source),
         step: Some(step),
-        view: block.settings.view(),
+        view: block.view(Kind::Lab)?.and_then(View::parse).filter(|it| *it != View::Stage),
         fingerprint: Some(session.fingerprint()),
         ..Link::default()
     };
     let query = link.print();
-    if query.len() > LINK_MAX {
-        return Err(format!(
-            "the scenario is too long for a URL: it takes {} characters, and the limit is {LINK_MAX}",
-            query.len()
-        ));
-    }
+    check_length(&query)?;
     let protocol = session.protocol();
     // A packed text does not say which protocol's laboratory opens it.
     let named = if named.starts_with('?') { format!("{protocol}{named}") } else { named };
@@ -114,6 +117,7 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
         _ => None,
     };
     Ok(Moment {
+        kind: Kind::Lab,
         attribute: ("scenario", named),
         step: Some(step),
         title: still::heading(&session).to_string(),
@@ -123,12 +127,22 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
     })
 }
 
+/// Checks that a query fits in a URL.
+pub fn check_length(query: &str) -> Result<(), String> {
+    match query.len() {
+        ..=LINK_MAX => Ok(()),
+        length => Err(format!(
+            "the scenario is too long for a URL: it takes {length} characters, and the limit is {LINK_MAX}"
+        )),
+    }
+}
+
 fn twin(session: &Session, settings: &Settings, from: u64) -> Twin {
     match settings.still {
-        Still::Svg => {
-            let (width, sheet) = (settings.width.unwrap_or(WIDTH), stylesheet(settings.theme()));
-            Twin::Picture(still::picture(session, width, &sheet), still::caption(session))
-        }
+        Still::Svg => Twin::Picture(
+            still::picture(session, settings.width(), &settings.style()),
+            still::caption(session),
+        ),
         Still::Mermaid => Twin::Diagram(mermaid::sequence(session, from)),
         Still::Text => Twin::Text(still::text(session)),
     }
@@ -145,6 +159,7 @@ fn lesson(name: &str) -> Result<Moment, String> {
         return Err(format!("\"{}\" has no part {part}: its last part is {parts}", entry.title));
     }
     Ok(Moment {
+        kind: Kind::Lesson,
         attribute: ("lesson", name.to_string()),
         step: None,
         title: entry.title.to_string(),

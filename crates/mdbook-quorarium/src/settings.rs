@@ -1,18 +1,21 @@
-//! What a block may say, and what `book.toml` may say for all blocks: names, values, and what is wrong with them.
+//! The options that a block can set for itself, and `book.toml` for all blocks.
 
 use quorarium::language::LANGUAGES;
-use quorarium::link::View;
+use quorarium::link::Kind;
 use quorarium::render::still;
-use quorarium::render::stylesheet::Theme;
+use quorarium::render::stylesheet::{Theme, stylesheet};
 use quorarium::scenario::word::unknown;
 
-/// What `book.toml` may set for all blocks, and a block for itself.
+/// The default width of a picture, which is that of mdBook's column of text.
+const WIDTH: u32 = 750;
+
+/// The options of one block, or the defaults of a book.
 #[derive(Clone, Debug, Default)]
 pub struct Settings {
-    /// What stands where the live cluster does not.
+    /// The format of the still.
     pub still: Still,
     /// The width of a picture, in pixels.
-    pub width: Option<u32>,
+    width: Option<u32>,
     /// Attributes of the element that are handed on as they are, in the order of [`ATTRIBUTES`].
     attributes: [Option<String>; ATTRIBUTES.len()],
 }
@@ -49,9 +52,9 @@ enum Values {
     Word(&'static [&'static str]),
     /// Some of these, with commas between them, or `none`.
     List(&'static [&'static str]),
-    /// A way to look at a history.
+    /// A view of any kind of content.
     View,
-    /// So many pixels.
+    /// A number of pixels.
     Pixels,
     /// The tag of one of the page's languages.
     Language,
@@ -96,19 +99,23 @@ impl Settings {
         all.filter_map(|((name, _), value)| Some((*name, value.as_deref()?)))
     }
 
-    /// The colours of a picture: those of the live cluster.
-    pub fn theme(&self) -> Theme {
-        match self.attributes().find(|(name, _)| *name == "theme") {
-            Some((_, "light")) => Theme::Light,
-            Some((_, "dark")) => Theme::Dark,
-            _ => Theme::Auto,
-        }
+    /// The value of an attribute, if it was set.
+    pub fn attribute(&self, name: &str) -> Option<&str> {
+        self.attributes().find(|(known, _)| *known == name).map(|(_, value)| value)
     }
 
-    /// The way to look at the history that a link to the page asks for; none for the usual one.
-    pub fn view(&self) -> Option<View> {
-        let (_, name) = self.attributes().find(|(name, _)| *name == "view")?;
-        View::parse(name).filter(|view| *view != View::Stage)
+    /// The width of a picture, in pixels.
+    pub fn width(&self) -> u32 {
+        self.width.unwrap_or(WIDTH)
+    }
+
+    /// The style sheet of a picture, in the theme of the embed.
+    pub fn style(&self) -> String {
+        stylesheet(match self.attribute("theme") {
+            Some("light") => Theme::Light,
+            Some("dark") => Theme::Dark,
+            _ => Theme::Auto,
+        })
     }
 }
 
@@ -123,10 +130,13 @@ impl Values {
                 let known = [words, &["none"]].concat();
                 wrong.map_or(Ok(()), |word| Err(unknown(&format!("{name} value"), word, &known)))
             }
-            Values::View if View::parse(value).is_some() => Ok(()),
             Values::View => {
-                let names: Vec<&str> = View::ALL.iter().map(|view| view.name()).collect();
-                Err(unknown(&format!("{name} value"), value, &names))
+                let names = [Kind::Lab.views(), Kind::MultiRaft.views()].concat();
+                if names.contains(&value) {
+                    Ok(())
+                } else {
+                    Err(unknown("view value", value, &names))
+                }
             }
             Values::Language => {
                 let tags: Vec<&str> = LANGUAGES.iter().map(|(tag, _)| *tag).collect();

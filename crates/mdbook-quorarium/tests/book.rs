@@ -49,6 +49,7 @@ fn every_block_of_the_example_book_is_an_element_with_its_still() {
         ("majority.md", "majority.html", ""),
         ("raft/cut-off.md", "raft/cut-off.html", "../"),
         ("order.md", "order.html", ""),
+        ("beyond.md", "beyond.html", ""),
     ];
     for (chapter, page, root) in pages {
         let blocks = fs::read_to_string(source.join(chapter)).unwrap();
@@ -73,7 +74,8 @@ fn every_block_of_the_example_book_is_an_element_with_its_still() {
                 if let Some((name @ ("scenario" | "step" | "lesson" | "faults"), value)) =
                     option.split_once('=')
                 {
-                    assert_eq!(attribute(element, name), Some(value), "{page}: {block}");
+                    let value = value.replace('&', "&amp;");
+                    assert_eq!(attribute(element, name), Some(&*value), "{page}: {block}");
                 }
             }
             assert!(attribute(element, "label").is_some_and(|label| !label.is_empty()));
@@ -103,6 +105,66 @@ fn a_scenario_in_the_block_is_packed_as_the_page_reads_it() {
     );
     assert!(html.contains("<script src=\"https://example.org/q/embed.js\" defer"));
     assert!(html.contains("after <em>this</em>"), "what follows is still Markdown");
+}
+
+#[test]
+fn other_pages_are_embedded_by_name_and_from_their_text() {
+    let comparison = "compare raft 3\ncompare zab 3\ntimeout A\nrun 20ms\n";
+    let multi_raft = "cluster multi-raft stores=3 ranges=2\nrun 1s\n";
+    let experiment = "cluster raft 3\nvary disk 1ms 2ms\nmeasure latency\n";
+    // Each case gives the options and the body, and then the element's scenario and step, and the end of its link.
+    let cases = [
+        ("time=5ms view=stage", comparison, "compare?s=1", Some("5000"), "&amp;k=5000&amp;v=stage"),
+        (
+            "view=ranges",
+            multi_raft,
+            "multi-raft?s=1",
+            Some("1000000"),
+            "&amp;k=1000000&amp;v=ranges",
+        ),
+        ("", experiment, "speed?s=1", None, ""),
+        ("scenario=speed/slow-follower", "", "speed/slow-follower", None, "#/speed/slow-follower"),
+        (
+            "scenario=multi-raft/calm?range=r2 step=7",
+            "",
+            "multi-raft/calm?range=r2",
+            Some("7"),
+            "#/multi-raft?scenario=calm&amp;range=r2&amp;k=7",
+        ),
+        (
+            "scenario=find/adversary?moves=9r step=10",
+            "",
+            "find/adversary?moves=9r",
+            Some("10"),
+            "#/find/adversary?moves=9r&amp;k=10",
+        ),
+        (
+            "scenario=find/register?rule=register.newest-wins step=1",
+            "",
+            "find/register?rule=register.newest-wins&amp;guess=1",
+            Some("1"),
+            "&amp;guess=1&amp;k=1",
+        ),
+    ];
+    let chapter: String = cases
+        .iter()
+        .map(|(options, body, ..)| format!("```quorarium {options}\n{body}```\n\n"))
+        .collect();
+    // These defaults suit only some of the blocks.
+    let html = built("pages", &format!("{PAGE}view = \"tables\"\nstill = \"mermaid\"\n"), &chapter)
+        .unwrap();
+    let elements: Vec<&str> = html.split("<quorarium-stage").skip(1).collect();
+    assert_eq!(elements.len(), cases.len());
+    for (element, (options, _, scenario, step, link)) in elements.into_iter().zip(cases) {
+        assert!(attribute(element, "scenario").unwrap().starts_with(scenario), "{scenario}");
+        assert!(attribute(element, "href").unwrap().ends_with(link), "{scenario}");
+        assert_eq!(attribute(element, "step"), step, "{scenario}");
+        assert_eq!(attribute(element, "view"), options.split_once("view=").map(|it| it.1));
+        assert!(element.contains("<img src=\"data:image/svg+xml,%3Csvg"), "{scenario}");
+    }
+    let table =
+        built("table-still", PAGE, &format!("```quorarium still=text\n{experiment}```\n")).unwrap();
+    assert!(table.contains("series,disk (ms),seed,latency (ms)"));
 }
 
 #[test]
@@ -152,6 +214,26 @@ fn what_is_wrong_fails_the_build_with_its_file_and_line() {
         ("step=3", "", "the block has nothing to show"),
         ("", "cluster raft 3\ncrsh A\n", "scenario:2:1: unknown statement \"crsh\""),
         ("", "cluster raft 3\nexpect A.role = leader\n", "scenario:2: expected"),
+        ("scenario=compare/lost-leder", "", "unknown comparison \"lost-leder\", did you mean"),
+        ("scenario=speed/dsk", "", "unknown experiment \"dsk\", did you mean"),
+        ("scenario=multi-raft/clam", "", "unknown Multi-Raft scenario \"clam\""),
+        ("scenario=compare/one-command time=9s", "", "there is nothing to show at"),
+        ("scenario=compare/one-command time=soon", "", "time must be a duration"),
+        ("scenario=compare/one-command time=1ms step=1", "", "give only one of them"),
+        ("scenario=compare/one-command?k=3", "", "takes no parameters: remove \"k=3\""),
+        ("scenario=compare/one-command view=ranges", "", "has no view \"ranges\""),
+        ("scenario=compare/one-command still=mermaid", "", "only a lab has a sequence diagram"),
+        ("scenario=raft/figure-8 view=ranges", "", "has no view \"ranges\""),
+        ("scenario=raft/figure-8 time=1ms", "", "the option time applies only to"),
+        ("scenario=speed/disk step=1", "", "a plot has no steps"),
+        ("scenario=find/raft", "", "needs a rule to turn off"),
+        ("scenario=find/rft?rule=x", "", "unknown protocol \"rft\""),
+        ("scenario=find/raft?rule=raft.majorty", "", "unknown safety rule \"raft.majorty\""),
+        ("scenario=find/raft?rule=raft.majority&guess=7", "", "guess must be a number from 0 to 2"),
+        ("scenario=find/adversary?moves=5d999", "", "is not a list of moves"),
+        ("scenario=find/adversary?moves=2p0 step=99", "", "there is no step 99"),
+        ("", "compare raft 3\n", "needs at least two compare lines"),
+        ("", "cluster raft 3\nmeasure latency\n", "an experiment needs a line such as"),
         ("lesson=quorums/99", "", "has no part 99"),
         ("lesson=nothing", "", "unknown lesson \"nothing\""),
     ];
