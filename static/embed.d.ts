@@ -15,9 +15,9 @@ export type Controls = 'full' | 'step' | 'none';
 
 /** What to load into an embed. Give exactly one of these three fields. */
 export type Source =
-  /** The part of a URL after `#/embed/`: `raft`, `raft/figure-8`, or `raft?s=1…` for a run from a shared link. */
+  /** The part of a URL after `#/embed/`: `raft`, `raft/figure-8`, `compare/lost-leader`, or `raft?s=1…` for a shared run. */
   | { scenario: string }
-  /** The text of a scenario. */
+  /** The text of a scenario. In Multi-Raft, a comparison or a plot, it must be a text of the same kind. */
   | { text: string }
   /** A lesson ID with an optional part number, such as `raft-roles/2`. */
   | { lesson: string };
@@ -29,18 +29,18 @@ export interface Ready {
   protocol: string;
   /** The title of the scenario or lesson. */
   title: string;
-  /** The current step. */
+  /** The current step, or the simulated time in microseconds in Multi-Raft and comparisons. */
   step: number;
-  /** The last recorded step. */
+  /** The last recorded step, in the same unit as `step`. */
   last: number;
 }
 
 /** The current step has changed. */
 export interface Step {
   type: 'step';
-  /** The current step. */
+  /** The current step, or the simulated time in microseconds in Multi-Raft and comparisons. */
   step: number;
-  /** The last recorded step. */
+  /** The last recorded step, in the same unit as `step`. */
   last: number;
   /** The simulated time of the step, in milliseconds. */
   time: number;
@@ -88,9 +88,9 @@ export interface State {
   protocol: string;
   /** The title of the scenario or lesson. */
   title: string;
-  /** The current step. */
+  /** The current step, or the simulated time in microseconds in Multi-Raft and comparisons. */
   step: number;
-  /** The last recorded step. */
+  /** The last recorded step, in the same unit as `step`. */
   last: number;
   /** The simulated time of the step, in milliseconds. */
   time: number;
@@ -140,7 +140,12 @@ export interface QuorariumEvents {
  * respond within 30 seconds after it starts loading. Calling a method loads the embed even if it is far from the viewport.
  */
 export interface QuorariumStage extends HTMLElement {
-  /** The scenario to show, as written after `#/embed/`: `raft`, `raft/figure-8` or `raft?s=1…`. Set either this or `lesson`. */
+  /**
+   * The content to show, as written after `#/embed/`. Set either this or `lesson`.
+   *
+   * A lab is `raft`, `raft/figure-8` or `raft?s=1…`. The other pages are `multi-raft/losing-a-store`,
+   * `compare/lost-leader`, `speed/disk`, `find/raft?rule=raft.refuse-log&guess=2` and `find/adversary`.
+   */
   scenario: string | null;
   /** The lesson to show, with an optional part number, such as `raft-roles/2`. */
   lesson: string | null;
@@ -173,11 +178,14 @@ export interface QuorariumStage extends HTMLElement {
   play(): Promise<State>;
   /** Pauses playback. */
   pause(): Promise<State>;
-  /** Jumps to a step. */
+  /** Jumps to a step, or to a simulated time in microseconds in Multi-Raft and comparisons. */
   seek(step: number): Promise<State>;
   /** Loads another scenario or lesson into the same embed, without changing the attributes. */
   load(source: Source): Promise<State>;
-  /** Runs one statement of the scenario language, such as `crash B`, at the current step. */
+  /**
+   * Runs one statement of the scenario language, such as `crash B`, at the current step. Comparisons, plots,
+   * counterexamples and the adversary reject it.
+   */
   act(statement: string): Promise<State>;
   /** Returns the current state without changing it. */
   state(): Promise<State>;

@@ -125,3 +125,13 @@ fn scale_multiplies_the_pixels_of_a_png_and_applies_to_nothing_else() {
     assert_eq!(render(&[FIGURE_8, "--scale", "2"]).status.code(), Some(2));
     assert_eq!(render(&[FIGURE_8, "--format", "png", "--scale", "0"]).status.code(), Some(2));
 }
+
+#[test]
+fn comparisons_and_experiments_are_rendered_only_as_a_whole() {
+    for name in ["compare/one-command", "speed/slow-follower"] {
+        let picture = png(&[name, "--theme", "dark", "--width", "720"]);
+        assert_eq!((picture.width(), background(&picture)), (720, DARK_STAGE), "{name}");
+        assert_eq!(render(&[name, "--at", "3"]).status.code(), Some(2), "{name}");
+        assert_eq!(render(&[name, "--format", "mermaid"]).status.code(), Some(2), "{name}");
+    }
+}
