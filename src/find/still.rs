@@ -103,6 +103,21 @@ pub fn adversary(run: &Undecided, step: usize, width: u32, style: &str) -> Strin
     flow.finish("", &headline, style, STYLE)
 }
 
+/// Draws the result of a search with all rules on, which consists only of text.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn verdict(
+    title: &str,
+    headline: &str,
+    lines: &[String],
+    width: u32,
+    style: &str,
+) -> String {
+    let mut flow = Flow::still(headline, title, width);
+    flow.height += 12;
+    lines.iter().for_each(|line| flow.text(BODY, line));
+    flow.finish("", headline, style, STYLE)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

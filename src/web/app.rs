@@ -215,11 +215,7 @@ fn chunk(route: &Route) -> Option<Lazy<Draw>> {
                 name, query
             ))
         }
-        Route::Find { .. } => {
-            page!(find::CODE, |code| move |_: &Page, name: &str, query: &str| (code.page)(
-                name, query
-            ))
-        }
+        Route::Find { .. } => page!(find::CODE, |code| code.page),
         Route::Fleet { .. } => {
             page!(fleet::CODE, |code| move |page: &Page, _: &str, query: &str| (code.alone)(
                 page, query
@@ -277,6 +273,7 @@ fn protocol(route: &Route) -> Option<&'static ProtocolEntry> {
     match route {
         Route::Home => find_protocol(HERO),
         Route::Fleet { .. } => find_protocol("raft"),
+        Route::Find { name, .. } => find::protocol(name),
         Route::Lab { protocol, .. } => find_protocol(protocol),
         _ => None,
     }

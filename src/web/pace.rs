@@ -149,6 +149,16 @@ impl Pace {
         Micros((passed * f64::from(self.speed.0) / 4.0 * 1_000.0 / REAL_MS_A_SIMULATED) as u64)
     }
 
+    /// How many steps are due since the last tick, if a step takes `period` milliseconds at normal speed.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn steps(&mut self, at: f64, period: f64) -> usize {
+        let passed = (at - self.last.replace(at).unwrap_or(at)).clamp(0.0, FRAME_MS_MAX);
+        self.waited += passed * f64::from(self.speed.0) / 4.0;
+        let steps = (self.waited / period) as usize;
+        self.waited -= steps as f64 * period;
+        steps
+    }
+
     /// The progress since the last tick; `at` is the browser's time of this one, in milliseconds.
     pub fn tick(&mut self, at: f64, is_still: bool) -> Advance {
         let passed = (at - self.last.replace(at).unwrap_or(at)).clamp(0.0, FRAME_MS_MAX);

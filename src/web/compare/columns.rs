@@ -35,7 +35,6 @@ pub struct Column {
     epoch: Epoch,
     word: &'static str,
     sent: u64,
-    step: u64,
     is_safe: bool,
     /// The event of its present step, unless the clock runs.
     happens: Option<TraceLine>,
@@ -86,7 +85,6 @@ impl Column {
             epoch: epoch(&scene),
             word: scene.vocabulary.epoch,
             sent: session.sent(),
-            step: scene.step,
             happens: session.tell(scene.step, scene.step).pop().filter(|_| !is_running),
             is_safe: safe.is_some_and(|line| line.event.step <= scene.step),
         }

@@ -1,8 +1,10 @@
-//! A search as the job of a worker, and the page's hold on it.
+//! A search as a worker's job, and its progress as the page sees it.
 
-use super::fetch;
+use crate::catalog::find_protocol;
 use crate::find::Case;
 use crate::find::search::{CounterexampleSearch, ExhaustiveSearch, Progress, sizes};
+use crate::protocol::erased::AnyProtocol;
+use crate::web::browser::lazy::load_protocol;
 use crate::web::browser::worker::{Hear, Job, Running};
 use gloo_timers::future::TimeoutFuture;
 use js_sys::Date;
@@ -15,28 +17,34 @@ const PAUSE_EVERY: f64 = 10.0;
 /// What is searched.
 #[derive(Clone, Serialize, Deserialize)]
 pub enum Search {
-    /// The harm of a protocol without a rule.
+    /// A counterexample for a protocol with this rule turned off.
     Without(String, String),
-    /// All situations of a protocol, within the bounds at this place of [`sizes`].
+    /// All states of a protocol, within the bounds at this index of [`sizes`].
     All(String, usize),
 }
 
-/// How far it has come, and the milliseconds that it took.
+/// The progress, and the milliseconds that have passed.
 pub type Report = (Progress, f64);
+
+async fn load(protocol: &str) -> Option<&'static dyn AnyProtocol> {
+    let entry = find_protocol(protocol)?;
+    load_protocol(entry).await.ok()?;
+    entry.protocol()
+}
 
 impl Search {
     /// A function that does a slice of the work.
     async fn begin(&self) -> Option<Box<dyn FnMut() -> Progress>> {
         Some(match self {
             Search::Without(protocol, rule) => {
-                let mut hunt =
-                    CounterexampleSearch::new(Case::named(fetch(protocol).await.ok()?, rule)?);
-                Box::new(move || hunt.step().clone())
+                let mut search =
+                    CounterexampleSearch::new(Case::named(load(protocol).await?, rule)?);
+                Box::new(move || search.step().clone())
             }
             Search::All(protocol, size) => {
-                let protocol = fetch(protocol).await.ok()?;
-                let mut census = ExhaustiveSearch::new(protocol, *sizes(protocol).get(*size)?)?;
-                Box::new(move || census.step().clone())
+                let protocol = load(protocol).await?;
+                let mut search = ExhaustiveSearch::new(protocol, *sizes(protocol).get(*size)?)?;
+                Box::new(move || search.step().clone())
             }
         })
     }
@@ -78,7 +86,7 @@ pub struct Searching {
     /// The last report; none before the first.
     report: Option<Report>,
     has_tried_page: bool,
-    /// It ended without being done or stopped.
+    /// True if the search crashed.
     pub broke_down: bool,
 }
 
@@ -95,7 +103,7 @@ impl Searching {
                 self.running.take_if(|_| report.0.is_done);
                 self.report = Some(report);
             }
-            // What broke a worker down is not tried in the page.
+            // A search that crashed a running worker is not retried in the page.
             None if self.report.is_none() && !self.has_tried_page => {
                 (self.running, self.has_tried_page) =
                     (Some(Running::start(self.search.clone(), self.hear.clone(), false)), true);

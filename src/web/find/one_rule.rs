@@ -1,368 +1,429 @@
-//! One rule off: the guess, the search with its falling number, and then the road.
+//! One rule off: the reader guesses what goes wrong, a search runs, and its counterexample is shown.
 
-use super::job::{Report, Search, Searching};
-use super::{dock, open_in_lab, road, top, transport_key, window_width};
-use crate::find::Case;
+use super::job::{Search, Searching};
+use super::{diagram, read_link, status, title};
 use crate::find::counterexample::Counterexample;
-use crate::find::search::{Progress, milestones};
-use crate::protocol::value::grouped;
-use crate::scenario::statement::MACHINE;
-use crate::sim::swarm::Failure;
+use crate::find::search::milestones;
+use crate::find::{Case, describe_violation, still};
+use crate::language::{lookup, tr};
+use crate::link::{Link, Query, View};
+use crate::render::still::WIDTH;
+use crate::render::stylesheet::{Theme, stylesheet};
 use crate::web::action::UiAction;
-use crate::web::browser::{listen, location, prefers_reduced_motion};
-use crate::web::dom_events;
-use crate::web::language::translated;
+use crate::web::action::commands::commands;
+use crate::web::pace::Pace;
+use crate::web::player::header::{Toolbar, view_tab, views};
+use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, Snapshot, unhandled};
 use crate::web::widgets::icon::{self, icon};
-use gloo_events::EventListener;
-use gloo_timers::callback::Interval;
+use crate::web::widgets::measured::Measured;
+use crate::web::widgets::still_buttons::Stills;
+use crate::web::widgets::transport::Speeds;
 use yew::prelude::*;
 
-/// The milliseconds for which a falling number is shown, and a step of the road.
-const FALLS_EVERY: u32 = 160;
-const PLAYS_EVERY: u32 = 1_600;
+/// For how many milliseconds each shorter length is shown during the search, and each step during playback.
+const LENGTH_MS: f64 = 160.0;
+const STEP_MS: f64 = 1_600.0;
 
-#[derive(PartialEq, Properties)]
-pub struct Props {
-    pub case: Case,
-    /// The place of a guess that was made already.
-    pub guess: Option<usize>,
+/// The width in pixels of the bar below the first length.
+const LONGEST_BAR: u64 = 120;
+
+commands! {
+    pub enum Command: "task" => Task {
+        Guess(index: usize) = "guess",
+        Stop = "stop",
+        /// Shows a step with the rule off and on, side by side.
+        Inspect(step: u64) = "inspect",
+        /// Opens the run in the lab, with the rule on or off.
+        OpenInLab(is_on: bool) = "lab",
+    }
 }
 
 pub struct OneRule {
-    guess: Option<&'static str>,
+    handle: Handle<OneRule>,
+    case: Case,
+    guess: Option<usize>,
     searching: Option<Searching>,
-    /// The number of lengths that were shown, and what shows the next.
-    shown: usize,
-    falling: Option<Interval>,
-    road: Option<Counterexample>,
+    /// How many of the lengths that the search has reached are shown. They appear one after another.
+    lengths_shown: usize,
+    /// True from the start of the search until its last length has been shown.
+    is_searching: bool,
+    found: Option<Counterexample>,
+    /// The current step. Until there is a counterexample, it is the step in the address, or 0.
     step: u64,
-    playing: Option<Interval>,
+    pace: Pace,
+    is_playing: bool,
     is_side_by_side: bool,
-    _listeners: [EventListener; 2],
-}
-
-pub enum Message {
-    Guess(&'static str),
-    Report(Option<Report>),
-    Fall,
-    Stop,
-    Do(UiAction),
-    Next,
-    /// Side by side at a step, or the road.
-    Show(Option<u64>),
-    /// Opens the lab, with the rule on or off.
-    Lab(bool),
-    Resized,
-}
-
-impl Component for OneRule {
-    type Message = Message;
-    type Properties = Props;
-
-    fn create(ctx: &Context<Self>) -> Self {
-        if let Some(guess) =
-            ctx.props().guess.and_then(|place| ctx.props().case.guesses().get(place).copied())
-        {
-            ctx.link().send_message(Message::Guess(guess));
-        }
-        let _listeners = [
-            listen(ctx, "keydown", |event| transport_key(event).map(Message::Do)),
-            listen(ctx, "resize", |_| Some(Message::Resized)),
-        ];
-        OneRule {
-            guess: None,
-            searching: None,
-            shown: 0,
-            falling: None,
-            road: None,
-            step: 0,
-            playing: None,
-            is_side_by_side: false,
-            _listeners,
-        }
-    }
-
-    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
-        let (case, link) = (&ctx.props().case, ctx.link().clone());
-        let name = case.protocol.profile().name;
-        match message {
-            Message::Guess(guess) => {
-                self.guess = Some(guess);
-                // The way back from the lab, and a link, lead to the result.
-                let place = case.guesses().iter().position(|it| *it == guess).unwrap_or_default();
-                location::set_address(
-                    &format!("#/find/{name}?rule={}&guess={place}", case.rule.id),
-                    false,
-                );
-                if self
-                    .searching
-                    .as_ref()
-                    .is_none_or(|it| !it.is_running() && !it.progress().is_done)
-                {
-                    let hear = link.callback(|report: Option<_>| Message::Report(report.flatten()));
-                    self.searching = Some(Searching::start(
-                        Search::Without(name.to_string(), case.rule.id.to_string()),
-                        hear,
-                    ));
-                    (self.shown, self.road, self.playing) = (0, None, None);
-                    self.falling =
-                        Some(Interval::new(FALLS_EVERY, move || link.send_message(Message::Fall)));
-                }
-            }
-            Message::Report(report) => {
-                self.searching.iter_mut().for_each(|it| it.hear(report.clone()));
-                self.shown = self.shown.max(self.found().min(1));
-            }
-            Message::Fall if prefers_reduced_motion() => self.shown = self.found(),
-            Message::Fall => self.shown += (self.found() - self.shown).div_ceil(3),
-            Message::Stop => {
-                self.searching.iter_mut().for_each(Searching::stop);
-                self.shown = self.found();
-            }
-            Message::Do(UiAction::TogglePlay) if self.playing.is_none() && self.road.is_some() => {
-                self.step = if self.step < self.last() { self.step + 1 } else { 1 };
-                self.playing =
-                    Some(Interval::new(PLAYS_EVERY, move || link.send_message(Message::Next)));
-            }
-            Message::Do(action) => {
-                let step = match action {
-                    UiAction::StepBy(by) => self.step.saturating_add_signed(by),
-                    UiAction::Seek(step) => step,
-                    UiAction::End => self.last(),
-                    _ => self.step,
-                };
-                (self.step, self.playing) = (step.clamp(1, self.last()), None);
-            }
-            Message::Next if self.step < self.last() => self.step += 1,
-            Message::Next => self.playing = None,
-            Message::Show(step) => {
-                (self.is_side_by_side, self.step) = (step.is_some(), step.unwrap_or(self.step))
-            }
-            Message::Lab(is_on) => {
-                let off = self.searching.as_ref().and_then(|it| it.progress().scenario.clone());
-                if let Some((road, off)) = self.road.as_ref().zip(off) {
-                    let (text, last) = if is_on {
-                        (road.with_rule.clone(), road.on.len() as u64)
-                    } else {
-                        (off, self.step)
-                    };
-                    open_in_lab(name, text, self.step.min(last));
-                }
-            }
-            Message::Resized => {}
-        }
-        self.lay_road(case);
-        true
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let (case, link) = (&ctx.props().case, ctx.link());
-        let profile = case.protocol.profile();
-        let press = link
-            .batch_callback(|event: MouseEvent| dom_events::click_action(&event).map(Message::Do));
-        let change = link
-            .batch_callback(|event: InputEvent| dom_events::change_action(&event).map(Message::Do));
-        translated(html! {
-            <main class={classes!("find", "two", self.searching.is_some().then_some("guessed"))} onclick={press} oninput={change}>
-                { top(Some((profile.name, profile.title))) }
-                { self.aside(ctx) }
-                if let Some(searching) = &self.searching {
-                    <section class="result" aria-busy={self.falling.is_some().to_string()}>{ self.result(ctx, searching) }</section>
-                }
-                if self.road.is_some() {
-                    { dock(self.playing.is_some(), self.step, 1..=self.last(), html! {
-                        <>
-                            <button type="button" class="btn" aria-pressed={self.is_side_by_side.to_string()} onclick={link.callback({
-                                let step = (!self.is_side_by_side).then_some(self.step);
-                                move |_| Message::Show(step)
-                            })}>{ icon(icon::TABLES) }{ "Side by side" }</button>
-                            <button type="button" class="btn lab" onclick={link.callback(|_| Message::Lab(false))}>{ "Open in lab" }</button>
-                            <p class="inv"><span class="i bad">{ icon(icon::CROSS) }{ case.failure.theorem() }</span></p>
-                        </>
-                    }) }
-                }
-            </main>
-        })
-    }
+    stage: Measured,
 }
 
 impl OneRule {
-    /// The number of lengths that the search has reached.
-    fn found(&self) -> usize {
+    pub fn open(remote: &Remote, case: Case, mut query: Query) -> OneRule {
+        let guess = query.take_value("guess", |it| {
+            it.parse().ok().filter(|index| *index < case.guesses().len())
+        });
+        let link = read_link(remote, &query);
+        let mut page = OneRule {
+            handle: remote.handle(),
+            case,
+            guess,
+            searching: None,
+            lengths_shown: 0,
+            is_searching: false,
+            found: None,
+            step: link.step.unwrap_or_default(),
+            pace: Pace::new(),
+            is_playing: false,
+            is_side_by_side: link.view == Some(View::Stage),
+            stage: Measured::new(460, 300),
+        };
+        if guess.is_some() || link.step.is_some() || remote.is_for_still() {
+            page.search();
+        }
+        page
+    }
+
+    /// Starts the search, unless it is running or has finished.
+    fn search(&mut self) {
+        if self.searching.as_ref().is_some_and(|it| it.is_running() || it.progress().is_done) {
+            return;
+        }
+        let hear = self.handle.callback(|page, report: Option<Option<_>>| {
+            page.searching.iter_mut().for_each(|it| it.hear(report.clone().flatten()));
+            // Lengths count down one by one only for a reader who is watching the search.
+            let least = if page.handle.may_autoplay() { 1 } else { usize::MAX };
+            page.lengths_shown = page.lengths_shown.max(page.lengths_found().min(least));
+        });
+        let search = Search::Without(self.protocol().to_string(), self.case.rule.id.to_string());
+        self.searching = Some(Searching::start(search, hear));
+        (self.lengths_shown, self.found, self.is_playing, self.is_searching) =
+            (0, None, false, true);
+        self.pace.start();
+    }
+
+    fn protocol(&self) -> &'static str {
+        self.case.protocol.profile().name
+    }
+
+    fn lengths_found(&self) -> usize {
         self.searching.as_ref().map_or(0, |it| it.progress().lengths.len())
     }
 
     fn last(&self) -> u64 {
-        self.road.as_ref().map_or(1, |road| road.off.len() as u64)
+        self.found.as_ref().map_or(1, |found| found.off.len() as u64)
     }
 
-    /// The road comes when the number has stopped falling.
-    fn lay_road(&mut self, case: &Case) {
-        let Some(searching) =
-            self.searching.as_ref().filter(|it| !it.is_running() && self.shown == self.found())
-        else {
-            return;
-        };
-        if self.falling.take().is_some() {
-            self.road = searching
-                .progress()
-                .scenario
-                .as_ref()
-                .and_then(|text| Counterexample::new(case, text).ok());
-            self.step = self.road.as_ref().map_or(0, |road| road.parts);
+    fn command(&mut self, command: Command) {
+        match command {
+            Command::Guess(index) => {
+                self.guess = Some(index);
+                self.search();
+                self.handle.with_address(|_| async {});
+            }
+            Command::Stop => {
+                self.searching.iter_mut().for_each(Searching::stop);
+                self.lengths_shown = self.lengths_found();
+            }
+            Command::Inspect(step) => (self.is_side_by_side, self.step) = (true, step),
+            Command::OpenInLab(is_on) => {
+                let off = self.searching.as_ref().and_then(|it| it.progress().scenario.clone());
+                let Some((found, off)) = self.found.as_ref().zip(off) else { return };
+                let (text, last) = if is_on {
+                    (found.with_rule.clone(), found.on.len() as u64)
+                } else {
+                    (off, self.step)
+                };
+                self.handle.open_in_lab(self.protocol(), text, self.step.min(last));
+            }
         }
     }
 
-    fn aside(&self, ctx: &Context<Self>) -> Html {
-        let case = &ctx.props().case;
-        let broken = self
-            .road
+    fn headline(&self) -> String {
+        match (&self.searching, self.lengths_shown) {
+            (None, _) => tr!("What can go wrong without this rule?").to_string(),
+            (Some(searching), 0) if searching.is_running() => tr!("Searching…").to_string(),
+            (_, 0) => tr!("No violation found so far.").to_string(),
+            _ => format!("{}.", lookup(self.case.description())),
+        }
+    }
+
+    fn choices(&self) -> Html {
+        let violated = self
+            .found
             .as_ref()
-            .and_then(|road| road.off.last())
+            .and_then(|found| found.off.last())
             .map_or(&[][..], |it| &it.scene.broken);
-        let choice = |harm: &'static str| {
-            let (is_guessed, happens) =
-                (self.guess == Some(harm), self.shown > 0 && harm == case.description());
+        let choice = |(index, failure): (usize, &'static str)| {
+            let (is_guessed, happens) = (
+                self.guess == Some(index),
+                self.lengths_shown > 0 && failure == self.case.description(),
+            );
             html! {
-                <button type="button" class={classes!("choice", happens.then_some("happens"))} aria-pressed={is_guessed.to_string()} onclick={ctx.link().callback(move |_| Message::Guess(harm))}>
-                    <span>{ harm }</span>
+                <button type="button" class={classes!("choice", happens.then_some("happens"))} aria-pressed={is_guessed.to_string()} data-do={Command::Guess(index)}>
+                    <span>{ lookup(failure) }</span>
                     if happens {
-                        <small>{ icon(icon::TICK) }{ "this happens" }</small>
-                    } else if broken.iter().any(|it| crate::find::describe_violation(case.protocol.profile().name, it) == Some(harm)) {
-                        <small>{ icon(icon::TICK) }{ "this happens too" }</small>
+                        <small>{ icon(icon::TICK) }{ tr!("this happens") }</small>
+                    } else if violated.iter().any(|it| describe_violation(self.protocol(), it) == Some(failure)) {
+                        <small>{ icon(icon::TICK) }{ tr!("this happens too") }</small>
                     } else if is_guessed {
-                        <small>{ if self.road.is_some() { "your guess, not seen in this run" } else { "your guess" } }</small>
+                        <small>{ if self.found.is_some() { tr!("your guess, not seen in this run") } else { tr!("your guess") } }</small>
                     }
                 </button>
             }
         };
-        html! {
-            <aside>
-                <p class="switch"><b>{ case.title }</b><small>{ format!("off · {}", case.rule.section) }</small></p>
-                // It would give the answer away.
-                if self.searching.is_some() {
-                    <p class="says">{ case.rule.says }</p>
-                }
-                <h2>{ "What can go wrong without this rule?" }</h2>
-                <div class="choices">{ for case.guesses().into_iter().map(choice) }</div>
-                if self.road.is_some() {
-                    <p class="says">{ "The search looks for only one kind of violation. That violation may lead to others, and different runs may fail in different ways." }</p>
-                }
-                <a class="btn" href={format!("#/find/{}", case.protocol.profile().name)}>{ "Try another rule" }</a>
-            </aside>
-        }
+        html! { <div class="choices">{ for self.case.guesses().into_iter().enumerate().map(choice) }</div> }
     }
 
-    fn result(&self, ctx: &Context<Self>, searching: &Searching) -> Html {
-        let (case, progress) = (&ctx.props().case, searching.progress());
-        let headline = match self.shown {
-            0 if searching.is_running() => "Searching…".to_string(),
-            0 => "No violation found so far.".to_string(),
-            _ => format!("{}.", case.description()),
-        };
-        let lengths = milestones(&progress.lengths[..self.shown]);
-        let longest_bar = u64::from(window_width().clamp(0, 1_440).unsigned_abs()) / 5;
-        let length = |(place, steps): (usize, &u64)| {
+    fn switch(&self) -> Html {
+        let (title, section) = (lookup(self.case.title), self.case.rule.section);
+        html! { <p class="switch"><b>{ title }</b><small>{ tr!("off · {section}", section) }</small></p> }
+    }
+
+    /// The length of the shortest counterexample, after the longer ones that were found first.
+    fn progress(&self, searching: &Searching) -> Html {
+        let progress = searching.progress();
+        let lengths = milestones(&progress.lengths[..self.lengths_shown]);
+        let length = |(index, steps): (usize, &u64)| {
+            let is_last = index + 1 == lengths.len();
+            let label = if is_last {
+                tr!("shortest")
+            } else if index == 0 {
+                tr!("first found")
+            } else {
+                tr!("shortened")
+            };
             html! {
-                <li class={classes!((place + 1 == lengths.len()).then_some("now"))}>
-                    <b>{ steps }</b>
-                <svg width={(steps * longest_bar / lengths[0]).max(3).to_string()} height="10" aria-hidden="true"><rect width="100%" height="10" rx="3" /></svg>
+                <li class={is_last.then_some("now")}>
+                    <small>{ label }</small><b>{ steps }</b>
+                    <svg width={(steps * LONGEST_BAR / lengths[0]).max(3).to_string()} height="6" aria-hidden="true"><rect width="100%" height="6" rx="3" /></svg>
                 </li>
             }
         };
-        let is_shortest = self.shown == self.found() && progress.is_shortest();
+        let is_shortest = self.lengths_shown == self.lengths_found() && progress.is_shortest();
+        html! {
+            <div class="falling">
+                if !lengths.is_empty() {
+                    <ol aria-label={tr!("Length of the shortest counterexample as the search progressed")}>{ for lengths.iter().enumerate().map(length) }</ol>
+                }
+                <p class="status" role="status">
+                    if !lengths.is_empty() { <b>{ tr!("steps in the counterexample") }</b> }
+                    <span>{ if is_shortest { tr!("No shorter counterexample exists.").to_string() } else { status::state(searching) } }</span>
+                </p>
+                if searching.is_running() { <button type="button" class="btn stop" data-do={Command::Stop}>{ tr!("Stop") }</button> }
+            </div>
+        }
+    }
+
+    fn diagram(&self) -> Option<Html> {
+        let (found, searching) = self.found.as_ref().zip(self.searching.as_ref())?;
+        Some(match self.is_side_by_side {
+            true => diagram::side_by_side(found, self.step, &self.stage),
+            false => {
+                diagram::both_endings(&self.case, found, searching.progress().no_return, self.step)
+            }
+        })
+    }
+}
+
+impl Playable for OneRule {
+    fn class(&self) -> String {
+        format!("find two{}", if self.searching.is_some() { " guessed" } else { "" })
+    }
+
+    fn view(&self) -> Html {
         html! {
             <>
-                <h1>{ headline }</h1>
-                <div class="falling">
-                    if !lengths.is_empty() {
-                        <ol aria-label="Length of the shortest counterexample as the search progressed">{ for lengths.iter().enumerate().map(length) }</ol>
+                <aside>
+                    { self.switch() }
+                    // Before a guess, the rule's own words would give the answer away.
+                    if self.searching.is_some() { <p class="says">{ lookup(self.case.rule.says) }</p> }
+                    <h2>{ tr!("What can go wrong without this rule?") }</h2>
+                    { self.choices() }
+                    if self.found.is_some() {
+                        <p class="says">{ tr!("The search looks for only one kind of violation. That violation may lead to others, and different runs may fail in different ways.") }</p>
                     }
-                    <p class="status" role="status">
-                        if !lengths.is_empty() {
-                            <b>{ "steps" }</b>
+                    <a class="btn" href={format!("#/find/{}", self.protocol())}>{ tr!("Try another rule") }</a>
+                </aside>
+                if let Some(searching) = &self.searching {
+                    <section class="result" aria-busy={self.is_searching.to_string()}>
+                        <h1>{ self.headline() }</h1>
+                        { self.progress(searching) }
+                        if let Some(diagram) = self.diagram() {
+                            { diagram }
+                            <p class="small">{ status::small_print(&self.case, searching.progress()) }</p>
                         }
-                        <span>{ if is_shortest { "No shorter counterexample exists.".to_string() } else { state(searching) } }</span>
-                    </p>
-                    if searching.is_running() {
-                        <button type="button" class="btn stop" onclick={ctx.link().callback(|_| Message::Stop)}>{ "Stop" }</button>
-                    }
-                </div>
-                if let Some(road) = &self.road {
-                    if self.is_side_by_side {
-                        { road::stages(road, self.step, &ctx.link().callback(Message::Lab)) }
-                    } else {
-                        { road::road(case, road, progress.no_return, self.step, &ctx.link().callback(|step| Message::Show(Some(step)))) }
-                    }
-                    <p class="small">{ small_print(case, progress) }</p>
+                    </section>
                 }
             </>
         }
     }
-}
 
-/// Where the search stands, while it is not proved that no way is shorter.
-fn state(searching: &Searching) -> String {
-    let progress = searching.progress();
-    let runs = grouped(progress.runs.into());
-    let ended = match () {
-        _ if searching.broke_down => " The search crashed.",
-        _ if progress.searched.as_ref().is_some_and(|it| it.is_out_of_memory) => {
-            " The search stopped because it reached its memory limit."
-        }
-        _ => "",
-    };
-    match &progress.searched {
-        _ if progress.scenario.is_none() && searching.is_running() => {
-            format!("No violation yet after {runs} random runs.")
-        }
-        _ if progress.scenario.is_none() && progress.is_done => {
-            format!(
-                "The search stopped after {runs} random runs, which is the limit in the browser. This result does not prove that the protocol is safe without the rule."
-            )
-        }
-        _ if progress.scenario.is_none() => format!(
-            "The search found no violation in {runs} random runs. This result does not prove that the protocol is safe without the rule. Guess again to restart the search.{ended}"
-        ),
-        _ if progress.is_stored && progress.lengths.len() == 1 => {
-            format!(
-                "The search found no violation in {runs} random runs, so the page shows a saved counterexample."
-            )
-        }
-        _ if progress.is_stored => {
-            "This is a saved counterexample, which is shorter than any that the search found."
-                .to_string()
-        }
-        Some(searched) => {
-            format!(
-                "This is the shortest counterexample so far. Any counterexample needs more than {} steps.{ended}",
-                searched.depth
-            )
-        }
-        None => format!("This is the shortest counterexample so far.{ended}"),
+    fn figure(&self) -> Html {
+        let figure = self.diagram().unwrap_or_else(|| match &self.searching {
+            Some(searching) => self.progress(searching),
+            None => html! { <div class="guess">{ self.switch() }{ self.choices() }</div> },
+        });
+        html! { <div class="find">{ figure }</div> }
     }
-}
 
-/// What was searched, and on which cluster.
-fn small_print(case: &Case, progress: &Progress) -> String {
-    let set = progress
-        .scenario
-        .iter()
-        .flat_map(|text| text.lines())
-        .filter_map(|line| line.strip_prefix("set "));
-    let set: Vec<&str> = set.filter(|it| !it.starts_with(MACHINE)).collect();
-    let set = (!set.is_empty())
-        .then(|| format!("This run uses the following lab settings: {}.", set.join(", ")));
-    let searched = progress.searched.as_ref().map(|it| {
-        format!(
-            "The search looked for this violation in every schedule of up to {} steps ({} states). Scope: {}.",
-            it.depth,
-            grouped(it.situations),
-            it.scope
-        )
-    });
-    let sooner = (case.failure == Failure::LostWrite).then(|| {
-        "Leader Completeness can be violated in fewer steps if no client is waiting for the entry that is lost.".to_string()
-    });
-    set.into_iter().chain(searched).chain(sooner).collect::<Vec<_>>().join(" ")
+    fn toolbar(&self) -> Option<Toolbar> {
+        let tab = |view: View, data, name| {
+            view_tab(
+                format!("view {}", view.name()),
+                data,
+                name,
+                self.is_side_by_side == (view == View::Stage),
+            )
+        };
+        let tabs = html! { <>{ tab(View::SpaceTime, icon::SPACE_TIME, tr!("Both endings")) }{ tab(View::Stage, icon::STAGE, tr!("Side by side")) }</> };
+        Some(Toolbar {
+            title: title(self.protocol(), self.case.protocol.profile().title),
+            center: html! { if self.found.is_some() { { views(tabs) } } },
+            tools: Html::default(),
+            can_present: true,
+        })
+    }
+
+    fn caption(&self) -> Option<Caption> {
+        let title = tr!("Rule off: {rule}", rule = lookup(self.case.title));
+        let line = self
+            .found
+            .as_ref()
+            .and_then(|found| found.off.get((self.step as usize).checked_sub(1)?));
+        let why =
+            line.map(|it| tr!("Step {step}: {says}", step = self.step, says = it.line.brief().0));
+        Some(Caption {
+            protocol: self.protocol(),
+            title,
+            headline: self.headline(),
+            why: why.unwrap_or_default(),
+            cite: String::new(),
+        })
+    }
+
+    fn playhead(&self) -> Option<Playhead> {
+        self.found.as_ref()?;
+        let (at, end) = (self.step, self.last());
+        let clock = tr!("Step {step} of {last}", step = at, last = end);
+        let speeds = Speeds::usual(self.pace.speed);
+        Some(Playhead {
+            at,
+            start: 1,
+            end,
+            can_continue: false,
+            time: None,
+            clock,
+            is_playing: self.is_playing,
+            speeds,
+        })
+    }
+
+    fn controls(&self) -> Html {
+        html! {
+            <>
+                <button type="button" class="btn in-lab" data-do={Command::OpenInLab(false)}>{ tr!("Open in lab") }</button>
+                <p class="inv"><span class="i bad">{ icon(icon::CROSS) }{ self.case.failure.theorem() }</span></p>
+            </>
+        }
+    }
+
+    fn snapshot(&self) -> Option<Snapshot> {
+        let mut own = Query::default();
+        own.push("rule", self.case.rule.id);
+        self.guess.iter().for_each(|guess| own.push("guess", &guess.to_string()));
+        // Without a guess, the step is what makes the link start the search.
+        let has_step = self.found.is_some() || (self.searching.is_some() && self.guess.is_none());
+        let link = Link {
+            step: has_step.then_some(self.step),
+            view: self.is_side_by_side.then_some(View::Stage),
+            ..Link::default()
+        };
+        Some(Snapshot { path: format!("#/find/{}", self.protocol()), text: None, link, own })
+    }
+
+    fn stills(&self) -> Option<Stills> {
+        let (found, style) = (self.found.as_ref()?, stylesheet(Theme::Auto));
+        let picture = still::counterexample(
+            &self.case,
+            found,
+            self.step,
+            self.is_side_by_side,
+            WIDTH,
+            &style,
+        );
+        Some(Stills { picture, diagram: None, caption: still::caption(&self.case, found) })
+    }
+
+    fn apply(&mut self, action: UiAction) -> Result<(), String> {
+        let step = match action {
+            UiAction::Task(words) => {
+                words.parse().into_iter().for_each(|command| self.command(command));
+                return Ok(());
+            }
+            UiAction::Statement(_) => return unhandled(&action),
+            _ if self.found.is_none() => return Ok(()),
+            UiAction::StepBy(by) => self.step.saturating_add_signed(by),
+            UiAction::Headline(is_forward) => {
+                self.step.saturating_add_signed(if is_forward { 1 } else { -1 })
+            }
+            UiAction::Seek(step) => step,
+            UiAction::End => self.last(),
+            UiAction::TogglePlay if !self.is_playing => {
+                (self.step, self.is_playing) = (self.step % self.last() + 1, true);
+                self.pace.start();
+                return Ok(());
+            }
+            UiAction::TogglePlay => self.step,
+            action => {
+                match action {
+                    UiAction::Speed(speed) => self.pace.speed = speed,
+                    UiAction::View(view) => self.is_side_by_side = view == View::Stage,
+                    UiAction::NextView => self.is_side_by_side ^= true,
+                    _ => {}
+                }
+                return Ok(());
+            }
+        };
+        (self.step, self.is_playing) = (step.clamp(1, self.last()), false);
+        Ok(())
+    }
+
+    fn turn(&mut self, is_forward: bool, _: bool) -> Result<(), String> {
+        // The first slide asks the question, and the next one answers it.
+        if is_forward && self.searching.is_none() {
+            self.search();
+        }
+        self.apply(UiAction::Headline(is_forward))
+    }
+
+    fn is_busy(&self) -> bool {
+        self.is_searching
+    }
+
+    fn is_moving(&self) -> bool {
+        self.is_playing || self.lengths_shown < self.lengths_found()
+    }
+
+    fn tick(&mut self, at: f64) {
+        if self.is_playing {
+            let step = self.step + self.pace.steps(at, STEP_MS) as u64;
+            (self.step, self.is_playing) = (step.min(self.last()), step <= self.last());
+        } else if self.pace.steps(at, LENGTH_MS) > 0 {
+            self.lengths_shown += (self.lengths_found() - self.lengths_shown).div_ceil(3);
+        }
+    }
+
+    /// Shows the counterexample once the search has ended and its last length has been shown.
+    fn refresh(&mut self) {
+        let Some(searching) = self.searching.as_ref().filter(|it| !it.is_running()) else { return };
+        if self.lengths_shown == self.lengths_found() && std::mem::take(&mut self.is_searching) {
+            let text = searching.progress().scenario.as_ref();
+            self.found = text.and_then(|text| Counterexample::new(&self.case, text).ok());
+            let first = self.found.as_ref().map_or(0, |found| found.parts);
+            self.step = if self.step == 0 { first } else { self.step.min(self.last()) };
+        }
+    }
+
+    fn measure(&mut self) -> bool {
+        self.stage.measure()
+    }
 }

@@ -27,7 +27,7 @@ impl Snapshot {
             Some(text) => packed(text, self.link).await?,
             None => self.link,
         };
-        let address = link.query().and(self.own).address(&self.path);
+        let address = self.own.and(link.query()).address(&self.path);
         Some(address).filter(|it| location::page().len() + it.len() <= LINK_MAX).ok_or(TOO_LONG)
     }
 }

@@ -35,6 +35,11 @@ impl Remote {
             && !browser::prefers_reduced_motion()
     }
 
+    /// True if the page is opened only to make its picture.
+    pub fn is_for_still(&self) -> bool {
+        matches!(self.page.mode, Mode::Still(_))
+    }
+
     /// A callback that performs actions as if a button had been pressed.
     pub fn dispatch(&self) -> Callback<UiAction> {
         self.send.reform(Message::Do)

@@ -1,20 +1,21 @@
-//! The steps to a harm: as one road that parts where the rule acts, or one of them on two stages.
+//! A counterexample as a diagram that forks where the rule first matters, or one of its steps as two clusters side by side.
 
-use super::window_width;
+use super::one_rule::Command;
 use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use crate::find::{Case, describe_violation};
+use crate::language::tr;
 use crate::render::{Frame, hue};
-use crate::web::browser::is_low;
 use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::measured::Measured;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A road with at most so many stops before it parts stands in one row.
+/// If at most this many steps come before the fork, they stand in the same row as the fork.
 const SHORT: usize = 4;
 
-/// A node in its role.
+/// A small picture of a node in its role.
 pub fn figure(figure: Option<&Figure>) -> Html {
     let pen = Figure::draw(figure, "nobody");
     let label = figure.map(|it| it.name.clone()).unwrap_or_default();
@@ -30,26 +31,25 @@ pub fn figure(figure: Option<&Figure>) -> Html {
 
 struct Drawing<'a> {
     case: &'a Case,
-    road: &'a Counterexample,
+    found: &'a Counterexample,
     no_return: Option<u64>,
     step: u64,
-    open: &'a Callback<u64>,
 }
 
 impl Drawing<'_> {
     fn stop(&self, stop: &TraceStep, is_on: bool) -> Html {
-        let (step, road) = (stop.line.event.step, self.road);
-        let says = road.summary(stop, is_on);
+        let (step, found) = (stop.line.event.step, self.found);
+        let says = found.summary(stop, is_on);
         let is_bound = !is_on && self.no_return.is_some_and(|from| step >= from);
         let class = classes!(
             (step == self.step).then_some("now"),
-            (step == road.parts).then_some("parts"),
+            (step == found.parts).then_some("parts"),
             is_bound.then_some("bound")
         );
-        let earlier = stop.line.event.broke.iter().filter(|_| step < road.off.len() as u64);
+        let earlier = stop.line.event.broke.iter().filter(|_| step < found.off.len() as u64);
         html! {
             <li {class}>
-                <button type="button" onclick={self.open.reform(move |_| step)}>
+                <button type="button" data-do={Command::Inspect(step)}>
                     <span class="number">{ step }</span>
                     { figure(stop.figure.as_ref()) }
                     <span class="what">
@@ -73,7 +73,7 @@ impl Drawing<'_> {
             <>
                 { each(first) }
                 <li class={classes!("folded", (from..=to).contains(&self.step).then_some("now"))}>
-                    <button type="button" onclick={self.open.reform(move |_| from)}>
+                    <button type="button" data-do={Command::Inspect(from)}>
                         <span class="number" /><span class="figure" /><span class="what">{ format!("Steps {from} to {to}") }</span>
                     </button>
                 </li>
@@ -82,28 +82,27 @@ impl Drawing<'_> {
         }
     }
 
-    /// What the rule changes in the step where the road parts.
+    /// What the rule changes at the fork.
     fn difference(&self) -> Html {
-        let road = self.road;
+        let found = self.found;
         html! {
             <div class="acts-here">
-                <b>{ format!("The rule first makes a difference at step {}.", road.parts) }</b>
-                { for road.explanation().into_iter().map(|it| html! { <span>{ it }</span> }) }
+                <b>{ format!("The rule first makes a difference at step {}.", found.parts) }</b>
+                { for found.explanation().into_iter().map(|it| html! { <span>{ it }</span> }) }
             </div>
         }
     }
 }
 
-/// The road; a stop opens its step.
-pub fn road(
+/// The diagram. Clicking a step shows it side by side.
+pub fn both_endings(
     case: &Case,
-    road: &Counterexample,
+    found: &Counterexample,
     no_return: Option<u64>,
     step: u64,
-    open: &Callback<u64>,
 ) -> Html {
-    let drawing = Drawing { case, road, no_return, step, open };
-    let (common, off) = road.off.split_at(road.parts as usize - 1);
+    let drawing = Drawing { case, found, no_return, step };
+    let (common, off) = found.off.split_at(found.parts as usize - 1);
     let (far, near) = common.split_at(if common.len() <= SHORT { 0 } else { common.len() - 1 });
     let end = |class: &'static str, sign, title: &str, says: &str| {
         html! {
@@ -111,7 +110,7 @@ pub fn road(
         }
     };
     let (class, sign) =
-        if road.is_safe_with_rule { ("safe", icon::TICK) } else { ("harm", icon::CROSS) };
+        if found.is_safe_with_rule { ("safe", icon::TICK) } else { ("harm", icon::CROSS) };
     html! {
         <div class="road">
             <ol class="stops" aria-label="The first steps">{ drawing.stretch(far, false) }</ol>
@@ -121,37 +120,37 @@ pub fn road(
                 }
                 <ol class="stops near" aria-label="The last steps before the runs diverge">{ drawing.stretch(near, false) }</ol>
                 <span class="up" /><span class="down" />
-                <ol class="stops off" aria-label="With the rule off">{ drawing.stretch(off, false) }{ end("harm", icon::CROSS, "Rule off", &road.because) }</ol>
+                <ol class="stops off" aria-label="With the rule off">{ drawing.stretch(off, false) }{ end("harm", icon::CROSS, "Rule off", &found.because) }</ol>
                 { drawing.difference() }
                 <ol class="stops on" aria-label="With the rule on">
-                    { drawing.stretch(&road.on[common.len()..], true) }{ end(class, sign, "Rule on", &road.ending()) }
+                    { drawing.stretch(&found.on[common.len()..], true) }{ end(class, sign, "Rule on", &found.ending()) }
                 </ol>
             </div>
         </div>
     }
 }
 
-/// A step on two stages, each with a way to the lab.
-pub fn stages(road: &Counterexample, step: u64, open: &Callback<bool>) -> Html {
-    let width = match window_width() {
-        narrow @ ..=900 => narrow - 32,
-        wide => (wide - 420) / 2,
-    };
-    let height = if is_low() { 240 } else { 380 };
+/// A step with the rule off and on. `stage` is the box of the first cluster.
+pub fn side_by_side(found: &Counterexample, step: u64, stage: &Measured) -> Html {
     let column = |is_on: bool| {
-        let title = if is_on { "Rule on" } else { "Rule off" };
-        let frame = Frame { width: width.unsigned_abs(), height };
+        let (frame, node) =
+            (stage.size, if is_on { NodeRef::default() } else { stage.node.clone() });
         html! {
             <section class={if is_on { "on" } else { "off" }}>
-                <header><h2>{ title }</h2><button type="button" class="btn quiet" onclick={open.reform(move |_| is_on)}>{ "Open in lab" }</button></header>
-                if let Some((stop, shapes)) = road.stage(step, is_on, frame) {
-                    <p aria-live="polite"><b>{ &stop.line.says }</b>{ " " }{ &stop.line.why }</p>
-                    <div inert=true>{ memo(Picture { shapes: Rc::new(shapes), frame, label: stop.scene.headline.clone(), role: "img" }) }</div>
-                    if step == road.off.len() as u64 {
-                        <h3>{ if is_on { road.ending() } else { road.because.clone() } }</h3>
+                <header>
+                    <h2>{ if is_on { tr!("Rule on") } else { tr!("Rule off") } }</h2>
+                    <button type="button" class="btn quiet" data-do={Command::OpenInLab(is_on)}>{ tr!("Open in lab") }</button>
+                </header>
+                if let Some((shown, shapes)) = found.stage(step, is_on, frame) {
+                    <p aria-live="polite"><b>{ &shown.line.says }</b>{ " " }{ &shown.line.why }</p>
+                    <div class="cluster" inert=true ref={node}>
+                        { memo(Picture { shapes: Rc::new(shapes), frame, label: shown.scene.headline.clone(), role: "img" }) }
+                    </div>
+                    if step == found.off.len() as u64 {
+                        <h3>{ if is_on { found.ending() } else { found.because.clone() } }</h3>
                     }
                 } else {
-                    <p><b>{ road.ending() }</b></p>
+                    <p><b>{ found.ending() }</b></p>
                 }
             </section>
         }

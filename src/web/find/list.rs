@@ -1,0 +1,79 @@
+//! The list of a protocol's safety rules, each of which can be turned off.
+
+use super::NO_RULE;
+use crate::catalog::entries;
+use crate::find::{ADVERSARY, Case};
+use crate::language::{lookup, msg, tr};
+use crate::protocol::erased::AnyProtocol;
+use crate::protocols::theory;
+use crate::web::player::Playable;
+use crate::web::player::header::Toolbar;
+use yew::prelude::*;
+
+/// The rules that begin a topic, with its heading. Only Raft has enough rules to need topics.
+const TOPICS: [(&str, &str); 7] = [
+    ("raft.refuse-log", msg!("Leader election")),
+    ("raft.persist-term", msg!("Persistent state")),
+    ("raft.refuse-old-term", msg!("Log replication")),
+    ("raft.commit-current-term", msg!("Committing and applying")),
+    ("raft.one-change-at-a-time", msg!("Membership changes")),
+    ("raft.snapshot-has-sessions", msg!("Snapshots")),
+    ("raft.read-after-own-entry", msg!("Reads and leases")),
+];
+
+pub struct List(pub &'static dyn AnyProtocol);
+
+fn topic(case: &Case) -> Option<&'static str> {
+    TOPICS.iter().find(|(rule, _)| *rule == case.rule.id).map(|(_, heading)| lookup(heading))
+}
+
+fn card(address: String, title: &str, about: &str) -> Html {
+    html! { <li><a class="card" href={address}><b>{ title }</b><span class="dim">{ about }</span></a></li> }
+}
+
+impl Playable for List {
+    fn class(&self) -> String {
+        "find".to_string()
+    }
+
+    fn toolbar(&self) -> Option<Toolbar> {
+        let profile = self.0.profile();
+        Some(Toolbar { title: super::title(profile.name, profile.title), ..Toolbar::default() })
+    }
+
+    fn view(&self) -> Html {
+        let (name, cases) = (self.0.profile().name, Case::all(self.0));
+        let address = |rule: &str| format!("#/find/{name}?rule={rule}");
+        let group = |cases: &[Case]| {
+            html! {
+                <section class="topic">
+                    <h2>{ topic(&cases[0]).unwrap_or(tr!("Safety rules")) }</h2>
+                    <ul>
+                        { for cases.iter().map(|case| html! {
+                            <li><a href={address(case.rule.id)}><b>{ lookup(case.title) }</b><span class="dim">{ case.rule.section }</span></a></li>
+                        }) }
+                    </ul>
+                </section>
+            }
+        };
+        html! {
+            <div class="rules">
+                <h1>{ tr!("Turn off one rule.") }</h1>
+                <p class="about">{ tr!("Guess what will go wrong. The simulator then runs the protocol without that rule and searches for a minimal counterexample.") }</p>
+                <nav class="seg" aria-label={tr!("Protocols")}>
+                    { for entries().map(|it| html! {
+                        <a href={format!("#/find/{}", it.name)} class={(it.name == name).then_some("on")} aria-current={(it.name == name).then_some("page")}>{ it.title }</a>
+                    }) }
+                </nav>
+                <ul class="cards">
+                    { cases.first().map(|case| card(address(case.rule.id), tr!("Start here"), &tr!("Turn off the rule \"{rule}\".", rule = lookup(case.title)))) }
+                    { card(format!("#/find/{ADVERSARY}"), tr!("The adversary"), tr!("The adversary delivers every message, yet Paxos never chooses a value.")) }
+                    if theory(name).is_some() {
+                        { card(address(NO_RULE), tr!("Explore every schedule"), tr!("Check every reachable state of a small cluster.")) }
+                    }
+                </ul>
+                <div class="topics">{ for cases.chunk_by(|_, next| topic(next).is_none()).map(group) }</div>
+            </div>
+        }
+    }
+}
