@@ -39,6 +39,8 @@ pub(crate) mod language;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod learn;
 #[cfg(target_arch = "wasm32")]
+mod pages;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod player;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod speed;

@@ -1,6 +1,6 @@
 //! The router: reads the address, loads the code of the page that it names, and shows that page.
 
-use super::browser::lazy::{Lazy, Loaded};
+use super::browser::lazy::{Lazy, Loaded, lazy};
 use super::browser::{StyleSheet, listen, location, set_theme};
 use super::embed::options::Options;
 use super::hero::HERO;
@@ -8,9 +8,10 @@ use super::home::{self, Hero};
 use super::lab::host::HostProp;
 use super::lab::{Lab, embedded};
 use super::language::translated;
+use super::pages::{self, Draw};
 use super::player::page::{Mode, Page};
 use super::widgets::shell::{loading, lost};
-use super::{compare, embed, find, fleet, learn, present, speed, studio};
+use super::{embed, learn, present, studio};
 use crate::catalog::find_protocol;
 use crate::language::{lookup, tr};
 use crate::lesson::course::lessons;
@@ -21,8 +22,7 @@ use gloo_events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Draws a page from the name and the query in its address.
-type Draw = Rc<dyn Fn(&Page, &str, &str) -> Html>;
+lazy!(NOTES: Draw, notes_window, "", |_, _, _| present::notes_window::notes());
 
 pub struct App {
     /// The current page. For an embed, this is the page inside it.
@@ -91,21 +91,14 @@ impl Component for App {
         if !self.is_loaded() {
             return self.placeholder(ctx);
         }
-        let draw = |name, query| self.loaded().map(|it| (it.code)(&self.page, name, query));
         translated(match &self.route {
             Route::Home => home::page(&self.page, &self.hero),
             Route::Lab { protocol, .. } if self.is_embed() => embedded::page(&self.page, protocol),
             Route::Lab { protocol, .. } => html! {
                 <Lab key={protocol.clone()} protocol={protocol.clone()} page={self.page.clone()} />
             },
-            Route::Compare { script: name, query }
-            | Route::Learn { lesson: name, query }
-            | Route::Speed { name, query }
-            | Route::Find { name, query }
-            | Route::Studio { name, query } => draw(name, query).unwrap_or_default(),
-            Route::Fleet { query } => draw("", query).unwrap_or_default(),
-            Route::Notes | Route::Embed { .. } | Route::Unknown(_) => {
-                draw("", "").unwrap_or_default()
+            route => {
+                self.loaded().map(|it| pages::draw(it.code, &self.page, route)).unwrap_or_default()
             }
         })
     }
@@ -194,39 +187,11 @@ pub async fn load(route: &Route) -> Result<Option<Loaded<Draw>>, Missing> {
 
 /// The chunk that draws a page, or `None` if the main program draws it.
 fn chunk(route: &Route) -> Option<Lazy<Draw>> {
-    /// Adapts the chunk of a page to [`Draw`].
-    macro_rules! page {
-        ($lazy:expr, |$code:ident| $draw:expr) => {
-            Some(Lazy {
-                name: $lazy.name,
-                load: || {
-                    Box::pin(async {
-                        let Loaded { style, code: $code } = ($lazy.load)().await?;
-                        Ok(Loaded { style, code: Rc::new($draw) as Draw })
-                    })
-                },
-            })
-        };
-    }
     match route {
-        Route::Compare { .. } => page!(compare::CODE, |draw| draw),
-        Route::Speed { .. } => {
-            page!(speed::CODE, |code| move |_: &Page, name: &str, query: &str| (code.page)(
-                name, query
-            ))
-        }
-        Route::Find { .. } => page!(find::CODE, |code| code.page),
-        Route::Fleet { .. } => {
-            page!(fleet::CODE, |code| move |page: &Page, _: &str, query: &str| (code.alone)(
-                page, query
-            ))
-        }
-        Route::Learn { .. } => page!(learn::CODE, |draw| draw),
-        Route::Studio { .. } => page!(studio::CODE, |draw| draw),
-        Route::Notes => {
-            page!(present::notes_window::CODE, |draw| move |_: &Page, _: &str, _: &str| draw())
-        }
-        Route::Home | Route::Embed { .. } | Route::Lab { .. } | Route::Unknown(_) => None,
+        Route::Learn { .. } => Some(learn::CODE),
+        Route::Studio { .. } => Some(studio::CODE),
+        Route::Notes => Some(NOTES),
+        _ => pages::chunk(route),
     }
 }
 
@@ -272,9 +237,7 @@ fn title(route: &Route) -> &'static str {
 fn protocol(route: &Route) -> Option<&'static ProtocolEntry> {
     match route {
         Route::Home => find_protocol(HERO),
-        Route::Fleet { .. } => find_protocol("raft"),
-        Route::Find { name, .. } => find::protocol(name),
         Route::Lab { protocol, .. } => find_protocol(protocol),
-        _ => None,
+        _ => pages::protocol(route),
     }
 }

@@ -4,20 +4,20 @@
 mod article;
 mod course;
 mod experiment;
-pub mod fleet;
+mod fleet;
 mod lecture;
 mod lesson;
-pub mod score;
+mod score;
 mod storage;
 
 pub use course::{continue_link, course_overview};
 
 use super::browser::{StyleSheet, files};
 use super::embed::parent::{Event, post};
-use super::fleet::Pages;
 use super::lab::host::HostProp;
 use super::lab::{Lab, embedded};
 use super::language;
+use super::player::document;
 use super::player::page::Page;
 use super::widgets::still_buttons::Stills;
 use crate::catalog::find_protocol;
@@ -34,6 +34,7 @@ use crate::scenario::parse::parse;
 use crate::web::browser::lazy::lazy;
 use crate::web::language::translated;
 use course::List;
+use fleet::FleetLessons;
 use lesson::LabLesson;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -44,6 +45,9 @@ pub const STYLE: &str = concat!(
     include_str!("../../static/start.css"),
     include_str!("../../static/course.css")
 );
+
+/// The CSS class of a list of lessons.
+const LIST: &str = "course-page";
 
 lazy!(CODE: fn(&Page, &str, &str) -> Html, learn, STYLE, page);
 
@@ -72,13 +76,13 @@ pub enum Needed {
     /// The list of a course, and its folder.
     Course(String, Outline),
     /// A part of a lesson, and the code that it runs on.
-    Part(fleet::Place, Code),
+    Part(fleet::PartOf, Code),
 }
 
 /// The code that a part runs on.
 pub enum Code {
     Cluster(&'static ProtocolEntry),
-    Fleet(Pages, &'static str),
+    Fleet(FleetLessons, &'static str),
 }
 
 /// The component.
@@ -110,10 +114,12 @@ impl Component for Learn {
         let LearnProps { page, name, query } = ctx.props();
         match message {
             Message::Came(address, _) if (&address.0, &address.1) != (name, query) => return false,
-            Message::Came(_, needed) => match needed.and_then(|needed| self.show(page, needed)) {
-                Ok(part) => self.part = Some(part),
-                Err(problem) => self.fail(problem),
-            },
+            Message::Came(_, needed) => {
+                match needed.and_then(|needed| self.show(page, query, needed)) {
+                    Ok(part) => self.part = Some(part),
+                    Err(problem) => self.fail(problem),
+                }
+            }
             Message::Again => self.arrive(ctx),
         }
         true
@@ -142,7 +148,7 @@ impl Learn {
             return part.clone();
         }
         if ctx.props().name.is_empty() && ctx.props().query.is_empty() {
-            return html! { <List /> };
+            return document(&ctx.props().page, LIST, html! { <List /> });
         }
         html! {
             <main class="shell" aria-busy="true"><p>{ "Loading the lesson…" }</p></main>
@@ -169,9 +175,11 @@ impl Learn {
         }
     }
 
-    fn show(&mut self, page: &Page, needed: Needed) -> Result<Html, String> {
+    fn show(&mut self, page: &Page, query: &str, needed: Needed) -> Result<Html, String> {
         let ((lesson, source, part), code) = match needed {
-            Needed::Course(folder, outline) => return Ok(course::outline(&folder, &outline)),
+            Needed::Course(folder, outline) => {
+                return Ok(document(page, LIST, course::outline(&folder, &outline)));
+            }
             Needed::Part(place, code) => (place, code),
         };
         score::begin(&lesson);
@@ -179,7 +187,7 @@ impl Learn {
         match code {
             Code::Fleet(pages, style) => {
                 self.style.get_or_insert_with(|| StyleSheet::new(style));
-                Ok((pages.in_lesson)(page, (lesson, source, part)))
+                Ok((pages.draw)(page, query, (lesson, source, part)))
             }
             Code::Cluster(entry) => {
                 let lesson = LabLesson::enter(page, lesson, source, part, entry)?;
@@ -251,7 +259,7 @@ async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
     if !lesson.has_fleet(part) {
         return Ok(Code::Cluster(entry));
     }
-    let loaded = (super::fleet::CODE.load)().await.map_err(|_| missing("Multi-Raft"))?;
+    let loaded = (fleet::CODE.load)().await.map_err(|_| missing("Multi-Raft"))?;
     Ok(Code::Fleet(loaded.code, loaded.style))
 }
 

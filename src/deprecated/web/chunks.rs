@@ -24,7 +24,7 @@ pub enum Brings {
     Speed(speed::Speed),
     Find(find::Find),
     Language(fn(&[u8]) -> bool),
-    Fleet(fleet::Pages),
+    Fleet(fn(&Page, &str, &str) -> Html),
 }
 
 /// A chunk that has been downloaded.

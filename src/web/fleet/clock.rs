@@ -1,26 +1,34 @@
-//! The clock of the page: the instant that is shown, and how much of each frame the fleet gets.
+//! The clock of the Multi-Raft page: the time that is shown, and how much of each frame the simulation gets.
 //!
-//! No event is ever skipped. When they need more than their share of a frame, simulated time falls behind, and the clock says so.
+//! No event is ever skipped. If the events need more than their share of a frame, simulated time falls behind, and the page says so.
 
-use super::*;
 use crate::fleet::SECOND;
+use crate::language::tr;
+use crate::protocol::time::Micros;
 use crate::render::fleet::timeline::Window;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::statement::Statement;
+use crate::session::fleet::FleetSession;
+use crate::web::action::UiAction;
+use crate::web::browser;
+use crate::web::pace::Speed;
+use crate::web::widgets::transport::Speeds;
 
-/// The milliseconds of a frame that events may take, and those while nothing is drawn.
+/// How many milliseconds of a frame events may take while the run is drawn, and while it is not.
 const BUDGET_MS: f64 = 6.0;
 pub const UNDRAWN_MS: f64 = 45.0;
-/// The events between two looks at the time.
+/// The number of events between two checks of the elapsed time.
 const SLICE: u64 = 32;
-/// What one step forward or back is.
+/// The length of one step forward or back.
 const STEP: Micros = Micros::from_millis(250);
 /// The speeds that can be chosen, in thousandths of real time.
-pub const SPEEDS: [u64; 7] = [10, 250, 1_000, 4_000, 16_000, 60_000, 1_000_000];
+const SPEEDS: [u32; 7] = [10, 250, 1_000, 4_000, 16_000, 60_000, 1_000_000];
 
 #[derive(Clone, Copy, PartialEq)]
 enum Motion {
     Still,
     Playing,
-    /// It shows what has happened already, at this speed, and stops at the end.
+    /// The clock replays the past at this speed, and stops at the end.
     Replaying(u64),
 }
 
@@ -64,7 +72,7 @@ fn real_time() -> f64 {
 }
 
 impl Clock {
-    /// Stands at the end of another run. The timeline begins with the last fault of a store, if that is recent.
+    /// Moves to the end of another run. The timeline starts at the last fault of a store, if that is recent.
     pub fn begin(&mut self, session: &FleetSession) {
         let fault = session
             .fleet()
@@ -85,6 +93,15 @@ impl Clock {
 
     pub fn at(&self, session: &FleetSession) -> Micros {
         self.past.unwrap_or(session.fleet().now())
+    }
+
+    pub fn speeds(&self) -> Speeds {
+        let name = |thousandths: u64| times(thousandths as f64 / 1_000.0);
+        Speeds {
+            all: SPEEDS.map(|speed| (Speed(speed), name(speed.into()))).to_vec(),
+            current: Speed(self.speed as u32),
+            label: tr!("Speed: {speed}", speed = name(self.speed)),
+        }
     }
 
     pub fn is_running(&self) -> bool {
@@ -133,7 +150,7 @@ impl Clock {
         }
     }
 
-    /// Gives the timeline to what follows, if a fault has just taken leaders away.
+    /// Starts the timeline at the current time if a fault has just left ranges without leaders.
     pub fn make_room(&mut self, session: &FleetSession) {
         let (fleet, now) = (session.fleet(), session.fleet().now());
         if fleet.history().present.stores.iter().any(|it| it.since == now)
@@ -143,14 +160,14 @@ impl Clock {
         }
     }
 
-    /// The steps a second that this machine has room for while it draws; none until it has had enough to do.
+    /// The steps per second that this machine can simulate while it draws. It is `None` until enough work has been measured.
     pub fn capacity(&self) -> Option<f64> {
         (self.work.1 >= 10.0).then(|| self.work.0 / self.work.1 * BUDGET_MS * 60.0)
     }
 
     pub fn apply(&mut self, session: &mut FleetSession, action: &UiAction) {
         let (at, now) = (self.at(session), session.fleet().now());
-        let deeds = || session.moves_until(now).map(|(at, _)| at);
+        let actions = || session.moves_until(now).map(|(at, _)| at);
         let to = match *action {
             UiAction::TogglePlay if !self.is_running() && !session.is_busy() => {
                 return self.motion = Motion::Playing;
@@ -161,14 +178,9 @@ impl Clock {
             UiAction::StepBy(steps) => {
                 Micros(at.0.saturating_add_signed(steps.saturating_mul(STEP.0 as i64)))
             }
-            UiAction::Headline(true) => deeds().find(|it| *it > at).unwrap_or(now),
-            UiAction::Headline(false) => deeds().rfind(|it| *it < at).unwrap_or_default(),
-            UiAction::Faster(by) => {
-                let place = SPEEDS
-                    .partition_point(|it| *it < self.speed)
-                    .saturating_add_signed(by as isize);
-                return self.speed = SPEEDS[place.min(SPEEDS.len() - 1)];
-            }
+            UiAction::Headline(true) => actions().find(|it| *it > at).unwrap_or(now),
+            UiAction::Headline(false) => actions().rfind(|it| *it < at).unwrap_or_default(),
+            UiAction::Speed(Speed(thousandths)) => return self.speed = thousandths.into(),
             _ => return,
         };
         self.pause();
@@ -179,7 +191,7 @@ impl Clock {
         }
     }
 
-    /// Lets a session go on with its statements for so many milliseconds.
+    /// Lets a session work on its statements for this many milliseconds.
     pub fn work(&mut self, session: &mut FleetSession, budget: f64) -> Result<(), Diagnostic> {
         let (began, before) = (real_time(), session.fleet().counts().steps);
         while session.is_busy() && real_time() < began + budget {
@@ -218,7 +230,7 @@ impl Clock {
             (self.reached, self.lap) =
                 ((reached < 0.8 * speed as f64).then_some(reached / 1_000.0), (real, now));
         }
-        // What a burst has cost is made up for, up to a second.
+        // After a burst of events, the simulation catches up by at most one second.
         self.due = self.due.clamp(now, now + SECOND) + passed;
         session.enqueue(Statement::Run(self.due - now));
         let outcome = self.work(session, BUDGET_MS);
@@ -227,7 +239,7 @@ impl Clock {
     }
 }
 
-/// A speed against real time, to two digits: "0.23×", "4.5×", "900×".
+/// A speed relative to real time, to two digits: "0.23×", "4.5×", "900×".
 pub fn times(speed: f64) -> String {
     let hundredths = (speed * 100.0).round() as u64;
     let unit = 10_u64.pow(hundredths.max(10).ilog10() - 1);

@@ -1,19 +1,25 @@
-//! The panel: the speedometer or the placer's controls, and the selected range.
+//! The side panel: the cost of heartbeats or the allocator's controls, and the selected range.
 
 use super::clock::times;
-use super::frame::{bar, button, tool};
-use super::*;
+use super::command::Command;
+use super::page::FleetPage;
+use super::parts::{bar, button};
+use super::views::View;
 use crate::fleet::history::{Health, RangeStatus};
 use crate::fleet::options::{KEYS, Keepalive};
 use crate::fleet::{Fleet, STORES_MAX, StoreSet, store_name};
+use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
-use crate::render::fleet::range;
+use crate::render::fleet::{Moment, range};
 use crate::sim::load::RATE;
+use crate::web::player::header::tool;
 use crate::web::widgets::icon;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
+use std::rc::Rc;
+use yew::prelude::*;
 
-/// The ways to keep alive, each with its option's value and the milliseconds between heartbeats.
+/// The heartbeat strategies, each with its option's value and the milliseconds between heartbeats.
 const WAYS: [(&str, Keepalive, &str, u64); 5] = [
     ("Per range, every 50 ms", Keepalive::Range, "range", 50),
     ("Per range, every second", Keepalive::Range, "range", 1_000),
@@ -22,14 +28,14 @@ const WAYS: [(&str, Keepalive, &str, u64); 5] = [
     ("Quiesced, with store liveness", Keepalive::Store, "store", 1_000),
 ];
 
-/// The place of a speed on a scale on which each doubling is as long, in percent.
+/// The position of a speed on a logarithmic scale, in percent.
 fn on_scale(speed: f64) -> u32 {
     (((speed * 32.0) as u32).max(1).ilog2() * 6).clamp(2, 100)
 }
 
 impl FleetPage {
     pub(super) fn panel(&self, moment: &Moment) -> Html {
-        let is_alone = self.lesson.is_none();
+        let is_alone = self.guide.is_none();
         html! {
             if is_alone || self.selected.is_some() {
                 <aside class="panel" aria-label="Controls">
@@ -70,7 +76,7 @@ impl FleetPage {
         }
     }
 
-    fn range(&self, moment: &Moment) -> Html {
+    pub(super) fn range(&self, moment: &Moment) -> Html {
         let Some(id) = self.selected else {
             return html! { <section><h2>{ "Range details" }</h2><p class="mid">{ "To select a range, click one of its squares or its row in the Ranges view. You can open any range in the Raft lab." }</p></section> };
         };
@@ -86,13 +92,13 @@ impl FleetPage {
             <section class="range">
                 <div class="name">
                     <h2>{ format!("Range {id}") }</h2>
-                    if moment.range(id).is_some() { { button("btn pri", "Open", "task open".to_string()) } }
-                    { tool(icon::CROSS, "Close", "close".to_string()) }
+                    if moment.range(id).is_some() { { button("btn pri", "Open", Command::OpenRange) } }
+                    { tool(icon::CROSS, "Close", "close") }
                 </div>
-                if let Some(standing) = moment.range(id) {
-                    { picture(standing) }
-                    <p>{ range::sentence(standing) }</p>
-                    <div class="orders" key={id.0}>{ orders(moment, standing) }</div>
+                if let Some(status) = moment.range(id) {
+                    { picture(status) }
+                    <p>{ range::sentence(status) }</p>
+                    <div class="orders" key={id.0}>{ orders(moment, status) }</div>
                 } else {
                     <p>{ "This range does not exist at this point in the run." }</p>
                 }
@@ -101,9 +107,9 @@ impl FleetPage {
     }
 }
 
-/// What can be asked of a range.
-fn orders(moment: &Moment, standing: &RangeStatus) -> Option<Html> {
-    let descriptor = standing.descriptor.as_ref()?;
+/// The actions on a range.
+fn orders(moment: &Moment, status: &RangeStatus) -> Option<Html> {
+    let descriptor = status.descriptor.as_ref()?;
     let (id, voters, middle) =
         (descriptor.range, descriptor.voters, descriptor.middle().unwrap_or_default());
     let up: StoreSet =
@@ -123,7 +129,7 @@ fn orders(moment: &Moment, standing: &RangeStatus) -> Option<Html> {
             { button("btn", "Write", format!("do request {middle}={}", moment.session.fleet().calls().len() + 1)) }
             { button("btn", &format!("Split at {middle}"), format!("do split {id} at {middle}")) }
             { button("btn", "Merge with next", format!("do merge {id}")) }
-            { for standing.leader.iter().flat_map(|leader| ((voters & up) - (*leader).into()).iter()).map(store_name).map(transfer) }
+            { for status.leader.iter().flat_map(|leader| ((voters & up) - (*leader).into()).iter()).map(store_name).map(transfer) }
             if !(up - voters).is_empty() {
                 <form data-do={format!("do move {id} {{from}}->{{to}}")}>
                     <button class="btn">{ "Move" }</button>{ "from" }{ choice("from", voters) }{ "to" }{ choice("to", up - voters) }
@@ -133,7 +139,7 @@ fn orders(moment: &Moment, standing: &RangeStatus) -> Option<Html> {
     })
 }
 
-/// The placer and the load.
+/// The controls of the allocator and the load.
 fn controls(fleet: &Fleet) -> Html {
     let (settings, stores) = (&fleet.options().settings, fleet.all_stores().len());
     let present = (settings.count(&RATE) > 0).then(|| settings.word(&KEYS));

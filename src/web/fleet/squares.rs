@@ -1,10 +1,14 @@
 //! The replicas of a store on a canvas. Only the squares that have changed are painted.
 
-use super::*;
+use super::command::Command;
+use crate::fleet::descriptor::RangeId;
 use crate::render::fleet::{Grid, Square};
+use crate::web::action::UiAction;
 use crate::web::language::translated;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
@@ -15,6 +19,7 @@ pub struct Props {
     /// Another number once size or theme may have changed.
     pub looks: u32,
     pub label: AttrValue,
+    pub act: Callback<UiAction>,
 }
 
 #[derive(Default)]
@@ -22,7 +27,7 @@ pub struct Squares {
     canvas: NodeRef,
     grid: Grid,
     /// For each kind of square its fill and its edge.
-    colours: Vec<(String, String)>,
+    colors: Vec<(String, String)>,
     painted: Vec<Square>,
     /// What these were made for: the looks, the room, and the place of the ring.
     made_for: Option<(u32, u32, Option<usize>)>,
@@ -47,11 +52,8 @@ impl Component for Squares {
             / bounds.width();
         let y = (f64::from(click.client_y()) - bounds.top()) * f64::from(canvas.height())
             / bounds.height();
-        if let Some((range, _)) = ctx.props().squares.get(self.grid.place_at(x as u32, y as u32))
-            && let Some(page) = ctx.link().get_parent()
-        {
-            page.downcast::<FleetPage>()
-                .send_message(Message::Do(UiAction::Task(format!("range {range}"))));
+        if let Some((range, _)) = ctx.props().squares.get(self.grid.place_at(x as u32, y as u32)) {
+            ctx.props().act.emit(Command::Select(range.to_string()).into());
         }
         false
     }
@@ -68,7 +70,7 @@ impl Component for Squares {
 }
 
 impl Squares {
-    /// Gives the canvas the pixels and the colours that the style sheet has for it, and so empties it.
+    /// Gives the canvas the pixels and the colors that the style sheet has for it, and so empties it.
     fn prepare(&mut self, canvas: &HtmlCanvasElement, most: u32) -> Option<()> {
         let (window, bounds) = (gloo_utils::window(), canvas.get_bounding_client_rect());
         let [width, height] = [bounds.width(), bounds.height()]
@@ -76,10 +78,10 @@ impl Squares {
         canvas.set_width(width);
         canvas.set_height(height);
         let style = window.get_computed_style(canvas).ok()??;
-        let colour = |square: Square, part| {
+        let color = |square: Square, part| {
             style.get_property_value(&format!("--{}{part}", square.name())).unwrap_or_default()
         };
-        self.colours = Square::ALL.map(|it| (colour(it, ""), colour(it, "-edge"))).to_vec();
+        self.colors = Square::ALL.map(|it| (color(it, ""), color(it, "-edge"))).to_vec();
         (self.grid, self.painted) = (Grid::fit(most, width, height), Vec::new());
         Some(())
     }
@@ -101,7 +103,7 @@ impl Squares {
         let changed: Vec<usize> = (0..squares.len())
             .filter(|it| self.painted.get(*it) != Some(&squares[*it].1))
             .collect();
-        for (kind, (fill, edge)) in Square::ALL.into_iter().zip(&self.colours) {
+        for (kind, (fill, edge)) in Square::ALL.into_iter().zip(&self.colors) {
             // The smallest squares are all edge.
             let layers: &[_] = if edge.is_empty() {
                 &[(fill, 0.0)]
@@ -110,8 +112,8 @@ impl Squares {
             } else {
                 &[(edge, 0.0), (fill, 1.0)]
             };
-            for (colour, inset) in layers {
-                pen.set_fill_style_str(colour);
+            for (color, inset) in layers {
+                pen.set_fill_style_str(color);
                 for (x, y) in
                     changed.iter().filter(|it| squares[**it].1 == kind).map(|it| corner(*it))
                 {
@@ -124,15 +126,15 @@ impl Squares {
         }
         if let Some((x, y)) = ring.map(corner) {
             let unit = gloo_utils::window().device_pixel_ratio().round();
-            let (own_fill, own_edge) = &self.colours[squares[ring?].1 as usize];
-            let [(ink, _), .., (paper, _)] = &self.colours[..] else { return None };
-            for (colour, out) in [
+            let (own_fill, own_edge) = &self.colors[squares[ring?].1 as usize];
+            let [(ink, _), .., (paper, _)] = &self.colors[..] else { return None };
+            for (color, out) in [
                 (paper, 7.0),
                 (ink, 5.0),
                 (paper, 2.0),
                 (if own_edge.is_empty() { own_fill } else { own_edge }, 0.0),
             ] {
-                pen.set_fill_style_str(colour);
+                pen.set_fill_style_str(color);
                 pen.fill_rect(
                     x - out * unit,
                     y - out * unit,

@@ -1,14 +1,20 @@
-//! The three ways to look at a fleet: its stores, its ranges in the order of their keys, and how evenly it is spread.
+//! The three views of a Multi-Raft cluster: its stores, its ranges in key order, and its balance.
 
-use super::frame::{bar, button, tool};
+use super::command::Command;
+use super::page::FleetPage;
+use super::parts::{bar, button};
 use super::squares::Squares;
-use super::*;
+use crate::fleet::descriptor::RangeId;
 use crate::fleet::history::{Health, StoreStatus};
 use crate::fleet::{SECOND, StoreId, store_name};
+use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
-use crate::render::fleet::{Square, counted, range, seconds, state};
+use crate::render::fleet::{Moment, Square, counted, range, seconds, state};
 use crate::scenario::word::worded;
+use crate::web::player::header::tool;
 use crate::web::widgets::icon;
+use std::rc::Rc;
+use yew::prelude::*;
 
 /// The most replicas of a store that are buttons with names.
 const NAMED_MAX: usize = 24;
@@ -31,11 +37,11 @@ worded! {
     }
 }
 
-/// What takes a pass over all ranges, and so is made anew only when a standing has changed.
+/// What takes a pass over all ranges to compute, and is therefore recomputed only when a range has changed.
 #[derive(Default)]
 pub struct Drawn {
     made_for: Option<(u64, Option<Micros>, View)>,
-    /// The places of the ranges that have squares.
+    /// The indexes of the ranges that have squares.
     shown: std::ops::Range<usize>,
     squares: Vec<Rc<Vec<(RangeId, Square)>>>,
     by_key: Vec<RangeId>,
@@ -114,14 +120,14 @@ impl FleetPage {
         let measure =
             if requests.fair > 2 { Measure { noun: "requests/s", ..requests } } else { leaders };
         let most = self.drawn.squares.iter().map(|it| it.len()).max().unwrap_or_default();
-        let store = |((id, standing), squares): ((StoreId, StoreStatus), &Rc<Vec<_>>)| {
+        let store = |((id, status), squares): ((StoreId, StoreStatus), &Rc<Vec<_>>)| {
             let (name, count) = (store_name(id), measure.counts[id.index()]);
             let named = |(range, square): &(RangeId, Square)| {
                 let requests = moment.range(*range).map_or(0, |it| it.requests);
                 let is_hot = *square == Square::Leader && requests > measure.fair.max(20);
                 html! {
                     <button type="button" class={classes!(square.name(), is_hot.then_some("hot"))} title={square.name()}
-                        aria-pressed={(self.selected == Some(*range)).to_string()} data-do={format!("task range {range}")}>
+                        aria-pressed={(self.selected == Some(*range)).to_string()} data-do={Command::Select(range.to_string())}>
                         { range.to_string() }
                         if is_hot { { format!(" {requests}/s") } }
                     </button>
@@ -131,8 +137,8 @@ impl FleetPage {
                 <section class="store" aria-label={name.clone()}>
                     <div class="name">
                         <b>{ &name }</b>
-                        { faults(moment, &name, standing) }
-                        if standing.health == Health::Up {
+                        { faults(moment, &name, status) }
+                        if status.health == Health::Up {
                             <span class="has"><b>{ grouped(count.into()) }</b>{ " " }{ if count == 1 { measure.noun.replace("ers", "er") } else { measure.noun.to_string() } }</span>
                         }
                     </div>
@@ -141,7 +147,7 @@ impl FleetPage {
                         <div class="named">{ for squares.iter().map(named) }</div>
                     } else {
                         <div class="squares">
-                            <Squares squares={squares.clone()} most={most.next_multiple_of(20) as u32} selected={self.selected} looks={self.looks}
+                            <Squares squares={squares.clone()} most={most.next_multiple_of(20) as u32} selected={self.selected} looks={self.looks} act={&self.act}
                                 label={counted(squares.len() as u32, "replica")} />
                         </div>
                     }
@@ -157,7 +163,7 @@ impl FleetPage {
                     <span><i class="leaderless" />{ format!("leaderless: {}", grouped(tally.leaderless.into())) }</span>
                     <span>{ format!("quiesced: {}", grouped(tally.asleep.into())) }</span>
                     <span class="fair">{ format!("fair share: {}", grouped(measure.fair.into())) }</span>
-                    if end - start < moment.seen.ranges.len() && self.width > 0 {
+                    if end - start < moment.seen.ranges.len() && self.curve.size.width > 0 {
                         <b class="fewer">{ format!("Only r{} to r{end} fit on this screen. All {} are still simulated and counted.", start + 1, counted(tally.ranges, "range")) }</b>
                     }
                 </p>
@@ -178,21 +184,21 @@ impl FleetPage {
             .or_else(|| all.iter().position(|it| 5 * requests(it) > total));
         let first = place.unwrap_or_default() / ROWS * ROWS;
         let row = |id: &RangeId| {
-            let (standing, descriptor) =
+            let (status, descriptor) =
                 moment.range(*id).and_then(|it| Some((it, it.descriptor.as_ref()?)))?;
             let cell = |(store, _)| {
-                let role = range::role(moment, standing, store).1;
-                html! { <td>if standing.replicas.contains(store) { <i class={moment.square(standing, store).name()} role="img" aria-label={role} title={role} /> }</td> }
+                let role = range::role(moment, status, store).1;
+                html! { <td>if status.replicas.contains(store) { <i class={moment.square(status, store).name()} role="img" aria-label={role} title={role} /> }</td> }
             };
             Some(html! {
-                <tr class={classes!((self.selected == Some(*id)).then_some("on"))} data-do={format!("task range {id}")}>
-                    <th scope="row">{ button("btn quiet", &id.to_string(), format!("task range {id}")) }</th>
+                <tr class={classes!((self.selected == Some(*id)).then_some("on"))} data-do={Command::Select(id.to_string())}>
+                    <th scope="row">{ button("btn quiet", &id.to_string(), Command::Select(id.to_string())) }</th>
                     <td>{ descriptor.span() }</td>
                     <td class="mono wide">{ descriptor.epoch.to_string() }</td>
-                    <td class="mono wide">{ standing.term }</td>
+                    <td class="mono wide">{ status.term }</td>
                     { for moment.stores().map(cell) }
                     <td class="load">
-                        if standing.is_asleep { { "quiesced" } } else { <div><span>{ standing.requests }</span>{ bar(100 * standing.requests / most, 0) }</div> }
+                        if status.is_asleep { { "quiesced" } } else { <div><span>{ status.requests }</span>{ bar(100 * status.requests / most, 0) }</div> }
                     </td>
                 </tr>
             })
@@ -200,11 +206,11 @@ impl FleetPage {
         let turn = |says, place: Option<usize>| {
             place
                 .and_then(|it| all.get(it))
-                .map(|it| button("btn", says, format!("task range {it}")))
+                .map(|it| button("btn", says, Command::Select(it.to_string())))
         };
         html! {
             <>
-                <form class="legend" data-do="task range {name}">
+                <form class="legend" data-do={Command::Select("{name}".to_string())}>
                     <input class="field" name="name" aria-label="Key or range to find" placeholder="Key or range, e.g. r7" required=true />
                     <button class="btn">{ "Find" }</button>
                     <span class="grow" />
@@ -226,7 +232,7 @@ impl FleetPage {
     }
 }
 
-/// What has befallen a store, and what can be done to it. The first button stays in its place, and so keeps the keyboard.
+/// A store's health and its fault buttons. The first button is always the same element, so that it keeps the focus.
 fn faults(moment: &Moment, name: &str, StoreStatus { health, since, .. }: StoreStatus) -> Html {
     let (data, says, statement) = match health {
         Health::Up => (icon::POWER, "Crash", format!("crash {name}")),
@@ -240,7 +246,7 @@ fn faults(moment: &Moment, name: &str, StoreStatus { health, since, .. }: StoreS
                 { icon::icon(data) }<span>{ says }</span>
             </button>
             if health == Health::Up {
-                { tool(icon::SCISSORS, &format!("Isolate {name}"), format!("do isolate {name}")) }
+                { tool(icon::SCISSORS, &format!("Isolate {name}"), &format!("do isolate {name}")) }
             } else {
                 <span class="has gone">{ format!("{} {} s", state(health), (moment.at - since).0 / SECOND.0) }</span>
             }
@@ -250,13 +256,13 @@ fn faults(moment: &Moment, name: &str, StoreStatus { health, since, .. }: StoreS
 
 fn balance(moment: &Moment) -> Html {
     let (measures, setup) = (Measure::all(moment), moment.session.fleet().setup());
-    let row = |(store, standing): (StoreId, StoreStatus)| {
+    let row = |(store, status): (StoreId, StoreStatus)| {
         html! {
             <tr>
                 <th scope="row">
                     { store_name(store) }
                     if setup.zones > 1 { <span class="dim">{ format!(" zone {}", setup.zone(store) + 1) }</span> }
-                    if standing.health != Health::Up { <span class="dim">{ format!(" {}", state(standing.health)) }</span> }
+                    if status.health != Health::Up { <span class="dim">{ format!(" {}", state(status.health)) }</span> }
                 </th>
                 { for measures.iter().map(|it| html! { <td class="load"><div><span>{ grouped(it.counts[store.index()].into()) }</span>{ it.bar(store) }</div></td> }) }
             </tr>

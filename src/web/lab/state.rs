@@ -270,7 +270,7 @@ impl LabState {
             self.refusal = format!("{says} {why}");
         }
         crash::note(Notes { scenario: run.session().to_scenario(), action: String::new() });
-        // Another target in its place would have other deeds under the same finger.
+        // Another target in its place would have other actions under the same finger.
         let (options, scene) = (&mut self.view_options, &self.run.shown.scene);
         if let Some(Target::Message(number)) = options.selected
             && scene.messages.iter().all(|message| message.number != number)

@@ -9,7 +9,7 @@ use crate::lesson::progress::Progress;
 use crate::link::lesson_source::LessonSource;
 use crate::web::browser;
 use crate::web::language::translated;
-use crate::web::widgets::icon::{self, brand, icon};
+use crate::web::widgets::icon::{self, icon};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -150,8 +150,7 @@ pub fn List() -> Html {
         }
     };
     translated(html! {
-        <main class="home learnlist">
-            { bar() }
+        <div class="home learnlist">
             <div>
                 <h1>{ "Lessons" }</h1>
                 <p class="mid">
@@ -181,21 +180,8 @@ pub fn List() -> Html {
                     <span role="status" class="mid">{ *said }</span>
                 </form>
             </section>
-        </main>
+        </div>
     })
-}
-
-fn bar() -> Html {
-    html! {
-        <header class="bar">
-            <a class="brand" href="#/" aria-label="Quorarium, home">
-                { brand() }<span>{ "Quorarium" }</span>
-            </a>
-            <nav aria-label="Main navigation">
-                <a href="#/">{ "Labs" }</a><a href="#/compare">{ "Compare" }</a>
-            </nav>
-        </header>
-    }
 }
 
 /// The page of somebody else's course.
@@ -217,10 +203,9 @@ pub fn outline(folder: &str, outline: &Outline) -> Html {
         }
     };
     html! {
-        <main class="home learnlist">
-            { bar() }
+        <div class="home learnlist">
             <div><h1 lang={outline.lessons.first().map(|it| it.lang.clone())}>{ &outline.title }</h1></div>
             <section><ol class="lessons">{ for outline.lessons.iter().map(lesson) }</ol></section>
-        </main>
+        </div>
     }
 }

@@ -1,8 +1,9 @@
-//! A part of a lesson that is played on a fleet. Only the fleet's page calls this, so it comes with that one's code.
+//! A part of a lesson that is played on Multi-Raft. It is a chunk of its own, which includes that page.
 
 use super::article::RunState;
 use super::lesson::{LessonPart, button};
 use super::score::Grader;
+use crate::language::tr;
 use crate::lesson::Lesson;
 use crate::lesson::player::{Pending, Player, perform};
 use crate::lesson::solution::Solution;
@@ -11,81 +12,108 @@ use crate::protocol::time::Micros;
 use crate::render::fleet::{Moment, still};
 use crate::render::still::COLUMN;
 use crate::render::stylesheet::{Theme, stylesheet};
-use crate::scenario::phrase::MULTI_RAFT;
 use crate::session::fleet::FleetSession;
 use crate::web::action::UiAction;
+use crate::web::browser::lazy::lazy;
 use crate::web::browser::location;
-use crate::web::embed::parent::{Event, post};
+use crate::web::fleet::{self, Guide};
+use crate::web::keys::Key;
 use crate::web::lab::host::LessonCommand;
+use crate::web::player::header::Toolbar;
 use crate::web::player::page::Page;
 use crate::web::widgets::still_buttons::Stills;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A lesson, where it comes from, and a part of it.
-pub type Place = (Rc<Lesson>, LessonSource, usize);
+/// A lesson, where it comes from, and the index of one of its parts.
+pub type PartOf = (Rc<Lesson>, LessonSource, usize);
 
-/// Grades a solution on a fleet.
-pub const GRADE: Grader = Solution::grade::<FleetSession>;
+/// The functions of the chunk.
+#[derive(Clone, Copy)]
+pub struct FleetLessons {
+    /// Draws a part, given the query of its address.
+    pub draw: fn(&Page, &str, PartOf) -> Html,
+    pub grade: Grader,
+    /// Makes the picture of a part as it begins.
+    pub stills: fn(Rc<Lesson>, usize) -> Option<Stills>,
+}
 
-/// The still of a part as it begins.
-pub fn stills(lesson: Rc<Lesson>, part: usize) -> Option<Stills> {
+lazy!(CODE: FleetLessons, fleet_lesson, fleet::STYLE, FleetLessons { draw, grade: GRADE, stills });
+
+const GRADE: Grader = Solution::grade::<FleetSession>;
+
+fn draw(page: &Page, query: &str, (lesson, source, at): PartOf) -> Html {
+    let context = page.clone();
+    let enter = move || {
+        let entered = Player::enter_on(lesson.clone(), at);
+        let (player, session) = entered
+            .map_err(|wrong| tr!("Couldn't open this part: {why}.", why = wrong.error.message))?;
+        let guide: Box<dyn Guide> =
+            Box::new(LessonPart::new(&context, source.clone(), player, GRADE));
+        Ok((guide, session))
+    };
+    fleet::guided(page, query, Rc::new(enter))
+}
+
+fn stills(lesson: Rc<Lesson>, part: usize) -> Option<Stills> {
     let (_, session) = Player::enter_on::<FleetSession>(lesson, part).ok()?;
     let moment = Moment::new(&session, session.fleet().now());
     let picture = still::picture(&moment, COLUMN, &stylesheet(Theme::Auto));
     Some(Stills { picture, diagram: None, caption: moment.claim().0 })
 }
 
-pub struct FleetLesson {
-    pub part: LessonPart,
-}
-
-impl FleetLesson {
-    pub fn enter(
-        page: &Page,
-        (lesson, source, at): Place,
-    ) -> Result<(FleetLesson, FleetSession), String> {
-        let (player, session) = Player::enter_on(lesson, at)
-            .map_err(|wrong| format!("Couldn't open this part: {}.", wrong.error.message))?;
-        post(&Event::Ready {
-            protocol: MULTI_RAFT,
-            title: &player.lesson().title,
-            step: 0,
-            last: 0,
-        });
-        Ok((FleetLesson { part: LessonPart::new(page, source, player, GRADE) }, session))
+impl Guide for LessonPart {
+    fn title(&self) -> String {
+        self.lesson.title.clone()
     }
 
-    /// True if the reader's next step is the lesson's own.
-    pub fn waits(&self) -> bool {
-        matches!(self.part.now.borrow().player.pending(), Pending::Moves(_) | Pending::Question(_))
+    fn toolbar(&self, views: Html) -> Toolbar {
+        LessonPart::toolbar(self, views, tr!("Open full page"))
     }
 
-    /// Does what a button of the text says. If the fleet went on, returns the instant from which to show that.
-    pub fn command(
+    fn story(
+        &self,
+        session: &FleetSession,
+        is_past: bool,
+        is_replaying: bool,
+        act: &Callback<UiAction>,
+    ) -> Html {
+        // The buttons of these goals perform actions rather than set options, so none of them stays selected.
+        let options = Vec::new();
+        LessonPart::story(
+            self,
+            &RunState { facts: session.fleet(), options, is_past, is_replaying },
+            act,
+        )
+    }
+
+    fn waits(&self) -> bool {
+        matches!(self.now.borrow().player.pending(), Pending::Moves(_) | Pending::Question(_))
+    }
+
+    fn command(
         &self,
         session: &mut FleetSession,
-        words: &str,
+        command: LessonCommand,
     ) -> Result<Option<Micros>, String> {
-        let now = &mut *self.part.now.borrow_mut();
+        let now = &mut *self.now.borrow_mut();
         let mut from = session.fleet().now();
-        let outcome = match words.parse().map_err(|()| String::new())? {
+        let outcome = match command {
             LessonCommand::Continue => now.player.go_on(session),
             LessonCommand::ShowSolution(block) => {
                 from = now.player.goals_from().map_or(from, Micros);
                 now.player.show_solution(block, session)
             }
             LessonCommand::Press(block, index) => {
-                return perform(session, button(&now.player, block, index))
-                    .map(|()| Some(from))
-                    .map_err(|error| error.message);
+                let performed = perform(session, button(&now.player, block, index));
+                return performed.map(|()| Some(from)).map_err(|error| error.message);
             }
-            LessonCommand::Back if let Some(part) = self.part.before() => {
-                location::visit(&self.part.address_of(part));
+            LessonCommand::Back => {
+                self.neighbor(false).iter().for_each(|address| location::visit(address));
                 return Ok(None);
             }
             command => {
-                self.part.command(now, command);
+                LessonPart::command(self, now, command);
                 return Ok(None);
             }
         };
@@ -93,26 +121,25 @@ impl FleetLesson {
         Ok(Some(from))
     }
 
-    /// Lets the text follow the fleet.
-    pub fn update(&self, session: &mut FleetSession) {
-        let now = &mut *self.part.now.borrow_mut();
+    fn neighbor(&self, is_forward: bool) -> Option<String> {
+        if is_forward {
+            Some(self.next().0)
+        } else {
+            self.before().map(|part| self.address_of(part))
+        }
+    }
+
+    fn key_action(&self, key: &Key) -> Option<UiAction> {
+        LessonPart::key_action(self, key)
+    }
+
+    fn update(&self, session: &mut FleetSession) {
+        let now = &mut *self.now.borrow_mut();
         now.player.update_goals(session);
-        self.part.catch_up(now, session);
+        self.catch_up(now, session);
     }
 
-    pub fn bar(&self, tabs: Html) -> Html {
-        crate::web::player::header::header(Some(self.part.toolbar(tabs, "Open full page")), None)
-    }
-
-    pub fn story(
-        &self,
-        session: &FleetSession,
-        is_past: bool,
-        is_replaying: bool,
-        act: &Callback<UiAction>,
-    ) -> Html {
-        // The buttons of these goals are deeds, of which none stays chosen.
-        let options = Vec::new();
-        self.part.story(&RunState { facts: session.fleet(), options, is_past, is_replaying }, act)
+    fn after_render(&self) {
+        LessonPart::after_render(self);
     }
 }

@@ -2,7 +2,6 @@
 
 use super::command::Command;
 use super::notes_channel::{self, NotesUpdate};
-use crate::web::browser::lazy::lazy;
 use crate::web::browser::{StyleSheet, on};
 use crate::web::language::translated;
 use gloo_events::EventListener;
@@ -11,8 +10,6 @@ use gloo_utils::{document, window};
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
-
-lazy!(CODE: fn() -> Html, notes_window, "", notes);
 
 pub fn notes() -> Html {
     html! { <Notes /> }

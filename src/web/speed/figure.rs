@@ -1,18 +1,19 @@
-//! One experiment in the page: its runs under way, its plot or its table, and the way from a dot to the lab.
+//! One experiment: the progress of its runs, its plot or its table, and the link from a dot to the lab.
 
-use super::address;
 use super::job::{self, Job, Report};
 use super::strip::Playing;
 use crate::experiment::measurement::{Point, Results};
 use crate::experiment::plot::Plot;
 use crate::experiment::strip::Strip;
 use crate::experiment::{Experiment, claim, figure};
+use crate::link::{LINK_MAX, Link};
 use crate::protocol::headline::capitalised;
 use crate::render::Frame;
 use crate::web::browser::worker::Running;
 use crate::web::browser::{files, is_low, listen, location};
 use crate::web::dom_events;
 use crate::web::language::translated;
+use crate::web::player::address::{in_lab, packed};
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
 use gloo_events::EventListener;
@@ -24,7 +25,7 @@ use yew::prelude::*;
 /// Where a figure stands.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Room {
-    /// In a lesson, which stays as it is: what leads away opens beside it.
+    /// In a lesson. Its links open in a new tab, so that the lesson stays open.
     Prose,
     /// Beside others.
     Column,
@@ -32,12 +33,37 @@ pub enum Room {
     BelowStrip,
     /// Alone, beside its text.
     Page,
+    /// On a slide or in an embed, where it fills the height that it is given.
+    Fitted,
 }
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub text: AttrValue,
     pub room: Room,
+    /// The name of the experiment, if it is a built-in one.
+    #[prop_or_default]
+    pub name: AttrValue,
+    /// The results from an earlier figure of the same text, which need not be computed again.
+    #[prop_or_default]
+    pub known: Option<Rc<Outcome>>,
+    #[prop_or_default]
+    pub on_outcome: Callback<Rc<Outcome>>,
+}
+
+/// The results of an experiment so far.
+pub struct Outcome {
+    pub experiment: Rc<Experiment>,
+    pub results: Results,
+    pub is_running: bool,
+    /// Every run, once all have finished.
+    csv: Option<String>,
+}
+
+impl PartialEq for Outcome {
+    fn eq(&self, other: &Outcome) -> bool {
+        std::ptr::eq(self, other)
+    }
 }
 
 #[derive(Default)]
@@ -85,6 +111,8 @@ pub struct Figure {
     /// Those of the plot and of the strip.
     pub(super) boxes: [NodeRef; 2],
     pub(super) widths: [u32; 2],
+    /// The height of the plot's box.
+    height: u32,
     _resizes: Option<EventListener>,
 }
 
@@ -117,12 +145,9 @@ impl Component for Figure {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let text = ctx.props().text.clone();
+        let (text, name) = (ctx.props().text.clone(), ctx.props().name.clone());
         ctx.link().send_future(async move {
-            Message::Opened(
-                job::open(&text).await.map(Rc::new),
-                address("speed", &text, None).await,
-            )
+            Message::Opened(job::open(&text).await.map(Rc::new), address(&name, &text).await)
         });
         Figure {
             _resizes: Some(listen(ctx, "resize", |_| Some(Message::Resized))),
@@ -138,10 +163,18 @@ impl Component for Figure {
                     .then_some(0);
                 (self.experiment, self.address) = (Some(experiment), address);
                 self.choose(ctx, usual.or(first));
-                self.start(ctx, true);
+                match ctx.props().known.as_deref() {
+                    Some(Outcome { results, csv: Some(csv), .. }) => {
+                        self.hear(ctx, Report::Done(results.clone(), csv.clone()))
+                    }
+                    _ => self.start(ctx, true),
+                }
             }
             Message::Opened(Err(problem), _) => self.state = State::Wrong(problem),
-            Message::Report(report) => self.hear(ctx, report),
+            Message::Report(report) => {
+                self.hear(ctx, report);
+                self.publish(ctx);
+            }
             Message::Start => self.start(ctx, true),
             Message::Stop => {
                 self.state = State::Halted(format!("Stopped after {}.", self.progress()))
@@ -151,7 +184,11 @@ impl Component for Figure {
                     .boxes
                     .each_ref()
                     .map(|it| it.cast::<Element>().map_or(0, |it| it.client_width() as u32));
-                return std::mem::replace(&mut self.widths, widths) != widths;
+                let height =
+                    self.boxes[0].cast::<Element>().map_or(0, |it| it.client_height() as u32);
+                let has_new_height = ctx.props().room == Room::Fitted
+                    && std::mem::replace(&mut self.height, height) != height;
+                return std::mem::replace(&mut self.widths, widths) != widths || has_new_height;
             }
             Message::Choose(run) => self.choose(ctx, run),
             Message::Turn(value) => self.turn(ctx, value),
@@ -223,7 +260,8 @@ impl Component for Figure {
 
 impl Figure {
     fn in_english(&self, ctx: &Context<Self>) -> Html {
-        let Props { text, room } = ctx.props();
+        let Props { text, room, .. } = ctx.props();
+        let has_claim = !matches!(room, Room::Page | Room::Fitted);
         let (title, note) = claim(text);
         let is_busy = matches!(self.state, State::Opening | State::Running { .. });
         html! {
@@ -232,7 +270,7 @@ impl Figure {
                     { self.strip_view(ctx, experiment) }
                 }
                 <figure class={classes!("figure", is_busy.then_some("running"))} aria-label={title.to_string()}>
-                    if *room != Room::Page {
+                    if has_claim {
                         <h2>{ title }</h2>
                     }
                     { self.status(ctx) }
@@ -240,7 +278,7 @@ impl Figure {
                         { for self.experiment.iter().map(|it| if self.shows_table { self.table(ctx, it) } else { self.plot(ctx, it) }) }
                     </div>
                     { for self.experiment.iter().map(|it| self.foot(ctx, it)) }
-                    if *room != Room::Page && !note.is_empty() {
+                    if has_claim && !note.is_empty() {
                         <p class="mid">{ note }</p>
                     }
                 </figure>
@@ -279,6 +317,14 @@ impl Figure {
                     State::Halted(format!("The experiment crashed after {}.", self.progress()))
             }
         }
+    }
+
+    fn publish(&self, ctx: &Context<Self>) {
+        let Some(experiment) = self.experiment.clone() else { return };
+        let (results, is_running) =
+            (self.results.clone(), matches!(self.state, State::Running { .. }));
+        let csv = if let State::Done(csv) = &self.state { Some(csv.clone()) } else { None };
+        ctx.props().on_outcome.emit(Rc::new(Outcome { experiment, results, is_running, csv }));
     }
 
     fn progress(&self) -> String {
@@ -350,7 +396,11 @@ impl Figure {
         };
         let frame = Frame {
             width,
-            height: if room == Room::Page && width > 600 && !is_low() { 420 } else { 284 },
+            height: match room {
+                Room::Fitted => self.height.max(200),
+                Room::Page if width > 600 && !is_low() => 420,
+                _ => 284,
+            },
         };
         // The grip stays with the strip, whatever is pointed at.
         let lit = self.pointed.filter(|_| self.strip.is_none()).or(chosen);
@@ -475,7 +525,7 @@ impl Figure {
                     }
                     <span class="grow" />
                     <button type="button" class="btn" onclick={link.callback(|_| Message::Table)}>{ if self.shows_table { "Plot" } else { "Table" } }</button>
-                    if ctx.props().room == Room::Page {
+                    if matches!(ctx.props().room, Room::Page | Room::Fitted) {
                         <button type="button" class="btn" disabled={!matches!(self.state, State::Done(_))} onclick={link.callback(|_| Message::Save)}>{ "CSV" }</button>
                     } else if let Some(address) = &self.address {
                         <a class="btn" href={address.clone()} target={(ctx.props().room == Room::Prose).then_some("_blank")}>{ "Edit" }</a>
@@ -502,16 +552,28 @@ fn grip(event: &Event) -> Option<Element> {
 fn run_under(event: &MouseEvent, plot: &Plot, place: &NodeRef) -> Option<usize> {
     let corner =
         place.cast::<Element>().filter(|_| grip(event).is_none())?.get_bounding_client_rect();
-    plot.run_near(event.client_x() - corner.left() as i32, event.client_y() - corner.top() as i32)
+    // A slide scales the plot.
+    let scale = f64::from(plot.frame.width) / corner.width();
+    let inside = |pointer: i32, edge: f64| ((f64::from(pointer) - edge) * scale) as i32;
+    plot.run_near(inside(event.client_x(), corner.left()), inside(event.client_y(), corner.top()))
 }
 
-/// Carries a run out once more, for the address of its history at the step where the measuring began.
+/// Simulates a run again to make its address in the lab, at the step where measuring began.
 async fn lab_address(experiment: &Experiment, number: usize) -> Result<String, String> {
     let run = experiment.run(number).map_err(|error| error.sentence())?;
-    let (lab, text) = (format!("lab/{}", run.session.protocol()), run.session.to_scenario());
+    let from = Some(location::fragment()).filter(|_| !location::is_embed());
     let too_long = format!(
         "This run is too long to fit in a link. To print the run as a scenario, use `quorarium measure FILE --run {}`.",
         number + 1
     );
-    address(&lab, &text, Some(run.from)).await.ok_or(too_long)
+    in_lab(run.session.protocol(), &run.session.to_scenario(), run.from, from).await.ok_or(too_long)
+}
+
+/// The address of an experiment's own page, or `None` if its text does not fit in a link.
+async fn address(name: &str, text: &str) -> Option<String> {
+    if !name.is_empty() {
+        return Some(format!("#/speed/{name}"));
+    }
+    let address = packed(text, Link::default()).await.ok()?.query().address("#/speed");
+    Some(address).filter(|address| address.len() <= LINK_MAX)
 }

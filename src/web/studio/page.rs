@@ -4,13 +4,14 @@ use super::form::form;
 use super::snippets::{Tool, snippet};
 use super::spec::{HEIGHTS, Spec, language};
 use super::stills::stills;
-use crate::language::ENGLISH;
+use crate::language::{ENGLISH, tr};
 use crate::render::stylesheet::with_fixed_theme;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{files, is_dark, is_from, location, on, png};
 use crate::web::language::{present, translated};
+use crate::web::player::document;
 use crate::web::player::page::Page;
-use crate::web::widgets::icon::{self, brand, icon};
+use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
 use gloo_events::EventListener;
 use gloo_utils::window;
@@ -25,8 +26,8 @@ pub const STYLE: &str = include_str!("../../../static/studio.css");
 lazy!(CODE: fn(&Page, &str, &str) -> Html, studio, STYLE, page);
 
 /// The page at an address.
-pub fn page(_page: &Page, name: &str, query: &str) -> Html {
-    html! { <Studio name={name.to_string()} query={query.to_string()} /> }
+pub fn page(page: &Page, name: &str, query: &str) -> Html {
+    document(page, "", html! { <Studio name={name.to_string()} query={query.to_string()} /> })
 }
 
 /// The name and the query of an address.
@@ -103,13 +104,6 @@ impl Component for Studio {
         }
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, _: &StudioProps) -> bool {
-        let (spec, problems) = ctx.props().read();
-        let is_other = spec != self.spec || problems != self.problems;
-        (self.spec, self.problems) = (spec, problems);
-        is_other
-    }
-
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         match message {
             Message::Chosen(spec) => {
@@ -119,7 +113,7 @@ impl Component for Studio {
                 self.spec = *spec;
                 self.done = "";
                 self.problems.clear();
-                location::replace(&self.spec.address());
+                location::set_address(&self.spec.address(), false);
             }
             Message::Drawn(moment, stills) if moment == self.stills.0 => self.stills.1 = stills,
             Message::Drawn(..) => return false,
@@ -167,11 +161,8 @@ impl Studio {
         let link = ctx.link();
         let chosen = link.callback(|spec: Spec| Message::Chosen(Box::new(spec)));
         html! {
-            <main class="studio">
-                <header class="bar">
-                    <a class="brand" href="#/" aria-label="Quorarium, home">{ brand() }<span>{ "Quorarium" }</span></a>
-                    <h1>{ "Embed a cluster in your page" }</h1>
-                </header>
+            <div class="studio">
+                <h1>{ tr!("Embed a cluster in your page") }</h1>
                 { form(&self.spec, self.seen, &chosen) }
                 <section class="preview" aria-label="Preview">
                     if !self.problems.is_empty() {
@@ -182,7 +173,7 @@ impl Studio {
                     </div>
                 </section>
                 { self.lines(link) }
-            </main>
+            </div>
         }
     }
 

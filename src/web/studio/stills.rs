@@ -1,16 +1,22 @@
-//! The stills of what is chosen in the studio: the same moment, opened once more without a frame.
+//! The stills of the studio's content. They are made by opening the same content again, without a frame.
 
 use super::spec::Spec;
 use crate::catalog::find_protocol;
 use crate::link::Link;
+use crate::link::route::Route;
 use crate::render::stage;
 use crate::web::browser::lazy::load_protocols;
 use crate::web::embed::options::{Options, Subject};
 use crate::web::lab::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, SEED, fresh_text, open_session};
 use crate::web::lab::tasks::text_of;
-use crate::web::learn;
+use crate::web::player::page::{Mode, Page};
 pub use crate::web::widgets::still_buttons::Stills;
+use crate::web::{learn, pages};
+use std::cell::RefCell;
+use yew::Renderer;
+use yew::platform::pinned::oneshot;
+use yew::prelude::*;
 
 /// None if the moment cannot be opened; the preview says why.
 pub async fn stills(spec: &Spec) -> Option<Stills> {
@@ -18,7 +24,7 @@ pub async fn stills(spec: &Spec) -> Option<Stills> {
     let (_, query) = address.split_once('?').unwrap_or_default();
     let (protocol, query) = match Options::parse(&spec.name, query).0.subject {
         Subject::Lesson { lesson, query } => return learn::stills(&lesson, &query).await,
-        Subject::Page { .. } => return None,
+        page @ Subject::Page { .. } => return of_page(&page.route()).await,
         Subject::Lab { protocol, query } => (protocol, query),
     };
     stage::fetch(find_protocol(&protocol)?).await.ok()?;
@@ -32,4 +38,31 @@ pub async fn stills(spec: &Spec) -> Option<Stills> {
     let mut state = LabState::new(open_session(&set_up).ok()?);
     state.open_text(&text, &link, Vec::new());
     Some(Stills::of(state.run.session()))
+}
+
+/// Opens a page outside of the document, and waits until it has made its own picture.
+async fn of_page(route: &Route) -> Option<Stills> {
+    if let Some(entry) = pages::protocol(route) {
+        stage::fetch(entry).await.ok()?;
+    }
+    let draw = (pages::chunk(route)?.load)().await.ok()?.code;
+    let (send, receive) = oneshot::channel();
+    let send = RefCell::new(Some(send));
+    let done = Callback::from(move |stills| drop(send.take().map(|send| send.send(stills))));
+    let content = pages::draw(draw, &Page::default().next(Mode::Still(done)), route);
+    let root = gloo_utils::document().create_element("div").ok()?;
+    let app = Renderer::<Detached>::with_root_and_props(root, DetachedProps { content }).render();
+    let stills = receive.await.ok().flatten();
+    app.destroy();
+    stills
+}
+
+#[derive(PartialEq, Properties)]
+struct DetachedProps {
+    content: Html,
+}
+
+#[function_component]
+fn Detached(props: &DetachedProps) -> Html {
+    props.content.clone()
 }

@@ -11,7 +11,7 @@ pub struct Field {
     /// The id by which its label finds it, unless it stands in its label.
     pub id: Option<&'static str>,
     /// Its action when it has changed.
-    pub deed: Option<String>,
+    pub action: Option<String>,
     /// Its value.
     pub value: String,
     /// It is set in the typeface of code.
@@ -35,7 +35,7 @@ impl Memo for Field {
                 maxlength={LONGEST}
                 autocomplete="off"
                 spellcheck="false"
-                data-do={self.deed.clone()}
+                data-do={self.action.clone()}
             />
         }
     }

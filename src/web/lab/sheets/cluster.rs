@@ -51,7 +51,7 @@ pub fn size_and_seed(state: &LabState) -> Html {
             <label>
                 <span>{ tr!("Seed") }</span>
                 { memo(Field {
-                    deed: Some("set-up seed {}".to_string()),
+                    action: Some("set-up seed {}".to_string()),
                     value: state.run.session().seed().to_string(),
                     is_code: true,
                     is_number: true,

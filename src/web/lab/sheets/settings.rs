@@ -31,7 +31,7 @@ pub fn settings(state: &LabState) -> Html {
 /// What differs for one link or one node, and a field for more.
 fn locals(state: &LabState) -> Html {
     let field = |label: String, action: String, value: String| {
-        let field = memo(Field { deed: Some(action), value, is_code: true, ..Field::default() });
+        let field = memo(Field { action: Some(action), value, is_code: true, ..Field::default() });
         html! { <label><span>{ label }</span>{ field }</label> }
     };
     let known = state.run.session().local_options().into_iter();
@@ -75,7 +75,7 @@ fn option(choice: &'static OptionSpec, setting: &OptionValue, default: &str) -> 
         },
         _ => memo(Field {
             id: Some(name),
-            deed: Some(action),
+            action: Some(action),
             value: value.clone(),
             is_code: true,
             ..Field::default()

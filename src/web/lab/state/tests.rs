@@ -14,7 +14,7 @@ fn done(actions: &[&str]) -> LabState {
     let mut lab = lab();
     lab.playback.reduced_motion = true;
     for action in actions {
-        lab.apply(UiAction::parse(action).unwrap_or_else(|| panic!("{action} is no deed")));
+        lab.apply(UiAction::parse(action).unwrap_or_else(|| panic!("{action} is no action")));
     }
     lab
 }
@@ -117,7 +117,7 @@ fn what_is_put_away_can_be_brought_back() {
     let mut lab = done(&["step", "step", "step", "do crash A", "back"]);
     let (state, branches) = (lab.run.shown.fingerprint, lab.run.shown.branches.clone());
     for begins_anew in ["reset", "set-up cluster 3"] {
-        lab.apply(UiAction::parse(begins_anew).expect("a deed"));
+        lab.apply(UiAction::parse(begins_anew).expect("a action"));
         assert_eq!((lab.run.step(), lab.run.shown.last_step), (0, 0), "{begins_anew}");
         assert!(lab.sharing.notice.contains("4 steps"), "{}", lab.sharing.notice);
         lab.apply(UiAction::BringBack);
@@ -175,7 +175,7 @@ fn before_an_audience_what_is_done_happens_on_a_line_of_its_own() {
     let mut lab = done(&["by 8", "do run until leader != none", "step", "step", "back", "present"]);
     let (step, last, before) = (lab.run.step(), lab.run.shown.last_step, lab.run.shown.fingerprint);
     for lines in [2, 3] {
-        lab.apply(UiAction::parse("do crash A").expect("a deed"));
+        lab.apply(UiAction::parse("do crash A").expect("a action"));
         assert_eq!((lab.run.shown.branches.len(), lab.run.step()), (lines, step + 1));
         let bookmark = lab.run.bookmark.clone().expect("a place to come back to");
         lab.apply(UiAction::go_to(&bookmark));

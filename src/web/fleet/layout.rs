@@ -1,0 +1,168 @@
+//! What stands around the views of the Multi-Raft page: its toolbar, its headline and its part of the dock.
+
+use super::clock::times;
+use super::command::Command;
+use super::page::FleetPage;
+use super::parts::button;
+use super::views::View;
+use crate::language::{lookup, tr};
+use crate::protocol::value::grouped;
+use crate::render::Frame;
+use crate::render::fleet::{Moment, counted, seconds, timeline};
+use crate::scenario::statement::AnnotationKind;
+use crate::web::player::Playable;
+use crate::web::player::header::{Toolbar, branch_button, labeled, view_tab, views};
+use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::memo::memo;
+use crate::web::widgets::svg::Picture;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The icons of the three views.
+const STORES: &str = "M4 4h6v6H4zM14 4h6v6h-6zM4 14h6v6H4zM14 14h6v6h-6z";
+const BALANCE: &str = "M4 6h16M4 12h9M4 18h13";
+
+impl FleetPage {
+    pub(super) fn whole(&self) -> Html {
+        let Some(moment) = self.moment() else { return self.placeholder() };
+        let (headline, why) = moment.claim();
+        html! {
+            <>
+                { self.story(&moment) }
+                <div class="floor" ref={&self.floor.node}>
+                    <div>
+                        <@{if self.guide.is_some() { "h2" } else { "h1" }} class="says">{ headline }</@>
+                        <p class="because">{ why }</p>
+                    </div>
+                    { self.stage(&moment) }
+                </div>
+                { self.panel(&moment) }
+                { self.progress() }
+            </>
+        }
+    }
+
+    /// The picture for a slide or an embed.
+    pub(super) fn picture(&self) -> Html {
+        let Some(moment) = self.moment() else {
+            return html! { <div class="fleet">{ self.placeholder() }</div> };
+        };
+        html! {
+            <div class="fleet">
+                { self.story(&moment) }
+                <div class="floor" ref={&self.floor.node}>{ self.stage(&moment) }</div>
+                { self.curve(&moment) }
+                if self.selected.is_some() { <aside class="panel">{ self.range(&moment) }</aside> }
+                { self.progress() }
+            </div>
+        }
+    }
+
+    fn story(&self, moment: &Moment) -> Option<Html> {
+        let (is_past, is_replaying) = (self.past.is_some(), self.clock.is_replaying());
+        Some(self.guide()?.story(moment.session, is_past, is_replaying, &self.act))
+    }
+
+    fn placeholder(&self) -> Html {
+        let headline = if self.is_busy() {
+            tr!("The ranges are electing leaders.")
+        } else {
+            tr!("No cluster is running.")
+        };
+        html! { <><div class="floor"><h1 class="says">{ headline }</h1></div>{ self.progress() }</> }
+    }
+
+    /// How far a run that is loading has come.
+    fn progress(&self) -> Html {
+        html! {
+            <div class="toast" role="status">
+                if let Some(fleet) = self.loading.as_ref().map(|(session, _)| session.fleet()) {
+                    <p>
+                        <span aria-hidden="true">{ tr!("Fast-forwarding: simulated {time} so far ({steps} steps).", time = seconds(fleet.now()), steps = grouped(fleet.counts().steps)) }</span>
+                        { button("btn", tr!("Stop"), Command::Stop) }
+                    </p>
+                }
+            </div>
+        }
+    }
+
+    pub(super) fn own_toolbar(&self) -> Toolbar {
+        let tab = |view: View, data, name| {
+            view_tab(Command::View(view.word().to_string()).into(), data, name, view == self.view)
+        };
+        let tabs = views(html! {
+            <>
+                { tab(View::Stores, STORES, tr!("Stores")) }
+                { tab(View::Ranges, icon::TABLES, tr!("Ranges")) }
+                { tab(View::Balance, BALANCE, tr!("Balance")) }
+            </>
+        });
+        if let Some(guide) = self.guide() {
+            return guide.toolbar(tabs);
+        }
+        let branch = self.branches.get(self.branch).map_or("", |branch| &branch.name);
+        let title = html! {
+            <>
+                <p class="crumb">
+                    <b>{ "Multi-Raft" }</b>
+                    if let Some(it) = self.moment() {
+                        <span class="heading">
+                            <b>{ format!("{}, {}", counted(it.seen.tally.ranges, "range"), counted(it.seen.stores.len() as u32, "store")) }</b>
+                            { " " }{ lookup(it.caption(AnnotationKind::Title)) }
+                        </span>
+                    }
+                </p>
+                { branch_button(branch, self.branch, self.branches.len()) }
+                { labeled("btn", icon::BOLT, tr!("Scenarios"), "sheet presets") }
+                { labeled("btn", icon::PEN, tr!("Edit script"), "sheet editor") }
+            </>
+        };
+        Toolbar { title, center: tabs, tools: Html::default(), can_present: true }
+    }
+
+    pub(super) fn own_controls(&self, moment: &Moment) -> Html {
+        let fleet = moment.session.fleet();
+        let violated =
+            fleet.breaches().first().filter(|_| fleet.history().broken_at <= Some(moment.at));
+        let verdict = match violated {
+            Some(breach) => tr!("{invariant} violated", invariant = breach.invariant),
+            None => tr!("{count} invariants hold", count = fleet.invariants().len()),
+        };
+        html! {
+            <>
+                <span class="mid behind">
+                    if self.past.is_some() { { tr!("of {end}", end = seconds(fleet.now())) } }
+                    else if let Some(reached) = self.clock.reached { { tr!("only {speed} (no steps skipped)", speed = times(reached)) } }
+                </span>
+                <span class="grow" />
+                { button("btn quiet wide", if self.clock.shows_whole { tr!("Show 16 s") } else { tr!("Show whole run") }, Command::WholeRun) }
+                <form class="wide" data-do="do {line}">
+                    <input class="field mono" name="line" aria-label={tr!("Statement to run")} placeholder="request pear=1" spellcheck="false" autocomplete="off" />
+                </form>
+                <div class="inv">
+                    <button type="button" class={classes!("i", violated.map(|_| "bad"))} data-do="sheet invariants">
+                        { icon(if violated.is_some() { icon::CROSS } else { icon::TICK }) }{ verdict }
+                    </button>
+                </div>
+            </>
+        }
+    }
+
+    /// The timeline, which shows how many ranges have no leader.
+    pub(super) fn curve(&self, moment: &Moment) -> Html {
+        let (window, width) = (self.clock.window(moment.session), self.curve.size.width);
+        let picture = Picture {
+            shapes: Rc::new(timeline::shapes(moment, window, width as i32)),
+            frame: Frame { width, height: timeline::HEIGHT as u32 },
+            label: tr!("Number of leaderless ranges over time").to_string(),
+            role: "img",
+        };
+        html! {
+            <div class="curve" ref={&self.curve.node}>
+                { memo(picture) }
+                <input type="range" aria-label={tr!("Time")} aria-valuetext={seconds(moment.at)} data-do="seek {}" step="20000"
+                    min={window.start.0.to_string()} max={window.end().0.to_string()} ~value={moment.at.0.to_string()} />
+            </div>
+        }
+    }
+}

@@ -1,0 +1,250 @@
+//! The runs of the Multi-Raft page: loading one, branching from the past, and opening a range in the lab.
+
+use super::address::Wanted;
+use super::clock::UNDRAWN_MS;
+use super::page::FleetPage;
+use super::views::Drawn;
+use crate::fleet::descriptor::RangeId;
+use crate::fleet::record::Unrecorded;
+use crate::language::tr;
+use crate::link::{Link, Query};
+use crate::render::fleet::seconds;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::parse::parse_line;
+use crate::scenario::statement::Statement;
+use crate::session::Session;
+use crate::session::fleet::{FleetSession, open_range};
+use crate::web::browser::location;
+use crate::web::lab::state::LabState;
+use crate::web::player::address::in_lab;
+use crate::web::player::page::{Destination, Mode};
+
+/// Why a run is being simulated without being drawn.
+pub enum Purpose {
+    /// It replaces the current run and its branches.
+    Show(Wanted),
+    /// It is the branch with this index.
+    Switch(usize),
+    /// It continues from the past with these statements, as a new branch.
+    Branch(Vec<Statement>),
+    /// It records a range that was not recorded the first time.
+    Open(RangeId),
+}
+
+/// A branch. Only the current one has a session, so the others are kept as text.
+pub struct Branch {
+    pub name: String,
+    saved: Wanted,
+}
+
+impl FleetPage {
+    /// Starts to simulate a text without drawing it. A text with errors goes to the editor.
+    pub(super) fn load(&mut self, text: &str, purpose: Purpose) {
+        let watched = match &purpose {
+            Purpose::Open(range) => Some(*range),
+            Purpose::Show(wanted) => wanted.range,
+            Purpose::Switch(_) | Purpose::Branch(_) => self.selected,
+        };
+        self.clock.pause();
+        match FleetSession::load(text, watched) {
+            Ok(session) => {
+                if self.session.is_some() || self.rejected.is_some() {
+                    self.handle.show(None);
+                }
+                (self.loading, self.rejected) = (Some((session, purpose)), None);
+            }
+            Err(error) => self.rejected = Some(self.handle.reject(text.to_string(), &[error])),
+        }
+    }
+
+    pub(super) fn switch(&mut self, index: usize) {
+        if let Some(branch) = self.branches.get(index).filter(|_| index != self.branch) {
+            self.load(&branch.saved.text.clone(), Purpose::Switch(index));
+        }
+    }
+
+    /// Spends one frame on the run that is loading.
+    pub(super) fn continue_loading(&mut self, mut session: FleetSession, mut purpose: Purpose) {
+        if let Err(error) = self.clock.work(&mut session, UNDRAWN_MS) {
+            self.handle.notify(tr!(
+                "{error} The simulation stopped at that point.",
+                error = error.sentence()
+            ));
+        } else if let Purpose::Show(wanted) = &mut purpose
+            && let Some(at) =
+                wanted.at.take_if(|at| !session.is_busy() && *at > session.fleet().now())
+        {
+            // A link may name a time after the end of its scenario.
+            session.enqueue(Statement::Run(at - session.fleet().now()));
+        }
+        match session.is_busy() {
+            true => self.loading = Some((session, purpose)),
+            false => self.loaded(session, purpose),
+        }
+    }
+
+    fn loaded(&mut self, mut session: FleetSession, purpose: Purpose) {
+        let replaced = self.wanted();
+        if let Some((branch, replaced)) = self.branches.get_mut(self.branch).zip(replaced.clone()) {
+            branch.saved = replaced;
+        }
+        match purpose {
+            Purpose::Open(range) => return self.open_range(&session, range),
+            Purpose::Branch(statements) => {
+                let name = tr!("from {time}", time = seconds(session.fleet().now()));
+                if let Err(error) = begin(&mut session, statements) {
+                    return self.handle.notify(refusal(&error.message));
+                }
+                self.branch = self.branches.len();
+                self.branches.push(Branch { name, saved: Wanted::default() });
+                self.show(session);
+                self.clock.play_unasked();
+            }
+            Purpose::Switch(index) => {
+                self.branch = index;
+                self.show_at(session, self.branches[index].saved.clone());
+            }
+            Purpose::Show(wanted) => {
+                if wanted.fingerprint.is_some_and(|it| it != session.fingerprint()) {
+                    self.handle.notify(tr!("This state differs from the one that was shared. Either the run was stopped early, or this version of Quorarium simulates the run differently."));
+                    self.handle.notify(tr!("Older links may replay differently because PreVote, CheckQuorum, failover and leadership transfers now work as they do in CockroachDB and TiKV."));
+                }
+                if replaced.is_some() && self.handle.page.mode == Mode::Alone {
+                    self.handle.notify(tr!(
+                        "Use the browser's Back button to return to the previous run."
+                    ));
+                }
+                (self.branches, self.branch) =
+                    (vec![Branch { name: "main".to_string(), saved: Wanted::default() }], 0);
+                self.show_at(session, wanted);
+            }
+        }
+        replaced.into_iter().for_each(|replaced| self.handle.keep(replaced.snapshot()));
+    }
+
+    fn show_at(
+        &mut self,
+        session: FleetSession,
+        Wanted { at, range, view, plays, opens_range, .. }: Wanted,
+    ) {
+        self.show(session);
+        (self.selected, self.view) = (range, view);
+        at.iter().zip(&self.session).for_each(|(at, session)| self.clock.seek(session, *at));
+        if plays && self.handle.may_autoplay() {
+            self.clock.play_unasked();
+        }
+        if opens_range && self.handle.page.mode == Mode::Alone {
+            self.is_reopening = true;
+            self.open_selected();
+        }
+    }
+
+    pub(super) fn show(&mut self, session: FleetSession) {
+        self.clock.begin(&session);
+        (self.session, self.past, self.drawn) = (Some(session), None, Drawn::default());
+    }
+
+    /// The current run and position.
+    pub(super) fn wanted(&self) -> Option<Wanted> {
+        let session = self.session.as_ref()?;
+        Some(Wanted {
+            text: session.to_scenario(session.fleet().now()),
+            at: self.clock.past,
+            range: self.selected,
+            view: self.view,
+            fingerprint: Some(session.fingerprint()),
+            ..Wanted::default()
+        })
+    }
+
+    /// Performs statements, and plays on so that the reader sees their effect. In the past, this starts a branch.
+    pub(super) fn act(&mut self, lines: &str) -> Result<(), String> {
+        let Some(session) = &mut self.session else { return Ok(()) };
+        let statements = lines.lines().map(parse_line).collect::<Result<Vec<_>, _>>();
+        let statements = statements.map_err(|error| refusal(&error.message))?.concat();
+        if let Some(at) = self.clock.past {
+            let text = session.to_scenario(at);
+            self.load(&text, Purpose::Branch(statements));
+            return Ok(());
+        }
+        begin(session, statements).map_err(|error| refusal(&error.message))?;
+        if !session.is_busy() {
+            self.clock.play_unasked();
+        }
+        self.clock.make_room(session);
+        Ok(())
+    }
+
+    pub(super) fn open_selected(&mut self) {
+        let exists =
+            |range: &RangeId| self.moment().is_some_and(|moment| moment.range(*range).is_some());
+        if let Some(range) = self.selected.filter(exists)
+            && let Some(session) = self.session.take()
+        {
+            self.open_range(&session, range);
+            self.session = Some(session);
+        }
+    }
+
+    /// Opens a range in the Raft lab, as it is at the current time.
+    fn open_range(&mut self, session: &FleetSession, range: RangeId) {
+        let at = self.clock.at(session);
+        self.clock.pause();
+        match open_range(session.fleet(), range, at) {
+            Ok(lab) => self.go_to_lab(lab),
+            Err(Unrecorded::Unwatched) => self.load(&session.to_scenario(at), Purpose::Open(range)),
+            Err(Unrecorded::Unfit(why)) => {
+                self.handle.notify(tr!("Couldn't open {range}: {why}.", range, why))
+            }
+        }
+    }
+
+    fn go_to_lab(&self, lab: Session) {
+        // A lesson or an embed stays where it is.
+        let opens_beside = self.guide.is_some() || self.handle.page.mode != Mode::Alone;
+        let (handle, go) = (
+            self.handle.clone(),
+            if self.is_reopening { location::replace } else { location::visit },
+        );
+        self.handle.with_address(move |from| async move {
+            match in_lab(lab.protocol(), &lab.to_whole_scenario(), lab.position(), from.clone()).await {
+                Some(address) if opens_beside => {
+                    location::open_beside(&address);
+                    handle.notify(tr!("Opening the lab in a new tab."));
+                }
+                Some(address) => go(&address),
+                None if opens_beside => handle.notify(tr!("This range's history is too long to fit in a link. Click the Open full page button, and then open the range from that page.")),
+                // The lab gets the run directly. After a reload, its address leads here to rebuild the run.
+                None => {
+                    let reopen = |from: String| {
+                        let (path, mut query) = Query::split(&from);
+                        query.push("open", "1");
+                        query.address(path)
+                    };
+                    let mut state = LabState::new(lab);
+                    state.sharing.from = Some(from.map_or("#/multi-raft".to_string(), reopen));
+                    let link = Link { from: state.sharing.from.clone(), ..Link::default() };
+                    handle.page.hand_over(Destination::Lab, state);
+                    go(&link.query().address("#/lab/raft"));
+                }
+            }
+        });
+    }
+}
+
+/// The message for a statement that could not be performed.
+pub fn refusal(why: &str) -> String {
+    tr!(
+        "Couldn't do that: {why}",
+        why = format!("{why}{}", if why.ends_with('?') { "" } else { "." })
+    )
+}
+
+/// Performs statements that take no time, and starts one that does.
+fn begin(session: &mut FleetSession, statements: Vec<Statement>) -> Result<(), Diagnostic> {
+    session.stop();
+    statements.into_iter().try_for_each(|statement| {
+        session.enqueue(statement);
+        session.proceed(0)
+    })
+}

@@ -1,0 +1,107 @@
+//! The sheets of the Multi-Raft page: scenarios, the editor, branches, invariants and help.
+
+use super::command::Command;
+use super::page::FleetPage;
+use super::parts::button;
+use super::runs::Branch;
+use crate::fleet::Fleet;
+use crate::language::{lookup, msg, tr};
+use crate::protocol::invariant::Invariant;
+use crate::session::fleet::presets::PRESETS;
+use crate::web::action::Sheet;
+use crate::web::player::Playable;
+use crate::web::widgets::editor::Editor;
+use yew::prelude::*;
+
+const HELP: [(&str, &str); 4] = [
+    (
+        msg!("Glossary"),
+        msg!(
+            "A range (a region in TiKV) is a span of keys with its own Raft group. A store is one process with one disk. A replica is a member of a range's Raft group and lives on one store. An idle range quiesces: it stops its timers and sends no heartbeats. The allocator decides which stores hold the replicas and the leaders. In TiKV the allocator is called the Placement Driver, and in scenario statements it is called \"placer\"."
+        ),
+    ),
+    (
+        msg!("Statements"),
+        "crash s4 · pause s4 · partition s1 s2 | s3 · heal · add s7 · request pear=1 · request get pear · split r7 at m · merge r7 · transfer r7 to s3 · move r7 s1->s4 · placer on · set dead-after 20s · rule off fleet.wake-on-loss · run 60s",
+    ),
+    (
+        msg!("The Heartbeats panel"),
+        msg!(
+            "Packet and step rates are calculated from the number of ranges and stores. The page measures how many steps it can simulate per second if it spends 6 ms of each frame simulating. To estimate the top simulation speed, it divides that rate by the step rate of each heartbeat strategy."
+        ),
+    ),
+    (
+        msg!("Simplifications"),
+        msg!(
+            "The simulation does not model cross-range transactions, leases, clock skew, admission control, witnesses or a store's promise not to vote against a leader on another store. Reads go through the Raft log, as writes do. The simulation tracks the size of the data, but does not store the bytes themselves. Client requests arrive instantly, and so do reports to the allocator. Ranges quiesce as they did in CockroachDB before version 25.2."
+        ),
+    ),
+];
+
+impl FleetPage {
+    pub(super) fn own_sheet(&self, sheet: Sheet) -> Option<(&'static str, Html)> {
+        Some(match sheet {
+            Sheet::Presets => (tr!("Scenarios"), scenarios()),
+            Sheet::Branches => (tr!("Branches"), self.branches()),
+            Sheet::Invariants => {
+                (tr!("Invariants across all ranges"), invariants(self.session.as_ref()?.fleet()))
+            }
+            Sheet::Editor => {
+                let (label, text) = (tr!("This run as text"), self.script().unwrap_or_default());
+                (
+                    tr!("Script"),
+                    html! { <Editor {label} {text} rejected={self.rejected.clone()} /> },
+                )
+            }
+            Sheet::Keys => {
+                let topic = |(heading, text): &(&'static str, &'static str)| html! { <><h3>{ lookup(heading) }</h3><p class="mid">{ lookup(text) }</p></> };
+                (tr!("Help"), HELP.iter().map(topic).collect())
+            }
+            _ => return None,
+        })
+    }
+
+    fn branches(&self) -> Html {
+        let branch = |(index, branch): (usize, &Branch)| {
+            let is_current = index == self.branch;
+            html! {
+                <li class={is_current.then_some("on")}>
+                    <button type="button" class="go" aria-current={is_current.then_some("true")} data-do={Command::Switch(index)}><b>{ &branch.name }</b></button>
+                </li>
+            }
+        };
+        html! {
+            <>
+                <ul class="lines">{ for self.branches.iter().enumerate().map(branch) }</ul>
+                <p class="dim">{ tr!("Switching simulates the branch again from its start. A link contains only the current branch.") }</p>
+            </>
+        }
+    }
+}
+
+fn scenarios() -> Html {
+    html! {
+        <>
+            <div class="ways">{ for PRESETS.iter().map(|it| button("btn", lookup(&it.title()), Command::Preset(it.name.to_string()))) }</div>
+            <h3>{ tr!("Lessons") }</h3>
+            <div class="ways">
+                <a class="btn" href="#/learn/multi-raft-cockroach">{ "CockroachDB" }</a>
+                <a class="btn" href="#/learn/multi-raft-tikv">{ "TiKV" }</a>
+            </div>
+        </>
+    }
+}
+
+fn invariants(fleet: &Fleet) -> Html {
+    let line = |it: Invariant| {
+        let breach = fleet.breaches().iter().find(|breach| breach.invariant == it.name);
+        html! {
+            <div>
+                <dt>{ it.name }</dt>
+                <dd>{ lookup(it.description) }</dd>
+                if let Some(breach) = breach { <dd class="bad">{ &breach.because }</dd> }
+            </div>
+        }
+    };
+    html! { <dl class="checks">{ for fleet.invariants().into_iter().map(line) }</dl> }
+}

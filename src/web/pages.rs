@@ -1,0 +1,59 @@
+//! The table of the pages that the player shows, and how the code of each is loaded.
+
+use super::browser::lazy::{Lazy, Loaded};
+use super::player::page::Page;
+use super::{compare, find, fleet, speed};
+use crate::catalog::find_protocol;
+use crate::link::route::Route;
+use crate::protocols::ProtocolEntry;
+use yew::Html;
+
+/// Draws a page from the name and the query in its address.
+pub type Draw = fn(&Page, &str, &str) -> Html;
+
+/// Turns a chunk with several functions into one that has only the function that draws its page.
+macro_rules! page_of {
+    ($lazy:expr) => {
+        Lazy {
+            name: $lazy.name,
+            load: || {
+                Box::pin(async {
+                    ($lazy.load)().await.map(|it| Loaded { style: it.style, code: it.code.page })
+                })
+            },
+        }
+    };
+}
+
+/// The chunk that draws a route, if it is one of these pages.
+pub fn chunk(route: &Route) -> Option<Lazy<Draw>> {
+    Some(match route {
+        Route::Compare { .. } => compare::CODE,
+        Route::Speed { .. } => page_of!(speed::CODE),
+        Route::Find { .. } => page_of!(find::CODE),
+        Route::Fleet { .. } => fleet::CODE,
+        _ => return None,
+    })
+}
+
+/// The protocol whose code has to be there before such a page is drawn.
+pub fn protocol(route: &Route) -> Option<&'static ProtocolEntry> {
+    match route {
+        Route::Fleet { .. } => find_protocol("raft"),
+        Route::Find { name, .. } => find::protocol(name),
+        _ => None,
+    }
+}
+
+/// Draws the page of a route with the function from its chunk.
+pub fn draw(draw: Draw, page: &Page, route: &Route) -> Html {
+    match route {
+        Route::Compare { script: name, query }
+        | Route::Learn { lesson: name, query }
+        | Route::Speed { name, query }
+        | Route::Find { name, query }
+        | Route::Studio { name, query } => draw(page, name, query),
+        Route::Fleet { query } => draw(page, "", query),
+        _ => draw(page, "", ""),
+    }
+}
