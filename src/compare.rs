@@ -29,6 +29,7 @@ pub mod timeline;
 
 pub use presets::{COMPARISONS, ComparisonPreset, find_comparison};
 
+use crate::language::{lookup, tr};
 use crate::protocol::command::written;
 use crate::protocol::time::Micros;
 use crate::scenario::diagnostic::Diagnostic;
@@ -112,7 +113,7 @@ impl Run {
 impl Comparison {
     /// Its title, or a placeholder if it has none.
     pub fn title(&self) -> &str {
-        if self.question.is_empty() { "Untitled comparison" } else { &self.question }
+        if self.question.is_empty() { tr!("Untitled comparison") } else { lookup(&self.question) }
     }
 
     /// Moves every run to its last step at or before an instant.
@@ -206,7 +207,7 @@ impl Comparison {
     /// The caption of an instant: the last `note` between the moves up to it.
     pub fn caption(&self, at: Micros) -> Option<&str> {
         let said = self.captions.iter().rev().find(|(from, _)| *from <= at);
-        said.map(|(_, text)| text.as_str())
+        said.map(|(_, text)| lookup(text))
     }
 }
 

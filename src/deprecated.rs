@@ -5,6 +5,7 @@
 
 pub mod find;
 pub mod kubernetes;
+pub mod language;
 pub mod render;
 pub mod root;
 pub mod scenario;

@@ -19,6 +19,7 @@ pub mod run;
 pub mod still;
 pub mod strip;
 
+use crate::language::{lookup, msg, tr};
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
 use crate::scenario::parse::first_word;
@@ -126,7 +127,7 @@ pub fn claim(text: &str) -> (&str, &str) {
     let first = |word: &str| {
         text.lines().map(first_word).find(|(first, _)| first == word).map(|(_, rest)| rest)
     };
-    (first("title").unwrap_or("Untitled experiment"), first("note").unwrap_or_default())
+    (first("title").unwrap_or(msg!("Untitled experiment")), first("note").unwrap_or_default())
 }
 
 impl Experiment {
@@ -187,9 +188,9 @@ impl Experiment {
         let (series, value) = self.point_of(run);
         let is_turned = *self.parameter() != Parameter::Seed;
         let parts = [
-            Some(self.series[series].name.clone()).filter(|it| !it.is_empty()),
+            Some(lookup(&self.series[series].name).to_string()).filter(|it| !it.is_empty()),
             is_turned.then(|| format!("{} {}", self.parameter(), self.label(value))),
-            self.seed_of(run).map(|seed| format!("seed {seed}")),
+            self.seed_of(run).map(|seed| tr!("seed {seed}", seed)),
         ];
         parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
     }
@@ -235,12 +236,12 @@ impl Curve {
 impl Measure {
     /// Its unit.
     pub fn unit(self) -> &'static str {
-        if self == Measure::Throughput { "writes/s" } else { "ms" }
+        if self == Measure::Throughput { msg!("writes/s") } else { "ms" }
     }
 
     /// A result with its unit.
     pub fn worded(self, value: f64) -> String {
-        format!("{} {}", figure(value), self.unit())
+        format!("{} {}", figure(value), lookup(self.unit()))
     }
 }
 

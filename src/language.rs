@@ -1,19 +1,21 @@
-//! Other languages. The code speaks English, and a table for each language says what becomes of its sentences.
+//! Other languages. The code is written in English, and each language has a file that translates its templates.
 //!
-//! A sentence is translated when it is finished, just before it is shown: the protocols, their histories and their
-//! fingerprints know nothing of languages, and an English reader fetches nothing of this. What no row of the table
-//! fits stays English, a whole sentence at a time.
+//! `tr!` looks a template up and then fills it in, so names and values are never translated. `msg!` marks English text in a table,
+//! and `lookup` translates it where it is shown. Nothing is translated until the page calls [`translate_if_covered`], so the
+//! command line and the npm package always produce English. See `docs/languages.md`.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod coverage;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod file;
 #[cfg(not(target_arch = "wasm32"))]
 mod renamed;
-mod table;
-mod text;
+pub(crate) mod table;
 
-pub use table::{Piece, Table};
-pub(crate) use text::{fill, has_placeholders, lookup, msg, tr};
+pub use crate::deprecated::language::*;
+pub(crate) use quorarium_engine::translation::{in_english, is_translating, lookup, msg, tr};
 
+use quorarium_engine::translation::{FIND, Find};
 use std::cell::Cell;
 
 /// The language of the code.
@@ -22,6 +24,19 @@ pub const ENGLISH: &str = "en";
 /// The tag and the name of each language of the page: English, and the files of `content/languages/`.
 pub const LANGUAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
 
+/// The key under which a compiled language lists the subjects that it covers, separated by spaces.
+const COVERED: &str = "[covered]";
+
+/// The subject that every page needs.
+const INTERFACE: &str = "interface";
+
+thread_local! {
+    /// The rows of the installed language, sorted by their English text.
+    static ROWS: Cell<&'static [(&'static str, &'static str)]> = const { Cell::new(&[]) };
+    /// Searches those rows, whether or not the current page is translated.
+    pub(crate) static INSTALLED: Cell<Find> = const { Cell::new(|_| None) };
+}
+
 /// True for a tag such as `de` or `pt-BR`.
 pub fn is_tag(text: &str) -> bool {
     text.split('-').all(|part| {
@@ -29,10 +44,27 @@ pub fn is_tag(text: &str) -> bool {
     })
 }
 
-/// Translates a whole text, or nothing of it.
-pub type Translate = fn(&str) -> Option<String>;
+/// Loads a compiled language file for this thread, and returns false if the bytes are not one.
+///
+/// The rows are never freed, because translations are `&'static str` like the literals that they replace.
+#[doc(hidden)]
+pub fn install(compiled: &[u8]) -> bool {
+    let Ok(rows) = postcard::from_bytes::<Vec<_>>(compiled.to_vec().leak()) else { return false };
+    ROWS.set(rows.leak());
+    INSTALLED.set(|english| {
+        let rows = ROWS.get();
+        Some(rows[rows.binary_search_by_key(&english, |row| row.0).ok()?].1)
+    });
+    true
+}
 
-thread_local! {
-    /// For pictures, which have to know a sentence before they break it into lines.
-    pub static TRANSLATE: Cell<Translate> = const { Cell::new(|_| None) };
+/// Turns translation on if the installed language covers the interface and all these subjects, and otherwise turns it off.
+/// A subject is the name of a protocol or a service, or the section of a page such as `compare-page`.
+#[doc(hidden)]
+pub fn translate_if_covered(subjects: &[&str]) -> bool {
+    let find = INSTALLED.get();
+    let covers =
+        |subject: &&str| find(COVERED).is_some_and(|all| all.split(' ').any(|it| it == *subject));
+    FIND.set((covers(&INTERFACE) && subjects.iter().all(covers)).then_some(find));
+    is_translating()
 }

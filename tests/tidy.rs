@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 
 /// The rooms, from the one that everybody may know to those that nobody may know.
 const FLOORS: &[&[&str]] = &[
-    &["protocol"],
+    &["protocol", "translation"],
     &["machine", "protocols/"],
     &["protocols.rs"],
     &["sim"],

@@ -34,7 +34,7 @@ fn read(path: &Path, limits: Limits) -> Result<File, Failure> {
     Ok(file)
 }
 
-/// Prints what a file leaves in English, section by section. For a section that it lacks, only the size is printed.
+/// Prints the missing rows of each section, and what the file covers. For a section that it lacks, only the size is printed.
 pub fn check(path: &Path, limits: Limits) -> Result<u8, Failure> {
     let file = read(path, limits)?;
     for (section, all, english) in file.untranslated() {
@@ -43,6 +43,10 @@ pub fn check(path: &Path, limits: Limits) -> Result<u8, Failure> {
             english.iter().for_each(|sentence| say(format!("  {sentence:?}")));
         }
     }
+    say(match file.covered().join(", ").as_str() {
+        "" => format!("{} covers no page yet, so every page stays in English", path.display()),
+        covered => format!("{} covers: {covered}", path.display()),
+    });
     Ok(0)
 }
 
@@ -51,8 +55,7 @@ pub fn compile(folder: &Path, out: &Path, limits: Limits) -> Result<(), Failure>
     let paths = folder::files(folder).map_err(|error| Failure::of_path(folder, error))?;
     for path in paths.iter().filter(|path| is_named_after_language(path)) {
         let file = out.join(folder::file_name(&path.with_extension("bin")));
-        let bytes = postcard::to_allocvec(&read(path, limits)?.rows())
-            .map_err(|error| Failure::of_path(&file, error))?;
+        let bytes = read(path, limits)?.compiled();
         fs::create_dir_all(out)
             .and_then(|()| fs::write(&file, bytes))
             .map_err(|error| Failure::of_path(&file, error))?;

@@ -3,6 +3,7 @@
 
 use super::report::milliseconds;
 use super::{Comparison, Move, Run};
+use crate::language::tr;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::time::Micros;
 use crate::render::stage::{self, Seen, StageParams};
@@ -156,10 +157,10 @@ pub(super) fn leaders(
         let form = Form::Rect { width: Length(width), height: px(24), corner: px(4) };
         let mut parts = vec![Shape::new("part", "", Point::default(), form)];
         let texts = match reign.leader.and_then(|leader| names.get(leader)) {
-            Some(name) => vec![format!("Leader {name}"), name.clone()],
+            Some(name) => vec![tr!("Leader {name}", name), name.clone()],
             None => {
                 let length = milliseconds(reign.to - reign.from);
-                vec![format!("no leader, {length}"), length, "none".to_string()]
+                vec![tr!("no leader, {length}", length), length, tr!("none").to_string()]
             }
         };
         let fits = |text: &&String| LETTER * letters(text) + 60 <= width;
@@ -184,7 +185,7 @@ pub(super) fn letters(text: &str) -> i32 {
 
 /// A line down from the band, a tick, and the time.
 fn safe_mark(scale: Scale, at: Micros, command: &str) -> Shape {
-    let says = format!("{command} committed at {}", milliseconds(at));
+    let says = tr!("{command} committed at {time}", command, time = milliseconds(at));
     let tick = "M-4 45.3l2.7 2.9 5-5.7".to_string();
     let is_right = scale.x(at) - 160 - LETTER * letters(&says) < 0;
     let (x, anchor) = if is_right { (160, Anchor::Start) } else { (-160, Anchor::End) };
@@ -258,7 +259,7 @@ pub fn script(comparison: &Comparison, at: Micros, width: u32) -> Vec<Shape> {
     )];
     if !is_narrow {
         let name = Point::new(scale.left - 200, 325);
-        shapes.push(Shape::text("name", "lab1", name, Anchor::End, "Script"));
+        shapes.push(Shape::text("name", "lab1", name, Anchor::End, tr!("Script")));
     }
     ticks(scale, scale.x(at), &mut shapes);
     let mut ends = [i32::MIN; 2];

@@ -1,6 +1,7 @@
 //! A comparison as a table: for each command a row, for each column its cost there.
 
 use super::{Comparison, Run};
+use crate::language::{lookup, msg, tr};
 use crate::protocol::time::Micros;
 use crate::session::cost::Cost;
 use crate::session::scene::NodeScene;
@@ -15,7 +16,9 @@ pub fn milliseconds(at: Micros) -> String {
 /// Names as a sentence lists them: `A, B and C`.
 pub fn listed(names: &[String]) -> String {
     match names {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+        [first @ .., last] if !first.is_empty() => {
+            tr!("{others} and {last}", others = first.join(", "), last)
+        }
         few => few.join(", "),
     }
 }
@@ -24,10 +27,12 @@ pub fn listed(names: &[String]) -> String {
 pub fn verdict(run: &Run) -> Option<String> {
     let fate = run.fate.as_ref()?;
     Some(match &fate.committed {
-        Some(line) => format!("committed at {}", milliseconds(line.event.time)),
-        None if fate.last_change.is_none() => "not in any log".to_string(),
-        None if fate.holders.is_empty() => "not committed, and no longer in any log".to_string(),
-        None => format!("not committed, but stored on {}", listed(&fate.holders)),
+        Some(line) => tr!("committed at {time}", time = milliseconds(line.event.time)),
+        None if fate.last_change.is_none() => tr!("not in any log").to_string(),
+        None if fate.holders.is_empty() => {
+            tr!("not committed, and no longer in any log").to_string()
+        }
+        None => tr!("not committed, but stored on {nodes}", nodes = listed(&fate.holders)),
     })
 }
 
@@ -40,7 +45,7 @@ pub(crate) fn status<'r>(
         (comparison.question()?, run.fate.as_ref()?, run.session.position());
     if let Some(line) = fate.committed.as_ref().filter(|line| line.event.step <= step) {
         return Some((
-            format!("{command} is committed at {}.", milliseconds(line.event.time)),
+            tr!("{command} is committed at {time}.", command, time = milliseconds(line.event.time)),
             Some(line),
         ));
     }
@@ -52,14 +57,19 @@ pub(crate) fn status<'r>(
     let holders: Vec<String> =
         scene.nodes.iter().filter(has_it).map(|it| it.name.clone()).collect();
     let says = if holders.is_empty() {
-        format!("{command} is not in any log.")
+        tr!("{command} is not in any log.", command)
     } else {
-        let (logs, who) = (if holders.len() == 1 { "log" } else { "logs" }, listed(&holders));
+        let (logs, who) =
+            (if holders.len() == 1 { tr!("log") } else { tr!("logs") }, listed(&holders));
         let is_majority = 2 * holders.len() > scene.nodes.len();
-        let most = if is_majority { ", a majority, but is still" } else { ", but is" };
-        format!(
-            "{command} is in the {logs} of {who}{most} not known to be {}.",
-            scene.vocabulary.decided
+        let most = if is_majority { tr!(", a majority, but is still") } else { tr!(", but is") };
+        tr!(
+            "{command} is in the {logs} of {who}{most} not known to be {decided}.",
+            command,
+            logs,
+            who,
+            most,
+            decided = lookup(scene.vocabulary.decided)
         )
     };
     let is_final = fate.committed.is_none() && step == run.session.last_step();
@@ -69,7 +79,7 @@ pub(crate) fn status<'r>(
 /// The time when more than half of the nodes first had the watched command in their logs.
 pub fn spread(run: &Run) -> String {
     let spread = run.fate.as_ref().and_then(|fate| fate.on_majority);
-    spread.map_or("never".to_string(), milliseconds)
+    spread.map_or(tr!("never").to_string(), milliseconds)
 }
 
 /// A measure of a command: a word for it, and the function that reads it off.
@@ -77,24 +87,24 @@ pub type Measure = (&'static str, fn(&Cost) -> String);
 
 /// All measures of a command.
 pub const MEASURES: &[Measure] = &[
-    ("messages before the reply", |cost| own(cost, cost.sent())),
-    ("round trips waited for", |cost| answered(cost, &cost.round_trips())),
-    ("fsyncs waited for", |cost| answered(cost, &cost.waited.to_string())),
-    ("total fsyncs", |cost| own(cost, cost.syncs)),
-    ("messages after the reply", |cost| own(cost, cost.sent_after())),
-    ("latency", |cost| {
+    (msg!("messages before the reply"), |cost| own(cost, cost.sent())),
+    (msg!("round trips waited for"), |cost| answered(cost, &cost.round_trips())),
+    (msg!("fsyncs waited for"), |cost| answered(cost, &cost.waited.to_string())),
+    (msg!("total fsyncs"), |cost| own(cost, cost.syncs)),
+    (msg!("messages after the reply"), |cost| own(cost, cost.sent_after())),
+    (msg!("latency"), |cost| {
         let tenths = |took: Micros| Micros((took.0 + 50) / 100 * 100);
-        cost.latency().map_or("no reply".to_string(), |took| tenths(took).to_string())
+        cost.latency().map_or(tr!("no reply").to_string(), |took| tenths(took).to_string())
     }),
 ];
 
 /// A number that can be counted only of a command that travelled alone.
 fn own(cost: &Cost, count: usize) -> String {
-    if cost.is_alone { count.to_string() } else { "shared".to_string() }
+    if cost.is_alone { count.to_string() } else { tr!("shared").to_string() }
 }
 
 fn answered(cost: &Cost, value: &str) -> String {
-    cost.heard.map_or("no reply", |_| value).to_string()
+    cost.heard.map_or(tr!("no reply"), |_| value).to_string()
 }
 
 /// The whole comparison as text, as `quorarium compare` prints it.

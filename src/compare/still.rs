@@ -2,6 +2,7 @@
 
 use super::report::{milliseconds, status};
 use super::{Comparison, Run, picture, timeline};
+use crate::language::{lookup, tr};
 use crate::protocol::time::Micros;
 use crate::render::Frame;
 use crate::render::flow::{BODY, Flow, MARGIN, MUTED, SMALL, STRONG, TITLE};
@@ -44,20 +45,32 @@ pub fn picture(
 pub fn caption(comparison: &Comparison, at: Micros) -> String {
     let outcome = |run: &Run| match status(comparison, run) {
         Some((says, _)) => format!(" {}: {says}", run.title),
-        None => format!(" {}: {} messages.", run.title, run.session.sent()),
+        None => {
+            tr!(" {protocol}: {count} messages.", protocol = run.title, count = run.session.sent())
+        }
     };
     let outcomes: String = comparison.runs.iter().map(outcome).collect();
-    format!("{} At {}.{outcomes}", comparison.title(), milliseconds(at))
+    tr!(
+        "{title} At {time}.{outcomes}",
+        title = comparison.title(),
+        time = milliseconds(at),
+        outcomes
+    )
 }
 
 fn context(comparison: &Comparison, at: Micros) -> String {
-    let note = comparison.caption(at).unwrap_or(&comparison.about);
-    format!("At {} of {}. {note}", milliseconds(at), milliseconds(comparison.end))
+    let note = comparison.caption(at).unwrap_or(lookup(&comparison.about));
+    tr!(
+        "At {time} of {end}. {note}",
+        time = milliseconds(at),
+        end = milliseconds(comparison.end),
+        note
+    )
 }
 
 fn header(flow: &mut Flow, run: &Run) {
     flow.text(TITLE, &run.title);
-    let sent = format!("{} messages", run.session.sent());
+    let sent = tr!("{count} messages", count = run.session.sent());
     if picture::letters(&run.title) * TITLE.1 / 10 + 100 < flow.width {
         flow.pen.before(SMALL.0, flow.width, flow.height, &sent);
     } else {

@@ -2,6 +2,7 @@
 
 use super::picture::{Scale, leaders, letters, script_scale};
 use super::{Comparison, Run};
+use crate::language::tr;
 use crate::protocol::headline::in_words;
 use crate::protocol::time::Micros;
 use crate::render::{Anchor, Form, Length, Point, Shape, hue, px};
@@ -60,12 +61,14 @@ fn command(
     for (place, copies) in open.iter().enumerate() {
         let to = open.get(place + 1).map_or(end, |next| next.from);
         let count = in_words(copies.count);
-        let mut says =
-            vec![format!("on {count} of {} nodes", in_words(nodes)), copies.count.to_string()];
+        let mut says = vec![
+            tr!("on {count} of {all} nodes", count, all = in_words(nodes)),
+            copies.count.to_string(),
+        ];
         says.insert(
             0,
             match 2 * copies.count > nodes {
-                true => format!("{}, uncommitted", says[0]),
+                true => tr!("{replicas}, uncommitted", replicas = says[0]),
                 false => format!("{command} {}", says[0]),
             },
         );
@@ -75,7 +78,7 @@ fn command(
     let Some(safe) = safe else { return shapes };
     let copies = fate.copies.iter().rfind(|copies| copies.from <= safe);
     let epoch = copies.map(|it| it.epoch).unwrap_or_default();
-    let says = [format!("{command} is committed"), "committed".to_string()];
+    let says = [tr!("{command} is committed", command), tr!("committed").to_string()];
     let class = format!("value {}", hue(epoch));
     shapes.extend(bar("safe".to_string(), class, scale, (safe, at), &says));
     let middle = BAR.0 + BAR.1 / 2;
@@ -123,7 +126,7 @@ pub fn described(comparison: &Comparison, run: &Run, nodes: usize) -> String {
     };
     let on = |copies: &Copies| {
         let (count, from) = (in_words(copies.count), super::report::milliseconds(copies.from));
-        format!("on {count} of {} nodes from {from}", in_words(nodes))
+        tr!("on {count} of {all} nodes from {from}", count, all = in_words(nodes), from)
     };
     format!("{command}: {}", fate.copies.iter().map(on).collect::<Vec<_>>().join(", "))
 }

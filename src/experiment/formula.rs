@@ -1,6 +1,7 @@
 //! Closed forms: arithmetic on the settings of a world, with units.
 
 use super::{Measure, millis, quantity, rounded};
+use crate::language::msg;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::options::OptionValue;
 use crate::protocol::time::Micros;
@@ -12,15 +13,15 @@ use std::ops::RangeInclusive;
 
 /// The letters of the field, each with the name that it is short for and its meaning.
 pub const LETTERS: [(&str, &str, &str); 9] = [
-    ("d", "disk", "fsync time"),
-    ("d0", "leader-disk", "leader's fsync time"),
-    ("r", "rtt", "round-trip time to the fastest majority"),
-    ("T", "write", "latency of a single write"),
-    ("N", "clients", "clients"),
-    ("B", "batch", "writes per message"),
-    ("W", "window", "messages in flight"),
-    ("e", "entry-cost", "processing time per write"),
-    ("n", "nodes", "nodes"),
+    ("d", "disk", msg!("fsync time")),
+    ("d0", "leader-disk", msg!("leader's fsync time")),
+    ("r", "rtt", msg!("round-trip time to the fastest majority")),
+    ("T", "write", msg!("latency of a single write")),
+    ("N", "clients", msg!("clients")),
+    ("B", "batch", msg!("writes per message")),
+    ("W", "window", msg!("messages in flight")),
+    ("e", "entry-cost", msg!("processing time per write")),
+    ("n", "nodes", msg!("nodes")),
 ];
 
 /// The most characters of a formula, and so the deepest nesting.

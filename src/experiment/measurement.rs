@@ -1,6 +1,7 @@
 //! All runs of an experiment, one by one, and their results: for a plot, and as CSV.
 
 use super::{Experiment, Parameter, rounded, strip};
+use crate::language::tr;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::text::short_csv_cell;
 use serde::{Deserialize, Serialize};
@@ -97,16 +98,17 @@ impl<'a> Measurement<'a> {
         let runs = self.experiment.runs();
         let seconds = elapsed / 1e3 * runs as f64 / self.results.done as f64;
         let (count, unit) = match seconds {
-            ..120.0 => ((seconds / 10.0).round() * 10.0, "seconds"),
-            ..7_200.0 => (seconds / 60.0, "minutes"),
-            _ => (seconds / 3_600.0, "hours"),
+            ..120.0 => ((seconds / 10.0).round() * 10.0, tr!("seconds")),
+            ..7_200.0 => (seconds / 60.0, tr!("minutes")),
+            _ => (seconds / 3_600.0, tr!("hours")),
         };
         // The very first runs are slower than the rest.
         (elapsed >= 500.0 && seconds > 60.0).then(|| {
-            format!(
-                "These {} runs will take about {} {unit} on this computer.",
-                super::figure(runs as f64),
-                count.round()
+            tr!(
+                "These {runs} runs will take about {count} {unit} on this computer.",
+                runs = super::figure(runs as f64),
+                count = count.round(),
+                unit
             )
         })
     }

@@ -3,6 +3,7 @@
 use super::formula::LETTERS;
 use super::measurement::{Point, Results};
 use super::{Experiment, Measure, Parameter, Setting, figure};
+use crate::language::{lookup, tr};
 use crate::render::pen::{Pen, fitted};
 use crate::render::{Form, Frame, Shape};
 use crate::scenario::statement::Statement;
@@ -113,20 +114,20 @@ impl Experiment {
         let settings = self.series.iter().flat_map(|it| &it.settings).chain(&self.values);
         let is_turned = settings.map(|it| it.parameter.to_string()).any(|it| it == "clients");
         match (set("rate").filter(|it| it.text != "0/s"), set("clients")) {
-            (Some(_), _) => Some("open loop".to_string()),
-            (_, Some(_)) if is_turned => Some("closed loop".to_string()),
-            (_, clients) => clients.map(|it| format!("closed loop, {it} clients")),
+            (Some(_), _) => Some(tr!("open loop").to_string()),
+            (_, Some(_)) if is_turned => Some(tr!("closed loop").to_string()),
+            (_, clients) => clients.map(|it| tr!("closed loop, {count} clients", count = it)),
         }
     }
 
     /// What is measured, as the title of an axis.
     pub fn measured(&self) -> String {
         match (self.measure, self.load()) {
-            (Measure::TimeToLeader, _) => "time to elect a leader, ms".to_string(),
-            (Measure::Latency, None) => "write latency, ms".to_string(),
-            (Measure::Latency, Some(load)) => format!("mean latency, ms; {load}"),
+            (Measure::TimeToLeader, _) => tr!("time to elect a leader, ms").to_string(),
+            (Measure::Latency, None) => tr!("write latency, ms").to_string(),
+            (Measure::Latency, Some(load)) => tr!("mean latency, ms; {load}", load),
             (Measure::Throughput, load) => {
-                format!("writes per second; {}", load.unwrap_or_default())
+                tr!("writes per second; {load}", load = load.unwrap_or_default())
             }
         }
     }
@@ -224,8 +225,10 @@ impl Drawing<'_> {
         self.pen.text("title", 0, 13, &experiment.measured());
         let name = experiment.parameter().to_string();
         // An axis without a unit is labeled with what it counts.
-        let name =
-            LETTERS.iter().find(|it| unit.is_empty() && it.1 == name).map_or(&*name, |it| it.2);
+        let name = LETTERS
+            .iter()
+            .find(|it| unit.is_empty() && it.1 == name)
+            .map_or(&*name, |it| lookup(it.2));
         let comma = if unit.is_empty() { "" } else { ", " };
         self.pen.before("title", right, self.height - 4, &format!("{name}{comma}{unit}"));
         for (y, number) in up.ticks().filter(|_| !points.is_empty()) {
@@ -239,8 +242,9 @@ impl Drawing<'_> {
         let mut labels = Vec::new();
         for (place, series) in experiment.series.iter().enumerate() {
             let own = || experiment.points.iter().zip(points).filter(move |(it, _)| it.0 == place);
-            let name: Label =
-                wrapped(&series.name, self.width - right).map(|it| ("series", it)).collect();
+            let name: Label = wrapped(lookup(&series.name), self.width - right)
+                .map(|it| ("series", it))
+                .collect();
             let (mut words, mut line_end) = (name.clone(), None);
             for curve in &series.curves {
                 let covered = own().filter(|(it, _)| curve.covers(&experiment.values[it.1]));
@@ -261,8 +265,8 @@ impl Drawing<'_> {
                 }
                 let range =
                     match curve.holds_for.as_ref().map(|it| [*it.start(), *it.end()].map(figure)) {
-                        Some([first, last]) if first == last => format!("at {first}:"),
-                        Some([first, last]) => format!("{first} to {last}:"),
+                        Some([first, last]) if first == last => tr!("at {first}:", first),
+                        Some([first, last]) => tr!("{first} to {last}:", first, last),
                         None => String::new(),
                     };
                 words.extend(wrapped(&range, self.width).map(|it| ("title", it)));
@@ -384,8 +388,14 @@ impl Drawing<'_> {
             }
             if let (Some((_, median)), Some((_, most))) = (point.median(), point.dots.last()) {
                 let words = match experiment.seeds {
-                    Some(_) if point.failed > 0 => format!("{} gave no result", point.failed),
-                    Some(_) => format!("median {}, max {}", figure(median), figure(*most)),
+                    Some(_) if point.failed > 0 => {
+                        tr!("{count} gave no result", count = point.failed)
+                    }
+                    Some(_) => tr!(
+                        "median {median}, max {max}",
+                        median = figure(median),
+                        max = figure(*most)
+                    ),
                     None => experiment.measure.worded(median),
                 };
                 self.pen.path("median", across.at(median), y, "M0-20v40");
@@ -408,7 +418,7 @@ impl Drawing<'_> {
         };
         let (whom, left, rows): (_, _, Vec<_>) = match experiment.series.len() {
             1 => (
-                "the leader".to_string(),
+                tr!("the leader").to_string(),
                 112,
                 experiment.points.iter().map(|it| (experiment.label(it.1), *it)).collect(),
             ),
@@ -428,10 +438,10 @@ impl Drawing<'_> {
         let answers =
             rows.iter().filter_map(|it| point(it.1)).flat_map(|it| it.answers.iter().copied());
         let across = Axis::over(answers, (left, right - 22), 40);
-        let then = if has_down(&1) { " \"Then\": nearest server down." } else { "" };
-        self.pen.text("title", 0, self.height - 4, &format!("Filled: the majority.{then}"));
-        self.pen.text("title", 0, 13, &format!("ack arrival at {whom}, ms"));
-        self.pen.text("title", right, 13, "commit");
+        let then = if has_down(&1) { tr!(" \"Then\": nearest server down.") } else { "" };
+        self.pen.text("title", 0, self.height - 4, &tr!("Filled: the majority.{then}", then));
+        self.pen.text("title", 0, 13, &tr!("ack arrival at {whom}, ms", whom));
+        self.pen.text("title", right, 13, tr!("commit"));
         for (x, number) in across.ticks().filter(|_| !points.is_empty()) {
             self.pen.centred("m", x, bottom + 10, &number);
         }
@@ -439,7 +449,7 @@ impl Drawing<'_> {
             let y = 22 + pitch * row as i32 + pitch / 2;
             self.pen.text("series", 0, y + 5, &fitted(&name, left - 6));
             if experiment.run_at((series, leader)).is_none() {
-                self.pen.text("title", left, y + 5, &format!("No server in {whom}."));
+                self.pen.text("title", left, y + 5, &tr!("No server in {whom}.", whom));
             }
             if let Some((run, _)) = point((series, leader)).and_then(|it| it.problem.as_ref()) {
                 self.cross(Mark { run: *run, x: right + 8, y, row });
@@ -478,7 +488,7 @@ impl Drawing<'_> {
                     "title",
                     right,
                     y + 21,
-                    &format!("then {}", experiment.measure.worded(time)),
+                    &tr!("then {time}", time = experiment.measure.worded(time)),
                 );
             }
         }

@@ -1,6 +1,7 @@
 //! One run of an experiment: its scenario, and the moves by which it is measured.
 
 use super::{Experiment, Measure, Parameter, Setting, formula, millis, rounded};
+use crate::language::in_english;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::parse_statement;
 use crate::scenario::phrase::{LinkEnd, LocalOption, Members};
@@ -35,7 +36,9 @@ impl Experiment {
         let scenario = self.scenario_at(point, self.seed_of(number)).unwrap_or_default();
         let mut run =
             Run { session: Session::open(&scenario)?, from: 0, value: Ok(0.0), formula: None };
-        run.session.perform(&Statement::Annotation(AnnotationKind::Title, self.name_of(number)))?;
+        // The title becomes part of the scenario text and of its link.
+        let title = in_english(|| self.name_of(number));
+        run.session.perform(&Statement::Annotation(AnnotationKind::Title, title))?;
         run.session.limit(Some(STEPS_MAX));
         run.value = match self.carry_out(&mut run, point, &scenario) {
             Ok(value) => Ok(rounded(value)),

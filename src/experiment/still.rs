@@ -2,6 +2,7 @@
 
 use super::measurement::Results;
 use super::{Experiment, figure};
+use crate::language::{lookup, tr};
 use crate::render::Frame;
 use crate::render::flow::{Flow, MARGIN, MUTED, SMALL};
 
@@ -22,45 +23,57 @@ pub fn picture(
     flow.height += MARGIN;
     flow.picture("plot", 0, plot.shapes, plot.frame.height as i32);
     if !experiment.compares_leaders() {
-        let letters =
-            experiment.letters().into_iter().map(|(letter, it)| format!("{letter}: {it}"));
+        let letters = experiment
+            .letters()
+            .into_iter()
+            .map(|(letter, it)| format!("{letter}: {}", lookup(it)));
         flow.text(SMALL, &letters.collect::<Vec<_>>().join(" · "));
     }
     if let Some((run, why)) = results.points.iter().find_map(|it| it.problem.as_ref()) {
         let name = experiment.name_of(*run);
-        flow.text(MUTED, &format!("A cross marks runs that gave no result. With {name}, {why}."));
+        flow.text(
+            MUTED,
+            &tr!("A cross marks runs that gave no result. With {name}, {why}.", name, why),
+        );
     }
     flow.finish("", &caption(experiment, title), style, STYLE)
 }
 
 /// Describes the same picture in a line, for readers who do not see it.
 pub fn caption(experiment: &Experiment, title: &str) -> String {
-    format!(
-        "{title} The plot varies {} and shows {}.",
-        experiment.parameter(),
-        experiment.measured()
+    tr!(
+        "{title} The plot varies {parameter} and shows {measure}.",
+        title,
+        parameter = experiment.parameter(),
+        measure = experiment.measured()
     )
 }
 
 /// Says how many runs the plot shows, and how to read its marks.
 fn context(experiment: &Experiment, results: &Results) -> String {
     let runs = match (results.done, experiment.runs()) {
-        (1, 1) => "1 simulated run".to_string(),
-        (done, all) if done == all => format!("{} simulated runs", figure(all as f64)),
-        (done, all) => format!("{} of {} simulated runs", figure(done as f64), figure(all as f64)),
+        (1, 1) => tr!("1 simulated run").to_string(),
+        (done, all) if done == all => tr!("{count} simulated runs", count = figure(all as f64)),
+        (done, all) => tr!(
+            "{done} of {all} simulated runs",
+            done = figure(done as f64),
+            all = figure(all as f64)
+        ),
     };
     let has_formula = results.points.iter().any(|it| it.formula.is_some());
     let has_rows = experiment.seeds.is_some() || experiment.axis_unit().is_none();
     let key = match (has_rows, has_formula) {
         _ if experiment.compares_leaders() => {
-            "Each dot is an acknowledgment that reaches the leader."
+            tr!("Each dot is an acknowledgment that reaches the leader.")
         }
         (true, true) => {
-            "Dots are measurements, the solid line is their median, and the dashed line is the formula."
+            tr!(
+                "Dots are measurements, the solid line is their median, and the dashed line is the formula."
+            )
         }
-        (true, false) => "Dots are measurements, and the line is their median.",
-        (false, true) => "Dots are measurements, and lines are what the formula predicts.",
-        (false, false) => "Each dot is a measurement.",
+        (true, false) => tr!("Dots are measurements, and the line is their median."),
+        (false, true) => tr!("Dots are measurements, and lines are what the formula predicts."),
+        (false, false) => tr!("Each dot is a measurement."),
     };
     format!("{runs}. {key}")
 }

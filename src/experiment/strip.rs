@@ -3,6 +3,7 @@
 use super::plot::handle;
 use super::run::Run;
 use super::{figure, millis};
+use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::inspect::Glyph;
 use crate::render::pen::Pen;
@@ -102,19 +103,19 @@ impl Strip {
     fn name_of(&self, piece: &Piece) -> String {
         let to = &self.names[piece.to.index()];
         match piece {
-            _ if piece.from == piece.to => format!("{to}'s disk"),
-            _ if piece.to == self.leader => "reply".to_string(),
-            _ => format!("to {to}"),
+            _ if piece.from == piece.to => tr!("{to}'s disk", to),
+            _ if piece.to == self.leader => tr!("reply").to_string(),
+            _ => tr!("to {to}", to),
         }
     }
 
     /// The sum in words.
     pub fn words(&self) -> String {
         let piece = |it: &Piece| format!(" + {} {}", figure(it.ends - it.begins), self.name_of(it));
-        format!(
-            "0 client{} = {} ms",
-            self.pieces.iter().map(piece).collect::<String>(),
-            figure(self.total())
+        tr!(
+            "0 client{terms} = {total} ms",
+            terms = self.pieces.iter().map(piece).collect::<String>(),
+            total = figure(self.total())
         )
     }
 
@@ -131,9 +132,10 @@ impl Strip {
         let mut pen = Pen::default();
         self.sum(&mut pen, &x, is_wide);
         let follower = self.pieces.iter().map(|it| it.to).find(|it| *it != self.leader);
-        for (node, glyph, role) in
-            [(Some(self.leader), Glyph::Hexagon, "Leader"), (follower, Glyph::Circle, "Follower")]
-        {
+        for (node, glyph, role) in [
+            (Some(self.leader), Glyph::Hexagon, tr!("Leader")),
+            (follower, Glyph::Circle, tr!("Follower")),
+        ] {
             let Some(node) = node else { continue };
             let radius = if is_wide { 25 } else { 16 };
             let (body, name) =
@@ -166,11 +168,11 @@ impl Strip {
         pen.circle("solid", right, upper, 17);
         pen.path("tick", right, upper, "M-7 0l5 5l9-10");
         if is_wide {
-            pen.text("outcome", right + 28, upper + 7, "committed");
-            pen.text("role", right + 28, lower - 4, "The fastest majority");
-            pen.text("role", right + 28, lower + 16, "is enough.");
+            pen.text("outcome", right + 28, upper + 7, tr!("committed"));
+            pen.text("role", right + 28, lower - 4, tr!("The fastest majority"));
+            pen.text("role", right + 28, lower + 16, tr!("is enough."));
         } else {
-            pen.before("series", right - 22, upper - 8, "committed");
+            pen.before("series", right - 22, upper - 8, tr!("committed"));
         }
         if let Some(now) = now {
             pen.rect("veil", (x(now), 0), (width - x(now), height), 0);
@@ -188,7 +190,7 @@ impl Strip {
     /// The terms of the sum, each over its piece as far as there is room.
     fn sum(&self, pen: &mut Pen, x: &dyn Fn(f64) -> i32, is_wide: bool) {
         let (class, room, base) = if is_wide { ("term large", 124, 52) } else { ("term", 62, 32) };
-        let mut terms = vec![(x(0.0) - room / 2, "0".to_string(), "client".to_string())];
+        let mut terms = vec![(x(0.0) - room / 2, "0".to_string(), tr!("client").to_string())];
         for piece in &self.pieces {
             let middle =
                 x(piece.begins).midpoint(x(piece.ends)).max(terms[terms.len() - 1].0 + room);

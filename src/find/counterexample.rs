@@ -1,6 +1,7 @@
 //! A counterexample step by step, next to the same schedule with the rule on.
 
 use super::Case;
+use crate::language::tr;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Glyph;
 use crate::render::layout::Beside;
@@ -155,7 +156,12 @@ impl TraceStep {
         let words = |it: &MessageScene| {
             let fields: Vec<String> =
                 it.fields.iter().map(|(name, value)| format!("{name} {value}")).collect();
-            format!("{} to {} ({})", it.kind, self.scene.name_of(&it.to), fields.join(", "))
+            tr!(
+                "{kind} to {to} ({fields})",
+                kind = it.kind,
+                to = self.scene.name_of(&it.to),
+                fields = fields.join(", ")
+            )
         };
         self.scene.messages.iter().map(words).collect()
     }
@@ -215,10 +221,15 @@ impl Counterexample {
     pub(crate) fn explanation(&self) -> Vec<String> {
         let off = self.at_divergence(false).map(|it| &it.what);
         match self.at_divergence(true).filter(|on| Some(&on.what) != off && !on.why.is_empty()) {
-            Some(on) => vec![format!("With the rule on: {} {}", on.what, on.why)],
+            Some(on) => vec![tr!("With the rule on: {what} {why}", what = on.what, why = on.why)],
             None => {
                 let says = |(what, off, on)| {
-                    format!("{what} is {on} with the rule on, and {off} with the rule off.")
+                    tr!(
+                        "{what} is {on} with the rule on, and {off} with the rule off.",
+                        what,
+                        on,
+                        off
+                    )
                 };
                 self.differences().into_iter().map(says).collect()
             }
@@ -229,15 +240,12 @@ impl Counterexample {
     pub(crate) fn ending(&self) -> String {
         match self.on.len() {
             _ if !self.is_safe_with_rule => {
-                "An invariant is violated even with the rule on. This violation is a bug in Quorarium.".to_string()
+                tr!("An invariant is violated even with the rule on. This violation is a bug in Quorarium.").to_string()
             }
             steps if steps == self.off.len() => {
-                "With the rule on, the same steps cause no violation.".to_string()
+                tr!("With the rule on, the same steps cause no violation.").to_string()
             }
-            steps => format!(
-                "With the rule on, step {} cannot be reproduced, and no invariant is violated.",
-                steps + 1
-            ),
+            steps => tr!("With the rule on, step {step} cannot be reproduced, and no invariant is violated.", step = steps + 1),
         }
     }
 
@@ -262,9 +270,9 @@ impl Counterexample {
         let index = self.parts as usize - 1;
         let Some((off, on)) = self.off.get(index).zip(self.on.get(index)) else {
             return vec![(
-                "This step".to_string(),
-                "possible".to_string(),
-                "impossible".to_string(),
+                tr!("This step").to_string(),
+                tr!("possible").to_string(),
+                tr!("impossible").to_string(),
             )];
         };
         let mut all = Vec::new();
@@ -274,7 +282,7 @@ impl Counterexample {
                     on.variables.iter().find(|it| it.name == one.name && it.value != one.value);
                 all.extend(other.map(|other| {
                     (
-                        format!("{}'s {}", off.name, one.name),
+                        tr!("{node}'s {variable}", node = off.name, variable = one.name),
                         one.value.to_string(),
                         other.value.to_string(),
                     )
@@ -285,9 +293,9 @@ impl Counterexample {
             one.messages().into_iter().find(|it| !other.messages().contains(it))
         };
         if all.is_empty() && (only(off, on).is_some() || only(on, off).is_some()) {
-            let [off, on] =
-                [only(off, on), only(on, off)].map(|it| it.unwrap_or_else(|| "none".to_string()));
-            all.push(("Message sent".to_string(), off, on));
+            let [off, on] = [only(off, on), only(on, off)]
+                .map(|it| it.unwrap_or_else(|| tr!("none").to_string()));
+            all.push((tr!("Message sent").to_string(), off, on));
         }
         all.truncate(2);
         all

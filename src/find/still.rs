@@ -5,6 +5,7 @@ mod diagram;
 use super::Case;
 use super::counterexample::Counterexample;
 use super::undecided::Undecided;
+use crate::language::{lookup, tr};
 use crate::render::flow::{BODY, Flow, MUTED, STRONG, TITLE};
 use crate::render::{Frame, undecided};
 use crate::sim::explore::VALUES;
@@ -33,10 +34,13 @@ pub fn counterexample(
     width: u32,
     style: &str,
 ) -> String {
-    let (headline, last) = (format!("{}.", case.description()), found.off.len() as u64);
+    let (headline, last) = (format!("{}.", lookup(case.description())), found.off.len() as u64);
     let step = step.min(last).max(1);
-    let length =
-        if side_by_side { format!("Step {step} of {last}") } else { format!("{last} steps") };
+    let length = if side_by_side {
+        tr!("Step {step} of {last}", step, last)
+    } else {
+        tr!("{last} steps", last)
+    };
     let mut flow = Flow::still(&headline, &format!("{} {length}.", setting(case)), width);
     if side_by_side {
         flow.columns(&[false, true], CLUSTER.0, |column, is_on| {
@@ -50,18 +54,29 @@ pub fn counterexample(
 
 /// Describes a counterexample in a line, for readers who do not see its picture.
 pub fn caption(case: &Case, found: &Counterexample) -> String {
-    format!("{}. {} {} {}", case.description(), setting(case), found.because, found.ending())
+    format!(
+        "{}. {} {} {}",
+        lookup(case.description()),
+        setting(case),
+        found.because,
+        found.ending()
+    )
 }
 
 fn setting(case: &Case) -> String {
     let protocol = case.protocol.profile().title;
-    format!("{protocol} without the rule “{}” ({}).", case.title, case.rule.section)
+    tr!(
+        "{protocol} without the rule “{rule}” ({source}).",
+        protocol,
+        rule = lookup(case.title),
+        source = lookup(case.rule.section)
+    )
 }
 
 fn cluster(flow: &mut Flow, found: &Counterexample, step: u64, is_on: bool) {
     match is_on {
-        true => flow.text(TITLE, "Rule on"),
-        false => flow.text(TITLE.with_class("subtitle off"), "Rule off"),
+        true => flow.text(TITLE, tr!("Rule on")),
+        false => flow.text(TITLE.with_class("subtitle off"), tr!("Rule off")),
     }
     let frame = Frame { width: flow.width as u32, height: CLUSTER.1 };
     let Some((shown, shapes)) = found.stage(step, is_on, frame) else {
@@ -83,7 +98,8 @@ fn cluster(flow: &mut Flow, found: &Counterexample, step: u64, is_on: bool) {
 pub fn adversary(run: &Undecided, step: usize, width: u32, style: &str) -> String {
     let step = step.clamp(Undecided::FIRST, run.moments.len());
     let (now, headline) = (run.at(step), run.headline(step));
-    let context = format!("Basic Paxos, step {step}. {}", now.hand.description());
+    let context =
+        tr!("Basic Paxos, step {step}. {description}", step, description = now.hand.description());
     let mut flow = Flow::still(&headline, &context, width);
     let (frame, values) = (Frame { width: flow.width as u32, height: 300 }, [VALUES[0], VALUES[1]]);
     flow.height += 12;
@@ -92,12 +108,16 @@ pub fn adversary(run: &Undecided, step: usize, width: u32, style: &str) -> Strin
     for value in values {
         let steps = match now.steps_to(value) {
             None | Some(0) => continue,
-            Some(1) => "1 step".to_string(),
-            Some(steps) => format!("{steps} steps"),
+            Some(1) => tr!("1 step").to_string(),
+            Some(steps) => tr!("{steps} steps", steps),
         };
         flow.text(
             MUTED,
-            &format!("A proposer without competition would get {value} chosen in {steps}."),
+            &tr!(
+                "A proposer without competition would get {value} chosen in {steps}.",
+                value,
+                steps
+            ),
         );
     }
     flow.finish("", &headline, style, STYLE)

@@ -2,6 +2,7 @@
 
 mod moves;
 
+use crate::language::tr;
 use crate::protocol::command::Operation;
 use crate::protocol::epoch::Epoch;
 use crate::render::undecided::Mark;
@@ -39,9 +40,9 @@ impl Hand {
     /// Says how the steps are picked.
     pub(crate) fn description(self) -> &'static str {
         match self {
-            Hand::Adversary => "The adversary reorders messages but never drops one.",
-            Hand::Future => "One proposer runs without competition.",
-            Hand::Chance => "Messages arrive in random order.",
+            Hand::Adversary => tr!("The adversary reorders messages but never drops one."),
+            Hand::Future => tr!("One proposer runs without competition."),
+            Hand::Chance => tr!("Messages arrive in random order."),
         }
     }
 }
@@ -144,12 +145,16 @@ impl Undecided {
     pub fn headline(&self, step: usize) -> String {
         let now = self.at(step);
         match (now.chosen(), VALUES[..2].iter().find(|value| now.future(value).is_some())) {
-            (Some(value), _) => format!("{value} is chosen after {} proposals.", now.ballots),
-            (None, Some(value)) if !now.is_open() => {
-                format!("Either proposer would now pick {value}.")
+            (Some(value), _) => {
+                tr!("{value} is chosen after {ballots} proposals.", value, ballots = now.ballots)
             }
-            _ if step >= STEPS_MAX => format!("Still no decision after {} proposals.", now.ballots),
-            _ => format!("No value chosen after {} proposals.", now.ballots),
+            (None, Some(value)) if !now.is_open() => {
+                tr!("Either proposer would now pick {value}.", value)
+            }
+            _ if step >= STEPS_MAX => {
+                tr!("Still no decision after {ballots} proposals.", ballots = now.ballots)
+            }
+            _ => tr!("No value chosen after {ballots} proposals.", ballots = now.ballots),
         }
     }
 

@@ -1,7 +1,8 @@
-//! The table of a language, and how a finished English sentence finds its row.
+//! Pattern matching on finished English sentences. The page does not use it: it converts the language files of earlier releases,
+//! and it backs the deprecated `language::Table`.
 //!
-//! `"{me} keeps {command}." = "{me} behält {command}."` A place in braces takes a phrase that has a row itself, or a name, a
-//! number or a command. It takes nothing else, so that no sentence is half English.
+//! In a row such as `"{me} keeps {command}." = "{me} behält {command}."`, a placeholder matches a phrase that has its own row, a
+//! name, a number or a command. It matches nothing else, so that no sentence is half English.
 
 use crate::protocol::headline::capitalised;
 use std::collections::BTreeMap;
@@ -9,27 +10,27 @@ use std::collections::BTreeMap;
 /// The most levels of phrases inside phrases; a list has one for each element.
 const DEPTH_MAX: usize = 10;
 
-/// The longest text that is looked for among rows with places.
+/// The longest text that is matched against rows with placeholders.
 const TEXT_MAX: usize = 400;
 
-/// The most attempts to fill a place for one text. Texts can come from links, and rows can be cut in many ways.
+/// The most attempts to fill a placeholder in one text, because a text can be split in very many ways.
 const ATTEMPTS: usize = 1_000;
 
-/// A table.
+/// The rows of a language file, ready for matching.
 #[derive(Default)]
 pub struct Table {
     plain: BTreeMap<String, String>,
-    /// The rows with places, those with the most letters of their own first.
+    /// The rows with placeholders, those with the most characters outside them first.
     patterns: Vec<Pattern>,
 }
 
 struct Pattern {
-    /// The words before the first place.
+    /// The words before the first placeholder.
     head: String,
-    /// Each place, and the words after it.
+    /// Each placeholder, and the words after it.
     places: Vec<(String, String)>,
     translation: String,
-    /// The number of its own words.
+    /// The number of words outside its placeholders.
     words: usize,
 }
 
@@ -42,7 +43,7 @@ pub struct Piece {
     pub is_english: bool,
 }
 
-/// The words before the first place, and each place with the words after it.
+/// The words before the first placeholder, and each placeholder with the words after it.
 pub(super) fn parts(text: &str) -> (&str, Vec<(&str, &str)>) {
     let mut parts = text.split('{');
     let head = parts.next().unwrap_or_default();
@@ -119,7 +120,7 @@ impl Table {
         })
     }
 
-    /// What stands in the places of a pattern from one on, in English and translated; none if the text does not fit.
+    /// The values of a pattern's placeholders from this index on, in English and translated. `None` if the text does not match.
     fn values<'t>(
         &self,
         pattern: &Pattern,
@@ -139,7 +140,7 @@ impl Table {
             let Some(mut values) = self.values(pattern, place + 1, rest, depth, attempts) else {
                 continue;
             };
-            // A plain word may be a key or a name. Only a sentence that is known by several others can afford to think so.
+            // An ordinary word counts as a name only if the pattern has enough other words to identify the sentence.
             let is_name = !english.contains(' ') && (pattern.words >= 2 || !is_word(english));
             let value = match pattern.translation.contains(&format!("{{={name}}}")) {
                 true => (pattern.words >= 2 || !english.contains(' ')).then(|| english.to_string()),
@@ -157,7 +158,7 @@ impl Table {
 }
 
 impl Pattern {
-    /// True if its own words stand in a text in their order.
+    /// True if the pattern's words appear in the text in order.
     fn may_fit(&self, text: &str) -> bool {
         let rest = self
             .places

@@ -6,6 +6,7 @@ use super::layout::{Beside, Layout, Rows, count, tenths};
 use super::ring::WIDE;
 use super::stage::{Seen, Stage};
 use super::{Anchor, Form, Frame, Length, Point, Shape, hue, node};
+use crate::language::{lookup, msg, tr};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
 use crate::session::scene::Scene;
@@ -165,14 +166,15 @@ fn column(
     }));
     let (have, of) = (accepted(ballot), ballot.cells.len());
     let (words, class) = match has_words {
-        true => (format!("{have} of {of}"), "sum"),
+        true => (tr!("{have} of {of}", have, of), "sum"),
         false => (format!("{have}/{of}"), "sum small"),
     };
     let at = Point::new(x + width / 2, foot(layout));
     parts.push(Shape::text("sum", class, at, Anchor::Middle, words));
     if ballot.chosen {
         let below = Point::new(at.x.0, at.y.0 + 170);
-        let (chosen, class) = if has_words { ("chosen", "role now") } else { ("✓", "sum small") };
+        let (chosen, class) =
+            if has_words { (tr!("chosen"), "role now") } else { ("✓", "sum small") };
         parts.push(Shape::text("chosen", class, below, Anchor::Middle, chosen));
     }
     Shape::new(
@@ -187,11 +189,11 @@ fn column(
 fn seen_of(cell: &BallotCell) -> (&'static str, &'static str, Option<&'static str>) {
     use RequestStatus::{Done, Refused};
     match (cell.promise, cell.accept) {
-        (_, Some(Done)) => ("ok", "accepted", Some("M-5 0 -1.5 3.5 5 -4")),
+        (_, Some(Done)) => ("ok", msg!("accepted"), Some("M-5 0 -1.5 3.5 5 -4")),
         (_, Some(Refused)) | (Some(Refused), _) => {
-            ("none", "rejected", Some("M-3.5 -3.5 3.5 3.5M-3.5 3.5 3.5 -3.5"))
+            ("none", msg!("rejected"), Some("M-3.5 -3.5 3.5 3.5M-3.5 3.5 3.5 -3.5"))
         }
-        (Some(Done), _) => ("hol", "promised", None),
+        (Some(Done), _) => ("hol", msg!("promised"), None),
         _ => ("none", "", None),
     }
 }
@@ -210,8 +212,8 @@ fn outcome(
     let middle = Point::new(width / 2, height / 2);
     if has_words {
         let (base, class) = (Point::new(middle.x.0, middle.y.0 + 46), "w");
-        parts.push(Shape::text("word", class, base, Anchor::Middle, word));
-    } else if let Some(value) = value.filter(|_| word == "accepted") {
+        parts.push(Shape::text("word", class, base, Anchor::Middle, lookup(word)));
+    } else if let Some(value) = value.filter(|_| cell.accept == Some(RequestStatus::Done)) {
         let base = Point::new(middle.x.0, middle.y.0 + 46);
         parts.push(Shape::text("word", "w", base, Anchor::Middle, value));
     } else if let Some(sign) = sign {
@@ -228,22 +230,29 @@ fn describe(scene: &Scene) -> String {
     let name = |place: usize| scene.nodes.get(place).map_or("", |node| &node.name);
     let ballot = |row: &BallotRow| {
         let asks = match &row.value {
-            Some(value) => format!("{} proposes {value}", row.proposer),
-            None => format!("{} has not proposed a value yet", row.proposer),
+            Some(value) => tr!("{proposer} proposes {value}", proposer = row.proposer, value),
+            None => tr!("{proposer} has not proposed a value yet", proposer = row.proposer),
         };
-        let chosen = if row.chosen { ", chosen" } else { "" };
+        let chosen = if row.chosen { tr!(", chosen") } else { "" };
         let (have, of) = (accepted(row), row.cells.len());
-        format!("{}: {asks}; {have} of {of} accepted{chosen}.", row.number)
+        tr!(
+            "{number}: {asks}; {have} of {of} accepted{chosen}.",
+            number = row.number,
+            asks,
+            have,
+            of,
+            chosen
+        )
     };
     let rows: Vec<String> = scene.ballots.iter().map(ballot).collect();
     match rows.is_empty() {
         true => {
             let names: Vec<&str> = acceptors(scene).map(name).collect();
-            format!("No proposal has reached {} yet.", names.join(", "))
+            tr!("No proposal has reached {acceptors} yet.", acceptors = names.join(", "))
         }
-        false => format!(
-            "Proposals are listed from the highest number to the lowest. {}",
-            rows.join(" ")
+        false => tr!(
+            "Proposals are listed from the highest number to the lowest. {proposals}",
+            proposals = rows.join(" ")
         ),
     }
 }
@@ -251,14 +260,14 @@ fn describe(scene: &Scene) -> String {
 /// The outcome of an acceptor's two requests, in words.
 pub fn words(cell: &BallotCell) -> String {
     let said = |name: &str, status: RequestStatus, done: &str| match status {
-        RequestStatus::OnItsWay => format!("{name} in flight"),
-        RequestStatus::Lost => format!("{name} lost"),
-        RequestStatus::Late => format!("{name} too late"),
-        RequestStatus::Writing => format!("{name} waiting for fsync"),
+        RequestStatus::OnItsWay => tr!("{name} in flight", name),
+        RequestStatus::Lost => tr!("{name} lost", name),
+        RequestStatus::Late => tr!("{name} too late", name),
+        RequestStatus::Writing => tr!("{name} waiting for fsync", name),
         RequestStatus::Done => done.to_string(),
-        RequestStatus::Refused => format!("{name} rejected"),
+        RequestStatus::Refused => tr!("{name} rejected", name),
     };
-    let promise = cell.promise.map(|status| said("Prepare", status, "promised"));
-    let accept = cell.accept.map(|status| said("Accept", status, "accepted"));
+    let promise = cell.promise.map(|status| said("Prepare", status, tr!("promised")));
+    let accept = cell.accept.map(|status| said("Accept", status, tr!("accepted")));
     promise.into_iter().chain(accept).collect::<Vec<_>>().join(", ")
 }

@@ -1,9 +1,9 @@
-//! What counts: a bracket that touches only the nodes that the headline counts, and how many they are.
+//! The count: a bracket around the nodes that the headline counts, with their number.
 
 use super::layout::{Layout, Rows, count, tenths};
 use super::ring::WIDE;
 use super::{Anchor, Form, Frame, Point, Shape};
-use crate::language::{TRANSLATE, tr};
+use crate::language::{lookup, tr};
 use crate::protocol::headline::Count;
 use crate::protocol::inspect::PhaseState;
 use crate::session::scene::Scene;
@@ -29,15 +29,14 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     let phases = if rows.role.is_some() { scene.phases() } else { &[] };
     let line = |class, words: &str| (class, small, words.to_string());
     let of = |state: PhaseState| phases.iter().filter(move |phase| phase.state == state);
-    let before = of(PhaseState::Done).map(|it| line("phase done", &format!("✓ {}", it.name)));
-    let before = before.chain(of(PhaseState::Now).map(|it| line("phase now", it.name)));
+    let before =
+        of(PhaseState::Done).map(|it| line("phase done", &format!("✓ {}", lookup(it.name))));
+    let before = before.chain(of(PhaseState::Now).map(|it| line("phase now", lookup(it.name))));
     let before: Vec<Line> = before.collect();
     let number = tr!("{have} of {all}", have = nodes.len(), all = counted.of);
-    let translated = TRANSLATE.get()(&counted.enough);
-    let class = if translated.is_some() { "enough translated" } else { "enough" };
-    let after = wrapped(translated.as_ref().unwrap_or(&counted.enough), letters);
-    let after = after.iter().map(|words| line(class, words));
-    let after = after.chain(of(PhaseState::Ahead).map(|it| line("phase", it.name)));
+    let after = wrapped(&counted.enough, letters);
+    let after = after.iter().map(|words| line("enough", words));
+    let after = after.chain(of(PhaseState::Ahead).map(|it| line("phase", lookup(it.name))));
     // The number stands at the middle of its bracket, as far as all lines stay in the picture.
     let middle = match (nodes.first(), nodes.last()) {
         (Some(first), Some(last)) => (first + last) / 2,
@@ -66,7 +65,7 @@ pub fn bracket(nodes: &[i32], rows: Rows) -> Option<Shape> {
     Some(Shape::new("bracket", "bracket", Point::default(), Form::Path { data }))
 }
 
-/// A text in lines of at most so many letters, parted at spaces.
+/// Wraps a text at spaces into lines of at most this many characters.
 pub fn wrapped(text: &str, letters: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {

@@ -9,8 +9,9 @@ use crate::fleet::history::{GRAIN, Health, Overview, RangeStatus, Remark, StoreS
 use crate::fleet::options::Keepalive;
 use crate::fleet::rules::*;
 use crate::fleet::{SECOND, STORES_MAX, StoreId, StoreSet, store_name};
+use crate::language::{lookup, msg, tr};
 use crate::protocol::cluster::NodeId;
-use crate::protocol::headline::capitalised;
+use crate::protocol::headline::{capitalised, in_words};
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
 use crate::scenario::statement::AnnotationKind;
@@ -70,9 +71,21 @@ impl Grid {
     }
 }
 
+/// The singular and plural templates of [`counted`] that translators get. Other nouns stay in English.
+const COUNTS: [[&str; 2]; 6] = [
+    [msg!("{count} Raft group"), msg!("{count} Raft groups")],
+    [msg!("{count} leader"), msg!("{count} leaders")],
+    [msg!("{count} range"), msg!("{count} ranges")],
+    [msg!("{count} replica"), msg!("{count} replicas")],
+    [msg!("{count} request"), msg!("{count} requests")],
+    [msg!("{count} store"), msg!("{count} stores")],
+];
+
 /// "1 range", "2,400 ranges".
 pub fn counted(count: u32, noun: &str) -> String {
-    format!("{} {noun}{}", grouped(count.into()), if count == 1 { "" } else { "s" })
+    let english = format!("{{count}} {noun}{}", if count == 1 { "" } else { "s" });
+    let template = COUNTS.iter().flatten().find(|it| **it == english);
+    template.map_or(&*english, |it| lookup(it)).replace("{count}", &grouped(count.into()))
 }
 
 /// An instant, to a tenth of a second.
@@ -80,19 +93,13 @@ pub fn seconds(instant: Micros) -> String {
     format!("{}.{} s", grouped(instant.0 / SECOND.0), instant.0 / 100_000 % 10)
 }
 
-fn spelled(number: u32) -> Option<&'static str> {
-    ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"]
-        .get(number as usize)
-        .copied()
-}
-
-/// What a store is, in a word.
+/// A store's health, in a word.
 pub fn state(health: Health) -> &'static str {
     match health {
-        Health::Up => "up",
-        Health::Down => "down",
-        Health::Paused => "paused",
-        Health::CutOff => "isolated",
+        Health::Up => tr!("up"),
+        Health::Down => tr!("down"),
+        Health::Paused => tr!("paused"),
+        Health::CutOff => tr!("isolated"),
     }
 }
 
@@ -190,8 +197,9 @@ impl<'a> Moment<'a> {
     pub fn caption(&self, kind: AnnotationKind) -> &str {
         let said = self.session.moves_until(self.at).rev().find_map(|(_, it)| it.annotation(kind));
         let word = &format!("{} ", kind.word());
-        said.or_else(|| self.session.set_up().lines().find_map(|line| line.strip_prefix(word)))
-            .unwrap_or_default()
+        let said =
+            said.or_else(|| self.session.set_up().lines().find_map(|line| line.strip_prefix(word)));
+        lookup(said.unwrap_or_default())
     }
 
     /// "1/6 of ranges fail over", where that is near enough; otherwise the number.
@@ -199,7 +207,7 @@ impl<'a> Moment<'a> {
         let all = self.seen.tally.ranges;
         let one_in = (all + part / 2) / part;
         if (2..10).contains(&one_in) && part >= 20 && 10 * (one_in * part).abs_diff(all) < all {
-            format!("1/{one_in} of ranges {plural}")
+            tr!("1/{one_in} of ranges {plural}", one_in, plural)
         } else {
             format!("{} {}", counted(part, "range"), if part == 1 { singular } else { plural })
         }
@@ -211,7 +219,10 @@ impl<'a> Moment<'a> {
         if let Some(breach) =
             fleet.breaches().first().filter(|_| fleet.history().broken_at <= Some(self.at))
         {
-            return (format!("{} is violated.", breach.invariant), breach.because.clone());
+            return (
+                tr!("{invariant} is violated.", invariant = breach.invariant),
+                breach.because.clone(),
+            );
         }
         let trouble = self.trouble();
         if let (None, Some(claim)) = (&trouble, self.change()) {
@@ -234,19 +245,21 @@ impl<'a> Moment<'a> {
         {
             state(last.health)
         } else {
-            "offline"
+            tr!("offline")
         };
-        let lead = format!(
-            "{} store{} {how}",
-            capitalised(spelled(count)?),
-            if count == 1 { "" } else { "s" }
-        );
+        let lead = match count {
+            1 => tr!("One store {how}", how),
+            2..=9 => {
+                tr!("{count} stores {how}", count = capitalised(&in_words(count as usize)), how)
+            }
+            _ => return None,
+        };
         if tally.unavailable > 0 {
-            let why = format!(
-                "Requests to {} get no reply until a store comes back and restores a quorum. No data is lost.",
-                counted(tally.unavailable, "range")
+            let why = tr!(
+                "Requests to {ranges} get no reply until a store comes back and restores a quorum. No data is lost.",
+                ranges = counted(tally.unavailable, "range")
             );
-            let share = self.share(tally.unavailable, "stalls", "stall");
+            let share = self.share(tally.unavailable, tr!("stalls"), tr!("stall"));
             return Some((format!("{lead}: {share}."), why));
         }
         let orphans = self.seen.ranges.iter().filter(|it| {
@@ -271,18 +284,24 @@ impl<'a> Moment<'a> {
             .map(|(_, count)| *count)
             .fold(tally.leaderless, u32::max);
         if asleep > awake {
-            let lead = if count == 1 { format!("{name} is {how}") } else { lead };
-            let why = format!(
-                "The followers in {} are quiesced, so they run no election timers until they are woken up.",
-                counted(asleep, "range")
+            let lead = if count == 1 { tr!("{name} is {how}", name, how) } else { lead };
+            let why = tr!(
+                "The followers in {ranges} are quiesced, so they run no election timers until they are woken up.",
+                ranges = counted(asleep, "range")
             );
             return Some((
-                format!("{lead}: {} leaderless.", counted(tally.leaderless, "range")),
+                tr!(
+                    "{lead}: {ranges} leaderless.",
+                    lead,
+                    ranges = counted(tally.leaderless, "range")
+                ),
                 why,
             ));
         }
-        let why = "Each leaderless range starts its own election when one of its followers times out. The other ranges still have a majority of their replicas, so they keep working.";
-        let share = self.share(most, "fails over", "fail over");
+        let why = tr!(
+            "Each leaderless range starts its own election when one of its followers times out. The other ranges still have a majority of their replicas, so they keep working."
+        );
+        let share = self.share(most, tr!("fails over"), tr!("fail over"));
         (awake > 0).then(|| (format!("{lead}: {share}."), why.to_string()))
     }
 
@@ -290,12 +309,12 @@ impl<'a> Moment<'a> {
     /// A change of ranges that has just happened, with the remark on that very change.
     fn change(&self) -> Option<(String, String)> {
         let headlines = [
-            (&SPLIT_IN_LOG, "A range splits, and no data moves."),
-            (&FREEZE_BEFORE_MERGE, "Two ranges merge into one."),
-            (&REPAIR, "The allocator replaces lost replicas."),
-            (&DIVERSITY, "Replicas spread across zones."),
-            (&BALANCE_REPLICAS, "The allocator rebalances replicas."),
-            (&BALANCE_LEADERS, "The allocator rebalances leaders."),
+            (&SPLIT_IN_LOG, tr!("A range splits, and no data moves.")),
+            (&FREEZE_BEFORE_MERGE, tr!("Two ranges merge into one.")),
+            (&REPAIR, tr!("The allocator replaces lost replicas.")),
+            (&DIVERSITY, tr!("Replicas spread across zones.")),
+            (&BALANCE_REPLICAS, tr!("The allocator rebalances replicas.")),
+            (&BALANCE_LEADERS, tr!("The allocator rebalances leaders.")),
         ];
         headlines.iter().find_map(|(rule, says)| {
             Some((says.to_string(), self.lately(1).find(|it| it.rule == Some(rule))?.says.clone()))
@@ -309,38 +328,37 @@ impl<'a> Moment<'a> {
         let all: u32 = self.seen.tally.requests.iter().sum();
         (all >= 20).then(|| {
             (
-                format!("{} handles {share}% of the requests.", store_name(store)),
-                format!(
-                    "In the last second, the cluster received {}, and {} of them went to {}, the busiest range.",
-                    counted(all, "request"),
-                    grouped(hottest.requests.into()),
-                    RangeId::at(index)
-                ),
+                tr!("{store} handles {share}% of the requests.", store = store_name(store), share),
+                tr!("In the last second, the cluster received {requests}, and {count} of them went to {range}, the busiest range.", requests = counted(all, "request"), count = grouped(hottest.requests.into()), range = RangeId::at(index)),
             )
         })
     }
 
     fn calm(&self) -> (String, String) {
         let tally = &self.seen.tally;
-        let groups = counted(tally.ranges, "Raft group");
+        let groups = counted(tally.ranges, tr!("Raft group"));
         let gone = self
             .stores()
             .find(|(store, it)| it.health != Health::Up && tally.leaders[store.index()] == 0);
         let headline = match gone {
             _ if tally.leaderless > 0 => {
-                format!("{groups}, {} leaderless.", grouped(tally.leaderless.into()))
+                tr!(
+                    "{groups}, {count} leaderless.",
+                    groups,
+                    count = grouped(tally.leaderless.into())
+                )
             }
             Some((store, _)) => {
-                let why = format!(
-                    "The offline store holds {}. Until those replicas are replaced, they fall further behind with every write.",
-                    counted(tally.replicas[store.index()], "replica")
+                let why = tr!(
+                    "The offline store holds {replicas}. Until those replicas are replaced, they fall further behind with every write.",
+                    replicas = counted(tally.replicas[store.index()], "replica")
                 );
                 return (
-                    format!("{} is offline; no range is leaderless.", store_name(store)),
+                    tr!("{store} is offline; no range is leaderless.", store = store_name(store)),
                     if tally.replicas[store.index()] > 1 { why } else { String::new() },
                 );
             }
-            None if tally.asleep == tally.ranges => format!("{groups}, quiesced."),
+            None if tally.asleep == tally.ranges => tr!("{groups}, quiesced.", groups),
             None => format!("{groups}, {}.", counted(tally.ranges, "leader")),
         };
         let fleet = self.session.fleet();
@@ -349,8 +367,10 @@ impl<'a> Moment<'a> {
         match self.caption(AnnotationKind::Note) {
             "" if self.at == fleet.now() => (
                 headline,
-                format!(
-                    "In the last second, the cluster sent {packets} packets and took {steps} simulation steps."
+                tr!(
+                    "In the last second, the cluster sent {packets} packets and took {steps} simulation steps.",
+                    packets,
+                    steps
                 ),
             ),
             note => (headline, note.to_string()),

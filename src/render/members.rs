@@ -6,6 +6,7 @@ use super::node::latest_view;
 use super::stage::{Seen, Stage};
 use super::target::Target;
 use super::{Anchor, Form, Frame, Length, Point, Shape, hue};
+use crate::language::{lookup, tr};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::headline::in_words;
 use crate::protocol::inspect::{MemberGroup, MembersView};
@@ -122,7 +123,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
         && layout.frame.width >= WITH_TITLES
         && heights.bracket >= 900
     {
-        let says = "non-voting";
+        let says = tr!("non-voting");
         let at = Point::new((first + last) / 2, heights.brackets + 200);
         all.push(Shape::text("learners", "lab2", at, Anchor::Middle, says));
     }
@@ -169,19 +170,19 @@ fn entry(
             let part = (width - 80) * i32::from(*percent) / 100;
             parts.push(Shape::new("part", "part", Point::default(), form(part + 80)));
             // A new leader does not know yet what a learner has.
-            let learnt = if *percent == 0 { "learner".into() } else { format!("{percent}%") };
+            let learnt = if *percent == 0 { tr!("learner").into() } else { format!("{percent}%") };
             ("cell none learns t0".to_string(), learnt)
         }
         (Some(cell), None) => {
             let sure = if cell.committed { "ok" } else { "hol" };
-            (format!("cell {sure} {}", hue(cell.epoch)), "stored".to_string())
+            (format!("cell {sure} {}", hue(cell.epoch)), tr!("stored").to_string())
         }
-        (None, None) if is_covered => ("cell ok t0".to_string(), "stored".to_string()),
+        (None, None) if is_covered => ("cell ok t0".to_string(), tr!("stored").to_string()),
         (None, None) if members.entry.is_none() => {
             let has_voted = members.groups.iter().any(|group| group.counted.contains(id));
             let class = if has_voted { "cell hol" } else { "cell none" };
             let epoch = latest_view(node).map(|view| view.epoch).unwrap_or_default();
-            let voted = if has_voted { "voted" } else { "" };
+            let voted = if has_voted { tr!("voted") } else { "" };
             (format!("{class} {}", hue(epoch)), voted.to_string())
         }
         (None, None) => {
@@ -193,7 +194,7 @@ fn entry(
             let is_coming = scene.messages.iter().any(|message| carries(&message));
             (
                 "cell none t0".to_string(),
-                if is_coming { "in flight" } else { "missing" }.to_string(),
+                if is_coming { tr!("in flight") } else { tr!("missing") }.to_string(),
             )
         }
     };
@@ -204,8 +205,12 @@ fn entry(
     let is_new = found.is_some() && seen.before.is_some_and(|before| log(before).is_none());
     let class = if is_new { format!("{class} new") } else { class };
     let words = match (learns, members.entry) {
-        (Some(_), _) => format!("{text}, replication progress of learner {}", node.name),
-        (None, Some(index)) => format!("{text}, entry {index} on {}", node.name),
+        (Some(_), _) => {
+            tr!("{text}, replication progress of learner {name}", text, name = node.name)
+        }
+        (None, Some(index)) => {
+            tr!("{text}, entry {index} on {name}", text, index, name = node.name)
+        }
         (None, None) => format!("{text}, {}", node.name),
     };
     let key = match members.entry {
@@ -218,8 +223,8 @@ fn entry(
 /// "a majority", "one short".
 fn verdict(have: usize, of: usize) -> String {
     match (of / 2 + 1).saturating_sub(have) {
-        0 => "a majority".to_string(),
-        short => format!("{} short", in_words(short)),
+        0 => tr!("a majority").to_string(),
+        short => tr!("{n} short", n = in_words(short)),
     }
 }
 
@@ -252,7 +257,7 @@ fn bracket(
     };
     let base = top + depth + height + if heights.bracket < 900 { 10 } else { 90 };
     let middle = (first + last) / 2;
-    let number = if is_asked { format!("{have} of {of}") } else { of.to_string() };
+    let number = if is_asked { tr!("{have} of {of}", have, of) } else { of.to_string() };
     let side = letter * count(number.chars().count()) / 2 + 130;
     // A dot for each that is counted.
     let dot =
@@ -265,10 +270,12 @@ fn bracket(
     ];
     // Without room for the titles their first word has to do.
     let has_title = layout.frame.width >= WITH_TITLES && heights.bracket >= 900;
-    let word = match !has_title && group.title.contains(' ') {
-        true => group.title.replace(" members", ""),
-        false if !is_asked => "members".to_string(),
-        false => verdict(have, of),
+    let word = match group.title.as_str() {
+        "Old members" if !has_title => tr!("Old").to_string(),
+        "New members" if !has_title => tr!("New").to_string(),
+        title if !has_title && title.contains(' ') => title.replace(" members", ""),
+        _ if !is_asked => tr!("members").to_string(),
+        _ => verdict(have, of),
     };
     let beside = Point::new(middle + side, base - 20);
     parts.push(Shape::text("verdict", format!("enough {size}"), beside, Anchor::Start, word));
@@ -279,7 +286,7 @@ fn bracket(
     }
     if has_title {
         let at_left = Point::new(200, base - 40);
-        parts.push(Shape::text("title", "role now", at_left, Anchor::Start, &*group.title));
+        parts.push(Shape::text("title", "role now", at_left, Anchor::Start, lookup(&group.title)));
     }
     Shape::new(format!("group{at}"), "group", Point::default(), Form::Group { parts })
 }
@@ -293,13 +300,14 @@ fn describe(scene: &Scene) -> String {
     };
     let group = |group: &MemberGroup| {
         let (have, of) = (group.counted.len(), group.nodes.len());
-        format!("{} {}: {have} of {of}, {}.", group.title, names(group.nodes), verdict(have, of))
+        let (title, share) = (lookup(&group.title), tr!("{have} of {of}", have, of));
+        format!("{title} {}: {share}, {}.", names(group.nodes), verdict(have, of))
     };
     let groups: Vec<String> = members.groups.iter().map(group).collect();
     let learners: NodeSet = members.learners.iter().map(|(learner, _)| *learner).collect();
     let learners = match learners.is_empty() {
         true => String::new(),
-        false => format!(" Non-voting learners: {}.", names(learners)),
+        false => format!(" {}", tr!("Non-voting learners: {names}.", names = names(learners))),
     };
     format!("{}. {}{learners}", members.what, groups.join(" "))
 }

@@ -3,6 +3,7 @@
 //! An arrow stands where its message arrived or was lost, so that the lines are in the order of the steps.
 
 use super::still::heading;
+use crate::language::tr;
 use crate::session::Session;
 use crate::session::scene::MessageEnd;
 use crate::session::space_time::{Delivery, LaneEvent, MessagePath, SpaceTime};
@@ -40,7 +41,7 @@ pub fn sequence(session: &Session, from: u64) -> String {
         diagram.step(event);
     }
     for flight in space_time.messages.iter().filter(|flight| flight.delivery == Delivery::Open) {
-        diagram.arrow(flight, ")", ", in flight");
+        diagram.arrow(flight, ")", tr!(", in flight"));
     }
     diagram.text
 }

@@ -2,6 +2,7 @@
 
 use super::layout::{Bounds, Layout, along, length};
 use super::{Anchor, Form, Length, Point, Shape, hue, node};
+use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::session::scene::MessageScene;
 
@@ -153,7 +154,7 @@ impl Flight<'_> {
         };
         let all = self.messages.iter().map(words).collect::<Vec<_>>().join(", ");
         let seen = if seen.is_empty() { String::new() } else { format!("{seen}: ") };
-        format!("{seen}{all}, in flight {way}")
+        seen + &tr!("{messages}, in flight {way}", messages = all, way)
     }
 }
 

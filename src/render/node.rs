@@ -2,6 +2,7 @@
 
 use super::layout::{Bounds, Layout, count};
 use super::{Anchor, Form, Length, Point, Shape, hue, px};
+use crate::language::{lookup, tr};
 use crate::protocol::headline::capitalised;
 use crate::protocol::inspect::{Glyph, NodeView, Vocabulary};
 use crate::protocol::time::Micros;
@@ -224,7 +225,7 @@ pub fn caption(
             .as_ref()
             .is_some_and(|view| matches!(view.glyph, Glyph::Hexagon | Glyph::Diamond));
     let class = if leads { "role now" } else { "role" };
-    let role = role(node).to_ascii_lowercase();
+    let role = role_name(node);
     let waits = next_timer(node).filter(|_| node.synced && !scene.timers_manual);
     let more = match waits {
         _ if node.synced
@@ -248,7 +249,7 @@ pub fn caption(
 /// "election in 170 ms".
 fn waiting(timer: &TimerScene, clock: Micros) -> String {
     let left = timer.due.saturating_sub(clock).0.div_ceil(1_000);
-    format!("{} in {left} ms", timer.name)
+    tr!("{timer} in {left} ms", timer = lookup(timer.name), left)
 }
 
 fn next_timer(node: &NodeScene) -> Option<&TimerScene> {
@@ -258,19 +259,23 @@ fn next_timer(node: &NodeScene) -> Option<&TimerScene> {
 
 /// The role as a title: "Leader", "Crashed".
 pub fn role(node: &NodeScene) -> String {
+    capitalised(role_name(node))
+}
+
+fn role_name(node: &NodeScene) -> &'static str {
     match &node.view {
-        Some(view) if node.up => capitalised(view.role),
-        _ => "Crashed".to_string(),
+        Some(view) if node.up => lookup(view.role),
+        _ => tr!("crashed"),
     }
 }
 
 /// One line about its state: a disk that is behind and a paused process come first.
 pub fn doing(node: &NodeScene) -> String {
     match &node.view {
-        _ if !node.up && node.program.is_some() => "crashed".to_string(),
-        _ if !node.up => "disk is preserved".to_string(),
-        _ if node.paused => "paused".to_string(),
-        _ if !node.synced => "writing to disk".to_string(),
+        _ if !node.up && node.program.is_some() => tr!("crashed").to_string(),
+        _ if !node.up => tr!("disk is preserved").to_string(),
+        _ if node.paused => tr!("paused").to_string(),
+        _ if !node.synced => tr!("writing to disk").to_string(),
         Some(view) => view.doing.clone(),
         None => String::new(),
     }
@@ -278,9 +283,9 @@ pub fn doing(node: &NodeScene) -> String {
 
 /// Everything that the figure says, in words.
 pub fn describe(node: &NodeScene, vocabulary: &Vocabulary) -> String {
-    let Vocabulary { epoch, place, .. } = vocabulary;
+    let (epoch, place) = (lookup(vocabulary.epoch), lookup(vocabulary.place));
     let Some(view) = node.view.as_ref().filter(|_| node.up) else {
-        return format!("{}, crashed", node.name);
+        return tr!("{name}, crashed", name = node.name);
     };
     let number = match &view.phase {
         Some(phase) => phase.clone(),
@@ -289,13 +294,21 @@ pub fn describe(node: &NodeScene, vocabulary: &Vocabulary) -> String {
     };
     let card = view.card.iter().cloned();
     let log = match view.log.last() {
-        None if view.covered > 0 => format!("snapshot up to {place} {}", view.covered),
+        None if view.covered > 0 => {
+            tr!("snapshot up to {place} {index}", place, index = view.covered)
+        }
         // The card or the phase of a node with a member role says what it has to show.
         _ if node.part.is_some() || node.program.is_some() => String::new(),
-        Some(last) => format!("last entry has {epoch} {} and {place} {}", last.number, last.index),
-        None => "log is empty".to_string(),
+        Some(last) => tr!(
+            "last entry has {epoch} {number} and {place} {index}",
+            epoch,
+            number = last.number,
+            place,
+            index = last.index
+        ),
+        None => tr!("log is empty").to_string(),
     };
-    let all = [node.name.clone(), view.role.to_string(), number, doing(node)];
+    let all = [node.name.clone(), lookup(view.role).to_string(), number, doing(node)];
     let all = all.into_iter().chain(card).chain([log]).filter(|words| !words.is_empty());
     all.collect::<Vec<_>>().join(", ")
 }

@@ -2,6 +2,7 @@
 
 use super::layout::{Layout, length};
 use super::{Anchor, Form, Frame, Length, Point, Shape, px};
+use crate::language::tr;
 use crate::session::scene::Scene;
 use crate::session::why::Quorum;
 
@@ -31,7 +32,7 @@ pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> 
     let mut lines: Vec<(&str, String)> =
         quorums.iter().enumerate().map(|(at, it)| (class(at), words(scene, it))).collect();
     if !meeting.is_empty() {
-        lines.push(("meets", format!("in both: {}", names(scene, &meeting))));
+        lines.push(("meets", tr!("in both: {nodes}", nodes = names(scene, &meeting))));
     }
     all.extend(legend(&lines, layout.frame));
     all

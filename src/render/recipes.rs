@@ -11,6 +11,7 @@ use super::pen::{Pen, at};
 use super::stage::{Seen, Stage, describe_service};
 use super::timeline::{Lane, Span};
 use super::{Frame, Point, Shape, px};
+use crate::language::{lookup, msg, tr};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::sort::sort_by_number;
 use crate::services::recipe::view::View;
@@ -200,7 +201,7 @@ fn beside(scene: &Scene, layout: &Layout, _seen: Seen) -> Vec<Shape> {
             "lab2",
             plan.middle(0) - plan.pitch / 2,
             plan.clients,
-            "No client requests yet.",
+            tr!("No client requests yet."),
         );
     }
     if plan.resource.is_some() {
@@ -221,7 +222,7 @@ fn beside(scene: &Scene, layout: &Layout, _seen: Seen) -> Vec<Shape> {
                 18
             };
         if y + 4 <= plan.frame.height as i32 {
-            pen.text("lab2", 12, y, &format!("Resource: {}", fencing(scene)));
+            pen.text("lab2", 12, y, &tr!("Resource: {fencing}", fencing = fencing(scene)));
         }
     }
     if let Some(woken) = plan.view.woken {
@@ -231,20 +232,20 @@ fn beside(scene: &Scene, layout: &Layout, _seen: Seen) -> Vec<Shape> {
 }
 
 fn fencing(scene: &Scene) -> &'static str {
-    if scene.is_fenced { "fencing on" } else { "fencing off" }
+    if scene.is_fenced { tr!("fencing on") } else { tr!("fencing off") }
 }
 
 fn titles(plan: &Plan, pen: &mut Pen) {
-    let [service, session] = plan.view.titles;
+    let [service, session] = plan.view.titles.map(lookup);
     let rows = [
         (
             if plan.nodes.1 > 0 { plan.nodes.0 + plan.nodes.1 / 2 } else { plan.top + 16 },
             service,
-            "says",
+            tr!("says"),
         ),
-        (plan.bars.0 + plan.bars.1 / 2, session, "leader | client"),
-        (plan.clients + plan.radius, "Clients", "believe"),
-        (plan.wall + if plan.is_large { 25 } else { 20 }, "Resource", fencing(plan.scene)),
+        (plan.bars.0 + plan.bars.1 / 2, session, tr!("leader | client")),
+        (plan.clients + plan.radius, tr!("Clients"), tr!("believe")),
+        (plan.wall + if plan.is_large { 25 } else { 20 }, tr!("Resource"), fencing(plan.scene)),
     ];
     let x = plan.left / 3 - 22;
     for (y, title, verb) in &rows[..3 + usize::from(plan.resource.is_some())] {
@@ -256,7 +257,7 @@ fn titles(plan: &Plan, pen: &mut Pen) {
 }
 
 fn events(count: usize) -> String {
-    if count == 1 { "1 event".to_string() } else { format!("{count} events") }
+    if count == 1 { tr!("1 event").to_string() } else { tr!("{count} events", count) }
 }
 
 /// The events that the last holder has set off by leaving.
@@ -266,7 +267,7 @@ fn herd(plan: &Plan, woken: usize, pen: &mut Pen) {
         true if plan.members.len() > 3 => {}
         true => {
             pen.text("role now woken", 12, 24, &events);
-            pen.text("lab2", 12, 40, "since a holder left");
+            pen.text("lab2", 12, 40, tr!("since a holder left"));
         }
         false => {
             let x = (plan.right + plan.frame.width as i32) / 2;
@@ -277,7 +278,7 @@ fn herd(plan: &Plan, woken: usize, pen: &mut Pen) {
                 y - 4,
                 &events,
             );
-            pen.centred("lab2", x, y + 14, "since a holder left");
+            pen.centred("lab2", x, y + 14, tr!("since a holder left"));
         }
     }
 }
@@ -287,19 +288,27 @@ fn lanes(scene: &Scene) -> Vec<Lane> {
     let plan = Plan::new(scene, Frame { width: 0, height: 0 });
     let (mut says, mut believe) = (Vec::new(), Vec::new());
     for (step, holding) in plan.view.history.iter() {
-        says.push((*step, plan.names(holding.holders).join(" and "), Span::Solid));
+        says.push((
+            *step,
+            plan.names(holding.holders).join(&format!(" {} ", tr!("and"))),
+            Span::Solid,
+        ));
         let span = if (holding.believers - holding.holders).is_empty() {
             Span::Outline
         } else {
             Span::Marked
         };
-        believe.push((*step, plan.names(holding.believers).join(" and "), span));
+        believe.push((
+            *step,
+            plan.names(holding.believers).join(&format!(" {} ", tr!("and"))),
+            span,
+        ));
     }
     for spans in [&mut says, &mut believe] {
         spans.push((scene.step, String::new(), Span::Outline));
     }
     if plan.view.lock.is_some() {
-        vec![("Holds lock", says), ("Claims lock", believe)]
+        vec![(msg!("Holds lock"), says), (msg!("Claims lock"), believe)]
     } else {
         Vec::new()
     }

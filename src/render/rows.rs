@@ -6,6 +6,7 @@ use super::node::latest_view;
 use super::stage::Seen;
 use super::target::Target;
 use super::{Anchor, Form, Length, Point, Shape, count as tally, hue, node};
+use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
 use crate::protocol::headline::Count;
@@ -101,28 +102,34 @@ fn writes(scene: &Scene, rows: Rows) -> Vec<Shape> {
         Shape::new(format!("log-{place}"), class, at, Form::Group { parts })
     };
     let at = Point::new(left, rows.first - SQUARE / 2 - 120);
-    let title = Shape::text("title", "lab2", at, Anchor::Start, "each square is a write");
+    let title = Shape::text("title", "lab2", at, Anchor::Start, tr!("each square is a write"));
     std::iter::once(title).chain(scene.nodes.iter().enumerate().map(row)).collect()
 }
 
 /// All logs in words.
 pub fn describe(scene: &Scene) -> String {
-    let decided = scene.vocabulary.decided;
+    let decided = lookup(scene.vocabulary.decided);
     let words = |node: &NodeScene| {
         let log = node.view.as_ref().map_or(&[][..], |view| &view.log);
         let committed = log.iter().filter(|cell| cell.committed).count();
         let entries: Vec<String> =
             log.iter().map(|cell| format!("{} {}", cell.index, cell.label)).collect();
         match (&node.view, log.len()) {
-            (None, _) => format!("{} has crashed.", node.name),
-            (Some(_), 0) => format!("{}: empty.", node.name),
+            (None, _) => tr!("{name} has crashed.", name = node.name),
+            (Some(_), 0) => tr!("{name}: empty.", name = node.name),
             (Some(_), _) => {
-                format!("{}: {}; {committed} known to be {decided}.", node.name, entries.join(", "))
+                tr!(
+                    "{node}: {entries}; {committed} known to be {decided}.",
+                    node = node.name,
+                    entries = entries.join(", "),
+                    committed,
+                    decided
+                )
             }
         }
     };
     let rows: Vec<String> = scene.nodes.iter().map(words).collect();
-    format!("Logs. {}", rows.join(" "))
+    format!("{} {}", tr!("Logs."), rows.join(" "))
 }
 
 /// The last index that a snapshot covers.
@@ -225,7 +232,7 @@ impl Columns {
             parts.push(Shape::text("what", "lab2", at, Anchor::Middle, &*counted.what));
         }
         if let Some(left) = rows.role.filter(|_| self.first > 1) {
-            let earlier = format!("{} earlier", self.first - 1);
+            let earlier = tr!("{count} earlier", count = self.first - 1);
             parts.push(Shape::text(
                 "earlier",
                 "lab2",
@@ -269,7 +276,7 @@ impl Columns {
         if 0 < end && end < self.first {
             // It is behind, and not empty.
             let at = Point::new(self.left, height / 2 + 44);
-            let says = if rows.role.is_some() { "ends at" } else { "up to" };
+            let says = if rows.role.is_some() { tr!("ends at") } else { tr!("up to") };
             parts.push(Shape::text("end", "lab2", at, Anchor::Start, format!("{says} {end}")));
         }
         let class = if node.up { "row" } else { "row gone" };
@@ -295,9 +302,9 @@ impl Columns {
             let middle = Point::new(width / 2, base);
             let is_saved = index <= covered(&scene.nodes[place]);
             let (text, class) = match is_saved {
-                true if width >= 560 => ("snapshot", "cell none saved"),
+                true if width >= 560 => (tr!("snapshot"), "cell none saved"),
                 true => ("…", "cell none saved"),
-                false => ("empty", "cell none"),
+                false => (tr!("empty"), "cell none"),
             };
             parts.push(Shape::text("label", "lab2", middle, Anchor::Middle, text));
             return Shape::new(format!("none{index}"), class, at, Form::Group { parts });
@@ -322,15 +329,20 @@ impl Columns {
         let class = format!("cell {sure} {}", hue(cell.epoch));
         let vocabulary = &scene.vocabulary;
         let known = match cell.committed {
-            true => format!(", known to be {}", vocabulary.decided),
+            true => tr!(", known to be {decided}", decided = lookup(vocabulary.decided)),
             false => String::new(),
         };
         // Speech control goes by the visible words, so they come first; what did not fit follows.
         let whole = if seen == command { String::new() } else { format!(", {command}") };
-        let words = format!(
-            "{} {seen}{whole}, {} {index} on {}, {} {}{known}",
-            cell.number, vocabulary.place, node.name, vocabulary.epoch, cell.number
-        );
+        let words = tr!(
+            "{number} {command}, {place} {index} on {node}, {epoch} {number}",
+            number = cell.number,
+            command = seen + &whole,
+            place = lookup(vocabulary.place),
+            index,
+            node = node.name,
+            epoch = lookup(vocabulary.epoch)
+        ) + &known;
         let key = Target::Cell(place, index).to_string();
         Shape::new(key, class, at, Form::Group { parts }).labelled("button", words)
     }

@@ -10,6 +10,7 @@ mod words;
 
 use super::target::Target;
 use super::{Anchor, Form, Frame, Length, Point, Shape, hue, node, px};
+use crate::language::{lookup, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Glyph;
 use crate::session::causal_past::CausalPast;
@@ -96,9 +97,9 @@ pub fn shapes(space_time: &SpaceTime, look: DiagramParams) -> Vec<Shape> {
 pub fn title(space_time: &SpaceTime) -> String {
     match (space_time.steps.first(), space_time.steps.last()) {
         (Some(first), Some(last)) => {
-            format!("Space-time diagram, steps {} to {}", first.step, last.step)
+            tr!("Space-time diagram, steps {first} to {last}", first = first.step, last = last.step)
         }
-        _ => "Space-time diagram, no steps yet".to_string(),
+        _ => tr!("Space-time diagram, no steps yet").to_string(),
     }
 }
 
@@ -139,7 +140,7 @@ impl Diagram<'_> {
 
     fn now(&self, all: &mut Vec<Shape>) {
         let (x, floor) = (self.now_x(), self.floor());
-        let text = format!("now · step {}", self.look.step);
+        let text = tr!("now · step {step}", step = self.look.step);
         let width = 66 * i32::try_from(text.chars().count()).unwrap_or(12) + 160;
         let left = (x - width / 2).clamp(0, (self.width() - width - 40).max(0));
         let back = Form::Rect { width: Length(width), height: Length(220), corner: Length(110) };
@@ -206,7 +207,7 @@ impl Diagram<'_> {
             }
         };
         let class = format!("ev2 {kind} {strength} {}", hue(event.appearance.epoch));
-        let says = format!("Step {}: {}", event.step, event.says);
+        let says = tr!("Step {step}: {says}", step = event.step, says = event.says);
         let mut shape =
             Shape::new(Target::Step(event.step).to_string(), class, at, Form::Group { parts })
                 .labelled("button", says);
@@ -240,7 +241,12 @@ impl Diagram<'_> {
             let epoch = if guise.figure.is_some() { guise.epoch } else { Epoch::default() };
             let class = format!("node {kind} {}", hue(epoch));
             let at = Point::new(520, self.y(place));
-            let words = format!("{name}, {}, {} {}", guise.role, self.weave.epoch, guise.epoch);
+            let words = format!(
+                "{name}, {}, {} {}",
+                lookup(guise.role),
+                lookup(self.weave.epoch),
+                guise.epoch
+            );
             let shape = Shape::new(format!("figure{place}"), class, at, Form::Group { parts });
             all.push(shape.labelled("img", words));
         }

@@ -13,6 +13,7 @@ use super::ring::RING;
 use super::target::Target;
 use super::timeline::Lane;
 use super::{Anchor, Form, Frame, Point, Shape, hue, px};
+use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
 use crate::protocol::headline::in_words;
@@ -168,8 +169,8 @@ pub fn set_tab_stop(shapes: &mut [Shape], target: Option<Target>) {
 /// The title of the whole stage.
 pub fn title(scene: &Scene, protocol: &str) -> String {
     let count = in_words(scene.members().count());
-    let nodes = if scene.members().count() == 1 { "node" } else { "nodes" };
-    format!("Cluster of {count} {protocol} {nodes}")
+    let nodes = if scene.members().count() == 1 { tr!("node") } else { tr!("nodes") };
+    tr!("Cluster of {count} {protocol} {nodes}", count, protocol, nodes)
 }
 
 fn attention(index: usize, node: &NodeScene, scene: &Scene, look: StageParams) -> Attention {
@@ -203,10 +204,10 @@ fn links(scene: &Scene, layout: &Layout) -> impl Iterator<Item = Shape> {
 fn link_words(scene: &Scene, from: usize, to: usize) -> String {
     let (a, b) = (&scene.nodes[from].name, &scene.nodes[to].name);
     match cut(scene, from, to) {
-        (true, true) => format!("link between {a} and {b} is cut"),
-        (true, false) => format!("link from {a} to {b} is cut"),
-        (false, true) => format!("link from {b} to {a} is cut"),
-        (false, false) => format!("link between {a} and {b}"),
+        (true, true) => tr!("link between {a} and {b} is cut", a, b),
+        (true, false) => tr!("link from {a} to {b} is cut", a, b),
+        (false, true) => tr!("link from {b} to {a} is cut", b, a),
+        (false, false) => tr!("link between {a} and {b}", a, b),
     }
 }
 
@@ -247,7 +248,7 @@ fn client_position(index: usize, layout: &Layout) -> Point {
 
 /// The client's last command, and the reply.
 fn exchange(client: &ClientScene) -> String {
-    format!("{}: {}", written(&client.command), client.heard.as_deref().unwrap_or("waiting"))
+    format!("{}: {}", written(&client.command), client.heard.as_deref().unwrap_or(tr!("waiting")))
 }
 
 /// The part of the exchange that fits before the lowest node: all of it, the reply, or nothing.
@@ -260,7 +261,7 @@ fn fitting_exchange(client: &ClientScene, layout: &Layout) -> String {
         false => layout.places.last().map_or(0, |it| it.x.0 - layout.outer()),
     };
     let fits = |text: &String| count(text.chars().count()) * LETTER <= end - 460;
-    let reply = client.heard.as_deref().unwrap_or("waiting").to_string();
+    let reply = client.heard.as_deref().unwrap_or(tr!("waiting")).to_string();
     [exchange(client), reply].into_iter().find(fits).unwrap_or_default()
 }
 
@@ -330,7 +331,7 @@ fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Ve
         let flight = Flight { messages, from: from_edge, to: to_edge, is_told: is_labeled, layout };
         let spot = flight.spot(look.clock, &taken);
         taken.push(flight.bounds(spot));
-        let way = format!("from {} to {}", scene.name_of(from), scene.name_of(to));
+        let way = tr!("from {from} to {to}", from = scene.name_of(from), to = scene.name_of(to));
         Some((flight.trail(spot), flight.shape(spot, &way)))
     });
     drawn.unzip()

@@ -5,6 +5,7 @@ use super::layout::Beside;
 use super::stage::{self, Seen, StageParams};
 use super::stylesheet::{Theme, stylesheet};
 use super::{Anchor, Form, Frame, Point, Shape, node, px, svg};
+use crate::language::{lookup, msg, tr};
 use crate::protocol::inspect::Vocabulary;
 use crate::session::Session;
 use crate::session::scene::{NodeScene, Scene};
@@ -29,7 +30,7 @@ const MARGIN: i32 = 20;
 const COLUMNS: usize = 100;
 
 /// The words for step 0.
-const NOTHING_YET: &str = "Nothing has happened yet.";
+const NOTHING_YET: &str = msg!("Nothing has happened yet.");
 
 /// The styles of a still beyond those of the page. Its font lists leave out the keywords that only browsers know.
 pub(super) const STYLE: &str = ":root{--font-ui:Inter,Helvetica,Arial,sans-serif;--font-display:var(--font-ui);\
@@ -131,19 +132,24 @@ pub fn text(session: &Session) -> String {
 
 /// The heading of a step: the title that stands over it, or else the protocol.
 pub fn heading(session: &Session) -> &str {
-    session.heading().unwrap_or(session.protocol_title())
+    lookup(session.heading().unwrap_or(session.protocol_title()))
 }
 
 /// The present step in a line, for readers who do not see its picture.
 pub fn caption(session: &Session) -> String {
     let step = session.position();
     let says = session.tell(step, step).pop().map(|line| line.says);
-    let says = says.unwrap_or_else(|| NOTHING_YET.to_string());
+    let says = says.unwrap_or_else(|| lookup(NOTHING_YET).to_string());
     format!("{}. {}: {says}", heading(session), place(session, &session.scene()))
 }
 
 fn place(session: &Session, scene: &Scene) -> String {
-    format!("Step {} of {}, at {}", scene.step, session.last_step(), scene.now)
+    tr!(
+        "Step {step} of {last}, at {time}",
+        step = scene.step,
+        last = session.last_step(),
+        time = scene.now
+    )
 }
 
 /// A node's role, its term and its log; what it knows to be committed stands before the bar. For a node that has no
@@ -177,7 +183,7 @@ fn row(node: &NodeScene, vocabulary: Vocabulary) -> String {
 fn words(session: &Session, letters: usize) -> Vec<(&'static str, String)> {
     let step = session.position();
     let Some(TraceLine { says, why, section, .. }) = session.tell(step, step).pop() else {
-        return vec![("says", NOTHING_YET.to_string())];
+        return vec![("says", lookup(NOTHING_YET).to_string())];
     };
     let parts = [("says", says), ("why", why), ("lab2", section)];
     let lines = parts

@@ -8,6 +8,7 @@ pub mod scale;
 
 use super::target::Target;
 use super::{Anchor, Form, Length, Point, Shape, hue, px, stage};
+use crate::language::tr;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::membership::Configuration;
 use crate::session::Session;
@@ -233,7 +234,7 @@ impl TimelineData<'_> {
         }
         if !is_narrow && self.has_leaders {
             let at = Point::new(scale.left() - 140, 222);
-            let title = if self.proposers.is_empty() { "Leader" } else { "Highest" };
+            let title = if self.proposers.is_empty() { tr!("Leader") } else { tr!("Highest") };
             shapes.push(Shape::text("leader", "lab2", at, Anchor::End, title));
         }
     }
@@ -272,13 +273,13 @@ impl TimelineData<'_> {
         match self.names.get(usize::from(stretch.leader)) {
             Some(name) => {
                 let number = self.vocabulary.number(u64::from(stretch.epoch), name);
-                let leads = format!("leader {name} · {number}");
+                let leads = tr!("leader {name} · {number}", name, number);
                 let brief = [format!("{name} · {number}"), name.clone()];
                 self.proposers.is_empty().then_some(leads).into_iter().chain(brief).collect()
             }
-            None if !self.proposers.is_empty() => vec!["no proposal yet".to_string()],
-            None if stretch.tries => vec!["election".to_string()],
-            None => vec!["no leader".to_string()],
+            None if !self.proposers.is_empty() => vec![tr!("no proposal yet").to_string()],
+            None if stretch.tries => vec![tr!("election").to_string()],
+            None => vec![tr!("no leader").to_string()],
         }
     }
 }

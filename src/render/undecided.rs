@@ -2,7 +2,7 @@
 
 use super::pen::Pen;
 use super::{Frame, Shape, hue};
-use crate::language::{lookup, msg};
+use crate::language::{lookup, msg, tr};
 use crate::protocol::epoch::Epoch;
 
 /// A moment of the run.
@@ -62,7 +62,7 @@ pub fn picture(marks: &[Mark], values: [&str; 2], frame: Frame) -> Vec<Shape> {
         first = end;
     }
     pen.line("present", (now, edges[0] - 14), (now, edges[1] + 14));
-    pen.centred("label", now, edges[0] - 22, "now");
+    pen.centred("label", now, edges[0] - 22, tr!("now"));
     let Some(last) = marks.last() else { return pen.0 };
     for (edge, steps) in edges.into_iter().zip(last.short) {
         let Some(steps) = steps.map(|it| it as i32).filter(|it| *it > 0) else { continue };

@@ -40,6 +40,7 @@ mod watches;
 use super::contract::{self, Call, Headline, Nodes, Service};
 use super::recipe::resource::{self, FENCING, Resource};
 use super::recipe::{self, Kind, WORK, observer};
+use crate::language::tr;
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::{Command, Operation, Origin};
 use crate::protocol::domain::Domain;
@@ -264,7 +265,7 @@ impl Service for Etcd {
 
     fn told(client: ClientId, operation: &Operation) -> Option<String> {
         match client {
-            ClientId::KUBECTL => Some(format!("You run {client} {operation}.")),
+            ClientId::KUBECTL => Some(tr!("You run {client} {operation}.", client, operation)),
             _ => recipe::Command::of(operation).map(|it| it.told(client)),
         }
     }

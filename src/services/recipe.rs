@@ -11,6 +11,7 @@ pub mod view;
 
 use super::contract::{Outbox, Service, Text};
 use super::words::{Parsed, Words};
+use crate::language::{lookup, msg, tr};
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{Operation, Origin};
 use crate::protocol::fact::facts;
@@ -158,9 +159,11 @@ impl Command {
     /// The sentence of the step in which a client is told this.
     pub fn told(&self, client: ClientId) -> String {
         match self {
-            Command::Start(recipe) => format!("You tell {client} to run the recipe \"{recipe}\"."),
-            Command::Use => format!("You tell {client} to use its lock."),
-            Command::Release => format!("You tell {client} to release what it holds and stop."),
+            Command::Start(recipe) => {
+                tr!("You tell {client} to run the recipe \"{recipe}\".", client, recipe)
+            }
+            Command::Use => tr!("You tell {client} to use its lock.", client),
+            Command::Release => tr!("You tell {client} to release what it holds and stop.", client),
         }
     }
 }
@@ -252,13 +255,13 @@ impl Belief {
     pub fn begin_work<S: Service>(&mut self, timer: S::Timer, out: &mut Outbox<S>) {
         let (Lock::Held, Some(recipe), Some((_, token))) = (self.lock, &self.recipe, &self.own)
         else {
-            return refuse("does not believe that it holds a lock", out);
+            return refuse(msg!("does not believe that it holds a lock"), out);
         };
         if recipe.kind == Kind::ReadLock {
-            return refuse("holds a read lock, which does not allow writes", out);
+            return refuse(msg!("holds a read lock, which does not allow writes"), out);
         }
         if self.work.is_some() {
-            return refuse("has not finished its previous work", out);
+            return refuse(msg!("has not finished its previous work"), out);
         }
         let length = out.length(&WORK);
         out.cite(&BEGIN_WORK, facts![length]);
@@ -279,13 +282,16 @@ impl Belief {
 
     /// In a word or two.
     pub fn words(&self) -> &'static str {
-        ["", "waiting", "has lock", "not sure", "lost lock"][self.lock as usize]
+        lookup(
+            ["", msg!("waiting"), msg!("has lock"), msg!("not sure"), msg!("lost lock")]
+                [self.lock as usize],
+        )
     }
 
     /// Shows the variables.
     pub fn inspect(&self, see: &mut dyn Inspect) {
         let names = [None, Some("waiting"), Some("held"), Some("suspended"), Some("lost")];
-        see.group("Recipe: the client's own view");
+        see.group(msg!("Recipe: the client's own view"));
         see.variable("lock", &names[self.lock as usize]);
         see.variable("token", &self.own.as_ref().map(|(_, token)| token.to_string()));
         see.variable("working", &self.work.is_some());
@@ -293,10 +299,11 @@ impl Belief {
 }
 
 /// The reasons for which a program does not begin, and does not end.
-pub const IS_BUSY: &str = "can run only one recipe at a time, so release the current one first";
-pub const IS_IDLE: &str = "is not running a recipe";
+pub const IS_BUSY: &str =
+    msg!("can run only one recipe at a time, so release the current one first");
+pub const IS_IDLE: &str = msg!("is not running a recipe");
 
 /// A program cannot do what it is told.
 pub fn refuse<S: Service>(reason: &'static str, out: &mut Outbox<S>) {
-    out.cite(&REFUSE, facts![reason]);
+    out.cite(&REFUSE, facts![reason = lookup(reason)]);
 }

@@ -37,6 +37,7 @@ use super::contract::{self, Headline, Nodes, Service};
 use super::recipe::resource::{self, FENCING, Resource};
 use super::recipe::{self as recipes, WORK, observer};
 use super::words::Parsed;
+use crate::language::tr;
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::{Command, Operation, Origin, written};
 use crate::protocol::domain::Domain;
@@ -197,7 +198,11 @@ impl Service for ZooKeeper {
     fn told(client: ClientId, operation: &Operation) -> Option<String> {
         Some(match recipes::Command::of(operation) {
             Some(command) => command.told(client),
-            None => format!("You tell {client}: {}.", written(&operation.to_string())),
+            None => tr!(
+                "You tell {client}: {command}.",
+                client,
+                command = written(&operation.to_string())
+            ),
         })
     }
 

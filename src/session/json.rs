@@ -3,6 +3,7 @@
 use super::Session;
 use super::runner;
 use super::scene::{MessageEnd, MessageScene, NodeScene, Scene};
+use crate::language::in_english;
 use crate::protocol::value::Value;
 use crate::sim::network::Endpoint;
 use crate::sim::trace::TraceLine;
@@ -11,7 +12,7 @@ use serde_json::{Map, Value as Json};
 
 /// Runs a scenario and returns what `--json` prints, or the errors of the command line.
 pub fn run_to_json(text: &str) -> Result<String, String> {
-    let outcome = runner::run_scenario(text, "scenario", true);
+    let outcome = in_english(|| runner::run_scenario(text, "scenario", true));
     if outcome.code == 0 { Ok(outcome.json()) } else { Err(outcome.complaint) }
 }
 
@@ -191,7 +192,7 @@ pub fn step(session: &Session, line: &TraceLine) -> Step {
 
 /// The state at the session's present step.
 pub fn state(session: &Session) -> State {
-    let scene = session.scene();
+    let scene = in_english(|| session.scene());
     let mut nodes = Map::new();
     for node in &scene.nodes {
         let variables = node.variables.iter();

@@ -1,5 +1,6 @@
 //! The scene after one step, without any protocol's types: everything that a picture or a table needs.
 
+use crate::language::tr;
 use crate::protocol::cluster::{MemberRole, NodeId};
 use crate::protocol::command::{Reply, written};
 use crate::protocol::epoch::Epoch;
@@ -146,8 +147,8 @@ impl Scene {
     /// The label of the button that asks something of this cluster.
     pub fn request_label(&self) -> &'static str {
         match self.workload {
-            Workload::Requests => "Client request",
-            Workload::Proposals(_) => "Propose a value",
+            Workload::Requests => tr!("Client request"),
+            Workload::Proposals(_) => tr!("Propose a value"),
         }
     }
 
@@ -309,8 +310,9 @@ fn members(nodes: &[NodeScene]) -> Option<MembersView> {
     if !others.is_empty() {
         let titled = |name: &str, groups: &[MemberGroup]| -> Vec<MemberGroup> {
             let title = |group: &MemberGroup| match groups.len() {
-                1 => format!("According to {name}"),
-                _ => format!("{name}: {}", group.title.to_ascii_lowercase()),
+                1 => tr!("According to {name}", name),
+                _ if groups.first() == Some(group) => tr!("{name}: old members", name),
+                _ => tr!("{name}: new members", name),
             };
             groups.iter().map(|it| MemberGroup { title: title(it), ..it.clone() }).collect()
         };
@@ -372,7 +374,7 @@ fn speed(world: &World) -> Option<String> {
         && !world.network_manual()
         && !world.cluster().has_programs();
     let latency = world.meter().latency().filter(|it| is_timed && *it > Micros::ZERO)?;
-    Some(format!("Last latency: {}", latency.in_millis()))
+    Some(tr!("Last latency: {latency}", latency = latency.in_millis()))
 }
 
 fn node_scene(world: &World, node: NodeId) -> NodeScene {
@@ -383,7 +385,7 @@ fn node_scene(world: &World, node: NodeId) -> NodeScene {
         Some(TimerScene { is_extension, name, due: pending.due, length: pending.length })
     });
     let region = world.locals().region(node).map(|it| it.title().to_string());
-    let disk = world.locals().disk(node).map(|it| format!("disk: {}", it.in_millis()));
+    let disk = world.locals().disk(node).map(|it| tr!("disk: {time}", time = it.in_millis()));
     NodeScene {
         local: region.or(disk),
         name: world.cluster().name(node).to_string(),
@@ -446,9 +448,9 @@ pub(super) fn summary(world: &World, body: &Body) -> String {
         Body::Protocol(message) => message.summary(),
         Body::Request { operation, .. } => written(&operation.to_string()),
         Body::Reply { reply: Reply::NotLeader(Some(leader)), .. } => {
-            format!("leader is {}", world.cluster().name(*leader))
+            tr!("leader is {leader}", leader = world.cluster().name(*leader))
         }
-        Body::Reply { reply: Reply::NotLeader(None), .. } => "no leader known".to_string(),
+        Body::Reply { reply: Reply::NotLeader(None), .. } => tr!("no leader known").to_string(),
         Body::Reply { reply, .. } => heard(reply),
     }
 }
@@ -464,9 +466,9 @@ pub(super) fn end(endpoint: Endpoint) -> MessageEnd {
 /// A reply to a client, as a word.
 pub(super) fn heard(reply: &Reply) -> String {
     match reply {
-        Reply::Done => "done".to_string(),
+        Reply::Done => tr!("done").to_string(),
         Reply::Service(answer) => answer.to_string(),
         Reply::Value(Some(value)) => value.clone(),
-        Reply::Value(None) | Reply::NotLeader(_) => "none".to_string(),
+        Reply::Value(None) | Reply::NotLeader(_) => tr!("none").to_string(),
     }
 }

@@ -1,6 +1,7 @@
 //! The space-time diagram: steps and the messages between them, without any protocol's types.
 
 use super::scene::{self, MessageEnd};
+use crate::language::{lookup, msg};
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
@@ -275,7 +276,7 @@ fn flight(label: &MessageLabel, epoch: Epoch, delivery: Delivery) -> MessagePath
 /// The appearance of a node; its shape is asked for only when its role is another than before.
 fn guise(world: &World, node: NodeId, before: Option<Appearance>) -> Appearance {
     let Some(status) = world.status(node) else {
-        return Appearance { role: "crashed", figure: None, epoch: Epoch::default() };
+        return Appearance { role: msg!("crashed"), figure: None, epoch: Epoch::default() };
     };
     let figure = match before.filter(|before| before.role == status.role) {
         Some(before) => before.figure,
@@ -314,7 +315,9 @@ fn label(
         let log = world.node_view(node).map(|view| view.log).unwrap_or_default();
         let last = log.iter().rfind(|cell| cell.committed);
         let Vocabulary { place, decided, .. } = world.protocol().profile().vocabulary;
-        return last.map_or_else(String::new, |cell| format!("{place} {} {decided}", cell.index));
+        return last.map_or_else(String::new, |cell| {
+            format!("{} {} {}", lookup(place), cell.index, lookup(decided))
+        });
     }
     let is_new = before.is_none_or(|before| before.role != after.role);
     match after.figure {
@@ -324,7 +327,7 @@ fn label(
                 .profile()
                 .vocabulary
                 .number(after.epoch.number, world.cluster().name(node));
-            format!("{}, {number}", after.role)
+            format!("{}, {number}", lookup(after.role))
         }
         _ => String::new(),
     }

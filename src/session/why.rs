@@ -3,6 +3,7 @@
 //! Every event names its cause: the step that made its message, set its timer or wrote what its disk has now. An event
 //! that decided by counting names the nodes that it counted, and their answers are found in the past.
 
+use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
 use crate::protocol::fact::Counted;
@@ -96,9 +97,13 @@ pub fn why(history: &History, about: About) -> Option<Why> {
                 0 => history.last_became_true(world.steps(), &is_same)?,
                 step => step,
             };
-            search.grow(vec![(written_in, "set this value".to_string())], 0);
-            let says =
-                format!("{}'s {} is {}.", world.cluster().name(node), shown.name, shown.value);
+            search.grow(vec![(written_in, tr!("set this value").to_string())], 0);
+            let says = tr!(
+                "{node}'s {variable} is {value}.",
+                node = world.cluster().name(node),
+                variable = shown.name,
+                value = shown.value
+            );
             Why::new(vec![Sentence::what(&says)], search.line(written_in).cloned())
         }
         About::Cell(node, index) => search.of_cell(node_id(node), index)?,
@@ -213,7 +218,8 @@ impl<'a> Search<'a> {
                 && citations.any(|citation| std::ptr::eq(citation.rule, counted.through));
             if is_counted {
                 let Cause::Step(made_in) = line.event.cause else { return None };
-                let how = format!("sent the {} that arrived in step {step}", message.kind);
+                let how =
+                    tr!("sent the {kind} that arrived in step {step}", kind = message.kind, step);
                 return (step < event.step).then_some((made_in, how));
             }
         }
@@ -232,7 +238,7 @@ impl<'a> Search<'a> {
                 depth,
                 step,
                 node: None,
-                says: "The cluster starts.".to_string(),
+                says: tr!("The cluster starts.").to_string(),
                 how,
                 by_hand: false,
                 is_above,
@@ -274,7 +280,7 @@ impl<'a> Search<'a> {
             return None;
         }
         let made = self.made_in(step, &entry)?;
-        (made < step).then(|| (made, format!("created entry {}", entry.index)))
+        (made < step).then(|| (made, tr!("created entry {index}", index = entry.index)))
     }
 
     /// Counts a step that is not shown, and the steps behind it.
@@ -297,32 +303,41 @@ impl<'a> Search<'a> {
         let put = self.put_in(present, &|past| has(past, node))?;
         let made = self.made_in(put, &cell)?;
         let name = world.cluster().name(node);
-        let mut causes = vec![(put, "added the entry to its log".to_string())];
+        let mut causes = vec![(put, tr!("added the entry to its log").to_string())];
         if made < put {
-            causes.push((made, "created the entry".to_string()));
+            causes.push((made, tr!("created the entry").to_string()));
         }
         let Vocabulary { epoch, place, decided, .. } = world.protocol().profile().vocabulary;
-        let mut known = format!("As far as {name} knows, this entry is not {decided} yet.");
+        let [epoch, place, decided] = [epoch, place, decided].map(lookup);
+        let mut known =
+            tr!("As far as {name} knows, this entry is not {decided} yet.", name, decided);
         if cell.committed {
             let is_known = |past: &World| {
                 self::cell(past, node, index).is_some_and(|it| it.committed && is_it(it))
             };
             let learnt = history.last_became_true(present, &is_known)?;
-            causes.push((learnt, format!("learned that the entry is {decided}")));
-            known = format!("{name} knows that this entry is {decided}.");
+            causes.push((learnt, tr!("learned that the entry is {decided}", decided)));
+            known = tr!("{name} knows that this entry is {decided}.", name, decided);
         }
         // One step that did two of these is listed once.
         causes.dedup_by(|next, first| {
             let is_same = next.0 == first.0;
             if is_same {
-                first.1 = format!("{}, and {}", first.1, next.1);
+                first.1 = tr!("{first}, and {second}", first = first.1, second = next.1);
             }
             is_same
         });
         self.grow(causes, 0);
         let LogCell { number, label, .. } = &cell;
-        let says =
-            format!("{name} has {} from {epoch} {number} at {place} {index}.", written(label));
+        let says = tr!(
+            "{name} has {command} from {epoch} {number} at {place} {index}.",
+            name,
+            command = written(label),
+            epoch,
+            number,
+            place,
+            index
+        );
         Some(Why::new(
             vec![Sentence { what: says, why: known, rule: None }],
             self.line(put).cloned(),
@@ -360,9 +375,9 @@ fn cell(world: &World, node: NodeId, index: u64) -> Option<LogCell> {
 /// The way in which its cause led to an event.
 fn relation(event: &Event) -> String {
     match (&event.message, event.timer, event.kind) {
-        (Some(message), ..) => format!("sent the {}", message.kind),
-        (None, Some(timer), _) => format!("set the {timer} timer"),
-        (None, None, EventKind::Sync) => "wrote the data that is now on disk".to_string(),
-        (None, None, _) => "led to this request".to_string(),
+        (Some(message), ..) => tr!("sent the {kind}", kind = message.kind),
+        (None, Some(timer), _) => tr!("set the {timer} timer", timer = lookup(timer)),
+        (None, None, EventKind::Sync) => tr!("wrote the data that is now on disk").to_string(),
+        (None, None, _) => tr!("led to this request").to_string(),
     }
 }

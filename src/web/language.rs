@@ -6,13 +6,15 @@ mod translator;
 pub use translator::{Install, install};
 
 use super::browser::files;
-use crate::language::{ENGLISH, LANGUAGES};
+use crate::language::{ENGLISH, LANGUAGES, is_translating, translate_if_covered};
 use crate::web::browser::lazy::lazy;
 use gloo_utils::document_element;
 use std::cell::Cell;
 use yew::prelude::*;
 
 thread_local! {
+    /// The tag of the language whose file has been loaded.
+    static LOADED: Cell<&'static str> = const { Cell::new(ENGLISH) };
     static TRANSLATE: Cell<fn(&mut Html)> = const { Cell::new(|_| ()) };
 }
 
@@ -24,17 +26,28 @@ pub fn translated(mut view: Html) -> Html {
     view
 }
 
-/// The tag of the language of the page.
+/// The tag of the reader's language, even if the current page is shown in English.
 pub fn present() -> String {
-    document_element().get_attribute("lang").unwrap_or_default()
+    LOADED.get().to_string()
 }
 
-/// The language that the address or an earlier visit asks for; the boot script has noted it.
+/// The tag of the language in which the current page is shown.
+fn shown() -> &'static str {
+    if is_translating() { LOADED.get() } else { ENGLISH }
+}
+
+/// Shows the current page in the reader's language if that covers these subjects, and otherwise wholly in English.
+pub fn show(subjects: &[&str]) {
+    translate_if_covered(subjects);
+    let _ = document_element().set_attribute("lang", shown());
+}
+
+/// The language that the address or an earlier visit asks for, as the boot script recorded it.
 pub fn chosen() -> Option<String> {
     document_element().get_attribute("data-lang")
 }
 
-/// Makes the page speak a language from now on, or the language of which it is a variety. Without its table it stays as it is.
+/// Loads a language, or its base language if the tag names a variant. If the download fails, the page keeps its language.
 pub async fn speak(wanted: &str) {
     let known = |tag: &str| LANGUAGES.iter().map(|(known, _)| *known).find(|known| *known == tag);
     let tag = known(wanted).or_else(|| known(wanted.split('-').next()?));
@@ -43,7 +56,8 @@ pub async fn speak(wanted: &str) {
     if let (Ok(translator), Ok(table)) = ((CODE.load)().await, table)
         && (translator.code)(&table)
     {
-        let _ = document_element().set_attribute("lang", tag);
+        LOADED.set(tag);
+        show(&[]);
     }
 }
 
@@ -55,9 +69,9 @@ pub fn name() -> &'static str {
     known(&tag).or_else(|| known(base)).unwrap_or(&LANGUAGES[0]).1
 }
 
-/// Words of an author: they are not translated, and their language is told where it could be mistaken.
+/// Marks an author's text with its language, if that could be mistaken.
 pub fn authored(lang: &str, words: Html) -> Html {
-    match lang == ENGLISH && present() == ENGLISH {
+    match lang == ENGLISH && shown() == ENGLISH {
         true => words,
         false => html! { <bdi lang={lang.to_string()}>{ words }</bdi> },
     }

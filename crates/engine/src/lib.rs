@@ -11,3 +11,5 @@ pub mod machine;
 pub mod protocol;
 pub mod protocols;
 pub mod sim;
+#[doc(hidden)]
+pub mod translation;

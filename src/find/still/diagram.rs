@@ -1,6 +1,7 @@
 //! The diagram of a counterexample: its steps on a line that forks where the rule first makes a difference.
 
 use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
+use crate::language::tr;
 use crate::render::flow::{BODY, Flow, Font, MARGIN, SMALL, STRONG};
 use crate::render::pen::Pen;
 use crate::render::{Form, hue};
@@ -51,7 +52,10 @@ pub fn draw(flow: &mut Flow, found: &Counterexample, current: u64) {
     let (left, width) = (fork + FORK / 2, flow.width - fork - FORK / 2);
     let between = flow.overlay((left, top), diagram.branch(off, Branch::Off, width));
     let mut difference = Flow::new(width - MARGIN);
-    difference.text(STRONG, &format!("The rule first makes a difference at step {}.", found.parts));
+    difference.text(
+        STRONG,
+        &tr!("The rule first makes a difference at step {step}.", step = found.parts),
+    );
     found.explanation().iter().for_each(|sentence| difference.text(BODY, sentence));
     let below = flow.overlay((left + 12, between), difference) + MARGIN;
     let on = found.on.get(common.len()..).unwrap_or_default();
@@ -102,7 +106,10 @@ impl Diagram<'_> {
             }
             cell.pen.line(&format!("{} folded", branch.line_class()), (0, AXIS), (STEP, AXIS));
             cell.height = AXIS + 30;
-            cell.centered(WHAT, &format!("Steps {} to {}", steps.start(), steps.end()));
+            cell.centered(
+                WHAT,
+                &tr!("Steps {first} to {last}", first = steps.start(), last = steps.end()),
+            );
             cell.height += 16;
             cell
         });
@@ -131,7 +138,7 @@ impl Diagram<'_> {
         for invariant in
             shown.line.event.broke.iter().filter(|_| step < self.found.off.len() as u64)
         {
-            let says = format!("The invariant {invariant} is violated.");
+            let says = tr!("The invariant {invariant} is violated.", invariant);
             cell.centered(Font("what bold off", 74, 17), &says);
         }
         cell.height += 16;
@@ -148,10 +155,10 @@ impl Diagram<'_> {
         flow.pen.circle(&format!("ending {class}"), 34, AXIS, 21);
         flow.pen.path(&format!("glyph {class}"), 34, AXIS, glyph);
         if branch == Branch::On {
-            words.text(SMALL.with_class("lab1"), "Rule on");
+            words.text(SMALL.with_class("lab1"), tr!("Rule on"));
             words.text(STRONG, &self.found.ending());
         } else {
-            words.text(SMALL.with_class("lab1 off"), "Rule off");
+            words.text(SMALL.with_class("lab1 off"), tr!("Rule off"));
             words.text(STRONG.with_class("strong off"), &self.found.because);
         }
         flow.height = flow.overlay((68, AXIS - 28), words) + 16;

@@ -1,6 +1,7 @@
 //! The upper half without Kubernetes: the clients, and beside them the revisions, the keys and the leases.
 
 use super::{LINE, Pen, Plan, at, fitted};
+use crate::language::tr;
 use crate::render::count::wrapped;
 use crate::render::layout::{Layout, count};
 use crate::render::node;
@@ -47,7 +48,7 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, pen: &mut Pen) {
         }
     }
     if plan.clients.is_empty() {
-        pen.text("lab2", plan.margin, 28, "No requests yet.");
+        pen.text("lab2", plan.margin, 28, tr!("No requests yet."));
     }
     let store = &plan.view.store;
     let shown = selected.map_or(store.revision(), |index| plan.view.revision_at(index));
@@ -68,10 +69,11 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, pen: &mut Pen) {
             "lab2",
             left + bar + 8,
             bottom - 3,
-            &format!(
-                "lease {id}: {} ms at {}",
-                rest.0 / 1_000,
-                plan.scene.nodes[member.index()].name
+            &tr!(
+                "lease {id}: {left} ms at {member}",
+                id,
+                left = rest.0 / 1_000,
+                member = plan.scene.nodes[member.index()].name
             ),
         );
         bottom -= LINE;
@@ -90,7 +92,7 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, pen: &mut Pen) {
         }
     }
     match shown < store.compacted {
-        true => pen.text("lab2", left, 60, "This revision was compacted."),
+        true => pen.text("lab2", left, 60, tr!("This revision was compacted.")),
         false => table(plan, &store.at(shown), (left, right), bottom, pen),
     }
 }
@@ -98,16 +100,16 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, pen: &mut Pen) {
 /// The revisions around the one that is shown. Each stands for the entry that made it.
 fn ruler(plan: &Plan, shown: u64, (left, right): (i32, i32), pen: &mut Pen) {
     let (store, room) = (&plan.view.store, ((right - left - 60) / TICK).max(1) as u64);
-    pen.text("lab2", left, 28, "revision");
+    pen.text("lab2", left, 28, tr!("revision"));
     let last = store.revision().min((shown + room / 2).max(room));
     for (place, revision) in (last.saturating_sub(room) + 1..=last).enumerate() {
         let (x, mut parts) = (left + 60 + TICK * count(place), Pen::default());
         parts.rect("c", (x, 12), (TICK - 3, ROW), 4);
         parts.centred("m", x + TICK / 2 - 1, 28, &revision.to_string());
         let (class, what) = match revision {
-            _ if revision == shown => ("cell item now", "displayed revision"),
-            _ if revision < store.compacted => ("cell item compacted", "compacted revision"),
-            _ => ("cell item", "revision"),
+            _ if revision == shown => ("cell item now", tr!("displayed revision")),
+            _ if revision < store.compacted => ("cell item compacted", tr!("compacted revision")),
+            _ => ("cell item", tr!("revision")),
         };
         pen.group(class, parts, plan.entry_of(revision), what);
     }
@@ -129,11 +131,11 @@ fn table(plan: &Plan, store: &Store, (left, right): (i32, i32), bottom: i32, pen
     };
     let room = ((bottom - 62) / ROW).max(1) as usize;
     let title = match store.keys.len() {
-        0 => return pen.text("lab2", left, 60, "No keys."),
-        all if all > room => format!("{room} of {all} keys"),
-        _ => "key".to_string(),
+        0 => return pen.text("lab2", left, 60, tr!("No keys.")),
+        all if all > room => tr!("{room} of {all} keys", room, all),
+        _ => tr!("key").to_string(),
     };
-    row(pen, "lab2", 56, [&title, "value", "create", "mod", "version", "lease"]);
+    row(pen, "lab2", 56, [&title, tr!("value"), "create", "mod", "version", "lease"]);
     let changed = store.keys.iter().position(|key| key.modified == store.revision()).unwrap_or(0);
     for (place, key) in
         store.keys.iter().skip((changed + 1).saturating_sub(room)).take(room).enumerate()

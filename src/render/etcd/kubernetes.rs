@@ -2,6 +2,7 @@
 //! is only wanted, and solid where its container runs.
 
 use super::{LETTER, LINE, Pen, Plan, at, fitted, id};
+use crate::language::{lookup, msg, tr};
 use crate::render::count::wrapped;
 use crate::render::layout::{Layout, Port, count};
 use crate::render::target::Target;
@@ -121,7 +122,7 @@ pub(super) fn terminal(plan: &Plan, kubectl: usize, pen: &mut Pen) {
             "m",
             x,
             second,
-            if command.is_some() { "waiting" } else { "Click here to type." },
+            if command.is_some() { tr!("waiting") } else { tr!("Click here to type.") },
         ),
         Some(printed) if !printed.text.contains(' ') => {
             let (letter, high, class) = if is_large && room > 260 {
@@ -136,7 +137,7 @@ pub(super) fn terminal(plan: &Plan, kubectl: usize, pen: &mut Pen) {
                 "m",
                 x + wide + 12,
                 second,
-                &format!("after {} ms", printed.after.0.div_ceil(1_000)),
+                &tr!("after {time} ms", time = printed.after.0.div_ceil(1_000)),
             );
         }
         Some(printed) => {
@@ -156,7 +157,7 @@ pub(super) fn terminal(plan: &Plan, kubectl: usize, pen: &mut Pen) {
             }
         }
     }
-    pen.group("cell terminal", parts, Some(Target::Node(kubectl)), "terminal");
+    pen.group("cell terminal", parts, Some(Target::Node(kubectl)), tr!("terminal"));
     pen.stop_here();
 }
 
@@ -175,7 +176,7 @@ pub(super) fn components(
         if plan.width >= 1_000
             || (plan.is_stacked && !plan.is_narrow && plan.clients.is_empty() && before(plan) == 0)
         {
-            let name = if plan.apis.len() > 1 { &nodes[*api].name } else { "API server" };
+            let name = if plan.apis.len() > 1 { &nodes[*api].name } else { tr!("API server") };
             let text = format!("{name}, {}", node::doing(&nodes[*api]));
             pen.add(
                 "lab2",
@@ -205,7 +206,7 @@ pub(super) fn components(
     let scheduler = plan.components.iter().find(|it| nodes[**it].program == Some(&SCHEDULER));
     for component in &plan.components {
         let (node, x, mut y) = (&nodes[*component], layout.places[*component].x.0 / 10, below);
-        for says in [node.program.map_or("", |it| it.role), &node::doing(node)] {
+        for says in [node.program.map_or("", |it| lookup(it.role)), &node::doing(node)] {
             if pitch >= 72 && y + 2 * LINE + 22 < plan.top {
                 pen.centred("lab2", x, y + 10, says);
                 y += LINE;
@@ -260,10 +261,10 @@ fn pods(
         }
         let (class, state) = match status.containers.get(&pod.id).filter(|it| is_here(it)) {
             Some(_) if place >= wanted => {
-                ("item now compacted", "is deleted in etcd but still running")
+                ("item now compacted", tr!("is deleted in etcd but still running"))
             }
-            Some(_) => ("pod runs", "is running"),
-            None => ("pod", "is not running"),
+            Some(_) => ("pod runs", tr!("is running")),
+            None => ("pod", tr!("is not running")),
         };
         let is_lit =
             lit.is_some_and(|it| *it == pod.id || (it.kind != Kind::Pod && it.name == pod.owner));
@@ -289,22 +290,22 @@ pub(super) fn lanes(view: &View, now: u64) -> Vec<Lane> {
             continue;
         };
         let says = match object.id.kind {
-            _ if object.is_gone => "deleted",
+            _ if object.is_gone => tr!("deleted"),
             _ if object.is_deleting => "Terminating",
             Kind::Node if change.before.is_none() => continue,
             Kind::Node => object.phase(),
             Kind::Pod if object.is_ready => "Running",
-            Kind::Pod if object.is_running => "not ready",
-            Kind::Pod if !object.node.is_empty() => "bound",
+            Kind::Pod if object.is_running => tr!("not ready"),
+            Kind::Pod if !object.node.is_empty() => tr!("bound"),
             kind => kind.name(),
         };
         writes.push((step, says.to_string(), Span::Solid));
     }
     for (step, running) in view.containers.iter() {
-        containers.push((*step, format!("{running} running"), Span::open_if(*running == 0)));
+        containers.push((*step, tr!("{running} running", running), Span::open_if(*running == 0)));
     }
     for spans in [&mut writes, &mut containers] {
         spans.push((now, String::new(), Span::Outline));
     }
-    vec![("etcd", writes), ("Containers", containers)]
+    vec![("etcd", writes), (msg!("Containers"), containers)]
 }

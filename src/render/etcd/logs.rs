@@ -2,6 +2,7 @@
 //! it.
 
 use super::{LINE, Pen, Plan, fitted, id};
+use crate::language::tr;
 use crate::protocol::command::written;
 use crate::protocol::headline::{capitalised, in_words};
 use crate::protocol::inspect::{LogCell, NodeView};
@@ -36,7 +37,7 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, pen: &mut P
             "lab2",
             x,
             y + 14,
-            if node.paused { "paused" } else { plan.notes(*member).pop().unwrap_or("") },
+            if node.paused { tr!("paused") } else { plan.notes(*member).pop().unwrap_or("") },
         );
     }
     let views = plan.members.iter().filter_map(|member| latest_view(&nodes[*member]));
@@ -114,9 +115,9 @@ fn column(plan: &Plan, index: u64, (left, width): (i32, i32), is_focused: bool, 
         let found = find(view, index);
         let Some(cell) = found.filter(|cell| is_on_disk(node, cell)) else {
             let says = match found {
-                Some(_) => "writing",
-                None if index <= view.covered => "snapshot",
-                None => "missing",
+                Some(_) => tr!("writing"),
+                None if index <= view.covered => tr!("snapshot"),
+                None => tr!("missing"),
             };
             if height >= 14 {
                 parts.centred("lab2", middle, y + 4, &fitted(says, width));
@@ -132,12 +133,12 @@ fn column(plan: &Plan, index: u64, (left, width): (i32, i32), is_focused: bool, 
             parts.centred(if is_large { "v large" } else { "v" }, middle + 7, y + 5, &says);
         }
         let (sure, known) =
-            if cell.committed { ("ok", ", known to be committed") } else { ("hol", "") };
+            if cell.committed { ("ok", tr!(", known to be committed")) } else { ("hol", "") };
         pen.group(
             &format!("cell {sure} {}", hue(cell.epoch)),
             parts,
             Some(Target::Cell(*member, index)),
-            &format!("index {index} on {}{known}", node.name),
+            &tr!("index {index} on {name}{known}", index, name = node.name, known),
         );
         if std::mem::take(&mut needs_stop) {
             pen.stop_here();
@@ -163,7 +164,8 @@ fn tally(plan: &Plan, newest: &NodeView, entry: &LogCell, later: u64, left: i32,
     }
     // Once the entry is committed, what matters is whether enough members are up to commit the next one.
     let counts_members = is_committed && running.len() < voters.len();
-    let (rows, what) = if counts_members { (running, "up") } else { (holding, "on disk") };
+    let (rows, what) =
+        if counts_members { (running, tr!("up")) } else { (holding, tr!("on disk")) };
     pen.0.extend(bracket(
         &rows,
         Rows { mark: px(left - 17).0, bracket: px(left + 14).0, ..Rows::between(0, 0, 1) },
@@ -172,13 +174,14 @@ fn tally(plan: &Plan, newest: &NodeView, entry: &LogCell, later: u64, left: i32,
         left + if plan.is_narrow { 22 } else { 36 },
         (plan.row(0) + plan.row(plan.members.len() - 1)) / 2,
     );
-    let (number, needed) = (format!("{} of {}", rows.len(), voters.len()), voters.len() / 2 + 1);
+    let (number, needed) =
+        (tr!("{have} of {all}", have = rows.len(), all = voters.len()), voters.len() / 2 + 1);
     let is_tight = plan.width - x < 350;
-    let state = if is_committed { "committed" } else { "not committed" };
+    let state = if is_committed { tr!("committed") } else { tr!("not committed") };
     let verdict = match counts_members || (!is_committed && rows.len() < needed) {
-        true if !members.is_joint() => format!("{} needed.", capitalised(&in_words(needed))),
+        true if !members.is_joint() => tr!("{n} needed.", n = capitalised(&in_words(needed))),
         _ if is_tight => capitalised(state) + ".",
-        _ => format!("Entry {} is {state}.", entry.index),
+        _ => tr!("Entry {index} is {state}.", index = entry.index, state),
     };
     if is_tight {
         pen.text("of small", x, y - 4, &number);
@@ -192,7 +195,7 @@ fn tally(plan: &Plan, newest: &NodeView, entry: &LogCell, later: u64, left: i32,
             "lab2",
             x,
             y + 48,
-            &format!("The log continues up to index {}.", entry.index + later),
+            &tr!("The log continues up to index {index}.", index = entry.index + later),
         );
     }
 }

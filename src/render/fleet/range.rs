@@ -3,6 +3,7 @@
 use super::{Moment, counted, state};
 use crate::fleet::history::{Health, RangeStatus};
 use crate::fleet::{StoreId, store_name};
+use crate::language::tr;
 use crate::protocol::inspect::Glyph;
 use crate::render::node::{kind_of, outline};
 use crate::render::pen::Pen;
@@ -15,12 +16,12 @@ pub fn role(moment: &Moment, range: &RangeStatus, store: StoreId) -> (Glyph, &'s
     let (voters, learners) =
         range.descriptor.as_ref().map(|it| (it.voters, it.learners)).unwrap_or_default();
     match moment.seen.stores[store.index()].health {
-        _ if range.leader == Some(store) => (Glyph::Hexagon, "leader"),
-        _ if range.candidates.contains(store) => (Glyph::Diamond, "candidate"),
-        Health::Up if learners.contains(store) => (Glyph::Eye, "learner"),
-        Health::Up if !voters.contains(store) => (Glyph::Circle, "removed"),
-        Health::Up if range.elected == Some(store) => (Glyph::Circle, "old leader"),
-        Health::Up => (Glyph::Circle, "follower"),
+        _ if range.leader == Some(store) => (Glyph::Hexagon, tr!("leader")),
+        _ if range.candidates.contains(store) => (Glyph::Diamond, tr!("candidate")),
+        Health::Up if learners.contains(store) => (Glyph::Eye, tr!("learner")),
+        Health::Up if !voters.contains(store) => (Glyph::Circle, tr!("removed")),
+        Health::Up if range.elected == Some(store) => (Glyph::Circle, tr!("old leader")),
+        Health::Up => (Glyph::Circle, tr!("follower")),
         health => (Glyph::Circle, state(health)),
     }
 }
@@ -64,34 +65,37 @@ pub fn sentence(range: &RangeStatus) -> String {
     let Some(descriptor) = &range.descriptor else { return String::new() };
     let how = match range.leader.map(store_name) {
         None if !range.has_majority => {
-            "The range has lost its quorum, so it cannot commit writes.".to_string()
+            tr!("The range has lost its quorum, so it cannot commit writes.").to_string()
         }
-        None if !range.candidates.is_empty() => format!(
-            "To win, a candidate needs {} of {} votes, including its own.",
-            descriptor.voters.len() / 2 + 1,
-            descriptor.voters.len()
+        None if !range.candidates.is_empty() => tr!(
+            "To win, a candidate needs {needed} of {all} votes, including its own.",
+            needed = descriptor.voters.len() / 2 + 1,
+            all = descriptor.voters.len()
         ),
         None if range.is_asleep => {
-            "The followers are quiesced and do not know that the leader is gone.".to_string()
+            tr!("The followers are quiesced and do not know that the leader is gone.").to_string()
         }
-        None => "The replicas' election timers are running.".to_string(),
+        None => tr!("The replicas' election timers are running.").to_string(),
         Some(_) if descriptor.frozen_for.is_some() => {
-            "The range is frozen while it waits to be merged into its left neighbor.".to_string()
+            tr!("The range is frozen while it waits to be merged into its left neighbor.")
+                .to_string()
         }
         Some(_) if range.is_asleep => {
-            "The range is quiesced: it runs no timers and sends nothing.".to_string()
+            tr!("The range is quiesced: it runs no timers and sends nothing.").to_string()
         }
         Some(leader) if range.requests > 0 => {
-            format!(
-                "The leader, {leader}, received {} in the last second.",
-                counted(range.requests, "request")
+            tr!(
+                "The leader, {leader}, received {requests} in the last second.",
+                leader,
+                requests = counted(range.requests, "request")
             )
         }
-        Some(leader) => format!("{leader} is the leader."),
+        Some(leader) => tr!("{leader} is the leader.", leader),
     };
-    format!(
-        "This range holds the keys {}. Its epoch, which tracks splits, merges and membership changes, is {}. {how}",
-        descriptor.span(),
-        descriptor.epoch
+    tr!(
+        "This range holds the keys {keys}. Its epoch, which tracks splits, merges and membership changes, is {epoch}. {how}",
+        keys = descriptor.span(),
+        epoch = descriptor.epoch,
+        how
     )
 }

@@ -4,6 +4,7 @@ use super::timeline::{self, Window};
 use super::{Grid, Moment, STYLE, Square, counted, seconds, state};
 use crate::fleet::history::{Health, StoreStatus};
 use crate::fleet::{StoreId, store_name};
+use crate::language::tr;
 use crate::render::flow::{Flow, MARGIN};
 use std::fmt::Write;
 
@@ -26,9 +27,9 @@ pub fn picture(moment: &Moment, width: u32, style: &str) -> String {
     let mut flow = Flow::still(&headline, &why, width);
     let (pen, across, mut y) = (&mut flow.pen, flow.width, flow.height + 28);
     for (square, x, says) in [
-        (Square::Leader, 0, "leader"),
-        (Square::Follower, 74, "follower"),
-        (Square::Leaderless, 160, "leaderless"),
+        (Square::Leader, 0, tr!("leader")),
+        (Square::Follower, 74, tr!("follower")),
+        (Square::Leaderless, 160, tr!("leaderless")),
     ] {
         pen.rect(square.name(), (x, y - 10), (11, 11), 2);
         pen.text("lab2", x + 16, y, says);

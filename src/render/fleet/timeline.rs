@@ -3,6 +3,7 @@
 use super::{Moment, state};
 use crate::fleet::history::{GRAIN, Health};
 use crate::fleet::{SECOND, store_name};
+use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
@@ -70,8 +71,8 @@ pub fn shapes(moment: &Moment, window: Window, width: i32) -> Vec<Shape> {
     pen.path("hill", 0, 0, &format!("{line}H{}V{BOTTOM}z", x(fleet.now())));
     pen.path("ridge", 0, 0, &format!("{line}H{}", x(fleet.now())));
     pen.before("peak m", LEFT - 10, TOP + 4, &grouped(most.max(10).into()));
-    pen.before("lab2", LEFT - 10, BOTTOM - 24, "without");
-    pen.before("lab2", LEFT - 10, BOTTOM - 9, "a leader");
+    pen.before("lab2", LEFT - 10, BOTTOM - 24, tr!("without"));
+    pen.before("lab2", LEFT - 10, BOTTOM - 9, tr!("a leader"));
     let steps =
         (0..9).flat_map(|power| [1, 2, 5].map(|digit| digit * 10_u64.pow(power) * SECOND.0));
     let step =
@@ -95,9 +96,9 @@ enum Phase {
 impl Phase {
     fn caption(self) -> &'static str {
         match self {
-            Phase::Undetected => "not yet detected",
-            Phase::AwaitingTimeout => "no timeout yet",
-            Phase::Electing => "independent elections",
+            Phase::Undetected => tr!("not yet detected"),
+            Phase::AwaitingTimeout => tr!("no timeout yet"),
+            Phase::Electing => tr!("independent elections"),
         }
     }
 }
@@ -128,7 +129,7 @@ fn annotate(pen: &mut Pen, moment: &Moment, window: Window, most: u32, x: &dyn F
                 let says = format!(
                     "{} {}",
                     store_name(store),
-                    if new.health == Health::Up { "back" } else { state(new.health) }
+                    if new.health == Health::Up { tr!("back") } else { state(new.health) }
                 );
                 pen.line("ridge", (x(*at), TOP - 4), (x(*at), BOTTOM));
                 free = free.max(x(*at) + 8);

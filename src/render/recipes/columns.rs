@@ -1,6 +1,7 @@
 //! The column of a client: what the service says of it, its session, what it believes, and its last write.
 
 use super::Plan;
+use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::render::pen::{Pen, fitted};
 use crate::services::recipe::view::{Column, Session};
@@ -27,7 +28,7 @@ pub(super) fn draw(plan: &Plan, column: &Column, x: i32, pen: &mut Pen) {
     let believes = if node.up {
         format!("“{}”", fitted(&column.believes, plan.pitch - if plan.is_large { 24 } else { 6 }))
     } else {
-        "crashed".to_string()
+        tr!("crashed").to_string()
     };
     if believes != "“”" {
         word(plan, &believes, column.lock == Lock::Held, x, plan.beliefs, pen);
@@ -36,7 +37,7 @@ pub(super) fn draw(plan: &Plan, column: &Column, x: i32, pen: &mut Pen) {
     let server = column.server.map(|it| (it.index(), &plan.scene.nodes[it.index()].name));
     let place = column.client.index();
     let state = match server {
-        _ if node.paused => "paused".to_string(),
+        _ if node.paused => tr!("paused").to_string(),
         Some((server, _))
             if plan
                 .scene
@@ -44,10 +45,10 @@ pub(super) fn draw(plan: &Plan, column: &Column, x: i32, pen: &mut Pen) {
                 .iter()
                 .any(|cut| [(place, server), (server, place)].contains(cut)) =>
         {
-            "cut off".to_string()
+            tr!("cut off").to_string()
         }
-        Some((_, name)) if column.is_connected => format!("on {name}"),
-        Some((_, name)) => format!("tries {name}"),
+        Some((_, name)) if column.is_connected => tr!("on {name}", name),
+        Some((_, name)) => tr!("tries {name}", name),
         None => String::new(),
     };
     let room = (plan.pitch - 2 * aside + 8).min(plan.frame.width as i32 - x - aside);
@@ -88,15 +89,11 @@ fn bars(plan: &Plan, session: Session, x: i32, pen: &mut Pen) {
     }
     let y = top + height / 2 + 4;
     if session.is_ended && plan.pitch >= 106 {
-        pen.before("verdict", x - 15, y, "ended");
+        pen.before("verdict", x - 15, y, tr!("ended"));
         if let Some(Micros(rest @ 1..)) = session.at_client {
-            let left = if plan.pitch >= 170 { " left" } else { "" };
-            pen.text(
-                "verdict",
-                x + 15,
-                y,
-                &format!("“{}.{} s{left}”", rest / 1_000_000, rest / 100_000 % 10),
-            );
+            let time = format!("{}.{} s", rest / 1_000_000, rest / 100_000 % 10);
+            let time = if plan.pitch >= 170 { tr!("{time} left", time) } else { time };
+            pen.text("verdict", x + 15, y, &format!("“{time}”"));
         }
     }
 }
@@ -104,11 +101,11 @@ fn bars(plan: &Plan, session: Session, x: i32, pen: &mut Pen) {
 /// The write of an earlier holder after that of a later one is marked, whatever has come of it.
 fn last_write(plan: &Plan, (token, is_taken, is_late): (Token, bool, bool), x: i32, pen: &mut Pen) {
     let (top, mut verdict) =
-        (plan.beliefs + 12, if is_taken { "accepted" } else { "rejected" }.to_string());
+        (plan.beliefs + 12, if is_taken { tr!("accepted") } else { tr!("rejected") }.to_string());
     let length = plan.wall - 3 - top;
     if length >= 14 {
         pen.path("written", x, top, &format!("M0 0v{length}m-5 -7l5 7l5 -7"));
-        let word = if plan.pitch >= 110 { "write " } else { "" };
+        let word = if plan.pitch >= 110 { tr!("write ") } else { "" };
         pen.text("lab2 m", x + 7, top + length / 2 + 2, &format!("{word}{token}"));
     } else if plan.pitch >= 90 {
         verdict = format!("{token} {verdict}");

@@ -1,6 +1,7 @@
 //! What the service says: the paths of its tree, the clients' own nodes below the last of them, and a flag for each watch.
 
 use super::{PATH, Plan};
+use crate::language::tr;
 use crate::render::hue;
 use crate::render::layout::count;
 use crate::render::pen::{Pen, fitted};
@@ -19,7 +20,7 @@ pub(super) fn draw(plan: &Plan, pen: &mut Pen) {
         .unwrap_or(0);
     let left = ((plan.left + plan.right - widest) / 2).max(plan.left);
     for (row, nodes) in all[hidden..].iter().enumerate() {
-        let more = (row == 0 && hidden > 0).then(|| format!("{hidden} more"));
+        let more = (row == 0 && hidden > 0).then(|| tr!("{hidden} more", hidden));
         let (y, right) =
             (plan.top + PATH * count(row), plan.right - if more.is_some() { 56 } else { 0 });
         end = path(plan, nodes, (left, right), y, pen);
@@ -122,6 +123,6 @@ fn flag(plan: &Plan, node: &Node, x: i32, y: i32, pen: &mut Pen) {
         "cell flag",
         parts,
         watches.map(|it| Target::Variable(first, it)),
-        &format!("watching {}", node.name),
+        &tr!("watching {znode}", znode = node.name),
     );
 }

@@ -1,6 +1,7 @@
 //! The places of steps: evenly, or as far apart as their instants, with long silences cut short and marked.
 
 use super::{Diagram, TOP};
+use crate::language::tr;
 use crate::protocol::sort::sort_by_number;
 use crate::protocol::time::Micros;
 use crate::render::{Anchor, Form, Point, Shape};
@@ -78,7 +79,7 @@ fn unit(least: u64) -> u64 {
 
 impl Diagram<'_> {
     pub(super) fn axis_shapes(&self, all: &mut Vec<Shape>) {
-        let title = if self.axis.is_even { "step" } else { "time (ms)" };
+        let title = if self.axis.is_even { tr!("step") } else { tr!("time (ms)") };
         let at = Point::new(840, 300);
         all.push(Shape::text("axistitle", "lab2", at, Anchor::End, title));
         if self.axis.is_even { self.step_numbers(all) } else { self.instants(all) }

@@ -1,6 +1,7 @@
 //! How each service is shown: the stages that draw it, and its wording.
 
 use super::Stage;
+use crate::language::{lookup, msg};
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::etcd::ETCD;
 use crate::render::recipes::RECIPES;
@@ -17,7 +18,7 @@ struct Presentation {
     fetch_stages: fn() -> lazy::Fetch,
 }
 
-const LEADER: &str = "the leader";
+const LEADER: &str = msg!("the leader");
 
 static SERVICES: [Presentation; 2] = [
     Presentation {
@@ -28,7 +29,7 @@ static SERVICES: [Presentation; 2] = [
     },
     Presentation {
         service: ZooKeeper::PROFILE.name,
-        default_server: "the client's server",
+        default_server: msg!("the client's server"),
         #[cfg(feature = "split")]
         fetch_stages: || Box::pin(lazy::zookeeper_stages()),
     },
@@ -40,7 +41,7 @@ fn presentation(name: &str) -> Option<&'static Presentation> {
 
 /// Says where a client of this protocol or service sends a request if the user names no node.
 pub fn default_server(name: &str) -> &'static str {
-    presentation(name).map_or(LEADER, |it| it.default_server)
+    lookup(presentation(name).map_or(LEADER, |it| it.default_server))
 }
 
 /// Fetches the code of a protocol or a service, together with the code that draws it.

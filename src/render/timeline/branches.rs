@@ -2,6 +2,7 @@
 
 use super::Target;
 use super::scale::Scale;
+use crate::language::tr;
 use crate::protocol::sort::sort_by_number;
 use crate::render::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
@@ -51,8 +52,11 @@ pub fn shapes(
         shapes.push(line(place, (from, bottom, y), (start, pill, end), name));
     }
     if !rows.is_empty() {
-        let more =
-            if left_over > 0 { format!("+{left_over} more") } else { "Branches".to_string() };
+        let more = if left_over > 0 {
+            tr!("+{left_over} more", left_over)
+        } else {
+            tr!("Branches").to_string()
+        };
         let at = Point::new(scale.left() - 140, bottom + 160);
         shapes.push(Shape::text("branches", "lab2", at, Anchor::End, more));
     }
@@ -68,7 +72,7 @@ fn line(
     let tail = end - 35;
     let stem =
         format!("M{}V{}a6 6 0 0 0 6 6H{}", Point::new(from, top), Length(y - 60), Length(tail));
-    let label = format!("Switch to branch {name}");
+    let label = tr!("Switch to branch {name}", name);
     let back = Form::Rect { width: Length(pill), height: px(18), corner: px(9) };
     let parts = vec![
         Shape::new("stem", "stem", Point::default(), Form::Path { data: stem }),

@@ -2,6 +2,7 @@
 
 use super::scale::Scale;
 use super::{BAND, TimelineData};
+use crate::language::tr;
 use crate::protocol::command::{Reply, written};
 use crate::render::layout::count;
 use crate::render::{Anchor, Form, Length, Point, Shape};
@@ -23,8 +24,8 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
         let command = written(&call.operation.to_string());
         let (class, words) = match &call.answered {
             Some((_, Reply::Service(answer))) => ("call done", format!("{command}: {answer}")),
-            Some(_) => ("call done", format!("{command} done")),
-            None => ("call", format!("{command} waiting for a reply")),
+            Some(_) => ("call done", tr!("{command} done", command)),
+            None => ("call", tr!("{command} waiting for a reply", command)),
         };
         let form = Form::Rect {
             width: Length(right - left),
@@ -49,5 +50,5 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
         shapes.push(Shape::new(format!("call{place}"), class, at, Form::Group { parts }));
     }
     let at = Point::new(scale.left() - 140, top + 142);
-    shapes.push(Shape::text("client", "lab2", at, Anchor::End, "Client"));
+    shapes.push(Shape::text("client", "lab2", at, Anchor::End, tr!("Client")));
 }

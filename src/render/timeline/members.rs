@@ -3,6 +3,7 @@
 use super::Span;
 use super::scale::Scale;
 use super::{BAND, ROW, TimelineData};
+use crate::language::{lookup, msg, tr};
 use crate::protocol::membership::Configuration;
 use crate::render::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape};
@@ -17,13 +18,12 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
         let names = members.names(members.learners);
         let says = match names.len() {
             0 => String::new(),
-            1 => format!("{} (non-voting)", names[0]),
-            _ => format!("{} (non-voting)", names.join(" ")),
+            _ => tr!("{learners} (non-voting)", learners = names.join(" ")),
         };
         learners.push((*step, says, Span::Outline));
     }
     let mut bottom = top;
-    for (title, spans) in [("Members", voters), ("Learners", learners)] {
+    for (title, spans) in [(msg!("Members"), voters), (msg!("Learners"), learners)] {
         if spans.iter().all(|(_, says, _)| says.is_empty()) {
             continue;
         }
@@ -35,7 +35,7 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
 
 fn said(members: &Configuration) -> String {
     match members.is_joint() {
-        true => "joint consensus".to_string(),
+        true => tr!("joint consensus").to_string(),
         false => members.names(members.voters).join(" "),
     }
 }
@@ -76,5 +76,5 @@ pub fn lane(
         shapes.push(Shape::new(key, class, Point::new(left, top), Form::Group { parts }));
     }
     let at = Point::new(scale.left() - 140, top + 142);
-    shapes.push(Shape::text(title.to_ascii_lowercase(), "lab2", at, Anchor::End, title));
+    shapes.push(Shape::text(title.to_ascii_lowercase(), "lab2", at, Anchor::End, lookup(title)));
 }

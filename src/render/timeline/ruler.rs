@@ -3,6 +3,7 @@
 
 use super::TimelineData;
 use super::scale::Scale;
+use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::render::layout::count;
 use crate::render::{Anchor, Form, Length, Point, Shape};
@@ -33,7 +34,7 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
     }
     shapes.push(Shape::new("ruler", "ruler", Point::default(), Form::Path { data: ruler.ticks }));
     shapes.extend(ruler.labels);
-    let name = if end == Micros::ZERO { "Steps" } else { "Clock" };
+    let name = if end == Micros::ZERO { tr!("Steps") } else { tr!("Clock") };
     let at = Point::new(scale.left() - 140, top + 80);
     shapes.push(Shape::text("clock", "lab2", at, Anchor::End, name));
 }

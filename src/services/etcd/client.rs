@@ -7,6 +7,7 @@ use super::mutex::Mutex;
 use super::rules::*;
 use super::watches::Watches;
 use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
+use crate::language::msg;
 use crate::services::recipe;
 
 use crate::protocol::cluster::NodeId;
@@ -128,7 +129,7 @@ impl Client {
             Some(Outcome::Error(Error::Compacted(first))) => Some(*first),
             _ => None,
         };
-        see.group("On clients");
+        see.group(msg!("On clients"));
         see.variable(
             "heard",
             &Derived::of(&self.heard, &|| outcome.map_or(Value::None, Outcome::value)),

@@ -10,6 +10,7 @@ use super::message::Message;
 use super::server::Server;
 use super::store::{Change, KeyValue, Store};
 use super::{Etcd, locks, parse};
+use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::digest::Digest;
 use crate::protocol::epoch::Epoch;
@@ -197,8 +198,8 @@ impl Ghost {
         broken
     }
 
-    fn breach(&mut self, invariant: &'static str, seen: std::fmt::Arguments) {
-        self.broken.push((invariant, seen.to_string()));
+    fn breach(&mut self, invariant: &'static str, seen: String) {
+        self.broken.push((invariant, seen));
     }
 
     /// Carries out what was committed in this step.
@@ -288,8 +289,10 @@ impl Ghost {
         {
             self.breach(
                 LEASE_KEPT,
-                format_args!(
-                    "Lease {id} expired early: it was guaranteed to last until {promised}."
+                tr!(
+                    "Lease {id} expired early: it was guaranteed to last until {promised}.",
+                    id,
+                    promised
                 ),
             );
         }
@@ -337,7 +340,7 @@ impl Ghost {
     ) -> u64 {
         if self.store.next_events(&watch.keys, next) != events {
             let got = events[0].event();
-            self.breach(WATCH_COMPLETE, format_args!("{client} received {got}, but its watch should have delivered all events of the first matching revision from {next} onward."));
+            self.breach(WATCH_COMPLETE, tr!("{client} received {got}, but its watch should have delivered all events of the first matching revision from {next} onward.", client, got, next));
         }
         events[0].modified + 1
     }
@@ -360,7 +363,7 @@ impl Ghost {
         self.has_read_the_past = is_past.then_some(asked.call.client);
         let is_stale = is_past && !request.is_serializable();
         if is_stale {
-            self.breach(FRESH_READS, format_args!("{client} read revision {revision}, but revision {before} was acknowledged before the read began."));
+            self.breach(FRESH_READS, tr!("{client} read revision {revision}, but revision {before} was acknowledged before the read began.", client, revision, before));
         }
         let is_right = match outcome {
             _ if request.is_logged() => asked.expected.as_ref() == Some(answer),
@@ -368,7 +371,7 @@ impl Ghost {
             _ => !request.is_read() || self.store.at(*revision).execute(request, &[]) == *answer,
         };
         if is_stale || !is_right {
-            self.breach(LINEARIZABILITY, format_args!("{client} received \"{outcome}\" at revision {revision}, but a single, unreplicated store would not have returned that result."));
+            self.breach(LINEARIZABILITY, tr!("{client} received \"{outcome}\" at revision {revision}, but a single, unreplicated store would not have returned that result.", client, outcome, revision));
         }
         if let (Request::Grant(id, _) | Request::KeepAlive(id), Outcome::Ttl(ttl)) =
             (request, outcome)
@@ -395,7 +398,11 @@ impl Ghost {
         let Some(Change { before, .. }) = change else {
             return self.breach(
                 ACKNOWLEDGED,
-                format_args!("{client}'s write to {id} was acknowledged, but it is not committed."),
+                tr!(
+                    "{client}'s write to {id} was acknowledged, but it is not committed.",
+                    client,
+                    id
+                ),
             );
         };
         let Object { version, node, .. } =
@@ -405,16 +412,18 @@ impl Ghost {
             Verb::Update(_, _, Some(named)) if ![version, revision].contains(named) => {
                 self.breach(
                     NO_LOST_UPDATE,
-                    format_args!(
-                        "{client} specified version {named} of {id}, but overwrote version {version}."
-                    ),
+                    tr!("{client} specified version {named} of {id}, but overwrote version {version}.", client, named, id, version),
                 );
             }
             Verb::Update(_, api::Change::Bind(new), _) if !node.is_empty() && node != *new => {
                 self.breach(
                     BOUND_ONCE,
-                    format_args!(
-                        "{id} was already bound to {node}, but {client} bound it to {new}."
+                    tr!(
+                        "{id} was already bound to {node}, but {client} bound it to {new}.",
+                        id,
+                        node,
+                        client,
+                        new
                     ),
                 );
             }
@@ -466,13 +475,13 @@ impl Ghost {
         match self.digests.get(marks_before(&self.digests, *applied)) {
             None => self.digests.push((*applied, digest)),
             Some((index, other)) if index == applied && *other != digest => {
-                self.breach(SAME_MACHINE, format_args!("{name} has applied the log up to index {applied}, but its store differs from the store recorded earlier at that index."));
+                self.breach(SAME_MACHINE, tr!("{name} has applied the log up to index {applied}, but its store differs from the store recorded earlier at that index.", name, applied));
             }
             Some(_) => {}
         }
         let (revision, changes) = (store.revision(), marks_before(&self.commits, applied + 1));
         if revision != 1 + changes as u64 {
-            self.breach(REVISIONS, format_args!("{name} is at revision {revision}, but the number of commands that changed a key is {changes}."));
+            self.breach(REVISIONS, tr!("{name} is at revision {revision}, but the number of commands that changed a key is {changes}.", name, revision, changes));
         }
         for Change { after, before } in
             store.history.iter().rev().take_while(|it| it.after.modified == revision)
@@ -482,7 +491,7 @@ impl Ghost {
                 && (*create, *version)
                     != before.as_ref().map_or((revision, 1), |old| (old.create, old.version + 1))
             {
-                self.breach(KEY_FIELDS, format_args!("On {name}, {key} has create revision {create}, mod revision {revision} and version {version}, but these values do not match the key's history."));
+                self.breach(KEY_FIELDS, tr!("On {name}, {key} has create revision {create}, mod revision {revision} and version {version}, but these values do not match the key's history.", name, key, create, revision, version));
             }
         }
         let named: usize = store.leases.iter().map(|lease| lease.keys.len()).sum();
@@ -493,7 +502,7 @@ impl Ghost {
         {
             self.breach(
                 LEASES_AGREE,
-                format_args!("On {name}, the keys and the leases disagree about which key is attached to which lease."),
+                tr!("On {name}, the keys and the leases disagree about which key is attached to which lease.", name),
             );
         }
     }
@@ -513,7 +522,7 @@ impl Ghost {
             .select(&|it| selector.is_none_or(|own| own.matches(it)));
         for (one, other) in [(&past, cache), (cache, &past)] {
             if let Some(object) = one.items.iter().find(|it| other.get(&it.id) != Some(it)) {
-                self.breach(CACHES, format_args!("{name}'s cache is at revision {revision}, but disagrees with etcd about {} at that revision.", object.id));
+                self.breach(CACHES, tr!("{name}'s cache is at revision {revision}, but disagrees with etcd about {id} at that revision.", name, revision, id = object.id));
             }
         }
     }

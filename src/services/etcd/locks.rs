@@ -5,6 +5,7 @@ use super::client::{CLIENT, Client};
 use super::invariants::Ghost;
 use super::server::Server;
 use super::store::{KeyValue, Store};
+use crate::language::msg;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::service::Payload;
 use crate::protocol::time::Micros;
@@ -96,7 +97,7 @@ pub fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Option<Payload> {
             at_client: None,
         }
     };
-    let mut view = View { titles: ["etcd", "Lease"], ..View::default() };
+    let mut view = View { titles: ["etcd", msg!("Lease")], ..View::default() };
     let prefix = format!("{}/", lock.path);
     for other in ghost.store.keys.iter().filter(|it| !it.key.starts_with(&prefix)) {
         view.paths.push(vec![node(&other.key, other.key.to_string(), other.value.to_string())]);

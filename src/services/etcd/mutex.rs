@@ -12,6 +12,7 @@ use super::message::Message;
 use super::rules::{GRANT_FOR_LOCK, KEEP_ALIVE, SESSION_DONE};
 use super::store::KeyValue;
 use super::{Outbox, REQUEST_TIMEOUT, Timer, parse};
+use crate::language::msg;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
 use crate::protocol::time::Micros;
@@ -34,13 +35,13 @@ const DEADLINE_CHECK: Micros = Micros::from_millis(100);
 const FIRST_LEASE: u64 = 1_000;
 
 const LINES: &[&str] = &[
-    "Get a lease and keep renewing it.",
-    "Put a key with that lease.",
-    "List all keys of the lock.",
-    "If my key is oldest, I hold the lock.",
-    "If not, watch the next older key.",
-    "When it is deleted, go to step 3.",
-    "To release, delete my key.",
+    msg!("Get a lease and keep renewing it."),
+    msg!("Put a key with that lease."),
+    msg!("List all keys of the lock."),
+    msg!("If my key is oldest, I hold the lock."),
+    msg!("If not, watch the next older key."),
+    msg!("When it is deleted, go to step 3."),
+    msg!("To release, delete my key."),
 ];
 
 /// Where it stands, in the order of the lines.

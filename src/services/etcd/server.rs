@@ -8,6 +8,7 @@ use super::rules::*;
 use super::store::{KeyValue, Lease, Store};
 use super::watchers::Watchers;
 use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
+use crate::language::msg;
 
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::{Command, Operation};
@@ -340,7 +341,7 @@ impl Server {
         let by_key = |value: fn(&KeyValue) -> Value| {
             table(&mut keys.iter().map(|it| (it.key.to_string(), value(it))))
         };
-        see.group("etcd: replicated state");
+        see.group(msg!("etcd: replicated state"));
         see.variable("revision", &self.store.revision());
         see.variable("compacted", &(*compacted > 0).then_some(*compacted));
         see.variable(
@@ -349,7 +350,7 @@ impl Server {
         );
         see.variable("keys", &Derived::of(&history.len(), &|| by_key(fields)));
         see.variable("leases", &Derived::of(leases, &|| table(&mut leases.iter().map(lease))));
-        see.group("etcd: this member's volatile state");
+        see.group(msg!("etcd: this member's volatile state"));
         see.variable("unanswered", &self.waiting.len());
         see.variable("watchers", &self.watchers);
         see.variable("expires", &self.lessor);

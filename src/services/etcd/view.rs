@@ -5,6 +5,7 @@ use super::kubernetes::Kubectl;
 use super::kubernetes::status::ClusterStatus;
 use super::store::Store;
 use super::{Etcd, locks};
+use crate::language::tr;
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::written;
 use crate::protocol::service::Payload;
@@ -89,7 +90,11 @@ pub(super) fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Payload {
                     view.connections.push((call.client, node));
                     view.notes.push((
                         call.client,
-                        format!("watch at {}, next {}", nodes.name(node), watch.from),
+                        tr!(
+                            "watch at {member}, next {revision}",
+                            member = nodes.name(node),
+                            revision = watch.from
+                        ),
                     ));
                 }
                 for expiry in server.lessor.expiries().unwrap_or_default() {
@@ -117,13 +122,17 @@ pub(super) fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Payload {
         view.connections.extend(server.map(|server| (node, server)));
     }
     let pods = view.census.as_ref().map_or_else(String::new, |it| format!(" {}.", it.summary()));
-    let words = format!("etcd has committed revision {}.{pods}", view.store.revision());
+    let words = tr!(
+        "etcd has committed revision {revision}.{pods}",
+        revision = view.store.revision(),
+        pods
+    );
     Payload::new(view, words, None)
 }
 
 pub(super) fn doing(process: &Etcd) -> String {
     let cache = |revision: u64| {
-        if revision == 0 { "no cache".to_string() } else { format!("rev {revision}") }
+        if revision == 0 { tr!("no cache").to_string() } else { format!("rev {revision}") }
     };
     match process {
         Etcd::Server(_) => String::new(),
@@ -132,19 +141,23 @@ pub(super) fn doing(process: &Etcd) -> String {
             client.mutex.belief.words().to_string()
         }
         Etcd::Client(client) if client.last.is_none() && client.mutex.belief.recipe.is_some() => {
-            "idle".to_string()
+            tr!("idle").to_string()
         }
         Etcd::Client(client) => client.last.as_ref().map_or_else(String::new, |last| {
-            let heard =
-                client.heard.as_ref().map_or("waiting".to_string(), |it| it.outcome.to_string());
+            let heard = client
+                .heard
+                .as_ref()
+                .map_or(tr!("waiting").to_string(), |it| it.outcome.to_string());
             format!("{}: {heard}", written(&last.operation.to_string()))
         }),
         Etcd::Kubectl(Kubectl { printed: Some(printed), .. }) => printed.text.clone(),
         Etcd::Kubectl(kubectl) => {
-            if kubectl.last.is_some() { "waiting" } else { "ready" }.to_string()
+            if kubectl.last.is_some() { tr!("waiting") } else { tr!("ready") }.to_string()
         }
         Etcd::ApiServer(server) => cache(server.cached().map_or(0, |it| it.revision)),
-        Etcd::Component(component) if component.leads() == Some(false) => "standby".to_string(),
+        Etcd::Component(component) if component.leads() == Some(false) => {
+            tr!("standby").to_string()
+        }
         Etcd::Component(component) => cache(component.cached().0.revision),
     }
 }

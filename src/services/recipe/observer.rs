@@ -2,6 +2,7 @@
 
 use super::resource::{Arrival, Resource};
 use super::{Belief, Kind, Lock, Recipe};
+use crate::language::tr;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::protocol::headline::{Claim, capitalised, in_words};
@@ -116,7 +117,10 @@ impl Observer {
         let (one, other) =
             covered().find_map(|one| Some((one, covered().find(|it| one.excludes(it))?)))?;
         let (path, one, other) = (&one.recipe.path, nodes.name(one.node), nodes.name(other.node));
-        Some((ONE_HOLDER, format!("{one} and {other} both believe that they hold {path}.")))
+        Some((
+            ONE_HOLDER,
+            tr!("{one} and {other} both believe that they hold {path}.", one, other, path),
+        ))
     }
 
     /// The resource has got a write: checks Tokens Rise.
@@ -126,7 +130,7 @@ impl Observer {
             (last.write.token, resource.taken(&last.write.lock).map(|it| it.write.token).max()?);
         self.late = (token < highest).then(|| last.clone());
         (token < highest && last.is_checked && last.is_taken)
-            .then(|| (TOKENS_RISE, format!("The resource accepted fencing token {token} after it had accepted token {highest}.")))
+            .then(|| (TOKENS_RISE, tr!("The resource accepted fencing token {token} after it had accepted token {highest}.", token, highest)))
     }
 
     /// The values that belong to no node.

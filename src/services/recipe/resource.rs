@@ -2,6 +2,7 @@
 
 use super::Token;
 use super::rules::{FENCE, TAKE_WRITE};
+use crate::language::{msg, tr};
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::fact::facts;
 use crate::protocol::inspect::Inspect;
@@ -70,8 +71,11 @@ impl Resource {
         let counts = |it: &&Arrival| it.client == client || out.enforces(&FENCE);
         let highest = self.taken(&write.lock).filter(counts).map(|it| it.write.token).max();
         let fence = highest.filter(|highest| is_checked && *highest > write.token);
-        let reason =
-            if is_checked { "The write passes the fencing check" } else { "Fencing is off" };
+        let reason = if is_checked {
+            tr!("The write passes the fencing check")
+        } else {
+            tr!("Fencing is off")
+        };
         match fence {
             Some(highest) => out.cite(&FENCE, facts![client, token, highest = Text(&highest)]),
             None => out.cite(&TAKE_WRITE, facts![client, token, reason]),
@@ -87,7 +91,7 @@ impl Resource {
 
     /// Shows the variables: the clients whose writes it has taken, and those that it has refused.
     pub fn inspect(&self, see: &mut dyn Inspect) {
-        see.group("On the resource");
+        see.group(msg!("On the resource"));
         for (name, is_taken) in [("writes", true), ("refused", false)] {
             let those = || self.0.iter().filter(|it| it.is_taken == is_taken);
             let names = || list(&mut those().map(|it| it.name.to_string()));
@@ -97,8 +101,9 @@ impl Resource {
 
     /// What it did last.
     pub fn doing(&self) -> String {
-        self.0.last().map_or_else(String::new, |last| {
-            format!("{}'s write {}", last.name, if last.is_taken { "accepted" } else { "rejected" })
+        self.0.last().map_or_else(String::new, |last| match last.is_taken {
+            true => tr!("{client}'s write accepted", client = last.name),
+            false => tr!("{client}'s write rejected", client = last.name),
         })
     }
 }

@@ -3,6 +3,7 @@
 use super::observer::{Holding, Observer};
 use super::resource::Resource;
 use super::{Belief, Lock, Recipe, Token};
+use crate::language::tr;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::service::Payload;
 use crate::protocol::shared_vec::SharedVec;
@@ -126,30 +127,33 @@ impl View {
         let service = self.titles[0];
         let mut words = match &self.lock {
             Some(lock) => {
-                format!(
-                    "{service} has granted the lock {} to {}.",
-                    lock.path,
-                    cluster.list(holders.iter())
+                tr!(
+                    "{service} has granted the lock {path} to {holders}.",
+                    service,
+                    path = lock.path,
+                    holders = cluster.list(holders.iter())
                 )
             }
-            None => format!(
-                "To see {service}'s data tree, inspect the \"state\" variable of any server."
+            None => tr!(
+                "To see {service}'s data tree, inspect the \"state\" variable of any server.",
+                service
             ),
         };
         for column in &mut self.columns {
             column.holds = holders.contains(column.client);
             column.says = match &column.node {
-                Some(Node { epoch: 0, .. }) => "deleted",
-                Some(_) if column.holds => "has lock",
-                Some(_) if self.lock.is_some() => "waiting",
+                Some(Node { epoch: 0, .. }) => tr!("deleted"),
+                Some(_) if column.holds => tr!("has lock"),
+                Some(_) if self.lock.is_some() => tr!("waiting"),
                 _ => "",
             };
             if !column.believes.is_empty() {
-                let wrongly = if column.is_wrong { " (incorrect)" } else { "" };
-                words += &format!(
-                    " {}'s own view{wrongly}: {}.",
-                    cluster.name(column.client),
-                    column.believes
+                let wrongly = if column.is_wrong { tr!(" (incorrect)") } else { "" };
+                words += &tr!(
+                    " {client}'s own view{wrongly}: {belief}.",
+                    client = cluster.name(column.client),
+                    wrongly,
+                    belief = column.believes
                 );
             }
         }

@@ -9,6 +9,7 @@ use super::rules::LOSE_CONNECTION;
 use super::tree::{Session, Znode};
 use super::watches::Event;
 use super::{Outbox, Timer, parse};
+use crate::language::{msg, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
 use crate::protocol::inspect::Inspect;
@@ -210,11 +211,13 @@ impl Client {
         }
         let is_latest = self.heard.is_none() || self.program.recipe().is_some();
         self.program.words().filter(|_| is_latest).unwrap_or_else(|| match &self.heard {
-            _ if handle.state == State::Expired => "expired".to_string(),
-            Some(Outcome::Ok) => "done".to_string(),
+            _ if handle.state == State::Expired => tr!("expired").to_string(),
+            Some(Outcome::Ok) => tr!("done").to_string(),
             Some(heard) => heard.to_string(),
-            None if handle.pending.is_empty() && handle.outgoing.is_empty() => "idle".to_string(),
-            None => "waiting".to_string(),
+            None if handle.pending.is_empty() && handle.outgoing.is_empty() => {
+                tr!("idle").to_string()
+            }
+            None => tr!("waiting").to_string(),
         })
     }
 
@@ -224,7 +227,7 @@ impl Client {
         let watches = handle.map_or(&[][..], |it| &it.watches.0);
         let events = || list(&mut self.events.iter().map(|it| format!("{}:{}", it.word(), it.1)));
         self.program.inspect(see);
-        see.group("On clients");
+        see.group(msg!("On clients"));
         see.variable("session", &handle.map(|it| states[it.state as usize]));
         see.variable("server", &handle.map(|it| it.server));
         see.variable(

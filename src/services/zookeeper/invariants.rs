@@ -13,6 +13,7 @@ use super::server::Server;
 use super::tree::{Change, Session, Transaction, Tree, Znode, Zxid, number_of, parent_of};
 use super::watches::{Event, Watch, WatchType, Watches};
 use super::{ZooKeeper, transaction_of};
+use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::digest::Digest;
 use crate::protocol::invariant::Invariant;
@@ -129,8 +130,8 @@ impl Ghost {
         std::mem::take(&mut self.broken)
     }
 
-    fn breach(&mut self, invariant: &'static str, seen: std::fmt::Arguments) {
-        self.broken.push((invariant, seen.to_string()));
+    fn breach(&mut self, invariant: &'static str, seen: String) {
+        self.broken.push((invariant, seen));
     }
 
     fn commit(&mut self, zxid: Zxid, transaction: &Transaction, nodes: &Nodes) {
@@ -152,19 +153,17 @@ impl Ghost {
         if let Some(node) = tree.nodes.iter().find(is_astray) {
             self.breach(
                 TREE,
-                format_args!(
-                    "After {zxid}, {} has no persistent parent, or its session has ended.",
-                    node.path
+                tr!(
+                    "After {zxid}, {path} has no persistent parent, or its session has ended.",
+                    zxid,
+                    path = node.path
                 ),
             );
         }
         if right != *transaction && *outcome != Outcome::Error(Error::SessionMoved) {
             self.breach(
                 LINEARIZABLE_WRITES,
-                format_args!(
-                    "Transaction {zxid} does not match the result of running {} on a single tree.",
-                    packet.request
-                ),
+                tr!("Transaction {zxid} does not match the result of running {request} on a single tree.", zxid, request = packet.request),
             );
         }
     }
@@ -176,7 +175,7 @@ impl Ghost {
             {
                 self.breach(
                     VERSIONS,
-                    format_args!("{path} is assigned version {version} a second time."),
+                    tr!("{path} is assigned version {version} a second time.", path, version),
                 )
             }
             Change::Create(node, creates)
@@ -187,9 +186,9 @@ impl Ghost {
             {
                 self.breach(
                     UNIQUE_NUMBERS,
-                    format_args!(
-                        "{} reuses a sequence number that its parent has already assigned.",
-                        node.path
+                    tr!(
+                        "{path} reuses a sequence number that its parent has already assigned.",
+                        path = node.path
                     ),
                 )
             }
@@ -198,10 +197,7 @@ impl Ghost {
                 if self.tree.timeout(*session).is_some_and(|timeout| silence < timeout) {
                     self.breach(
                         SESSION_KEPT,
-                        format_args!(
-                            "{}'s session expires too early, just {silence} after a leader last saw activity from it.",
-                            session.client
-                        ),
+                        tr!("{client}'s session expires too early, just {silence} after a leader last saw activity from it.", client = session.client, silence),
                     );
                 }
             }
@@ -241,11 +237,7 @@ impl Ghost {
             if tree.zxid != Zxid::default() && first != Some(&(tree.zxid, Digest::of(tree))) {
                 self.breach(
                     SAME_TREE,
-                    format_args!(
-                        "{} is at zxid {}, but its tree does not match the log up to that point.",
-                        nodes.name(node),
-                        tree.zxid
-                    ),
+                    tr!("{node} is at zxid {zxid}, but its tree does not match the log up to that point.", node = nodes.name(node), zxid = tree.zxid),
                 );
             }
         }
@@ -271,7 +263,7 @@ impl Ghost {
         seen.handle.clone_from(&client.handle);
         self.seen[node.index()] = Rc::new(seen);
         if let Some(fault) = self.why_forgotten(client) {
-            self.breach(NO_FORGOTTEN_WAITER, format_args!("{} {fault}.", nodes.name(node)));
+            self.breach(NO_FORGOTTEN_WAITER, format!("{} {fault}.", nodes.name(node)));
         }
     }
 
@@ -287,9 +279,7 @@ impl Ghost {
         if zxid < seen {
             self.breach(
                 SINGLE_IMAGE,
-                format_args!(
-                    "{client} has already seen zxid {seen}, but receives a reply as of zxid {zxid}."
-                ),
+                tr!("{client} has already seen zxid {seen}, but receives a reply as of zxid {zxid}.", client, seen, zxid),
             );
         }
         if let Some((_, write)) =
@@ -297,9 +287,10 @@ impl Ghost {
         {
             self.breach(
                 SINGLE_IMAGE,
-                format_args!(
-                    "{client}'s read does not reflect its own earlier write ({}).",
-                    write.request
+                tr!(
+                    "{client}'s read does not reflect its own earlier write ({request}).",
+                    client,
+                    request = write.request
                 ),
             );
         }
@@ -309,7 +300,7 @@ impl Ghost {
         {
             self.breach(
                 READS_MATCH,
-                format_args!("{client} receives \"{outcome}\" for {}, but the log up to {zxid} gives a different result.", asked.request),
+                tr!("{client} receives \"{outcome}\" for {request}, but the log up to {zxid} gives a different result.", client, outcome, request = asked.request, zxid),
             );
         }
         let is_get = matches!(first.request, Request::Read { read: Read::Get, .. });
@@ -334,9 +325,7 @@ impl Ghost {
         if let Some((_, event)) = owed {
             self.breach(
                 EVENT_FIRST,
-                format_args!(
-                    "{client} receives a reply as of zxid {until} before being notified that {event}."
-                ),
+                tr!("{client} receives a reply as of zxid {until} before being notified that {event}.", client, until, event),
             );
         }
     }
@@ -353,16 +342,16 @@ impl Ghost {
             .iter()
             .any(|Watch(what, path)| path == subject && *what != WatchType::Exists);
         if program.step != Step::Wait || !is_watched {
-            return Some(format!(
-                "is waiting for {}, which has already been deleted",
-                brief(subject)
+            return Some(tr!(
+                "is waiting for {subject}, which has already been deleted",
+                subject = brief(subject)
             ));
         }
         let (own, _) = program.belief.own.as_ref()?;
         if *subject != recipe.path && number_of(subject) > number_of(own) {
-            return Some(format!(
-                "is waiting for {}, which is behind it in the queue",
-                brief(subject)
+            return Some(tr!(
+                "is waiting for {subject}, which is behind it in the queue",
+                subject = brief(subject)
             ));
         }
         let guid = &own[..own.len() - 10];
@@ -370,7 +359,7 @@ impl Ghost {
             .tree
             .children(&recipe.path)
             .find(|it| it.path != *own && it.path.starts_with(guid))?;
-        Some(format!("is waiting for {}, which is its own znode", brief(&twin.path)))
+        Some(tr!("is waiting for {path}, which is its own znode", path = brief(&twin.path)))
     }
 
     /// The nodes to whose owners the tree gives a lock.

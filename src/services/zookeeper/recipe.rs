@@ -17,6 +17,7 @@ use super::command::{Error, Outcome, Path, Request};
 use super::handle::{Caller, Handle, State};
 use super::parse;
 use super::{Outbox, Timer};
+use crate::language::{msg, tr};
 use crate::protocol::fact::facts;
 use crate::protocol::inspect::Inspect;
 use crate::services::contract::{Derived, list};
@@ -101,12 +102,12 @@ impl Program {
     pub fn words(&self) -> Option<String> {
         let words = match (self.belief.recipe.as_ref()?.kind, self.step) {
             (_, Step::Done) if self.knows.is_empty() || self.is_leaving => return None,
-            _ if self.is_leaving => "leaving",
-            (_, step) if step != Step::Wait && self.belief.lock == Lock::Waiting => "asking",
+            _ if self.is_leaving => tr!("leaving"),
+            (_, step) if step != Step::Wait && self.belief.lock == Lock::Waiting => tr!("asking"),
             (kind, _) if kind.is_lock() => self.belief.words(),
-            (Kind::Register, Step::Hold) => "registered",
-            (Kind::Discover | Kind::Config, Step::Wait) if self.knows.is_empty() => "nothing",
-            _ if self.knows.is_empty() => "waiting",
+            (Kind::Register, Step::Hold) => tr!("registered"),
+            (Kind::Discover | Kind::Config, Step::Wait) if self.knows.is_empty() => tr!("nothing"),
+            _ if self.knows.is_empty() => tr!("waiting"),
             _ => return Some(self.knows.join(", ")).filter(|it| !it.is_empty()),
         };
         Some(words.to_string())
@@ -244,9 +245,9 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
         match input {
             Input::Lost(request) => self.ask(self.program.step, request),
             Input::Release => self.finish(),
-            Input::Answer(Outcome::Error(Error::NoChildrenForEphemerals)) => {
-                self.give_up("cannot create a child under an ephemeral znode: use a different path")
-            }
+            Input::Answer(Outcome::Error(Error::NoChildrenForEphemerals)) => self.give_up(msg!(
+                "cannot create a child under an ephemeral znode: use a different path"
+            )),
             Input::Answer(Outcome::Error(_)) => self.lose(),
             _ => {}
         }

@@ -8,6 +8,7 @@ use super::tracker::{Tracked, Tracker};
 use super::tree::{Change, Packet, Session, Transaction, Tree, Znode, Zxid};
 use super::watches::Event;
 use super::{Outbox, negotiated};
+use crate::language::{msg, tr};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::Operation;
 use crate::protocol::fact::facts;
@@ -92,7 +93,7 @@ impl Server {
             tracked.owner = Some(server);
             tracked.timeout
         });
-        let state = if timeout.is_some() { "open" } else { "closed" };
+        let state = if timeout.is_some() { tr!("open") } else { tr!("closed") };
         out.cite(&REVALIDATE, facts![client = Text(&session.client), state]);
         self.send(server, Message::RevalidateReply(session, xid, timeout), out);
     }
@@ -219,7 +220,10 @@ impl Server {
         if is_turned_out {
             out.cite(
                 &HANG_UP,
-                facts![client, fate = if is_closed { "ended" } else { "moved to another server" }],
+                facts![
+                    client,
+                    fate = if is_closed { tr!("ended") } else { tr!("moved to another server") }
+                ],
             );
             out.close(client);
         } else if is_asked {
@@ -284,7 +288,7 @@ impl Server {
         let by_path = |value: fn(&Znode) -> Value| {
             table(&mut nodes.iter().map(|it| (it.path.to_string(), value(it))))
         };
-        see.group("ZooKeeper, replicated");
+        see.group(msg!("ZooKeeper, replicated"));
         see.variable("state", &Derived::of(&changed, &|| by_path(|it| Value::from_text(&it.data))));
         see.variable("znodes", &Derived::of(&changed, &|| by_path(Znode::stat)));
         see.variable(
@@ -302,7 +306,7 @@ impl Server {
         }
         let counted = if self.leads.is_some() { &self.tracker.0[..] } else { &[] };
         let expiry = |it: &Tracked| (it.session.client.to_string(), Value::Duration(it.expires));
-        see.group("ZooKeeper, in this server's memory");
+        see.group(msg!("ZooKeeper, in this server's memory"));
         see.variable("connections", &clients);
         see.variable("unanswered", &unanswered);
         see.variable(

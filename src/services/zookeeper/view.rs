@@ -8,6 +8,7 @@ use super::invariants::{Ghost, Nodes, clients};
 use super::recipe::{Program, Step, epoch_of};
 use super::server::Server;
 use super::tree::{Session, Znode, name_of, number_of, parent_of};
+use crate::language::{msg, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::service::Payload;
 use crate::protocol::sort::sort_by_number;
@@ -92,7 +93,7 @@ pub fn view(ghost: &Ghost, nodes: &Nodes) -> Payload {
         Some(lock) => (parent_of(&lock.path), Some(&lock.path)),
         None => (latest.map_or("", |it| parent_of(&it.path)), None),
     };
-    let mut view = View { titles: ["ZooKeeper", "Session"], ..View::default() };
+    let mut view = View { titles: ["ZooKeeper", msg!("Session")], ..View::default() };
     let mut rest: Vec<&Znode> = tree.nodes.iter().map(|it| &**it).collect();
     for client in cluster.running(Some(&CLIENT)).iter() {
         let own = tree
@@ -141,8 +142,10 @@ impl Viewer<'_> {
         let parent = self.ghost.tree.get(parent_of(&node.path)).filter(|it| it.path != node.path);
         let mut path = parent.map_or_else(Vec::new, |it| self.path(it));
         let note = match node.owner {
-            Some(owner) => format!("ephemeral, owner {}", owner.client),
-            None if node.version > 0 => format!("{} (version {})", node.data, node.version),
+            Some(owner) => tr!("ephemeral, owner {client}", client = owner.client),
+            None if node.version > 0 => {
+                tr!("{data} (version {version})", data = node.data, version = node.version)
+            }
             None => node.data.to_string(),
         };
         path.push(self.node(node, note));

@@ -2,6 +2,7 @@
 
 use super::command::{Error, Outcome, Path, Read, Request, brief};
 use super::tree::{Change, Tree, Zxid, parent_of};
+use crate::language::tr;
 use std::fmt;
 
 /// What has happened to a node. An event never says more.
@@ -36,10 +37,13 @@ impl Event {
 /// As a clause of a sentence.
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.0 {
-            EventType::Children => write!(f, "the children of {} have changed", brief(&self.1)),
-            _ => write!(f, "{} was {}", brief(&self.1), self.word()),
-        }
+        let path = brief(&self.1);
+        f.write_str(&match self.0 {
+            EventType::Created => tr!("{path} was created", path),
+            EventType::Changed => tr!("{path} was changed", path),
+            EventType::Deleted => tr!("{path} was deleted", path),
+            EventType::Children => tr!("the children of {path} have changed", path),
+        })
     }
 }
 

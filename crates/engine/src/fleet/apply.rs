@@ -9,6 +9,7 @@ use super::{Fleet, StoreId};
 use crate::protocol::Protocol;
 use crate::protocols::raft::node::RaftTimer;
 use crate::sim::disk::Disk;
+use crate::translation::tr;
 use std::rc::Rc;
 
 impl Fleet {
@@ -75,10 +76,11 @@ impl Fleet {
             self.create_range(Rc::clone(&right), Some(pairs.clone()));
             self.tell(
                 &SPLIT_IN_LOG,
-                format!(
-                    "{} splits, and the keys {} become range {child} on the same stores.",
-                    id.range,
-                    right.span()
+                tr!(
+                    "{range} splits, and the keys {keys} become range {child} on the same stores.",
+                    range = id.range,
+                    keys = right.span(),
+                    child
                 ),
             );
         }
@@ -125,7 +127,12 @@ impl Fleet {
             self.placer.directory.remove(&taken.start);
             self.tell(
                 &FREEZE_BEFORE_MERGE,
-                format!("{} absorbs {right} and now holds the keys {}.", id.range, wide.span()),
+                tr!(
+                    "{range} absorbs {right} and now holds the keys {keys}.",
+                    range = id.range,
+                    right,
+                    keys = wide.span()
+                ),
             );
         }
         if let Some(neighbour) = self.replica_on(right, self.replica(id).store) {

@@ -17,6 +17,7 @@ use crate::protocols::raft::Raft;
 use crate::sim::linearize::CallRecord;
 use crate::sim::load::{CLIENTS, ENTRY_COST, RATE};
 use crate::sim::random::Source;
+use crate::translation::tr;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -271,27 +272,40 @@ impl Fleet {
         };
         let outcome = match &reply {
             Some(Reply::Value(value)) => {
-                format!("returned {}", value.as_deref().unwrap_or("nothing"))
+                tr!("returned {value}", value = value.as_deref().unwrap_or(tr!("nothing")))
             }
-            Some(_) => "succeeded".to_string(),
-            None => "timed out after 10 s".to_string(),
+            Some(_) => tr!("succeeded").to_string(),
+            None => tr!("timed out after 10 s").to_string(),
         };
         let range = call
             .taken_by
-            .map(|it| format!(" in {} on {}", it.range, store_name(self.replica(it).store)))
+            .map(|it| {
+                tr!(
+                    " in {range} on {store}",
+                    range = it.range,
+                    store = store_name(self.replica(it).store)
+                )
+            })
             .unwrap_or_default();
         let Clients { record, hops, clock, .. } = &mut self.clients;
         *clock += 1;
         record[index].answered = reply.map(|reply| (*clock, reply));
         let way = match hops[index] {
             _ if call.was_misrouted => {
-                " The client had to retry because its cached route was stale.".to_string()
+                tr!(" The client had to retry because its cached route was stale.").to_string()
             }
             1 => String::new(),
-            tries => format!(" The client made {tries} attempts."),
+            tries => tr!(" The client made {tries} attempts.", tries),
         };
         let client = record[index].client;
-        let says = format!("Client {client}: {} {outcome}{range}.{way}", call.operation);
+        let says = tr!(
+            "Client {client}: {command} {outcome}{range}.{way}",
+            client,
+            command = call.operation,
+            outcome,
+            range,
+            way
+        );
         self.history.tell(self.now, None, says);
     }
 
@@ -354,10 +368,7 @@ impl Fleet {
             self.history.tell(
                 self.now,
                 None,
-                format!(
-                    "The load stops because it has reached the simulator's limit of {} requests.",
-                    grouped(number)
-                ),
+                tr!("The load stops because it has reached the simulator's limit of {limit} requests.", limit = grouped(number)),
             );
         }
     }

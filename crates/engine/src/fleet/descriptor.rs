@@ -3,6 +3,7 @@
 use super::StoreSet;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::Operation;
+use crate::translation::tr;
 use std::fmt;
 use std::rc::Rc;
 
@@ -176,10 +177,10 @@ impl Descriptor {
     /// Its keys in words: "from m up to p".
     pub fn span(&self) -> String {
         match (&*self.start, &*self.end) {
-            ("", END) => "from first to last".to_string(),
-            ("", end) => format!("before {end}"),
-            (start, END) => format!("from {start} onward"),
-            (start, end) => format!("from {start} up to {end}"),
+            ("", END) => tr!("from first to last").to_string(),
+            ("", end) => tr!("before {end}", end),
+            (start, END) => tr!("from {start} onward", start),
+            (start, end) => tr!("from {start} up to {end}", start, end),
         }
     }
 }

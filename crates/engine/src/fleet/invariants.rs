@@ -11,6 +11,7 @@ use crate::protocol::erased::{AnyNode, AnyStable, Witness};
 use crate::protocol::invariant::Invariant;
 use crate::protocol::time::Micros;
 use crate::sim::world::Breach;
+use crate::translation::{msg, tr};
 use std::rc::Rc;
 
 const fn invariant(name: &'static str, description: &'static str) -> Invariant {
@@ -19,27 +20,31 @@ const fn invariant(name: &'static str, description: &'static str) -> Invariant {
 
 const TILE: Invariant = invariant(
     "Ranges Tile the Keys",
-    "Together, the newest descriptors of all ranges cover every key exactly once.",
+    msg!("Together, the newest descriptors of all ranges cover every key exactly once."),
 );
 const NO_OVERLAP: Invariant =
-    invariant("No Overlap on a Store", "No two replicas on one store hold the same key.");
+    invariant("No Overlap on a Store", msg!("No two replicas on one store hold the same key."));
 const EPOCHS_GROW: Invariant = invariant(
     "Epochs Grow",
-    "If two range descriptors cover the same key, the newer descriptor has the higher epoch.",
+    msg!("If two range descriptors cover the same key, the newer descriptor has the higher epoch."),
 );
 const BOUNDS: Invariant = invariant(
     "Keys Within Bounds",
-    "No replica applies a command for a key that is outside the replica's range.",
+    msg!("No replica applies a command for a key that is outside the replica's range."),
 );
-const SAME_BIRTH: Invariant =
-    invariant("Same Birth", "All replicas of a new range start with the same keys and values.");
+const SAME_BIRTH: Invariant = invariant(
+    "Same Birth",
+    msg!("All replicas of a new range start with the same keys and values."),
+);
 const QUIET: Invariant = invariant(
     "Quiet Means Equal",
-    "When a leader is quiesced, each follower has the leader's entire log, unless the leader has marked that follower as lagging. If an up-to-date follower is also quiesced, it has the same commitIndex as the leader.",
+    msg!(
+        "When a leader is quiesced, each follower has the leader's entire log, unless the leader has marked that follower as lagging. If an up-to-date follower is also quiesced, it has the same commitIndex as the leader."
+    ),
 );
 const ENOUGH: Invariant = invariant(
     "Enough Replicas",
-    "Moving a replica never reduces the number of voters that hold the range's data.",
+    msg!("Moving a replica never reduces the number of voters that hold the range's data."),
 );
 
 /// A named property that must become true once faults and requests have stopped.
@@ -81,7 +86,7 @@ impl Fleet {
 
     fn breach(&mut self, invariant: &'static str, range: RangeId, seen: &str) {
         if self.breaches.iter().all(|it| it.invariant != invariant) {
-            let because = format!("In {range}: {seen}");
+            let because = tr!("In {range}: {seen}", range, seen);
             self.history.tell(self.now, None, because.clone());
             self.history.broken_at.get_or_insert(self.now);
             self.breaches.push(Breach { invariant, step: self.counts.events, because });
@@ -108,10 +113,11 @@ impl Fleet {
             self.breach(
                 BOUNDS.name,
                 id.range,
-                &format!(
-                    "{} applied {operation}, but it holds only the keys {}.",
-                    self.name(id),
-                    span.span()
+                &tr!(
+                    "{replica} applied {operation}, but it holds only the keys {keys}.",
+                    replica = self.name(id),
+                    operation,
+                    keys = span.span()
                 ),
             );
         }
@@ -127,10 +133,7 @@ impl Fleet {
             self.breach(
                 SAME_BIRTH.name,
                 child,
-                &format!(
-                    "{}'s initial data differs from the data on the first store that applied the split.",
-                    self.name(id)
-                ),
+                &tr!("{replica}'s initial data differs from the data on the first store that applied the split.", replica = self.name(id)),
             );
         }
     }
@@ -140,13 +143,7 @@ impl Fleet {
             self.breach(
                 NO_OVERLAP.name,
                 id.range,
-                &format!(
-                    "{} holds the keys {}, but some of those keys are also in its replica of {} (keys {}).",
-                    self.name(id),
-                    span.span(),
-                    other.range,
-                    other.span()
-                ),
+                &tr!("{replica} holds the keys {keys}, but some of those keys are also in its replica of {other} (keys {other_keys}).", replica = self.name(id), keys = span.span(), other = other.range, other_keys = other.span()),
             );
         }
     }
@@ -157,10 +154,7 @@ impl Fleet {
             self.breach(
                 EPOCHS_GROW.name,
                 new.range,
-                &format!(
-                    "epoch {} replaced epoch {} of {}, but the epoch did not increase as required.",
-                    new.epoch, old.epoch, old.range
-                ),
+                &tr!("epoch {new} replaced epoch {old} of {range}, but the epoch did not increase as required.", new = new.epoch, old = old.epoch, range = old.range),
             );
         }
     }
@@ -183,7 +177,7 @@ impl Fleet {
             self.breach(
                 TILE.name,
                 new.range,
-                &format!("the keys {} do not end where the next range starts.", new.span()),
+                &tr!("the keys {keys} do not end where the next range starts.", keys = new.span()),
             );
         }
 
@@ -200,7 +194,7 @@ impl Fleet {
             self.breach(
                 ENOUGH.name,
                 new.range,
-                &format!("only {full} of the {wanted} required voters have the data."),
+                &tr!("only {full} of the {wanted} required voters have the data.", full, wanted),
             );
         }
     }
@@ -229,9 +223,9 @@ impl Fleet {
             self.breach(
                 QUIET.name,
                 id,
-                &format!(
-                    "the leader has quiesced, but {} has not caught up with the leader.",
-                    self.cluster(id).name(node)
+                &tr!(
+                    "the leader has quiesced, but {replica} has not caught up with the leader.",
+                    replica = self.cluster(id).name(node)
                 ),
             );
         }

@@ -17,6 +17,7 @@ use crate::protocol::value::grouped;
 use crate::protocols::raft::Raft;
 use crate::protocols::raft::message::RaftMessage;
 use crate::protocols::raft::node::RaftTimer;
+use crate::translation::tr;
 
 /// How long a leader must have had no writes before it may quiesce.
 const QUIET: Micros = Micros::from_millis(3_000);
@@ -170,7 +171,7 @@ impl Fleet {
             }
             if woken > 0 && !self.reaches_placer(to) {
                 self.history.notice(self.now, to);
-                self.tell(&WAKE_ON_LOSS, format!("{} has not replied for 3 s, so the other stores wake the ranges that it led. As a result, {} election timers start.", store_name(to), grouped(woken)));
+                self.tell(&WAKE_ON_LOSS, tr!("{store} has not replied for 3 s, so the other stores wake the ranges that it led. As a result, {count} election timers start.", store = store_name(to), count = grouped(woken)));
             }
         }
         self.await_tick();

@@ -18,6 +18,7 @@ use crate::protocol::erased::Input;
 use crate::protocol::membership::{AdminRequest, JoinAs};
 use crate::protocol::time::Micros;
 use crate::protocols::raft::node::RaftTimer;
+use crate::translation::tr;
 use std::rc::Rc;
 
 /// The time after which an order is repeated.
@@ -213,9 +214,7 @@ impl Fleet {
             Next::Done => self.note_reached(range, &goal, is_by_hand),
             _ if is_late && goal != Goal::RollBack => self.tell(
                 &ROLL_BACK,
-                format!(
-                    "The change to {range} did not finish within 15 s, so the allocator cancels it."
-                ),
+                tr!("The change to {range} did not finish within 15 s, so the allocator cancels it.", range),
             ),
             next => {
                 if let Next::Send(to, order) = next {
@@ -236,17 +235,19 @@ impl Fleet {
         let (count, says) = match *goal {
             Goal::Transfer(to) => (
                 &mut self.placer.transfers,
-                format!(
-                    "{} is now the leader of {range}. The new leader already had the log, so no data was copied.",
-                    store_name(to)
+                tr!(
+                    "{store} is now the leader of {range}. The new leader already had the log, so no data was copied.",
+                    store = store_name(to),
+                    range
                 ),
             ),
             Goal::Move(from, to) => (
                 &mut self.placer.moves,
-                format!(
-                    "{range} now has a replica on {} instead of on {}.",
-                    store_name(to),
-                    store_name(from)
+                tr!(
+                    "{range} now has a replica on {to} instead of on {from}.",
+                    range,
+                    to = store_name(to),
+                    from = store_name(from)
                 ),
             ),
             _ => return,

@@ -13,6 +13,7 @@ use crate::protocol::Protocol;
 use crate::protocol::rule::Rule;
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
+use crate::translation::tr;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -190,15 +191,26 @@ impl Fleet {
             while let Some((range, goal, why)) = search(self, &counts) {
                 let what = match &goal {
                     Goal::Transfer(to) => {
-                        format!("transfers leadership of {range} to {}", store_name(*to))
+                        tr!(
+                            "transfers leadership of {range} to {store}",
+                            range,
+                            store = store_name(*to)
+                        )
                     }
                     Goal::Move(from, to) => {
-                        format!("moves {range} from {} to {}", store_name(*from), store_name(*to))
+                        tr!(
+                            "moves {range} from {from} to {to}",
+                            range,
+                            from = store_name(*from),
+                            to = store_name(*to)
+                        )
                     }
-                    Goal::Split(key) => format!("splits {range} at {key}"),
-                    Goal::Merge(_) | Goal::RollBack => format!("merges {range} with its neighbor"),
+                    Goal::Split(key) => tr!("splits {range} at {key}", range, key),
+                    Goal::Merge(_) | Goal::RollBack => {
+                        tr!("merges {range} with its neighbor", range)
+                    }
                 };
-                self.tell(rule, format!("The allocator {what} because {why}."));
+                self.tell(rule, tr!("The allocator {what} because {why}.", what, why));
                 self.expect(&mut counts, range, &goal);
                 self.begin(range, goal, false);
                 rest = Some(SHORTEST_REST);
@@ -307,7 +319,11 @@ impl Fleet {
             Some((
                 it.descriptor.range,
                 goal,
-                format!("{} has been unresponsive for {} s", store_name(from), limit.0 / SECOND.0),
+                tr!(
+                    "{store} has been unresponsive for {seconds} s",
+                    store = store_name(from),
+                    seconds = limit.0 / SECOND.0
+                ),
             ))
         })
     }
@@ -328,7 +344,7 @@ impl Fleet {
                 Some((
                     it.descriptor.range,
                     Goal::Move(from, to),
-                    "two of the range's replicas share a zone".to_string(),
+                    tr!("two of the range's replicas share a zone").to_string(),
                 ))
             })
         })
@@ -348,7 +364,7 @@ impl Fleet {
             Some((
                 self.ranges.iter().find(fits)?.descriptor.range,
                 Goal::Transfer(to),
-                compared("leaders", &counts.leaders, from, to),
+                compared(tr!("leaders"), &counts.leaders, from, to),
             ))
         })
     }
@@ -377,7 +393,7 @@ impl Fleet {
             Some((
                 range.descriptor.range,
                 Goal::Move(from, to),
-                compared("replicas", &counts.replicas, from, to),
+                compared(tr!("replicas"), &counts.replicas, from, to),
             ))
         })
     }
@@ -399,9 +415,9 @@ impl Fleet {
                     self.range(*range),
                     &it.last[it.last.len() / 2],
                     counts,
-                    format!(
-                        "the range gets {} requests per second, half on each side of that key",
-                        grouped(it.rate().into())
+                    tr!(
+                        "the range gets {count} requests per second, half on each side of that key",
+                        count = grouped(it.rate().into())
                     ),
                 )
             },
@@ -436,7 +452,7 @@ impl Fleet {
             Some((
                 range.descriptor.range,
                 Goal::Transfer(to),
-                compared("requests per second", &counts.requests, from, to),
+                compared(tr!("requests per second"), &counts.requests, from, to),
             ))
         })
     }
@@ -452,7 +468,7 @@ impl Fleet {
                 it,
                 key,
                 counts,
-                format!("the range has grown to {} MB", self.size(it) / 1_000),
+                tr!("the range has grown to {size} MB", size = self.size(it) / 1_000),
             )
         })
     }
@@ -475,7 +491,11 @@ impl Fleet {
         self.ranges.iter().filter(|it| is_small(it)).find_map(|left| {
             let right =
                 self.neighbour(left.descriptor.range).filter(|it| is_small(self.range(*it)))?;
-            Some((left.descriptor.range, Goal::Merge(right), "both ranges are small".to_string()))
+            Some((
+                left.descriptor.range,
+                Goal::Merge(right),
+                tr!("both ranges are small").to_string(),
+            ))
         })
     }
 }
@@ -483,5 +503,12 @@ impl Fleet {
 /// A comparison such as "s1 has 30 leaders and s2 has 0".
 fn compared(what: &str, counts: &[i64], from: StoreId, to: StoreId) -> String {
     let [high, low] = [from, to].map(|it| grouped(counts[it.index()].unsigned_abs()));
-    format!("{} has {high} {what} and {} has {low}", store_name(from), store_name(to))
+    tr!(
+        "{from} has {high} {what} and {to} has {low}",
+        from = store_name(from),
+        high,
+        what,
+        to = store_name(to),
+        low
+    )
 }

@@ -5,6 +5,7 @@ use super::command::written;
 use super::inspect::Variable;
 use super::rule::{Counts, Rule};
 use super::value::Value;
+use crate::translation::{lookup, substitute, tr};
 
 /// A rule that a step carried out, with the step's values.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,24 +75,16 @@ macro_rules! facts {
 }
 pub use facts;
 
-/// Puts facts into a sentence: `{term}` becomes the value of `term`, and `{leader|nobody}` that of `leader`, or
-/// "nobody" if there is none. A name without a fact stays as it is, braces and all, which `tests/protocols/sentences.rs` does not
-/// let pass.
+/// Translates a sentence and puts facts into it. `{term}` becomes the value of `term`, and `{leader|nobody}` becomes the value of
+/// `leader`, or "nobody" if there is none. A placeholder without a fact is left as it is, which the tests of sentences reject.
 pub fn fill(sentence: &str, facts: &[(&'static str, Value)]) -> String {
-    let mut filled = String::new();
-    let mut rest = sentence;
-    while let Some((before, (place, after))) =
-        rest.split_once('{').and_then(|(before, from)| Some((before, from.split_once('}')?)))
-    {
-        let (name, otherwise) = place.split_once('|').unwrap_or((place, "none"));
-        filled.push_str(before);
+    substitute(lookup(sentence), &mut |filled, placeholder| {
+        let (name, otherwise) = placeholder.split_once('|').unwrap_or((placeholder, tr!("none")));
         match facts.iter().find(|(known, _)| *known == name) {
             Some((_, value)) => filled.push_str(&in_prose(value, otherwise)),
-            None => filled.extend(["{", place, "}"]),
+            None => filled.extend(["{", placeholder, "}"]),
         }
-        rest = after;
-    }
-    filled + rest
+    })
 }
 
 /// The names in braces in a sentence.
@@ -109,14 +102,14 @@ fn in_prose(value: &Value, otherwise: &str) -> String {
             match words.as_slice() {
                 [] => otherwise.to_string(),
                 [one] => one.clone(),
-                [first @ .., last] => format!("{} and {last}", first.join(", ")),
+                [first @ .., last] => tr!("{others} and {last}", others = first.join(", "), last),
             }
         }
         value => written(&value.to_string()),
     }
 }
 
-/// Places in a log, one after the other: the word for a place, the first and the last. "entry 3", "slots 4 to 6".
+/// A range of a log, given as the noun for one position and the first and last index: "entry 3", "slots 4 to 6".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Places(pub &'static str, pub u64, pub u64);
 
@@ -124,8 +117,13 @@ impl Variable for Places {
     fn value(&self, _cluster: &Cluster) -> Value {
         match self {
             Places(_, first, last) if first > last => Value::None,
-            Places(name, first, last) if first == last => Value::Word(format!("{name} {first}")),
-            Places("entry", first, last) => Value::Word(format!("entries {first} to {last}")),
+            Places(name, first, last) if first == last => {
+                Value::Word(format!("{} {first}", lookup(name)))
+            }
+            Places("entry", first, last) => {
+                Value::Word(tr!("entries {first} to {last}", first, last))
+            }
+            Places("slot", first, last) => Value::Word(tr!("slots {first} to {last}", first, last)),
             Places(name, first, last) => Value::Word(format!("{name}s {first} to {last}")),
         }
     }
@@ -142,9 +140,9 @@ impl Variable for Whose {
     fn value(&self, cluster: &Cluster) -> Value {
         let Whose(me, owner) = self;
         Value::Word(if me == owner {
-            "its own".to_string()
+            tr!("its own").to_string()
         } else {
-            format!("{}'s", cluster.name(*owner))
+            tr!("{owner}'s", owner = cluster.name(*owner))
         })
     }
     fn digest(&self) -> u64 {

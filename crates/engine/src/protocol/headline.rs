@@ -11,6 +11,7 @@ use super::fact::{Fact, facts};
 use super::inspect::Variable;
 use super::invariant::Witness;
 use super::value::Value;
+use crate::translation::{fill, is_translating, lookup, msg, tr};
 use std::fmt;
 
 /// A sentence with names in braces, and what fills it if it is true now.
@@ -45,10 +46,22 @@ pub struct Count {
 }
 
 impl Count {
-    /// Counts what a node knows, and marks those of whom it has yet to hear.
+    /// Counts the nodes that a node has heard from, and marks those whose replies have not arrived yet. `enough` completes a
+    /// sentence that starts with the size of a majority, as in "needed to commit".
     pub fn heard(what: &str, known: NodeSet, done: NodeSet, of: usize, enough: &str) -> Count {
+        Count::toward(what, known, done, of, &format!("{{n}} {enough}."))
+    }
+
+    /// Like [`Count::heard`], but `enough` is a whole sentence, so that it can be translated. `{n}` is the size of a majority.
+    pub(crate) fn toward(
+        what: &str,
+        known: NodeSet,
+        done: NodeSet,
+        of: usize,
+        enough: &str,
+    ) -> Count {
         let unheard = done.iter().filter(|node| !known.contains(*node)).collect();
-        let enough = format!("{} {enough}.", capitalised(&in_words(of / 2 + 1)));
+        let enough = fill(enough, &[&capitalised(&in_words(of / 2 + 1))]);
         Count { what: what.to_string(), known, unheard, of, enough, ..Count::default() }
     }
 
@@ -59,7 +72,7 @@ impl Count {
         let (known, needed) = (count.known.len(), count.of / 2 + 1);
         match known < needed && needed <= count.counted().len() {
             true => {
-                Count { enough: format!("The leader has counted {}.", in_words(known)), ..count }
+                Count { enough: tr!("The leader has counted {n}.", n = in_words(known)), ..count }
             }
             false => count,
         }
@@ -170,7 +183,7 @@ pub fn too_few_run<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
 
 /// Several nodes want to lead: up to three of them by name.
 pub fn compete<P: Protocol>(now: &Moment<P>, candidates: NodeSet) -> Option<Claim> {
-    let many = Value::Word(format!("{} nodes", capitalised(&in_words(candidates.len()))));
+    let many = Value::Word(tr!("{count} nodes", count = capitalised(&in_words(candidates.len()))));
     match candidates.len() {
         0 | 1 => None,
         2 | 3 => now.claim(facts![candidates]),
@@ -178,14 +191,14 @@ pub fn compete<P: Protocol>(now: &Moment<P>, candidates: NodeSet) -> Option<Clai
     }
 }
 
-/// A leader has been followed by another one, and goes on.
+/// A stale leader is still acting, although a new one has been elected.
 pub fn leads_no_more<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
     let (leader, _) = now.leader()?;
     let (old, _) = now.leaders().find(|(node, _)| *node != leader)?;
     now.claim(facts![old, leader])
 }
 
-/// A majority has turned away from a leader, which goes on, and nobody leads in its place.
+/// A leader is still acting, although a majority has moved to a later epoch, and there is no new leader yet.
 pub fn is_deposed<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
     let (old, _) = now.leaders().next()?;
     now.claim(facts![old])
@@ -203,13 +216,13 @@ pub fn leads_too_few<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
     if now.reaches_majority(leader) { None } else { now.claim(facts![leader]) }
 }
 
-/// Somebody leads.
+/// There is a leader.
 pub fn leads<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
     let (leader, _) = now.leader()?;
     now.claim(facts![leader])
 }
 
-/// The last of a list.
+/// Always holds, so it ends a list of headlines.
 pub fn otherwise<P: Protocol>(_: &Moment<P>) -> Option<Claim> {
     Some(Claim::default())
 }
@@ -230,29 +243,30 @@ pub fn is_news<'a>(command: &Command, mut earlier: impl Iterator<Item = &'a Comm
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Number(pub usize);
 
-/// So many more of something: "one more vote", "two more votes".
+/// A number of additional things: "one more vote", "two more votes".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct More(pub usize, pub &'static str);
 
-/// A command by itself or, if it is long, by other words and its place, if it has one: "x←1", "Entry 5", "The value".
+/// A command as a sentence names it. A long command is replaced by a noun and, if it has one, its index: "x←1", "Entry 5", "The value".
 #[derive(Clone, Copy, Debug)]
 pub struct Named<'a>(pub &'a Command, pub &'static str, pub Option<u64>);
 
 /// The most letters of a command that is named by itself.
 const SHORT: usize = 9;
 
-/// A word as it begins a line: its first letter large.
+/// The word with its first letter in upper case.
 pub fn capitalised(word: &str) -> String {
     let mut letters = word.chars();
     let first = letters.next().map(|first| first.to_ascii_uppercase());
     first.into_iter().chain(letters).collect()
 }
 
-/// A number to ten as a word, others in digits.
+/// A number up to ten as a word, and any other in digits. Translations always get digits, because many languages inflect numerals.
 pub fn in_words(number: usize) -> String {
     const WORDS: [&str; 11] =
         ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
-    WORDS.get(number).map_or_else(|| number.to_string(), |word| (*word).to_string())
+    let word = WORDS.get(number).filter(|_| !is_translating());
+    word.map_or_else(|| number.to_string(), |word| (*word).to_string())
 }
 
 macro_rules! words {
@@ -272,10 +286,7 @@ macro_rules! words {
 
 words! {
     Number: |me| me, in_words(me.0);
-    More: |me| me, match me.0 {
-        1 => format!("one more {}", me.1),
-        count => format!("{} more {}s", in_words(count), me.1),
-    };
+    More: |me| me, me.words();
     Named<'_>: |me| &(me.0, me.2), me.to_string();
 }
 
@@ -285,13 +296,32 @@ impl fmt::Display for Named<'_> {
         let command = written(&command.to_string());
         match place {
             _ if command.chars().count() <= SHORT => f.write_str(&command),
-            Some(place) => write!(f, "{other} {place}"),
-            None => f.write_str(other),
+            Some(place) => write!(f, "{} {place}", lookup(other)),
+            None => f.write_str(lookup(other)),
         }
     }
 }
 
+/// The singular and plural phrases of [`More`] that translators get. Other nouns stay in English.
+const MORE: [[&str; 2]; 5] = [
+    [msg!("one more vote"), msg!("{n} more votes")],
+    [msg!("one more promise"), msg!("{n} more promises")],
+    [msg!("one more follower"), msg!("{n} more followers")],
+    [msg!("one more acknowledgment"), msg!("{n} more acknowledgments")],
+    [msg!("one more pod"), msg!("{n} more pods")],
+];
+
 impl More {
+    fn words(self) -> String {
+        let More(count, noun) = self;
+        let singular = format!("one more {noun}");
+        match MORE.iter().find(|[known, _]| *known == singular) {
+            _ if count == 1 => lookup(&singular).to_string(),
+            Some([_, plural]) => fill(plural, &[&in_words(count)]),
+            None => format!("{} more {noun}s", in_words(count)),
+        }
+    }
+
     /// What a majority still needs, unless it is there.
     pub fn for_majority(have: NodeSet, size: usize, what: &'static str) -> Option<More> {
         let missing = (size / 2 + 1).checked_sub(have.len())?;

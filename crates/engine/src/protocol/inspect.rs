@@ -8,6 +8,7 @@ use super::digest::{Digest, Extension, UNUSED};
 use super::time::Micros;
 use super::value::Value;
 use crate::protocol::epoch::Epoch;
+use crate::translation::{lookup, tr};
 use litemap::LiteMap;
 use std::hash::Hash;
 use std::rc::Rc;
@@ -296,11 +297,11 @@ impl PhaseView {
     /// The phase in words: "Discovery, done: epoch promised by 3 of 5".
     pub fn words(&self) -> String {
         let state = match self.state {
-            PhaseState::Done => "done",
-            PhaseState::Now => "in progress",
-            PhaseState::Ahead => "not started",
+            PhaseState::Done => tr!("done"),
+            PhaseState::Now => tr!("in progress"),
+            PhaseState::Ahead => tr!("not started"),
         };
-        format!("{}, {state}: {}", self.name, self.says)
+        format!("{}, {state}: {}", lookup(self.name), self.says)
     }
 }
 

@@ -4,6 +4,7 @@ use super::event::{Event, EventKind};
 use super::network::Endpoint;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::rule::Rule;
+use crate::translation::{lookup, msg, tr};
 
 /// A step, explained.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +40,7 @@ impl Sentence {
 }
 
 /// The section of a step that carries out no rule of a paper.
-pub const SIMULATION: &str = "Simulation";
+pub const SIMULATION: &str = msg!("Simulation");
 
 impl TraceLine {
     /// Explains an event that was handled while somebody looked.
@@ -66,12 +67,13 @@ impl TraceLine {
         }
         let mut sections: Vec<&str> = Vec::new();
         for citation in &event.citations {
-            if !sections.contains(&citation.rule.section) {
-                sections.push(citation.rule.section);
+            let section = lookup(citation.rule.section);
+            if !sections.contains(&section) {
+                sections.push(section);
             }
         }
         let section =
-            if sections.is_empty() { SIMULATION.to_string() } else { sections.join(", ") };
+            if sections.is_empty() { lookup(SIMULATION).to_string() } else { sections.join(", ") };
         let says = joined(sentences.iter().map(|sentence| &sentence.what));
         let why = joined(sentences.iter().map(|sentence| &sentence.why));
         TraceLine { event, sentences, says, why, section }
@@ -119,21 +121,25 @@ fn joined<'a>(parts: impl Iterator<Item = &'a String>) -> String {
 
 /// The event alone, for steps about which neither a rule nor the simulation has anything to say.
 fn plainly(event: &Event, cluster: &Cluster) -> String {
-    let name = event.node.map_or("The cluster", |node| cluster.name(node));
+    let name = event.node.map_or(tr!("The cluster"), |node| cluster.name(node));
     match (&event.message, event.timer) {
         (Some(message), _) => {
             let end = |endpoint: Endpoint| match endpoint {
                 Endpoint::Node(node) => cluster.name(node).to_string(),
                 Endpoint::Client(client) => client.to_string(),
             };
-            format!(
-                "{} receives {}'s {} and takes no action.",
-                end(message.to),
-                end(message.from),
-                message.kind
+            tr!(
+                "{to} receives {from}'s {kind} and takes no action.",
+                to = end(message.to),
+                from = end(message.from),
+                kind = message.kind
             )
         }
-        (None, Some(timer)) => format!("{name}'s {timer} timer fires, but there is nothing to do."),
+        (None, Some(timer)) => tr!(
+            "{name}'s {timer} timer fires, but there is nothing to do.",
+            name,
+            timer = lookup(timer)
+        ),
         (None, None) => format!("{name}: {}.", event.kind.name()),
     }
 }

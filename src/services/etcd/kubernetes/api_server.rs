@@ -4,6 +4,7 @@ use super::api::{Change, Selector, Status, Verb};
 use super::object::{Object, ObjectWrite, Objects};
 use super::rules::*;
 use super::watch_cache::{WatchCache, respond};
+use crate::language::{msg, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::digest::Digest;
 use crate::protocol::fact::facts;
@@ -154,7 +155,14 @@ impl ApiServer {
             }
             _ => (&READ, "/registry".to_string(), "the current revision".to_string()),
         };
-        out.cite(rule, facts![member = self.calls.server, what, client = task.call.client]);
+        let said = match &*task.verb {
+            Verb::Get(_) | Verb::Update(..) => what.clone(),
+            Verb::List(Selector::Kind(kind)) if task.bypasses_cache => {
+                tr!("every {kind}", kind = kind.name())
+            }
+            _ => tr!("the current revision").to_string(),
+        };
+        out.cite(rule, facts![member = self.calls.server, what = said, client = task.call.client]);
         let number = self.ask(&["get", &key], Some(format!("get {what}")), out);
         self.tasks.push((number, task));
     }
@@ -301,7 +309,7 @@ impl ApiServer {
     }
 
     pub(crate) fn inspect(&self, see: &mut dyn Inspect) {
-        see.group("On API servers");
+        see.group(msg!("On API servers"));
         see.variable("server", &self.calls.server);
         see.variable("ready", &self.cache.is_some());
         see.variable("cache", &self.cached().map(|cache| cache.revision));

@@ -8,6 +8,7 @@ use super::kubelet::Kubelet;
 use super::object::{Object, Objects};
 use super::scheduler::Scheduler;
 use super::{CONTROLLERS, SCHEDULER};
+use crate::language::msg;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::inspect::Inspect;
 use crate::protocol::service::Program;
@@ -97,7 +98,7 @@ impl Component {
 
     pub(crate) fn inspect(&self, see: &mut dyn Inspect) {
         let cache = &self.informer.cache;
-        see.group("On components");
+        see.group(msg!("On components"));
         match &self.role {
             Role::Controllers(election, _) => see.variable("leads", &election.leads),
             Role::Scheduler(election, _) => see.variable("schedules", &election.leads),

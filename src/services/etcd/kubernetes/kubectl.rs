@@ -4,6 +4,7 @@ use super::api::{Change, Response, Selector, Status, Verb};
 use super::informer::patience;
 use super::object::{Id, Kind, Object, REPLICAS_MAX, is_name};
 use super::rules::*;
+use crate::language::msg;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::Operation;
 use crate::protocol::fact::facts;
@@ -171,7 +172,7 @@ impl Kubectl {
     }
 
     pub(crate) fn inspect(&self, see: &mut dyn Inspect) {
-        see.group("On kubectl");
+        see.group(msg!("On kubectl"));
         see.variable("heard", &self.printed.as_ref().map(|it| Text(&it.text)));
         see.variable("failed", &self.printed.as_ref().is_some_and(|it| it.is_error));
         see.variable("asked", &self.open.last().map(|(_, (_, command))| Text(&command.0)));

@@ -5,6 +5,7 @@ use super::election::renewal;
 use super::informer::Informer;
 use super::object::{Kind, Object};
 use super::rules::*;
+use crate::language::tr;
 use crate::protocol::fact::facts;
 use crate::protocol::time::Micros;
 use crate::services::contract::Text;
@@ -39,7 +40,7 @@ impl Kubelet {
             informer.cache.get(&Kind::Node.named(out.name())).is_some_and(|it| it.is_ready);
         for pod in informer.settled(Kind::Pod).items {
             if pod.is_deleting {
-                out.cite(&REPORT, facts![object = Text(&pod.id), state = "stopped"]);
+                out.cite(&REPORT, facts![object = Text(&pod.id), state = tr!("stopped")]);
                 informer.update(&pod, Change::Remove, out);
             } else if !self.runs(&pod) {
                 out.keep_timer(Timer::Work, START);

@@ -1,6 +1,7 @@
 //! The desired state, the state in etcd and the actual state of Kubernetes, which only an outside observer can compare.
 
 use super::object::{Kind, Object, Objects};
+use crate::language::tr;
 use crate::protocol::value::Value;
 use crate::services::contract::{Nodes, table};
 use crate::services::etcd::Etcd;
@@ -43,10 +44,10 @@ impl ClusterStatus {
     /// A summary such as "2 pods desired, 0 running".
     pub fn summary(&self) -> String {
         let (desired, running) = (self.desired(), self.running());
-        format!(
-            "{desired} {} desired, {running} running",
-            if desired == 1 { "pod" } else { "pods" }
-        )
+        match desired {
+            1 => tr!("1 pod desired, {running} running", running),
+            _ => tr!("{desired} pods desired, {running} running", desired, running),
+        }
     }
 
     /// True if exactly the desired pods are running, etcd records that, and all nodes are ready.

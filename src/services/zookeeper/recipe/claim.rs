@@ -2,6 +2,7 @@
 
 use super::rules::*;
 use super::{Input, Run, Step};
+use crate::language::msg;
 use crate::protocol::fact::facts;
 use crate::services::recipe::{Kind, Recipe, Token};
 use crate::services::zookeeper::Outbox;
@@ -13,31 +14,35 @@ use crate::services::zookeeper::tree::{Znode, parent_of};
 pub const DECISION: &str = "/partition_leader";
 
 /// The reason for which a client does not wait for a node that is not ephemeral.
-const IS_LASTING: &str = "found a persistent znode at that path, so waiting would not help: delete the znode, or use a different path";
+const IS_LASTING: &str = msg!(
+    "found a persistent znode at that path, so waiting would not help: delete the znode, or use a different path"
+);
 
 const fn lines(creates: &'static str, holds: &'static str) -> [&'static str; 5] {
     [
         creates,
         holds,
-        "If another client owns the znode, watch it.",
-        "When the znode is deleted or my session ends, go to step 1.",
-        "To give up ownership, delete the znode.",
+        msg!("If another client owns the znode, watch it."),
+        msg!("When the znode is deleted or my session ends, go to step 1."),
+        msg!("To give up ownership, delete the znode."),
     ]
 }
 
 pub fn listing(kind: Kind, step: Step) -> (&'static [&'static str], usize) {
-    const CREATES: &str = "Create the ephemeral znode.";
+    const CREATES: &str = msg!("Create the ephemeral znode.");
     let lines = match kind {
         Kind::Controller => {
             &const {
                 lines(
-                    "Create the znode and increment the epoch in one multi request.",
-                    "If I own the znode, I am the controller. I watch it and check the epoch on each write.",
+                    msg!("Create the znode and increment the epoch in one multi request."),
+                    msg!(
+                        "If I own the znode, I am the controller. I watch it and check the epoch on each write."
+                    ),
                 )
             }
         }
-        Kind::Register => &const { lines(CREATES, "If I own the znode, I am registered.") },
-        _ => &const { lines(CREATES, "If I own the znode, I hold the lock.") },
+        Kind::Register => &const { lines(CREATES, msg!("If I own the znode, I am registered.")) },
+        _ => &const { lines(CREATES, msg!("If I own the znode, I hold the lock.")) },
     };
     (
         lines,

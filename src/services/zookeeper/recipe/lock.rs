@@ -2,6 +2,7 @@
 
 use super::rules::*;
 use super::{Input, Run, Step};
+use crate::language::msg;
 use crate::protocol::fact::facts;
 use crate::services::contract::Text;
 use crate::services::recipe::rules::{LIST, LOOK_BEFORE_TAKING, WATCH_NEXT_LOWER};
@@ -11,30 +12,35 @@ use crate::services::zookeeper::tree::number_of;
 
 const fn lines(holds: &'static str, waits: &'static str) -> [&'static str; 6] {
     [
-        "Create an ephemeral sequential znode.",
-        "List the lock's children.",
+        msg!("Create an ephemeral sequential znode."),
+        msg!("List the lock's children."),
         holds,
         waits,
-        "When that znode is deleted, go to step 2.",
-        "To leave the queue, delete my znode.",
+        msg!("When that znode is deleted, go to step 2."),
+        msg!("To leave the queue, delete my znode."),
     ]
 }
 
 pub fn listing(kind: Kind, step: Step) -> (&'static [&'static str], usize) {
-    const WAITS: &str = "Otherwise, watch the znode just before mine.";
+    const WAITS: &str = msg!("Otherwise, watch the znode just before mine.");
     let lines = match kind {
         Kind::ReadLock => {
             &const {
                 lines(
-                    "If no writer is ahead of me, I can read.",
-                    "Otherwise, watch the last writer ahead of me.",
+                    msg!("If no writer is ahead of me, I can read."),
+                    msg!("Otherwise, watch the last writer ahead of me."),
                 )
             }
         }
         Kind::Election => {
-            &const { lines("If my znode has the lowest number, announce that I am the leader.", WAITS) }
+            &const {
+                lines(
+                    msg!("If my znode has the lowest number, announce that I am the leader."),
+                    WAITS,
+                )
+            }
         }
-        _ => &const { lines("If my znode has the lowest number, I hold the lock.", WAITS) },
+        _ => &const { lines(msg!("If my znode has the lowest number, I hold the lock."), WAITS) },
     };
     (
         lines,

@@ -2,6 +2,7 @@
 
 use super::rules::*;
 use super::{Input, Run, Step};
+use crate::language::msg;
 use crate::protocol::fact::facts;
 use crate::services::contract::Text;
 use crate::services::recipe::Kind;
@@ -9,18 +10,18 @@ use crate::services::zookeeper::command::{Error, Outcome, Path, Read, Request, b
 use crate::services::zookeeper::tree::{number_of, parent_of};
 
 pub fn listing(kind: Kind, step: Step) -> (&'static [&'static str], usize) {
-    const LISTS: &str = "List the children and set a watch.";
-    const WAITS: &str = "When a watch fires, go to step 1.";
+    const LISTS: &str = msg!("List the children and set a watch.");
+    const WAITS: &str = msg!("When a watch fires, go to step 1.");
     let lines: &[&str] = match kind {
-        Kind::Discover => &[LISTS, "Read each child and set a watch.", WAITS],
-        Kind::Config => &["Read the znode and set a watch.", WAITS],
+        Kind::Discover => &[LISTS, msg!("Read each child and set a watch."), WAITS],
+        Kind::Config => &[msg!("Read the znode and set a watch."), WAITS],
         Kind::Barrier => {
-            &["Call exists with a watch. If the znode is gone, pass the barrier.", WAITS]
+            &[msg!("Call exists with a watch. If the znode is gone, pass the barrier."), WAITS]
         }
         _ => &[
             LISTS,
-            "Read and delete the first item. If that fails, go to step 1.",
-            "If the queue is empty, wait for the watch to fire.",
+            msg!("Read and delete the first item. If that fails, go to step 1."),
+            msg!("If the queue is empty, wait for the watch to fire."),
         ],
     };
     let line = match step {

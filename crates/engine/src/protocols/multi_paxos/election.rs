@@ -11,6 +11,7 @@ use crate::protocol::fact::{Whose, facts};
 use crate::protocol::outbox::Outbox;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::quorum::majority;
+use crate::translation::lookup;
 
 impl MultiPaxos {
     /// No leader was heard for an election timeout.
@@ -157,7 +158,8 @@ impl MultiPaxos {
 
     /// An answer for which the node no longer waits.
     pub(super) fn ignore(&self, sender: NodeId, ballot: Ballot, out: &mut Outbox<Self>) {
-        let (whose, role, current) = (Whose(self.me, sender), self.role.name(), self.ballot);
+        let (whose, role, current) =
+            (Whose(self.me, sender), lookup(self.role.name()), self.ballot);
         out.cite(&OLD_ANSWER, facts![whose, ballot, role, current]);
     }
 

@@ -5,6 +5,7 @@ use super::slots::{Decree, Vote};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
+use crate::translation::{msg, tr};
 
 pub const HEADLINES: &[Headline<MultiPaxos>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
@@ -40,7 +41,13 @@ fn needs_promises(now: &Moment<MultiPaxos>) -> Option<Claim> {
     let Role::Candidate { promises, .. } = &candidate.role else { return None };
     let size = now.cluster().size();
     let given = now.disks(|disk| disk.promised == candidate.ballot);
-    let count = Count::heard("promise", *promises, given, size, "needed to elect a leader");
+    let count = Count::toward(
+        tr!("promise"),
+        *promises,
+        given,
+        size,
+        msg!("{n} needed to elect a leader."),
+    );
     let promises = More::for_majority(*promises, size, "promise")?;
     now.count(facts![candidate = candidate.me, promises], count)
 }
@@ -83,8 +90,14 @@ fn accepted(
     let has = |vote: &Vote| vote.decree == *decree && counts(vote);
     let accepted = now.disks(|disk| disk.log.get(slot).is_some_and(has));
     let (known, size) = (known.unwrap_or(accepted), now.cluster().size());
-    let count = Count::heard("accepted", known, accepted, size, "needed to choose a value");
-    let value = Named(&decree.command, "Slot", Some(slot));
+    let count = Count::toward(
+        tr!("accepted"),
+        known,
+        accepted,
+        size,
+        msg!("{n} needed to choose a value."),
+    );
+    let value = Named(&decree.command, msg!("Slot"), Some(slot));
     now.count(facts![value], count.of_entry(slot))
 }
 

@@ -9,10 +9,11 @@ use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
 use crate::protocol::{Given, Protocol, Stable};
 use crate::protocols::ballot::Ballot;
 use crate::protocols::quorum::majority;
+use crate::translation::{msg, tr};
 
 impl Stable for Persistent {
     fn inspect(&self, see: &mut dyn Inspect) {
-        see.group("Acceptor, persistent");
+        see.group(msg!("Acceptor, persistent"));
         see.variable("promised", &self.promised);
         see.variable("log", &self.log);
     }
@@ -33,7 +34,7 @@ impl Stable for Persistent {
                 ));
             }
             ("promised", Given::List(_)) => {
-                return Err(format!("{variable} takes a single value, not a list"));
+                return Err(tr!("{variable} takes a single value, not a list", variable));
             }
             _ => {
                 return Err(format!(
@@ -66,10 +67,10 @@ fn parse_log(cluster: &Cluster, words: &[&str]) -> Result<Slots<Vote>, String> {
 
 /// The volatile variables. A variable that a role does not have is none, so that every node shows the same list.
 pub fn volatile(node: &MultiPaxos, see: &mut dyn Inspect) {
-    see.group("Replica, volatile");
+    see.group(msg!("Replica, volatile"));
     see.variable("decided", &node.decided);
     see.variable("executed", &node.executed);
-    see.group("Proposer, volatile");
+    see.group(msg!("Proposer, volatile"));
     see.variable("ballot", &node.ballot);
     let (promises, next_slot) = match &node.role {
         Role::Follower => (None, None),
@@ -86,13 +87,14 @@ pub fn node_view(node: &MultiPaxos, cluster: &Cluster) -> NodeView {
     let (glyph, doing) = match &node.role {
         Role::Follower => {
             let promised = node.stable.promised;
-            let promised = promised.map(|ballot| format!("promised {}", ballot.shown(cluster)));
+            let promised =
+                promised.map(|ballot| tr!("promised {promised}", promised = ballot.shown(cluster)));
             (Glyph::Circle, promised.unwrap_or_default())
         }
         Role::Candidate { promises, .. } => {
             let (have, need) = (promises.len(), majority(cluster.size()));
-            let noun = if have == 1 { "promise" } else { "promises" };
-            (Glyph::Diamond, format!("{have} {noun}, needs {need}"))
+            let noun = if have == 1 { tr!("promise") } else { tr!("promises") };
+            (Glyph::Diamond, tr!("{have} {noun}, needs {need}", have, noun, need))
         }
         Role::Leader(_) => (Glyph::Hexagon, String::new()),
     };

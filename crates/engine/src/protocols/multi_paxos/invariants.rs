@@ -8,6 +8,7 @@ use crate::protocol::invariant::{Witness, invariants};
 use crate::protocol::theory::Explorable;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::quorum::majority;
+use crate::translation::tr;
 use litemap::LiteMap;
 
 /// The ghost. No node reads it.
@@ -153,9 +154,11 @@ fn agreement(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
     for (slot, decree) in newly_chosen(ghost, witness) {
         match ghost.chosen.get(slot).or(here.get(slot)) {
             Some(first) if *first != decree => {
-                return Err(format!(
-                    "{} is chosen in slot {slot}, but {} was already chosen there.",
-                    decree.command, first.command
+                return Err(tr!(
+                    "{command} is chosen in slot {slot}, but {other} was already chosen there.",
+                    command = decree.command,
+                    slot,
+                    other = first.command
                 ));
             }
             _ => here.insert(slot, decree),
@@ -182,8 +185,13 @@ fn decided_is_chosen(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdic
         let most = known.chain(own.iter().copied()).map(count).max().unwrap_or(0);
         if most < majority(size) {
             let command = &decree.command;
-            return Err(format!(
-                "{name} believes that {command} is chosen in slot {slot}, but at most {most} of {size} nodes accepted it in any one ballot."
+            return Err(tr!(
+                "{name} believes that {command} is chosen in slot {slot}, but at most {most} of {size} nodes accepted it in any one ballot.",
+                name,
+                command,
+                slot,
+                most,
+                size
             ));
         }
     }
@@ -195,19 +203,23 @@ fn promise_monotonic(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdic
         return Ok(());
     };
     let shown = |ballot: Option<Ballot>| {
-        ballot.map_or("nothing".to_string(), |ballot| ballot.shown(witness.cluster()))
+        ballot.map_or(tr!("nothing").to_string(), |ballot| ballot.shown(witness.cluster()))
     };
     let promised = node.stable.promised;
     if promised < before.promised {
         let (had, has) = (shown(before.promised), shown(promised));
-        return Err(format!("{name}'s promised ballot decreased from {had} to {has}."));
+        return Err(tr!("{name}'s promised ballot decreased from {had} to {has}.", name, had, has));
     }
     for (slot, vote) in new_in(Some(&before.log), &node.stable.log) {
         let ballot = Some(vote.ballot);
         if ballot > promised || ballot < before.promised {
             let (ballot, promised) = (shown(ballot), shown(before.promised.max(promised)));
-            return Err(format!(
-                "{name} accepts a value for slot {slot} in ballot {ballot}, but has promised {promised}."
+            return Err(tr!(
+                "{name} accepts a value for slot {slot} in ballot {ballot}, but has promised {promised}.",
+                name,
+                slot,
+                ballot,
+                promised
             ));
         }
     }
@@ -219,11 +231,12 @@ fn one_value(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
         if let Some(cast) = ghost.cast(slot, vote.ballot)
             && cast.decree != vote.decree
         {
-            return Err(format!(
-                "In ballot {}, both {} and {} are accepted in slot {slot}.",
-                vote.ballot.shown(witness.cluster()),
-                cast.decree.command,
-                vote.decree.command
+            return Err(tr!(
+                "In ballot {ballot}, both {command} and {other} are accepted in slot {slot}.",
+                ballot = vote.ballot.shown(witness.cluster()),
+                command = cast.decree.command,
+                other = vote.decree.command,
+                slot
             ));
         }
     }
@@ -253,10 +266,11 @@ fn highest_reported_value(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> V
             }
         }
         if !is_bound_to_it && free.len() < needed {
-            return Err(format!(
-                "{} is accepted for slot {slot} in ballot {}, but no majority of nodes has made promises that allow this value.",
-                vote.decree.command,
-                vote.ballot.shown(witness.cluster())
+            return Err(tr!(
+                "{command} is accepted for slot {slot} in ballot {ballot}, but no majority of nodes has made promises that allow this value.",
+                command = vote.decree.command,
+                slot,
+                ballot = vote.ballot.shown(witness.cluster())
             ));
         }
     }
@@ -270,9 +284,12 @@ fn executed_prefix(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict 
         if let (Some(first), Some(decree)) = (ghost.executed.get(slot), node.decided.get(slot))
             && first != decree
         {
-            return Err(format!(
-                "{name} executes {} in slot {slot}, but {} was already executed in that slot.",
-                decree.command, first.command
+            return Err(tr!(
+                "{name} executes {command} in slot {slot}, but {other} was already executed in that slot.",
+                name,
+                command = decree.command,
+                slot,
+                other = first.command
             ));
         }
     }
@@ -283,9 +300,11 @@ fn no_gap_executed(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict 
     let Some((node, name)) = changed(witness) else { return Ok(()) };
     let from = before(ghost, witness).map_or(0, |before| before.executed);
     match (from + 1..=node.executed).find(|slot| !node.decided.has(*slot)) {
-        Some(gap) => Err(format!(
-            "{name} has executed slot {}, but has not learned the value of slot {gap}.",
-            node.executed
+        Some(gap) => Err(tr!(
+            "{name} has executed slot {executed}, but has not learned the value of slot {gap}.",
+            name,
+            executed = node.executed,
+            gap
         )),
         None => Ok(()),
     }

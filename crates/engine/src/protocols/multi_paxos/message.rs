@@ -6,6 +6,7 @@ use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Inspect;
 use crate::protocols::ballot::Ballot;
+use crate::translation::tr;
 
 /// A message between two nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -143,19 +144,21 @@ impl Message for PaxosMessage {
 
     fn summary(&self) -> String {
         match self {
-            PaxosMessage::Prepare { from_slot, .. } => format!("slots from {from_slot}"),
+            PaxosMessage::Prepare { from_slot, .. } => tr!("slots from {from_slot}", from_slot),
             PaxosMessage::Promise { accepted, .. } => match accepted.iter().count() {
-                0 => "nothing accepted".to_string(),
-                1 => "1 slot accepted".to_string(),
-                n => format!("{n} slots accepted"),
+                0 => tr!("nothing accepted").to_string(),
+                1 => tr!("1 slot accepted").to_string(),
+                n => tr!("{n} slots accepted", n),
             },
             PaxosMessage::Accept { slot, decree, .. } => format!("{slot}: {}", decree.command),
             PaxosMessage::Accepted { slot, .. } | PaxosMessage::Commit { slot, .. } => {
-                format!("slot {slot}")
+                tr!("slot {slot}", slot)
             }
-            PaxosMessage::Nack { promised, .. } => format!("promised round {}", promised.round),
-            PaxosMessage::Heartbeat { .. } => "leader is alive".to_string(),
-            PaxosMessage::HeartbeatReply { executed, .. } => format!("executed {executed}"),
+            PaxosMessage::Nack { promised, .. } => {
+                tr!("promised round {round}", round = promised.round)
+            }
+            PaxosMessage::Heartbeat { .. } => tr!("leader is alive").to_string(),
+            PaxosMessage::HeartbeatReply { executed, .. } => tr!("executed {executed}", executed),
         }
     }
     fn word(&self) -> String {

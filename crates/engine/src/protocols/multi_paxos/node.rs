@@ -19,6 +19,7 @@ use crate::protocol::outbox::{Outbox, Request, When, WriteId};
 use crate::protocol::profile::{Profile, Transport};
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
 use crate::protocols::ballot::Ballot;
+use crate::translation::msg;
 
 /// A Multi-Paxos node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -64,9 +65,9 @@ pub(super) enum Role {
 impl Role {
     pub fn name(&self) -> &'static str {
         match self {
-            Role::Follower => "follower",
-            Role::Candidate { .. } => "candidate",
-            Role::Leader(_) => "leader",
+            Role::Follower => msg!("follower"),
+            Role::Candidate { .. } => msg!("candidate"),
+            Role::Leader(_) => msg!("leader"),
         }
     }
 }

@@ -9,6 +9,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::quorum::majority;
+use crate::translation::{msg, tr};
 
 pub const HEADLINES: &[Headline<Paxos>] = &[
     ("{value} is chosen and learned.", is_learned),
@@ -69,8 +70,14 @@ fn is_chosen(now: &Moment<Paxos>) -> Option<Claim> {
     let value = &now.ghost.first_chosen()?.value;
     let has = |vote: &Vote| vote.value == *value;
     let accepted = acceptors(now, |_, accepted| accepted.is_some_and(has));
-    let count = Count::heard("accepted", accepted, accepted, size(now), "needed to choose a value");
-    now.count(facts![value = Named(value, "The value", None)], count).filter(is_held)
+    let count = Count::toward(
+        tr!("accepted"),
+        accepted,
+        accepted,
+        size(now),
+        msg!("{n} needed to choose a value."),
+    );
+    now.count(facts![value = Named(value, msg!("The value"), None)], count).filter(is_held)
 }
 
 /// No running node knows that it is chosen.
@@ -107,7 +114,7 @@ fn adopts(now: &Moment<Paxos>) -> Option<Claim> {
     if !accepts(now, n).is_empty() || it.own.as_ref().is_none_or(|own| own == value) {
         return None;
     }
-    now.claim(facts![proposer, value = Named(value, "the value", None)])
+    now.claim(facts![proposer, value = Named(value, msg!("the value"), None)])
 }
 
 /// The value that is to be accepted, and the acceptors that have accepted it under the number of its proposal.
@@ -115,8 +122,14 @@ fn is_on_its_way(now: &Moment<Paxos>) -> Option<Claim> {
     let (n, _, it) = highest(now)?;
     let Phase::Accept { value, .. } = &it.phase else { return None };
     let accepted = accepts(now, n);
-    let count = Count::heard("accepted", accepted, accepted, size(now), "needed to choose a value");
-    now.count(facts![value = Named(value, "The value", None)], count)
+    let count = Count::toward(
+        tr!("accepted"),
+        accepted,
+        accepted,
+        size(now),
+        msg!("{n} needed to choose a value."),
+    );
+    now.count(facts![value = Named(value, msg!("The value"), None)], count)
 }
 
 /// An acceptor has accepted the same value under a lower number, which does not count.
@@ -133,7 +146,13 @@ fn needs_promises(now: &Moment<Paxos>) -> Option<Claim> {
     let heard = it.promises()?.who();
     let promises = More::for_majority(heard, size(now), "promise")?;
     let given = acceptors(now, |promised, _| promised == it.n);
-    let count = Count::heard("promise", heard, given, size(now), "needed to start Phase 2");
+    let count = Count::toward(
+        tr!("promise"),
+        heard,
+        given,
+        size(now),
+        msg!("{n} needed to start Phase 2."),
+    );
     now.count(facts![proposer, promises], count)
 }
 

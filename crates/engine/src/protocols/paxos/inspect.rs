@@ -13,16 +13,17 @@ use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, Variable};
 use crate::protocol::value::Value;
 use crate::protocol::{Given, Protocol, Stable};
 use crate::protocols::ballot::Ballot;
+use crate::translation::{msg, tr};
 
 impl Stable for Persistent {
     fn inspect(&self, see: &mut dyn Inspect) {
         match self {
             Persistent::Proposer { n } => {
-                see.group("On proposers, persistent");
+                see.group(msg!("On proposers, persistent"));
                 see.variable("n", n);
             }
             Persistent::Acceptor(acceptor) => {
-                see.group("On acceptors, persistent");
+                see.group(msg!("On acceptors, persistent"));
                 see.variable("promised", &acceptor.promised);
                 see.variable("accepted", &acceptor.accepted);
             }
@@ -37,7 +38,7 @@ impl Stable for Persistent {
         value: Given,
     ) -> Result<(), String> {
         let Given::Word(word) = value else {
-            return Err(format!("{variable} takes a single value, not a list"));
+            return Err(tr!("{variable} takes a single value, not a list", variable));
         };
         match (&mut *self, variable) {
             (Persistent::Proposer { n }, "n") => *n = number(cluster, word)?,
@@ -58,7 +59,7 @@ impl Stable for Persistent {
                 ));
             }
             (Persistent::Learner, _) => {
-                return Err("a learner stores nothing on disk".to_string());
+                return Err(tr!("a learner stores nothing on disk").to_string());
             }
         }
         if let Persistent::Acceptor(acceptor) = self {
@@ -103,7 +104,7 @@ impl Variable for Accepts<'_> {
 pub(super) fn volatile(node: &Paxos, see: &mut dyn Inspect) {
     match node.role() {
         RoleRef::Proposer(proposer) => {
-            see.group("On proposers, volatile");
+            see.group(msg!("On proposers, volatile"));
             see.variable("phase", &proposer.phase.name());
             let (value, accepts) = match &proposer.phase {
                 Phase::Idle | Phase::Prepare(_) => (proposer.own.as_ref(), NodeSet::EMPTY),
@@ -119,7 +120,7 @@ pub(super) fn volatile(node: &Paxos, see: &mut dyn Inspect) {
             see.variable("accepts", &accepts);
         }
         RoleRef::Learner(learner) => {
-            see.group("On learners, volatile");
+            see.group(msg!("On learners, volatile"));
             see.variable("learned", &learner.value().cloned());
             see.variable("accepts", &Accepts(&learner.accepts));
         }
@@ -153,12 +154,12 @@ fn cell(vote: &Vote, cluster: &Cluster, committed: bool) -> LogCell {
 
 fn accepting(acceptor: &Acceptor, blank: NodeView, cluster: &Cluster) -> NodeView {
     let Acceptor { promised, accepted } = acceptor;
-    let none = || "none".to_string();
+    let none = || tr!("none").to_string();
     let promised = promised.map_or_else(none, |n| n.shown(cluster));
     let vote = |vote: &Vote| format!("{} {}", vote.n.shown(cluster), vote.value);
     let voted = accepted.as_ref().map_or_else(none, vote);
     NodeView {
-        card: vec![format!("promised {promised}"), format!("accepted {voted}")],
+        card: vec![tr!("promised {promised}", promised), tr!("accepted {voted}", voted)],
         log: accepted.iter().map(|vote| cell(vote, cluster, false)).collect(),
         ..blank
     }
@@ -166,10 +167,11 @@ fn accepting(acceptor: &Acceptor, blank: NodeView, cluster: &Cluster) -> NodeVie
 
 fn learning(learner: &Learner, blank: NodeView, cluster: &Cluster) -> NodeView {
     let (phase, doing) = match &learner.learned {
-        Some(vote) => {
-            (format!("Learned {}", vote.value), format!("proposal {}", vote.n.shown(cluster)))
-        }
-        None => ("Nothing learned".to_string(), "no majority seen yet".to_string()),
+        Some(vote) => (
+            tr!("Learned {value}", value = vote.value),
+            tr!("proposal {n}", n = vote.n.shown(cluster)),
+        ),
+        None => (tr!("Nothing learned").to_string(), tr!("no majority seen yet").to_string()),
     };
     NodeView {
         phase: Some(phase),
@@ -183,18 +185,18 @@ fn learning(learner: &Learner, blank: NodeView, cluster: &Cluster) -> NodeView {
 fn proposing(proposer: &Proposer, blank: NodeView, cluster: &Cluster) -> NodeView {
     let ballot = proposer.n.map_or(String::new(), |n| n.shown(cluster));
     let wants = match &proposer.own {
-        Some(own) => format!("wants {own}"),
-        None => "no value to propose".to_string(),
+        Some(own) => tr!("wants {own}", own),
+        None => tr!("no value to propose").to_string(),
     };
     let (phase, doing) = match &proposer.phase {
         Phase::Idle if proposer.n.is_none() => (None, String::new()),
-        Phase::Idle => (Some(format!("Idle after {ballot}")), wants),
-        Phase::Prepare(_) => (Some(format!("Phase 1 of {ballot}")), wants),
+        Phase::Idle => (Some(tr!("Idle after {ballot}", ballot)), wants),
+        Phase::Prepare(_) => (Some(tr!("Phase 1 of {ballot}", ballot)), wants),
         Phase::Accept { value, .. } => {
-            (Some(format!("Phase 2 of {ballot}")), format!("proposes {value}"))
+            (Some(tr!("Phase 2 of {ballot}", ballot)), tr!("proposes {value}", value))
         }
         Phase::Done { value, .. } => {
-            (Some(format!("Done with {ballot}")), format!("{value} is chosen"))
+            (Some(tr!("Done with {ballot}", ballot)), tr!("{value} is chosen", value))
         }
     };
     NodeView { phase, doing, badge: ballot, ..blank }

@@ -12,6 +12,7 @@ use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::command::Command;
 use crate::protocol::invariant::{Witness, invariants};
 use crate::protocols::ballot::Ballot;
+use crate::translation::tr;
 pub use ghost::{Ghost, forget, observe, overhear};
 pub use requests::ballots;
 
@@ -81,22 +82,42 @@ fn agreement(ghost: &Ghost, witness: Seen) -> Verdict {
     for vote in ghost.newly_chosen(witness) {
         let value = &vote.value;
         if let Some(other) = ghost.first_chosen().filter(|other| other.value != *value) {
-            return Err(format!("{value} is chosen, but {} was already chosen.", other.value));
+            return Err(tr!(
+                "{value} is chosen, but {other} was already chosen.",
+                value,
+                other = other.value
+            ));
         }
         if let Some((node, other)) = ghost.known().find(|(_, other)| **other != *value) {
             let name = witness.cluster().name(node);
-            return Err(format!("{value} is chosen, but {name} has learned {other}."));
+            return Err(tr!(
+                "{value} is chosen, but {name} has learned {other}.",
+                value,
+                name,
+                other
+            ));
         }
     }
     let Some(value) = known(witness) else { return Ok(()) };
     let name = changed_name(witness);
     if let Some(other) = ghost.first_chosen().filter(|other| other.value != *value) {
-        return Err(format!("{name} learns {value}, but the chosen value is {}.", other.value));
+        return Err(tr!(
+            "{name} learns {value}, but the chosen value is {chosen}.",
+            name,
+            value,
+            chosen = other.value
+        ));
     }
     match ghost.known().find(|(_, other)| *other != value) {
         Some((node, other)) => {
             let before = witness.cluster().name(node);
-            Err(format!("{name} learns {value}, but {before} has already learned {other}."))
+            Err(tr!(
+                "{name} learns {value}, but {before} has already learned {other}.",
+                name,
+                value,
+                before,
+                other
+            ))
         }
         None => Ok(()),
     }
@@ -107,7 +128,7 @@ fn validity(ghost: &Ghost, witness: Seen) -> Verdict {
     let values = chosen.iter().map(|vote| &vote.value).chain(known(witness));
     match values.into_iter().find(|value| !ghost.is_proposed(value)) {
         Some(value) => {
-            Err(format!("{value} has been chosen or learned, but it was never proposed."))
+            Err(tr!("{value} has been chosen or learned, but it was never proposed.", value))
         }
         None => Ok(()),
     }
@@ -119,7 +140,7 @@ fn stability(ghost: &Ghost, witness: Seen) -> Verdict {
         Some(vote) => {
             let cluster = witness.cluster();
             let (vote, first) = (vote.shown(cluster), first.shown(cluster));
-            Err(format!("{first} was chosen, and now {vote} is chosen too."))
+            Err(tr!("{first} was chosen, and now {vote} is chosen too.", first, vote))
         }
         None => Ok(()),
     }
@@ -129,8 +150,10 @@ fn learned_is_chosen(ghost: &Ghost, witness: Seen) -> Verdict {
     match known(witness).filter(|value| !ghost.is_chosen(value)) {
         Some(value) => {
             let name = changed_name(witness);
-            Err(format!(
-                "{name} believes that {value} is chosen, but no majority has accepted it with the same proposal number."
+            Err(tr!(
+                "{name} believes that {value} is chosen, but no majority has accepted it with the same proposal number.",
+                name,
+                value
             ))
         }
         None => Ok(()),
@@ -144,20 +167,22 @@ fn promise_monotonic(ghost: &Ghost, witness: Seen) -> Verdict {
         return Ok(());
     };
     let (name, cluster) = (changed_name(witness), witness.cluster());
-    let show = |n: Option<Ballot>| n.map_or("nothing".to_string(), |n| n.shown(cluster));
+    let show = |n: Option<Ballot>| n.map_or(tr!("nothing").to_string(), |n| n.shown(cluster));
     if now.promised < past.promised {
-        return Err(format!(
-            "{name}'s promised number decreased from {} to {}.",
-            show(past.promised),
-            show(now.promised)
+        return Err(tr!(
+            "{name}'s promised number decreased from {before} to {now}.",
+            name,
+            before = show(past.promised),
+            now = show(now.promised)
         ));
     }
     let accepted = now.accepted.as_ref().map(|vote| vote.n);
     if accepted > now.promised {
-        return Err(format!(
-            "{name} has accepted proposal {}, which is higher than the number it has promised ({}).",
-            show(accepted),
-            show(now.promised)
+        return Err(tr!(
+            "{name} has accepted proposal {accepted}, which is higher than the number it has promised ({show}).",
+            name,
+            accepted = show(accepted),
+            show = show(now.promised)
         ));
     }
     Ok(())
@@ -168,8 +193,10 @@ fn one_value_a_ballot(ghost: &Ghost, witness: Seen) -> Verdict {
     match ghost.all_proposals().find(|(n, _)| **n == vote.n) {
         Some((_, value)) if *value != vote.value => {
             let vote = vote.shown(witness.cluster());
-            Err(format!(
-                "{vote} is proposed, but {value} was already proposed with the same number."
+            Err(tr!(
+                "{vote} is proposed, but {value} was already proposed with the same number.",
+                vote,
+                value
             ))
         }
         _ => Ok(()),
@@ -180,8 +207,10 @@ fn p2b(ghost: &Ghost, witness: Seen) -> Verdict {
     let cluster = witness.cluster();
     let wrong = |proposed: &Vote, chosen: &Vote| {
         let (proposed, chosen) = (proposed.shown(cluster), chosen.shown(cluster));
-        Err(format!(
-            "{chosen} is chosen, but the higher-numbered proposal {proposed} has a different value."
+        Err(tr!(
+            "{chosen} is chosen, but the higher-numbered proposal {proposed} has a different value.",
+            chosen,
+            proposed
         ))
     };
     if let Some(vote) = proposal(witness) {
@@ -227,9 +256,9 @@ fn p2c(ghost: &Ghost, witness: Seen) -> Verdict {
     };
     match free || ghost.all_proposals().any(by_c) {
         true => Ok(()),
-        false => Err(format!(
-            "{} is proposed, but no majority of acceptors has made promises that allow this proposal.",
-            vote.shown(cluster)
+        false => Err(tr!(
+            "{vote} is proposed, but no majority of acceptors has made promises that allow this proposal.",
+            vote = vote.shown(cluster)
         )),
     }
 }
@@ -239,7 +268,7 @@ fn votes_safe(ghost: &Ghost, witness: Seen) -> Verdict {
     for vote in ghost.fresh_votes(witness) {
         let shown = vote.shown(cluster);
         if !ghost.all_proposals().any(|made| made == (&vote.n, &vote.value)) {
-            return Err(format!("{name} accepts {shown}, which was never proposed."));
+            return Err(tr!("{name} accepts {shown}, which was never proposed.", name, shown));
         }
         for (c, value) in ghost.proposals().iter().take_while(|(c, _)| **c < vote.n) {
             // NoneOtherChoosableAt of Voting.tla.
@@ -253,8 +282,12 @@ fn votes_safe(ghost: &Ghost, witness: Seen) -> Verdict {
             let settled = acceptors(cluster).filter(is_settled).count();
             if *value != vote.value && !ghost::is_majority(cluster, settled) {
                 let c = c.shown(cluster);
-                return Err(format!(
-                    "{name} accepts {shown}, but {value} can still be chosen in proposal {c}."
+                return Err(tr!(
+                    "{name} accepts {shown}, but {value} can still be chosen in proposal {c}.",
+                    name,
+                    shown,
+                    value,
+                    c
                 ));
             }
         }
@@ -272,19 +305,22 @@ fn honest_promise(ghost: &Ghost, witness: Seen) -> Verdict {
         let (reported, accepted) =
             (report.as_ref().map(|vote| vote.n), ghost.highest_vote_below(*acceptor, n));
         if reported != accepted {
-            let show = |n: Option<Ballot>| n.map_or("nothing".to_string(), |n| n.shown(cluster));
-            return Err(format!(
-                "{name}'s promise for {} reported {}, but {name} has accepted {}.",
-                n.shown(cluster),
-                show(reported),
-                show(accepted)
+            let show =
+                |n: Option<Ballot>| n.map_or(tr!("nothing").to_string(), |n| n.shown(cluster));
+            return Err(tr!(
+                "{name}'s promise for {n} reported {reported}, but {name} has accepted {accepted}.",
+                name,
+                n = n.shown(cluster),
+                reported = show(reported),
+                accepted = show(accepted)
             ));
         }
         let Persistent::Acceptor(disk) = witness.disk(*acceptor) else { continue };
         if disk.promised < Some(n) {
-            return Err(format!(
-                "{name} promised {}, but that promise is not on its disk.",
-                n.shown(cluster)
+            return Err(tr!(
+                "{name} promised {n}, but that promise is not on its disk.",
+                name,
+                n = n.shown(cluster)
             ));
         }
     }

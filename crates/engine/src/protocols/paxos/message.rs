@@ -11,6 +11,7 @@ use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{Inspect, Variable};
 use crate::protocol::value::Value;
 use crate::protocols::ballot::Ballot;
+use crate::translation::tr;
 
 /// A proposal: a number and a value; of an acceptor, the one that it has accepted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -118,15 +119,17 @@ impl Message for PaxosMessage {
 
     fn summary(&self) -> String {
         match self {
-            PaxosMessage::Prepare { n } => format!("round {}", n.round),
-            PaxosMessage::Promise { accepted: None, .. } => "nothing accepted".to_string(),
+            PaxosMessage::Prepare { n } => tr!("round {round}", round = n.round),
+            PaxosMessage::Promise { accepted: None, .. } => tr!("nothing accepted").to_string(),
             PaxosMessage::Promise { accepted: Some(vote), .. } => {
-                format!("accepted {} in round {}", vote.value, vote.n.round)
+                tr!("accepted {value} in round {round}", value = vote.value, round = vote.n.round)
             }
             PaxosMessage::Accept { proposal } | PaxosMessage::Accepted { proposal } => {
                 proposal.value.to_string()
             }
-            PaxosMessage::Nack { promised, .. } => format!("promised round {}", promised.round),
+            PaxosMessage::Nack { promised, .. } => {
+                tr!("promised round {round}", round = promised.round)
+            }
         }
     }
     fn word(&self) -> String {

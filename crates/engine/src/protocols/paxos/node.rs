@@ -23,6 +23,7 @@ use crate::protocol::profile::{Profile, Transport, Workload};
 use crate::protocol::value::Value;
 use crate::protocol::{NodeStatus, Protocol, Timer};
 use crate::protocols::ballot::Ballot;
+use crate::translation::lookup;
 
 /// The nodes that propose values.
 pub const PROPOSERS: MemberRole = MemberRole {
@@ -160,7 +161,7 @@ impl Protocol for Paxos {
     }
 
     fn start(me: NodeId, disk: Persistent, out: &mut Outbox<Self>) -> Self {
-        let part = out.cluster().role(me).map(|part| part.name);
+        let part = out.cluster().role(me).map(|part| lookup(part.name));
         out.cite(&RESTART, facts![part]);
         let (stable, volatile) = match disk {
             Persistent::Proposer { n } => {

@@ -3,6 +3,7 @@
 use super::message::Vote;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::Command;
+use crate::translation::msg;
 use litemap::LiteMap;
 
 /// The phase of the present proposal, with the state that only this phase needs.
@@ -31,10 +32,10 @@ impl Phase {
     /// Its name in scenarios.
     pub fn name(&self) -> &'static str {
         match self {
-            Phase::Idle => "idle",
-            Phase::Prepare(_) => "prepare",
-            Phase::Accept { .. } => "accept",
-            Phase::Done { .. } => "done",
+            Phase::Idle => msg!("idle"),
+            Phase::Prepare(_) => msg!("prepare"),
+            Phase::Accept { .. } => msg!("accept"),
+            Phase::Done { .. } => msg!("done"),
         }
     }
 }

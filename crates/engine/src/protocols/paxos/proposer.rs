@@ -13,6 +13,7 @@ use crate::protocol::outbox::{Outbox, Proposal};
 use crate::protocol::time::Micros;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::quorum::majority;
+use crate::translation::lookup;
 use std::ops::RangeInclusive;
 
 /// A proposer. Only the highest number that it has used is on disk.
@@ -217,7 +218,7 @@ impl Proposer {
 
     /// An answer about `n` for which the proposer does not wait, or no longer.
     fn ignore(&self, acceptor: NodeId, n: Ballot, out: &mut Outbox<Paxos>) {
-        let (present, phase) = (self.n, self.phase.name());
+        let (present, phase) = (self.n, lookup(self.phase.name()));
         out.cite(&LATE_ANSWER, facts![acceptor, n, present, phase]);
     }
 

@@ -13,6 +13,7 @@ use crate::protocol::digest::Extension;
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::Outbox;
 use crate::protocol::rule::Rule;
+use crate::translation::lookup;
 
 impl Raft {
     /// Followers and candidates: no leader was heard in time.
@@ -113,7 +114,7 @@ impl Raft {
         granted: bool,
         out: &mut Outbox<Self>,
     ) {
-        let (term, role) = (self.stable.current_term, self.role.name());
+        let (term, role) = (self.stable.current_term, lookup(self.role.name()));
         if asked < term && out.enforces(&VOTES_OF_THIS_TERM) {
             return out.cite(&VOTES_OF_THIS_TERM, facts![voter, asked, term]);
         }

@@ -7,6 +7,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
 use crate::protocol::membership::Configuration;
 use crate::protocols::quorum::majority;
+use crate::translation::{msg, tr};
 use std::ops::RangeInclusive;
 
 pub const HEADLINES: &[Headline<Raft>] = &[
@@ -54,7 +55,8 @@ fn needs_votes(now: &Moment<Raft>) -> Option<Claim> {
     let votes = More::for_majority(granted, size, "vote")?;
     let given = now.disks(|disk| (disk.current_term, disk.voted_for) == (term, Some(candidate.me)));
     let given = given & voters;
-    let count = Count::heard("vote", granted, given, size, "needed to elect a leader");
+    let count =
+        Count::toward(tr!("vote"), granted, given, size, msg!("{n} needed to elect a leader."));
     now.count(facts![candidate = candidate.me, votes], count)
 }
 
@@ -70,11 +72,11 @@ fn holders(now: &Moment<Raft>, leader: &Raft, index: u64, entry: &Entry) -> Coun
     let Role::Leader(Progress { match_index, .. }) = &leader.role else { return Count::default() };
     let is_known = |node: &NodeId| match_index[node.index()] >= index;
     let known = holders.iter().filter(is_known).collect();
-    let what = Named(&entry.command, "entry", Some(index)).to_string();
-    let count =
-        Count::heard(&what, known, holders, voters.len(), "needed to commit").of_entry(index);
+    let what = Named(&entry.command, msg!("entry"), Some(index)).to_string();
+    let count = Count::toward(&what, known, holders, voters.len(), msg!("{n} needed to commit."))
+        .of_entry(index);
     if now.ghost.committed() < index && entry.term < leader.stable.current_term {
-        Count { enough: "Old term: a majority is not enough.".to_string(), ..count }
+        Count { enough: tr!("Old term: a majority is not enough.").to_string(), ..count }
     } else {
         count
     }
@@ -152,14 +154,14 @@ fn learn_first(now: &Moment<Raft>) -> Option<Claim> {
         now.witness.disk(*node).log.last_index() < leader.commit_index && hears(*node)
     };
     let learners: NodeSet = leader.config().learners.iter().filter(lacks).collect();
-    let learn = if learners.len() == 1 { "is" } else { "are" };
+    let learn = if learners.len() == 1 { tr!("is") } else { tr!("are") };
     if learners.is_empty() { None } else { now.claim(facts![learners, learn]) }
 }
 
 fn is_on_its_way(now: &Moment<Raft>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     let (index, entry) = uncommitted(now, leader).next()?;
-    let named = Named(&entry.command, "Entry", Some(index));
+    let named = Named(&entry.command, msg!("Entry"), Some(index));
     now.count(facts![entry = named], holders(now, leader, index, entry))
 }
 
@@ -167,6 +169,6 @@ fn is_on_its_way(now: &Moment<Raft>) -> Option<Claim> {
 fn is_safe(now: &Moment<Raft>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     let (index, entry) = news(&leader.stable.log, 1..=now.ghost.committed()).next_back()?;
-    let named = Named(&entry.command, "Entry", Some(index));
+    let named = Named(&entry.command, msg!("Entry"), Some(index));
     now.count(facts![entry = named], holders(now, leader, index, entry)).filter(is_held)
 }

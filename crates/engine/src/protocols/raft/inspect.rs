@@ -15,11 +15,12 @@ use crate::protocol::snapshot::{Record, SavedState};
 use crate::protocol::value::{Value, parse_counter};
 use crate::protocol::{Given, Protocol, Stable};
 use crate::protocols::quorum::majority;
+use crate::translation::{lookup, msg, tr};
 use std::rc::Rc;
 
 impl Stable for Persistent {
     fn inspect(&self, see: &mut dyn Inspect) {
-        see.group("Persistent state on all servers");
+        see.group(msg!("Persistent state on all servers"));
         see.variable("currentTerm", &self.current_term);
         see.variable("votedFor", &self.voted_for);
         see.variable("log", &DisplayList { items: &self.log });
@@ -172,10 +173,12 @@ pub(super) struct Share<'a>(pub &'a Configuration, pub NodeSet);
 impl Variable for Share<'_> {
     fn value(&self, _cluster: &Cluster) -> Value {
         let Share(config, servers) = self;
-        let of = |group: NodeSet| format!("{} of {}", (group & *servers).len(), group.len());
+        let of = |group: NodeSet| {
+            tr!("{have} of {all}", have = (group & *servers).len(), all = group.len())
+        };
         let new = of(config.voters);
         Value::Word(match config.is_joint() {
-            true => format!("{} old and {new} new members", of(config.old_voters)),
+            true => tr!("{old} old and {new} new members", old = of(config.old_voters), new),
             false => new,
         })
     }
@@ -211,10 +214,10 @@ fn parse_log(words: &[&str], start: u64, cluster: &Cluster) -> Result<Vec<Entry>
 
 /// The volatile variables. A variable that a role does not have is none, so that every server shows the same list.
 pub fn volatile(server: &Raft, see: &mut dyn Inspect) {
-    see.group("Volatile state on all servers");
+    see.group(msg!("Volatile state on all servers"));
     see.variable("commitIndex", &server.commit_index);
     see.variable("lastApplied", &server.last_applied);
-    see.group("Volatile state on candidates");
+    see.group(msg!("Volatile state on candidates"));
     let votes = match server.role {
         Role::Candidate { votes_granted, .. } | Role::PreCandidate { votes_granted, .. } => {
             Some(votes_granted)
@@ -222,7 +225,7 @@ pub fn volatile(server: &Raft, see: &mut dyn Inspect) {
         _ => None,
     };
     see.variable("votesGranted", &votes);
-    see.group("Volatile state on leaders");
+    see.group(msg!("Volatile state on leaders"));
     let peers: NodeSet = server.peers().collect();
     let (next, matches) = match &server.role {
         Role::Leader(progress) => (
@@ -258,12 +261,12 @@ fn members(server: &Raft) -> MembersView {
             for (learner, percent) in &mut view.learners {
                 *percent = (100 * matches(learner) / log.last_index().max(1)) as u8;
             }
-            view.what = format!("Entry {index}");
+            view.what = tr!("Entry {index}", index);
             view.says = match log.get(index).map(|entry| &entry.command) {
                 Some(command) if command.config().is_some_and(Configuration::is_joint) => {
                     "C_old,new".to_string()
                 }
-                Some(command) if command.config().is_some() => "new config".to_string(),
+                Some(command) if command.config().is_some() => tr!("new config").to_string(),
                 Some(command) => written(&command.to_string()),
                 None => String::new(),
             };
@@ -271,13 +274,17 @@ fn members(server: &Raft) -> MembersView {
             counted = config.all_voters().iter().filter(|node| matches(node) >= index).collect();
         }
         Role::Candidate { votes_granted, .. } | Role::PreCandidate { votes_granted, .. } => {
-            view.what = "Votes".to_string();
-            view.says = format!("for {}", server.role.name());
+            view.what = tr!("Votes").to_string();
+            view.says = tr!("for {role}", role = lookup(server.role.name()));
             counted = *votes_granted;
         }
         Role::Follower => {}
     }
-    let titles = if config.is_joint() { ["Old members", "New members"] } else { ["Members", ""] };
+    let titles = if config.is_joint() {
+        [msg!("Old members"), msg!("New members")]
+    } else {
+        [msg!("Members"), ""]
+    };
     let group = |(title, nodes): (&str, NodeSet)| MemberGroup {
         title: title.to_string(),
         nodes,
@@ -292,20 +299,22 @@ pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
     let status = server.status();
     let is_learner = server.config().learners.contains(server.me);
     let (glyph, doing) = match &server.role {
-        Role::Follower if is_learner => (Glyph::Eye, "receives the log".to_string()),
+        Role::Follower if is_learner => (Glyph::Eye, tr!("receives the log").to_string()),
         Role::Follower if !server.config().all_voters().contains(server.me) => {
-            (Glyph::Circle, "not a member".to_string())
+            (Glyph::Circle, tr!("not a member").to_string())
         }
         Role::Follower => {
-            let voted =
-                server.stable.voted_for.map(|node| format!("voted for {}", cluster.name(node)));
+            let voted = server
+                .stable
+                .voted_for
+                .map(|node| tr!("voted for {node}", node = cluster.name(node)));
             (Glyph::Circle, voted.unwrap_or_default())
         }
         Role::Candidate { votes_granted, .. } | Role::PreCandidate { votes_granted, .. } => {
             let group = server.reluctant(*votes_granted);
             let (votes, needed) = ((group & *votes_granted).len(), majority(group.len()));
-            let noun = if votes == 1 { "vote" } else { "votes" };
-            (Glyph::Diamond, format!("{votes} {noun}, needs {needed}"))
+            let noun = if votes == 1 { tr!("vote") } else { tr!("votes") };
+            (Glyph::Diamond, tr!("{votes} {noun}, needs {needed}", votes, noun, needed))
         }
         Role::Leader(_) => (Glyph::Hexagon, String::new()),
     };

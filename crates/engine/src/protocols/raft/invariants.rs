@@ -8,6 +8,7 @@ use crate::protocol::invariant::{Witness, invariants};
 use crate::protocol::membership::Configuration;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::theory::Explorable;
+use crate::translation::tr;
 use litemap::LiteMap;
 
 /// The ghost. No server reads it.
@@ -124,7 +125,12 @@ fn election_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     match ghost.leaders.get(&server.stable.current_term) {
         Some(other) if other.node != node => {
             let (other, term) = (witness.cluster().name(other.node), server.stable.current_term);
-            Err(format!("{name} and {other} were both elected leader in term {term}."))
+            Err(tr!(
+                "{name} and {other} were both elected leader in term {term}.",
+                name,
+                other,
+                term
+            ))
         }
         _ => Ok(()),
     }
@@ -136,9 +142,10 @@ fn leader_append_only(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     let leads_on = matches!(server.role, Role::Leader(_))
         && before.led_term == Some(server.stable.current_term);
     if leads_on && !before.log.is_prefix_of(&server.stable.log) {
-        return Err(format!(
-            "{name} deleted or overwrote log entries while it was the leader of term {}.",
-            server.stable.current_term
+        return Err(tr!(
+            "{name} deleted or overwrote log entries while it was the leader of term {current_term}.",
+            name,
+            current_term = server.stable.current_term
         ));
     }
     Ok(())
@@ -162,8 +169,12 @@ fn log_matching(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
         {
             let term = log.term(index).unwrap_or_default();
             let peer = witness.cluster().name(peer);
-            return Err(format!(
-                "{name} and {peer} both have an entry from term {term} at index {index}, but their logs differ at or before that index."
+            return Err(tr!(
+                "{name} and {peer} both have an entry from term {term} at index {index}, but their logs differ at or before that index.",
+                name,
+                peer,
+                term,
+                index
             ));
         }
     }
@@ -182,8 +193,12 @@ fn leader_completeness(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
                 && log.get(index) != committed
                 && let Some(entry) = committed
             {
-                return Err(format!(
-                    "{name} is the leader of term {term}, but lacks the committed entry {entry} at index {index}."
+                return Err(tr!(
+                    "{name} is the leader of term {term}, but lacks the committed entry {entry} at index {index}.",
+                    name,
+                    term,
+                    entry,
+                    index
                 ));
             }
         }
@@ -195,8 +210,13 @@ fn leader_completeness(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
             .find(|index| elected.log.get(*index) != log.get(*index));
         if let Some(index) = missing {
             let leader = witness.cluster().name(elected.node);
-            return Err(format!(
-                "{name} commits index {index} in term {term}, but {leader} was elected in term {later} without that entry."
+            return Err(tr!(
+                "{name} commits index {index} in term {term}, but {leader} was elected in term {later} without that entry.",
+                name,
+                index,
+                term,
+                leader,
+                later
             ));
         }
     }
@@ -215,8 +235,10 @@ fn state_machine_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     if known.contains(&covered)
         && log.prefix_digest(covered) != ghost.committed.prefix_digest(covered)
     {
-        return Err(format!(
-            "{name}'s snapshot up to index {covered} differs from the entries that other servers applied."
+        return Err(tr!(
+            "{name}'s snapshot up to index {covered} differs from the entries that other servers applied.",
+            name,
+            covered
         ));
     }
     if applied <= log.last_index()
@@ -224,16 +246,22 @@ fn state_machine_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
         && ghost.digest(log, applied) != digest
         && applied <= server.commit_index
     {
-        return Err(format!(
-            "{name} had already applied its log up to index {applied}, but that part of the log has changed."
+        return Err(tr!(
+            "{name} had already applied its log up to index {applied}, but that part of the log has changed.",
+            name,
+            applied
         ));
     }
     for index in applied + 1..=server.commit_index.min(log.last_index()) {
         if let (Some(committed), Some(entry)) = (ghost.committed.get(index), log.get(index))
             && committed != entry
         {
-            return Err(format!(
-                "{name} applies {entry} at index {index}, but {committed} was already applied at that index."
+            return Err(tr!(
+                "{name} applies {entry} at index {index}, but {committed} was already applied at that index.",
+                name,
+                entry,
+                index,
+                committed
             ));
         }
     }
@@ -244,7 +272,12 @@ fn commit_within_log(_ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     let Some((_, server, name)) = changed(witness) else { return Ok(()) };
     let (commit, last) = (server.commit_index, server.stable.log.last_index());
     if commit > last {
-        Err(format!("{name}'s commitIndex is {commit}, but its log ends at index {last}."))
+        Err(tr!(
+            "{name}'s commitIndex is {commit}, but its log ends at index {last}.",
+            name,
+            commit,
+            last
+        ))
     } else {
         Ok(())
     }
@@ -253,9 +286,11 @@ fn commit_within_log(_ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
 fn commit_never_falls(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     let Some((node, server, name)) = changed(witness) else { return Ok(()) };
     match ghost.servers.get(&node).filter(|before| before.is_up) {
-        Some(before) if server.commit_index < before.commit_index => Err(format!(
-            "{name}'s commitIndex decreased from {} to {}.",
-            before.commit_index, server.commit_index
+        Some(before) if server.commit_index < before.commit_index => Err(tr!(
+            "{name}'s commitIndex decreased from {before} to {now}.",
+            name,
+            before = before.commit_index,
+            now = server.commit_index
         )),
         _ => Ok(()),
     }
@@ -266,9 +301,11 @@ fn terms_never_fall(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     let Some(before) = ghost.servers.get(&node) else { return Ok(()) };
     let term = server.stable.current_term;
     if term < before.current_term {
-        return Err(format!(
-            "{name}'s currentTerm decreased from {} to {term}.",
-            before.current_term
+        return Err(tr!(
+            "{name}'s currentTerm decreased from {current_term} to {term}.",
+            name,
+            current_term = before.current_term,
+            term
         ));
     }
     let log = &server.stable.log;
@@ -277,8 +314,10 @@ fn terms_never_fall(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
         .rev()
         .take_while(|i| *i > before.log.last_index() || is_new(i));
     match new.into_iter().find(|index| log.term(index - 1) > log.term(*index)) {
-        Some(index) => Err(format!(
-            "In {name}'s log, the entry at index {index} has a lower term than the entry before it."
+        Some(index) => Err(tr!(
+            "In {name}'s log, the entry at index {index} has a lower term than the entry before it.",
+            name,
+            index
         )),
         None => Ok(()),
     }
@@ -291,10 +330,13 @@ fn one_vote_a_term(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     match before.voted_for {
         Some(first) if before.current_term == term && vote != Some(first) => {
             let cluster = witness.cluster();
-            let now = vote.map_or("none", |node| cluster.name(node));
-            Err(format!(
-                "{name} voted for {} in term {term}, but its votedFor in that term is now {now}.",
-                cluster.name(first)
+            let now = vote.map_or(tr!("none"), |node| cluster.name(node));
+            Err(tr!(
+                "{name} voted for {first} in term {term}, but its votedFor in that term is now {now}.",
+                name,
+                first = cluster.name(first),
+                term,
+                now
             ))
         }
         _ => Ok(()),
@@ -317,8 +359,11 @@ fn match_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
             peer != node && witness.disk(peer).current_term > server.stable.current_term;
         if index > 0 && !durable && !has_moved_on {
             let peer = witness.cluster().name(peer);
-            return Err(format!(
-                "{name}'s matchIndex for {peer} is {index}, but that entry is not on {peer}'s disk."
+            return Err(tr!(
+                "{name}'s matchIndex for {peer} is {index}, but that entry is not on {peer}'s disk.",
+                name,
+                peer,
+                index
             ));
         }
     }
@@ -348,8 +393,12 @@ fn committed_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     }
     let voters = server.config().all_voters();
     let (holders, size) = ((holders & voters).len(), voters.len());
-    Err(format!(
-        "{name} commits index {index}, but the entry is on only {holders} of {size} disks."
+    Err(tr!(
+        "{name} commits index {index}, but the entry is on only {holders} of {size} disks.",
+        name,
+        index,
+        holders,
+        size
     ))
 }
 
@@ -361,8 +410,11 @@ fn quorums_overlap(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     // A follower may hear of several changes at once; the leader makes them one by one.
     let config = server.config();
     if server.leads() && before != config && before.can_part(config) {
-        return Err(format!(
-            "{name} switches from config({before}) to config({config}), so two majorities that do not overlap could decide independently."
+        return Err(tr!(
+            "{name} switches from config({before}) to config({config}), so two majorities that do not overlap could decide independently.",
+            name,
+            before,
+            config
         ));
     }
     Ok(())
@@ -376,8 +428,12 @@ fn next_above_match(_ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
             (progress.next_index[peer.index()], progress.match_index[peer.index()]);
         if next <= matches {
             let peer = witness.cluster().name(peer);
-            return Err(format!(
-                "{name}'s nextIndex for {peer} is {next}, but it must be greater than the matchIndex of {matches}."
+            return Err(tr!(
+                "{name}'s nextIndex for {peer} is {next}, but it must be greater than the matchIndex of {matches}.",
+                name,
+                peer,
+                next,
+                matches
             ));
         }
     }

@@ -7,6 +7,7 @@ use crate::protocol::inspect::Variable;
 use crate::protocol::membership::Configuration;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::value::Value;
+use crate::translation::tr;
 use std::fmt;
 
 /// One entry.
@@ -44,8 +45,8 @@ impl fmt::Display for Position {
 impl Variable for Position {
     fn value(&self, _cluster: &Cluster) -> Value {
         Value::Word(match self {
-            Position { index: 0, .. } => "index 0".to_string(),
-            Position { term, index } => format!("index {index} (term {term})"),
+            Position { index: 0, .. } => tr!("index {index}", index = 0),
+            Position { term, index } => tr!("index {index} (term {term})", index, term),
         })
     }
     fn digest(&self) -> u64 {

@@ -16,6 +16,7 @@ use crate::protocol::fact::{Fact, facts};
 use crate::protocol::membership::{AdminRequest, Configuration, JoinAs};
 use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocol::rule::Rule;
+use crate::translation::tr;
 
 /// The most rounds that new servers have to catch up.
 const ROUNDS: u64 = 10;
@@ -106,7 +107,8 @@ impl Raft {
         let new = config.members() - before.members();
         let is_news = (before.old_voters, before.voters) != (old, voters);
         (self.stable.config_index, self.stable.config) = (index, Some(config));
-        let place = if index == 0 { "the start".to_string() } else { format!("index {index}") };
+        let place =
+            if index == 0 { tr!("the start").to_string() } else { tr!("index {index}", index) };
         let rule = if is_applied_first { &CONFIG_ON_APPLY } else { &CONFIG_ON_APPEND };
         match (is_news, old.is_empty()) {
             (false, _) => out.cite(rule, &[]),
@@ -195,25 +197,25 @@ impl Raft {
                 None
             }
             AdminRequest::Add(server, _) if is_member(server) => {
-                Some("the server is already a member")
+                Some(tr!("the server is already a member"))
             }
             AdminRequest::Promote(server) if !config.learners.contains(*server) => {
-                Some("only a learner can be promoted")
+                Some(tr!("only a learner can be promoted"))
             }
             AdminRequest::Remove(server) if !is_member(server) => {
-                Some("the server is not a member")
+                Some(tr!("the server is not a member"))
             }
             AdminRequest::Remove(server) if config.voters == (*server).into() => {
-                Some("no voters would remain")
+                Some(tr!("no voters would remain"))
             }
             AdminRequest::Reconfigure(voters) if voters.is_empty() => {
-                Some("no voters would remain")
+                Some(tr!("no voters would remain"))
             }
             AdminRequest::Reconfigure(voters) if *voters == config.voters => {
-                Some("these servers are already the voters")
+                Some(tr!("these servers are already the voters"))
             }
-            _ if self.is_retiring(out) => Some("the leader has been removed"),
-            _ if self.is_handing_over() => Some("a leadership transfer is in progress"),
+            _ if self.is_retiring(out) => Some(tr!("the leader has been removed")),
+            _ if self.is_handing_over() => Some(tr!("a leadership transfer is in progress")),
             _ => None,
         }
     }
@@ -273,8 +275,8 @@ impl Raft {
         let has = new.iter().map(share).min().unwrap_or_default();
         let why = match has > catch_up.had {
             true if catch_up.round < ROUNDS => None,
-            true => Some("10 catch-up rounds were not enough"),
-            false => Some("replication made no progress before the timeout"),
+            true => Some(tr!("10 catch-up rounds were not enough")),
+            false => Some(tr!("replication made no progress before the timeout")),
         };
         if let Some(why) = why {
             out.cite(&CATCH_UP_FAILS, facts![new, why]);

@@ -9,6 +9,7 @@ use crate::protocol::command::written;
 use crate::protocol::digest::{Digest, Extension};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{DisplayList, Inspect};
+use crate::translation::tr;
 use std::hash::Hash;
 
 /// A message between two servers.
@@ -249,29 +250,31 @@ impl Message for RaftMessage {
     fn summary(&self) -> String {
         match self {
             RaftMessage::RequestVote { last, .. } | RaftMessage::PreVote { last, .. } => {
-                format!("last {last}")
+                tr!("last {last}", last)
             }
             RaftMessage::RequestVoteReply { granted, .. }
             | RaftMessage::PreVoteReply { granted, .. } => {
-                if *granted { "granted" } else { "rejected" }.to_string()
+                if *granted { tr!("granted") } else { tr!("rejected") }.to_string()
             }
             RaftMessage::InstallSnapshot(Piece { about, .. }) => {
-                format!("up to {}", about.last.index)
+                tr!("up to {end}", end = about.last.index)
             }
-            RaftMessage::InstallSnapshotReply { received, .. } => format!("received {received}"),
-            RaftMessage::TimeoutNow { .. } => "start election".to_string(),
+            RaftMessage::InstallSnapshotReply { received, .. } => {
+                tr!("received {received}", received)
+            }
+            RaftMessage::TimeoutNow { .. } => tr!("start election").to_string(),
             RaftMessage::AppendEntries { entries, .. } => match entries.len() {
-                0 => "heartbeat".to_string(),
-                1 => "+1 entry".to_string(),
-                n => format!("+{n} entries"),
+                0 => tr!("heartbeat").to_string(),
+                1 => tr!("+1 entry").to_string(),
+                n => tr!("+{n} entries", n),
             },
             RaftMessage::AppendEntriesReply {
                 outcome: Outcome::Matches { match_index }, ..
             } => {
-                format!("match {match_index}")
+                tr!("match {match_index}", match_index)
             }
             RaftMessage::AppendEntriesReply { outcome: Outcome::Conflicts { .. }, .. } => {
-                "rejected".to_string()
+                tr!("rejected").to_string()
             }
         }
     }
@@ -280,23 +283,25 @@ impl Message for RaftMessage {
             RaftMessage::RequestVote { .. } => "RequestVote".to_string(),
             RaftMessage::PreVote { .. } => "PreVote".to_string(),
             RaftMessage::InstallSnapshot(_) => "InstallSnapshot".to_string(),
-            RaftMessage::InstallSnapshotReply { received, .. } => format!("received {received}"),
+            RaftMessage::InstallSnapshotReply { received, .. } => {
+                tr!("received {received}", received)
+            }
             RaftMessage::TimeoutNow { .. } => "TimeoutNow".to_string(),
             RaftMessage::AppendEntries { entries, .. } => match &entries[..] {
                 [] => String::new(),
-                [entry] if entry.command.config().is_some() => "config".to_string(),
+                [entry] if entry.command.config().is_some() => tr!("config").to_string(),
                 [entry] => written(&entry.command.to_string()),
-                all => format!("{} entries", all.len()),
+                all => tr!("{n} entries", n = all.len()),
             },
             RaftMessage::RequestVoteReply { granted: true, .. }
-            | RaftMessage::PreVoteReply { granted: true, .. } => "granted".to_string(),
+            | RaftMessage::PreVoteReply { granted: true, .. } => tr!("granted").to_string(),
             RaftMessage::AppendEntriesReply { outcome: Outcome::Matches { .. }, .. } => {
-                "ack".to_string()
+                tr!("ack").to_string()
             }
             RaftMessage::RequestVoteReply { granted: false, .. }
             | RaftMessage::PreVoteReply { granted: false, .. }
             | RaftMessage::AppendEntriesReply { outcome: Outcome::Conflicts { .. }, .. } => {
-                "rejected".to_string()
+                tr!("rejected").to_string()
             }
         }
     }

@@ -24,6 +24,7 @@ use crate::protocol::profile::{Profile, Transport};
 use crate::protocol::snapshot::SavedState;
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
 use crate::protocols::quorum::majority;
+use crate::translation::msg;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
@@ -93,10 +94,10 @@ pub(super) enum Role {
 impl Role {
     pub fn name(&self) -> &'static str {
         match self {
-            Role::Follower => "follower",
-            Role::PreCandidate { .. } => "pre-candidate",
-            Role::Candidate { .. } => "candidate",
-            Role::Leader(_) => "leader",
+            Role::Follower => msg!("follower"),
+            Role::PreCandidate { .. } => msg!("pre-candidate"),
+            Role::Candidate { .. } => msg!("candidate"),
+            Role::Leader(_) => msg!("leader"),
         }
     }
 }
@@ -555,7 +556,11 @@ impl Raft {
     /// Its role, as people call it.
     pub(super) fn role_name(&self) -> &'static str {
         let is_learner = self.config().learners.contains(self.me);
-        if matches!(self.role, Role::Follower) && is_learner { "learner" } else { self.role.name() }
+        if matches!(self.role, Role::Follower) && is_learner {
+            msg!("learner")
+        } else {
+            self.role.name()
+        }
     }
 
     /// The groups of servers of which a majority is needed, each with the number that makes one: the members that vote,

@@ -11,6 +11,7 @@ use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::Outbox;
 use crate::protocol::time::Micros;
+use crate::translation::{lookup, tr};
 
 impl Raft {
     /// Asks all voters whether they would vote for it. Nobody's term or vote changes.
@@ -57,7 +58,7 @@ impl Raft {
         granted: bool,
         out: &mut Outbox<Self>,
     ) {
-        let (term, role) = (self.stable.current_term, self.role.name());
+        let (term, role) = (self.stable.current_term, lookup(self.role.name()));
         let (given, refused) = match &mut self.role {
             Role::PreCandidate { votes_granted, votes_refused } if asked == term + 1 => {
                 (if granted { &mut *votes_granted } else { &mut *votes_refused }).insert(voter);
@@ -66,7 +67,7 @@ impl Raft {
             _ => return out.cite(&LATE_ANSWER, facts![sender = voter, term, role]),
         };
         let (votes, needed) = (Share(self.config(), given), self.needed(out));
-        let answer = if granted { "granted the PreVote" } else { "rejected the PreVote" };
+        let answer = if granted { tr!("granted the PreVote") } else { tr!("rejected the PreVote") };
         out.cite(&COUNT_PRE_VOTE, facts![voter, answer, votes, needed]);
         if !self.is_quorum(self.config().all_voters() - refused, out) {
             return self.become_follower(out);

@@ -12,6 +12,7 @@ use crate::protocol::digest::Extension;
 use crate::protocol::fact::{Places, facts};
 use crate::protocol::outbox::{Effect, Outbox, Request, When};
 use crate::protocols::quorum::reached_by;
+use crate::translation::lookup;
 
 impl Progress {
     /// True if a follower gets new entries before it has answered for the last ones.
@@ -156,7 +157,7 @@ impl Raft {
         outcome: Outcome,
         out: &mut Outbox<Self>,
     ) {
-        let (term, role) = (self.stable.current_term, self.role.name());
+        let (term, role) = (self.stable.current_term, lookup(self.role.name()));
         if asked < term {
             return out.cite(&DISCARD_OLD_REPLY, facts![follower, asked, term]);
         }

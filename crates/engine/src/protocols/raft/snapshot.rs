@@ -15,6 +15,7 @@ use crate::protocol::membership::Configuration;
 use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocol::snapshot::{Record, SavedState};
 use crate::protocol::time::Micros;
+use crate::translation::lookup;
 use std::rc::Rc;
 
 /// The state of the machine after an entry, and all that is needed of the log up to there.
@@ -189,7 +190,7 @@ impl Raft {
         received: u64,
         out: &mut Outbox<Self>,
     ) {
-        let (term, role) = (self.stable.current_term, self.role.name());
+        let (term, role) = (self.stable.current_term, lookup(self.role.name()));
         if asked < term {
             return out.cite(&DISCARD_OLD_REPLY, facts![follower, asked, term]);
         }

@@ -6,14 +6,18 @@ use super::rules::*;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Outbox, Request};
+use crate::translation::{lookup, tr};
 
 impl Raft {
     /// An operator wants another server to lead.
     pub(super) fn transfer_to(&mut self, target: NodeId, out: &mut Outbox<Self>) {
         let is_voter = self.config().voters.contains(target);
         if target == self.me || !is_voter {
-            let why =
-                if is_voter { "the target is the leader" } else { "the target is not a voter" };
+            let why = if is_voter {
+                tr!("the target is the leader")
+            } else {
+                tr!("the target is not a voter")
+            };
             return self.refuse_admin(&VALID_TRANSFER, facts![target, why], out);
         }
         let last = self.stable.log.last_index();
@@ -46,7 +50,7 @@ impl Raft {
     pub(super) fn on_timeout_now(&mut self, leader: NodeId, term: u64, out: &mut Outbox<Self>) {
         let current = self.stable.current_term;
         if term < current || self.leads() || !self.may_campaign(out) {
-            let role = self.role_name();
+            let role = lookup(self.role_name());
             return out.cite(&LATE_TIMEOUT_NOW, facts![leader, term, role, current]);
         }
         self.start_election(&TAKE_OVER, out);

@@ -6,6 +6,7 @@ use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::Command;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
+use crate::translation::{msg, tr};
 
 pub const HEADLINES: &[Headline<Register>] = &[
     ("Only {holder}, now down, has {write}.", is_gone),
@@ -32,7 +33,7 @@ fn newest<'a>(now: &Moment<'a, Register>) -> Option<Newest<'a>> {
     let (key, (stamp, command)): (_, &(Stamp, Command)) =
         writes.max_by_key(|(_, (stamp, _))| *stamp)?;
     let holders = now.disks(|disk| disk.register.get(key).is_some_and(|(it, _)| it == stamp));
-    Some(Newest { key, stamp: *stamp, write: Named(command, "the write", None), holders })
+    Some(Newest { key, stamp: *stamp, write: Named(command, msg!("the write"), None), holders })
 }
 
 /// A single node has it.
@@ -73,7 +74,7 @@ fn answers_alone(now: &Moment<Register>) -> Option<Claim> {
 
 /// The nodes that have the newest write. None of them counts, and no number of them is enough for anything.
 fn holders(now: &Moment<Register>, Newest { write, holders, .. }: &Newest) -> Count {
-    let (of, enough) = (now.cluster().size(), "No quorum is required.".to_string());
+    let (of, enough) = (now.cluster().size(), tr!("No quorum is required.").to_string());
     Count { what: write.to_string(), known: *holders, of, enough, ..Count::default() }
 }
 
@@ -85,6 +86,6 @@ fn is_everywhere(now: &Moment<Register>) -> Option<Claim> {
 
 fn is_on_its_way(now: &Moment<Register>) -> Option<Claim> {
     let newest = newest(now)?;
-    let write = Named(newest.write.0, "The write", None);
+    let write = Named(newest.write.0, msg!("The write"), None);
     now.count(facts![write], holders(now, &newest))
 }

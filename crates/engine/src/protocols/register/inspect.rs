@@ -8,11 +8,12 @@ use crate::protocol::command::Command;
 use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
 use crate::protocol::value::parse_counter;
 use crate::protocol::{Given, Protocol, Stable};
+use crate::translation::msg;
 use litemap::LiteMap;
 
 impl Stable for Persistent {
     fn inspect(&self, see: &mut dyn Inspect) {
-        see.group("Persistent state on all nodes");
+        see.group(msg!("Persistent state on all nodes"));
         see.variable("counter", &self.counter);
         let commands = self.register.iter().map(|(key, (_, it))| (key.clone(), it.to_string()));
         see.variable("register", &commands.collect::<LiteMap<String, String>>());

@@ -7,6 +7,7 @@ use crate::protocol::digest::Digest;
 use crate::protocol::inspect::Variable;
 use crate::protocol::invariant::{Witness, invariants};
 use crate::protocol::theory::Explorable;
+use crate::translation::tr;
 use litemap::LiteMap;
 
 /// The newest stamp that each disk has held, by node and key.
@@ -29,8 +30,11 @@ fn newest_write_kept(ghost: &Ghost, witness: &dyn Witness<Register>) -> Result<(
     for (key, (stamp, command)) in process.stable.register.iter() {
         if ghost.newest.get(&(node, key.clone())).is_some_and(|newest| newest > stamp) {
             let (name, stamp) = (witness.cluster().name(node), stamp.value(witness.cluster()));
-            return Err(format!(
-                "{name} replaced a newer write with the older write {command} (timestamp {stamp})."
+            return Err(tr!(
+                "{name} replaced a newer write with the older write {command} (timestamp {stamp}).",
+                name,
+                command,
+                stamp
             ));
         }
     }

@@ -16,6 +16,7 @@ use crate::protocol::invariant::{Check, Invariant, Witness};
 use crate::protocol::outbox::{Effect, Outbox, Request, WriteId};
 use crate::protocol::profile::{Guarantee, Profile, Transport};
 use crate::protocol::{NodeStatus, Protocol, Timer};
+use crate::translation::msg;
 use litemap::LiteMap;
 
 /// A node of the register.
@@ -124,7 +125,7 @@ impl Protocol for Register {
     }
 
     fn status(&self) -> NodeStatus {
-        NodeStatus { role: "replica", epoch: self.stable.counter.into(), leads: false }
+        NodeStatus { role: msg!("replica"), epoch: self.stable.counter.into(), leads: false }
     }
 
     fn view(&self, cluster: &Cluster) -> NodeView {

@@ -9,6 +9,7 @@ use super::state::{Leading, OnSynced, Phase, Role};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Effect, Outbox, Request};
+use crate::translation::lookup;
 
 impl Zab {
     /// A client's write.
@@ -17,7 +18,7 @@ impl Zab {
             return self.redirect(&request, out);
         };
         if phase != Phase::Broadcast && out.enforces(&PROPOSE_AFTER_ACTIVATION) {
-            out.cite(&PROPOSE_AFTER_ACTIVATION, facts![phase = phase.name()]);
+            out.cite(&PROPOSE_AFTER_ACTIVATION, facts![phase = lookup(phase.name())]);
             return self.redirect(&request, out);
         }
         let last = self.stable.history.last();

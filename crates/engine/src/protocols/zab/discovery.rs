@@ -9,6 +9,7 @@ use super::state::{Following, Leading, OnSynced, Phase, Role, Summary};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Outbox, When};
+use crate::translation::lookup;
 
 impl Zab {
     /// Begins to lead, as far as it knows: counts itself, and the servers whose CEPOCH came early.
@@ -99,7 +100,7 @@ impl Zab {
         // once.
         let has_promised = accepted == epoch && is_on_disk;
         if Zab::mode(out) == Mode::Paper && (has_promised || phase == Phase::Broadcast) {
-            out.cite(&LATE_JOINER, facts![follower, phase = phase.name()]);
+            out.cite(&LATE_JOINER, facts![follower, phase = lookup(phase.name())]);
             self.send_new_leader(follower, out);
         }
     }

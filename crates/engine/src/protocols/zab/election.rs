@@ -14,6 +14,7 @@ use super::vote::{Notification, ServerState, Vote, agreeing};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Outbox, When};
+use crate::translation::lookup;
 
 impl Looking {
     /// Nothing is known yet.
@@ -108,7 +109,7 @@ impl Zab {
     ) {
         let Role::Looking(looking) = &mut self.role else {
             if notice.state == ServerState::Looking {
-                let (leader, state) = (self.vote.leader, self.state().name());
+                let (leader, state) = (self.vote.leader, lookup(self.state().name()));
                 out.cite(&ANSWER_LOOKING, facts![voter, leader, state]);
                 self.send_notification(voter, out);
             }

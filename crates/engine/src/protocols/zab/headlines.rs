@@ -6,6 +6,7 @@ use super::state::{Leading, Phase, Role};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
+use crate::translation::{msg, tr};
 
 pub const HEADLINES: &[Headline<Zab>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
@@ -56,7 +57,8 @@ fn needs_followers(now: &Moment<Zab>) -> Option<Claim> {
         (super::discovery::present(&leading.cepochs), now.cluster().founders().len());
     let needed = More::for_majority(following, size, "follower")?;
     let all = followers(now, leader);
-    let count = Count::heard("follows", following, all, size, "needed to pick an epoch");
+    let count =
+        Count::toward(tr!("follows"), following, all, size, msg!("{n} needed to pick an epoch."));
     now.count(facts![leader, followers = needed], count.for_leader(leader))
 }
 
@@ -66,7 +68,8 @@ fn needs_promises(now: &Moment<Zab>) -> Option<Claim> {
         (super::discovery::present(&leading.promised), now.cluster().founders().len());
     let promises = More::for_majority(promised, size, "promise")?;
     let given = now.disks(|disk| Some(disk.accepted_epoch) == leading.epoch);
-    let count = Count::heard("promise", promised, given, size, "needed for a quorum");
+    let count =
+        Count::toward(tr!("promise"), promised, given, size, msg!("{n} needed for a quorum."));
     now.count(facts![leader, promises], count.for_leader(leader))
 }
 
@@ -74,8 +77,13 @@ fn is_synchronizing(now: &Moment<Zab>) -> Option<Claim> {
     let (leader, leading) = prospective(now, Phase::Synchronization)?;
     let has = now.disks(|disk| Some(disk.current_epoch) == leading.epoch);
     let size = now.cluster().founders().len();
-    let count =
-        Count::heard("history", leading.acknowledged, has, size, "needed to start broadcast");
+    let count = Count::toward(
+        tr!("history"),
+        leading.acknowledged,
+        has,
+        size,
+        msg!("{n} needed to start broadcast."),
+    );
     let answers = More::for_majority(leading.acknowledged, size, "acknowledgment")?;
     now.count(facts![leader, answers], count.for_leader(leader))
 }
@@ -105,9 +113,10 @@ fn has_transaction(
     heard: Option<NodeSet>,
 ) -> Option<Claim> {
     let holders = now.disks(|disk| disk.history.get(index) == Some(transaction));
-    let entry = Named(&transaction.command, "Entry", Some(index));
+    let entry = Named(&transaction.command, msg!("Entry"), Some(index));
     let (known, size) = (heard.unwrap_or(holders), now.cluster().founders().len());
-    let count = Count::heard(&entry.to_string(), known, holders, size, "needed to commit");
+    let count =
+        Count::toward(&entry.to_string(), known, holders, size, msg!("{n} needed to commit."));
     now.count(facts![entry], count.of_entry(index).for_leader(leader.me))
 }
 
@@ -133,6 +142,7 @@ fn has_votes(now: &Moment<Zab>) -> Option<Claim> {
     };
     let (candidate, _) = now.running().max_by_key(|(node, _)| voters(*node).len())?;
     let (voters, size) = (voters(candidate), now.cluster().founders().len());
-    let count = Count::heard("vote", voters, voters, size, "needed to elect a leader");
+    let count =
+        Count::toward(tr!("vote"), voters, voters, size, msg!("{n} needed to elect a leader."));
     if voters.len() < 2 { None } else { now.count(facts![candidate], count) }
 }

@@ -9,6 +9,7 @@ use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::Reply;
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Outbox, Request, When};
+use crate::translation::lookup;
 
 impl Zab {
     pub(super) fn set_heartbeat_timer(&self, out: &mut Outbox<Self>) {
@@ -94,7 +95,7 @@ impl Zab {
         let Role::Leading(leading) = &mut self.role else { return };
         if leading.phase != Phase::Broadcast {
             out.cite(&LOSE_QUORUM, &[]);
-            out.cite(&NOT_ESTABLISHED, facts![phase = leading.phase.name()]);
+            out.cite(&NOT_ESTABLISHED, facts![phase = lookup(leading.phase.name())]);
             return self.look_for_leader(out);
         }
         let heard = std::mem::take(&mut leading.heard);

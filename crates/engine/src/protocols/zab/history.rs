@@ -6,6 +6,7 @@ use crate::protocol::digest::Digest;
 use crate::protocol::inspect::Variable;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::value::Value;
+use crate::translation::tr;
 use std::fmt;
 
 /// A transaction identifier: the epoch of the primary that broadcast it, and its place among that primary's broadcasts.
@@ -60,7 +61,7 @@ impl Variable for Zxids {
         match self {
             Zxids(Zxid::ZERO, _) => Value::None,
             Zxids(first, last) if first == last => Value::Word(first.to_string()),
-            Zxids(first, last) => Value::Word(format!("{first} to {last}")),
+            Zxids(first, last) => Value::Word(tr!("{first} to {last}", first, last)),
         }
     }
     fn digest(&self) -> u64 {

@@ -13,10 +13,11 @@ use crate::protocol::inspect::{
 use crate::protocol::value::{Value, parse_counter};
 use crate::protocol::{Given, Protocol, Stable};
 use crate::protocols::quorum::majority;
+use crate::translation::{msg, tr};
 
 impl Stable for Persistent {
     fn inspect(&self, see: &mut dyn Inspect) {
-        see.group("Persistent");
+        see.group(msg!("Persistent"));
         see.variable("acceptedEpoch", &self.accepted_epoch);
         see.variable("currentEpoch", &self.current_epoch);
         see.variable("history", &DisplayList { items: &self.history });
@@ -42,7 +43,7 @@ impl Stable for Persistent {
                 ));
             }
             ("acceptedEpoch" | "currentEpoch", Given::List(_)) => {
-                return Err(format!("{variable} takes a single value, not a list"));
+                return Err(tr!("{variable} takes a single value, not a list", variable));
             }
             _ => {
                 return Err(format!(
@@ -109,14 +110,14 @@ impl Variable for Candidate<'_> {
 
 /// The volatile variables. A variable that a role does not have is none, so that every server shows the same list.
 pub fn volatile(server: &Zab, see: &mut dyn Inspect) {
-    see.group("Volatile");
+    see.group(msg!("Volatile"));
     see.variable("phase", &server.phase());
     see.variable("lastZxid", &server.stable.history.last());
     see.variable("lastCommitted", &server.stable.history.zxid(server.delivered));
-    see.group("Election");
+    see.group(msg!("Election"));
     see.variable("vote", &Candidate(&server.vote));
     see.variable("round", &server.round);
-    see.group("On leaders");
+    see.group(msg!("On leaders"));
     let sets = match &server.role {
         Role::Leading(leading) => [
             Some(present(&leading.cepochs)),
@@ -142,25 +143,26 @@ pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
     match &server.role {
         Role::Looking(_) => {
             shown.glyph = Glyph::Diamond;
-            shown.doing = format!("votes for {}", cluster.name(server.vote.leader));
-            shown.phase = Some("Looking for a leader".to_string());
+            shown.doing = tr!("votes for {leader}", leader = cluster.name(server.vote.leader));
+            shown.phase = Some(tr!("Looking for a leader").to_string());
             shown.votes_for = Some(server.vote.leader.index());
         }
         Role::Following(following) => {
-            shown.doing = format!("follows {}", cluster.name(following.leader));
+            shown.doing = tr!("follows {leader}", leader = cluster.name(following.leader));
             shown.phase = Some(match (following.phase, following.has_promised) {
-                (Phase::Discovery, false) => "Discovery".to_string(),
-                (Phase::Discovery, true) => "Discovery done".to_string(),
-                (Phase::Synchronization, _) => "Synchronization".to_string(),
-                (Phase::Broadcast, _) => "Broadcast".to_string(),
+                (Phase::Discovery, false) => tr!("Discovery").to_string(),
+                (Phase::Discovery, true) => tr!("Discovery done").to_string(),
+                (Phase::Synchronization, _) => tr!("Synchronization").to_string(),
+                (Phase::Broadcast, _) => tr!("Broadcast").to_string(),
             });
         }
         Role::Leading(leading) => {
             shown.glyph = Glyph::Hexagon;
             if leading.phase != Phase::Broadcast {
-                shown.phase = Some("Prospective leader".to_string());
+                shown.phase = Some(tr!("Prospective leader").to_string());
             }
-            shown.doing = leading.epoch.map_or(String::new(), |epoch| format!("in epoch {epoch}"));
+            shown.doing =
+                leading.epoch.map_or(String::new(), |epoch| tr!("in epoch {epoch}", epoch));
             shown.phases = phases(leading, size, need);
         }
     }
@@ -183,30 +185,35 @@ pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
 fn phases(leading: &Leading, size: usize, need: usize) -> Vec<PhaseView> {
     let promised = present(&leading.promised).len();
     let discovery = match leading.epoch {
-        None => format!("{} of {size} following, {need} needed", present(&leading.cepochs).len()),
+        None => tr!(
+            "{count} of {size} following, {need} needed",
+            count = present(&leading.cepochs).len(),
+            size,
+            need
+        ),
         Some(_) if promised < need => {
-            format!("epoch promised by {promised} of {size}, {need} needed")
+            tr!("epoch promised by {promised} of {size}, {need} needed", promised, size, need)
         }
-        Some(_) => format!("epoch promised by {promised} of {size}"),
+        Some(_) => tr!("epoch promised by {promised} of {size}", promised, size),
     };
     let acknowledged = leading.acknowledged.len();
     let synchronization = match leading.phase {
-        Phase::Discovery => "not started".to_string(),
+        Phase::Discovery => tr!("not started").to_string(),
         Phase::Synchronization => {
-            format!("acknowledged by {acknowledged} of {size}, {need} needed")
+            tr!("acknowledged by {acknowledged} of {size}, {need} needed", acknowledged, size, need)
         }
-        Phase::Broadcast => format!("acknowledged by {acknowledged} of {size}"),
+        Phase::Broadcast => tr!("acknowledged by {acknowledged} of {size}", acknowledged, size),
     };
     let broadcast = match (leading.phase, leading.outstanding.len()) {
-        (Phase::Discovery | Phase::Synchronization, _) => "not started".to_string(),
-        (Phase::Broadcast, 0) => "all proposals committed".to_string(),
-        (Phase::Broadcast, 1) => "1 proposal in flight".to_string(),
-        (Phase::Broadcast, count) => format!("{count} proposals in flight"),
+        (Phase::Discovery | Phase::Synchronization, _) => tr!("not started").to_string(),
+        (Phase::Broadcast, 0) => tr!("all proposals committed").to_string(),
+        (Phase::Broadcast, 1) => tr!("1 proposal in flight").to_string(),
+        (Phase::Broadcast, count) => tr!("{count} proposals in flight", count),
     };
     let all = [
-        ("Discovery", discovery, Phase::Discovery),
-        ("Synchronization", synchronization, Phase::Synchronization),
-        ("Broadcast", broadcast, Phase::Broadcast),
+        (msg!("Discovery"), discovery, Phase::Discovery),
+        (msg!("Synchronization"), synchronization, Phase::Synchronization),
+        (msg!("Broadcast"), broadcast, Phase::Broadcast),
     ];
     let state = |phase: Phase| match phase.cmp(&leading.phase) {
         std::cmp::Ordering::Less => PhaseState::Done,

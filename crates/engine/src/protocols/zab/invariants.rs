@@ -9,6 +9,7 @@ use super::state::Role;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::invariant::{Witness, invariants};
 use crate::protocols::quorum::majority;
+use crate::translation::tr;
 pub use ghost::{Ghost, forget, observe};
 use ghost::{begins, with_history};
 
@@ -65,15 +66,19 @@ fn integrity(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     let Some((node, server, name)) = changed(witness) else { return Ok(()) };
     for index in ghost.newly_delivered(node, server) {
         let Some(delivered) = server.stable.history.get(index) else {
-            return Err(format!(
-                "{name} has delivered up to index {index}, but its history ends before that index."
+            return Err(tr!(
+                "{name} has delivered up to index {index}, but its history ends before that index.",
+                name,
+                index
             ));
         };
         // Its own broadcasts of this very step are recorded only afterwards.
         let known = ghost.broadcast(delivered.zxid);
         if known.map_or(begins(server).is_none(), |known| *known != delivered.command) {
-            return Err(format!(
-                "{name} delivers {delivered}, but no primary broadcast that transaction."
+            return Err(tr!(
+                "{name} delivers {delivered}, but no primary broadcast that transaction.",
+                name,
+                delivered
             ));
         }
     }
@@ -88,8 +93,10 @@ fn total_order(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         let elsewhere = ghost.delivered.index_of(zxid);
         let before = |at: u64| ghost.delivered.prefix_digest(at);
         if elsewhere.is_some_and(|at| before(at) != history.prefix_digest(index)) {
-            return Err(format!(
-                "{name} delivers {zxid}, but an earlier delivery of {zxid} was preceded by different transactions."
+            return Err(tr!(
+                "{name} delivers {zxid}, but an earlier delivery of {zxid} was preceded by different transactions.",
+                name,
+                zxid
             ));
         }
     }
@@ -104,8 +111,9 @@ fn agreement(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         if server.delivered < count
             || before.history.prefix_digest(count) != history.prefix_digest(count)
         {
-            return Err(format!(
-                "{name} changed a part of its history that it had already delivered."
+            return Err(tr!(
+                "{name} changed a part of its history that it had already delivered.",
+                name
             ));
         }
     }
@@ -113,8 +121,12 @@ fn agreement(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         if let (Some(known), Some(new)) = (ghost.delivered.get(index), history.get(index))
             && known != new
         {
-            return Err(format!(
-                "{name} delivers {new} at index {index}, but {known} was already delivered at that index."
+            return Err(tr!(
+                "{name} delivers {new} at index {index}, but {known} was already delivered at that index.",
+                name,
+                new,
+                index,
+                known
             ));
         }
     }
@@ -127,7 +139,12 @@ fn local_primary_order(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         let zxid = server.stable.history.zxid(index);
         let needed = Zxid { counter: zxid.counter.saturating_sub(1), ..zxid };
         if needed.counter > 0 && server.stable.history.zxid(index - 1) != needed {
-            return Err(format!("{name} delivers {zxid} without delivering {needed} first."));
+            return Err(tr!(
+                "{name} delivers {zxid} without delivering {needed} first.",
+                name,
+                zxid,
+                needed
+            ));
         }
     }
     Ok(())
@@ -139,8 +156,11 @@ fn global_primary_order(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         let (before, zxid) =
             (server.stable.history.zxid(index - 1), server.stable.history.zxid(index));
         if zxid.epoch < before.epoch {
-            return Err(format!(
-                "{name} delivers {zxid} after {before}, which is from a later epoch."
+            return Err(tr!(
+                "{name} delivers {zxid} after {before}, which is from a later epoch.",
+                name,
+                zxid,
+                before
             ));
         }
     }
@@ -154,8 +174,11 @@ fn primary_integrity(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         let mut later = ghost.begun.iter().filter(|(epoch, _)| **epoch > zxid.epoch);
         let without = later.find(|(_, count)| **count < index);
         if let Some((epoch, _)) = without {
-            return Err(format!(
-                "{name} delivers {zxid}, but the primary of epoch {epoch} started broadcasting without having delivered that transaction."
+            return Err(tr!(
+                "{name} delivers {zxid}, but the primary of epoch {epoch} started broadcasting without having delivered that transaction.",
+                name,
+                zxid,
+                epoch
             ));
         }
     }
@@ -165,8 +188,11 @@ fn primary_integrity(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         let before = ghost.delivered.index_up_to(Zxid::of_epoch(epoch));
         if count < before {
             let missing = ghost.delivered.zxid(count + 1);
-            return Err(format!(
-                "{name} broadcasts in epoch {epoch} without having delivered {missing}."
+            return Err(tr!(
+                "{name} broadcasts in epoch {epoch} without having delivered {missing}.",
+                name,
+                epoch,
+                missing
             ));
         }
     }
@@ -179,8 +205,11 @@ fn one_leader(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     match ghost.leaders.get(&epoch) {
         Some(other) if *other != node => {
             let other = witness.cluster().name(*other);
-            Err(format!(
-                "{name} is the leader of epoch {epoch}, but {other} has already been the leader of that epoch."
+            Err(tr!(
+                "{name} is the leader of epoch {epoch}, but {other} has already been the leader of that epoch.",
+                name,
+                epoch,
+                other
             ))
         }
         _ => Ok(()),
@@ -198,8 +227,11 @@ fn initial_history(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         if needed > leading.initial || !same {
             let missing = (1..=needed).find(|at| history.get(*at) != ghost.delivered.get(*at));
             let missing = ghost.delivered.zxid(missing.unwrap_or(needed));
-            return Err(format!(
-                "{name} starts epoch {epoch} without {missing}, which was already delivered."
+            return Err(tr!(
+                "{name} starts epoch {epoch} without {missing}, which was already delivered.",
+                name,
+                epoch,
+                missing
             ));
         }
     }
@@ -211,8 +243,11 @@ fn initial_history(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         if let Some((epoch, _)) =
             later.find(|(_, initial)| initial.get(index) != history.get(index))
         {
-            return Err(format!(
-                "{name} delivers {zxid}, but epoch {epoch} started without that transaction."
+            return Err(tr!(
+                "{name} delivers {zxid}, but epoch {epoch} started without that transaction.",
+                name,
+                zxid,
+                epoch
             ));
         }
     }
@@ -223,9 +258,12 @@ fn unique_zxids(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     let Some((node, server, name)) = changed(witness) else { return Ok(()) };
     for new in ghost.new_in(node, &server.stable.history) {
         if let Some(known) = ghost.broadcast(new.zxid).filter(|known| **known != new.command) {
-            return Err(format!(
-                "{name} has {} at zxid {}, but that zxid was already used for {known}.",
-                new.command, new.zxid
+            return Err(tr!(
+                "{name} has {command} at zxid {zxid}, but that zxid was already used for {known}.",
+                name,
+                command = new.command,
+                zxid = new.zxid,
+                known
             ));
         }
     }
@@ -236,21 +274,28 @@ fn epochs_never_fall(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     let Some((node, server, name)) = changed(witness) else { return Ok(()) };
     let Persistent { accepted_epoch, current_epoch, .. } = server.stable;
     if current_epoch > accepted_epoch {
-        return Err(format!(
-            "{name}'s currentEpoch ({current_epoch}) exceeds its acceptedEpoch ({accepted_epoch})."
+        return Err(tr!(
+            "{name}'s currentEpoch ({current_epoch}) exceeds its acceptedEpoch ({accepted_epoch}).",
+            name,
+            current_epoch,
+            accepted_epoch
         ));
     }
     let Some(before) = ghost.servers.get(&node) else { return Ok(()) };
     if accepted_epoch < before.accepted_epoch {
-        return Err(format!(
-            "{name}'s acceptedEpoch decreased from {} to {accepted_epoch}.",
-            before.accepted_epoch
+        return Err(tr!(
+            "{name}'s acceptedEpoch decreased from {before} to {accepted_epoch}.",
+            name,
+            before = before.accepted_epoch,
+            accepted_epoch
         ));
     }
     if current_epoch < before.current_epoch {
-        return Err(format!(
-            "{name}'s currentEpoch decreased from {} to {current_epoch}.",
-            before.current_epoch
+        return Err(tr!(
+            "{name}'s currentEpoch decreased from {before} to {current_epoch}.",
+            name,
+            before = before.current_epoch,
+            current_epoch
         ));
     }
     Ok(())
@@ -276,8 +321,11 @@ fn acknowledged_is_durable(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict
             if disk.accepted_epoch <= epoch && !holds(server, index, disk) {
                 let (peer, zxid) =
                     (witness.cluster().name(peer), server.stable.history.zxid(index));
-                return Err(format!(
-                    "{name} counts {peer}'s acknowledgment up to {zxid}, but {peer} does not have all of those transactions on disk."
+                return Err(tr!(
+                    "{name} counts {peer}'s acknowledgment up to {zxid}, but {peer} does not have all of those transactions on disk.",
+                    name,
+                    peer,
+                    zxid
                 ));
             }
         }
@@ -300,7 +348,13 @@ fn committed_is_durable(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     let (holders, size) = (holders.count(), witness.cluster().founders().len());
     if holders < majority(size) {
         let zxid = server.stable.history.zxid(index);
-        return Err(format!("{name} delivers {zxid}, which is on only {holders} of {size} disks."));
+        return Err(tr!(
+            "{name} delivers {zxid}, which is on only {holders} of {size} disks.",
+            name,
+            zxid,
+            holders,
+            size
+        ));
     }
     Ok(())
 }

@@ -6,6 +6,7 @@ use crate::protocol::Message;
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{DisplayList, Inspect};
+use crate::translation::{lookup, tr};
 
 /// A message between two servers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -264,8 +265,13 @@ impl Message for ZabMessage {
             ZabMessage::Notification(notice) => {
                 let (round, vote) = (notice.round, notice.vote);
                 match notice.state {
-                    ServerState::Looking => format!("round {round}: {}, {}", vote.epoch, vote.zxid),
-                    state => state.name().to_string(),
+                    ServerState::Looking => tr!(
+                        "round {round}: {epoch}, {zxid}",
+                        round,
+                        epoch = vote.epoch,
+                        zxid = vote.zxid
+                    ),
+                    state => lookup(state.name()).to_string(),
                 }
             }
             ZabMessage::FollowerInfo { accepted_epoch, .. } => accepted_epoch.to_string(),
@@ -274,21 +280,21 @@ impl Message for ZabMessage {
                 None => "-1".to_string(),
             },
             ZabMessage::NewLeader { epoch, history: Some(history) } => {
-                format!("{epoch}, up to {}", history.last())
+                tr!("{epoch}, up to {last}", epoch, last = history.last())
             }
             ZabMessage::LeaderInfo { epoch, .. }
             | ZabMessage::NewLeader { epoch, .. }
             | ZabMessage::AckLeader { epoch }
             | ZabMessage::UpToDate { epoch } => epoch.to_string(),
             ZabMessage::Propose { transaction, .. } => transaction.zxid.to_string(),
-            ZabMessage::Snap { history } => format!("up to {}", history.last()),
+            ZabMessage::Snap { history } => tr!("up to {end}", end = history.last()),
             ZabMessage::CommitLeader { zxid, .. }
             | ZabMessage::Diff { zxid }
             | ZabMessage::Trunc { zxid }
             | ZabMessage::Ack { zxid }
             | ZabMessage::Commit { zxid } => zxid.to_string(),
             ZabMessage::Ping { is_answer, .. } => {
-                if *is_answer { "reply" } else { "request" }.to_string()
+                if *is_answer { tr!("reply") } else { tr!("request") }.to_string()
             }
             ZabMessage::Sync { number, .. } => number.to_string(),
         }

@@ -5,6 +5,7 @@ use super::history::{History, Zxid};
 use super::vote::Notification;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::outbox::Request;
+use crate::translation::msg;
 
 /// A server's role, with the state that only this role has.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -94,9 +95,9 @@ pub(super) enum Phase {
 impl Phase {
     pub fn name(self) -> &'static str {
         match self {
-            Phase::Discovery => "discovery",
-            Phase::Synchronization => "synchronization",
-            Phase::Broadcast => "broadcast",
+            Phase::Discovery => msg!("discovery"),
+            Phase::Synchronization => msg!("synchronization"),
+            Phase::Broadcast => msg!("broadcast"),
         }
     }
 }

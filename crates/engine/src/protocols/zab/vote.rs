@@ -5,6 +5,7 @@ use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::digest::Digest;
 use crate::protocol::inspect::Variable;
 use crate::protocol::value::Value;
+use crate::translation::{msg, tr};
 
 /// A vote. Of two the better one has the later epoch, then the later zxid, then the greater server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -21,7 +22,7 @@ pub struct Vote {
 impl Variable for Vote {
     fn value(&self, cluster: &Cluster) -> Value {
         let (leader, epoch, zxid) = (cluster.name(self.leader), self.epoch, self.zxid);
-        Value::Word(format!("{leader} (epoch {epoch}, zxid {zxid})"))
+        Value::Word(tr!("{leader} (epoch {epoch}, zxid {zxid})", leader, epoch, zxid))
     }
     fn digest(&self) -> u64 {
         Digest::of(self)
@@ -43,9 +44,9 @@ impl ServerState {
     /// Its name in scenarios.
     pub fn name(self) -> &'static str {
         match self {
-            ServerState::Looking => "looking",
-            ServerState::Following => "following",
-            ServerState::Leading => "leading",
+            ServerState::Looking => msg!("looking"),
+            ServerState::Following => msg!("following"),
+            ServerState::Leading => msg!("leading"),
         }
     }
 }

@@ -3,8 +3,11 @@
 use super::effects::at_rate;
 use super::scheduler::{label, nodes_of};
 use super::*;
+use crate::protocol::fact::fill;
+use crate::protocol::inspect::Variable;
 use crate::protocol::membership::{AdminRequest, JoinAs};
 use crate::sim::action::oracle_recipients;
+use crate::translation::{msg, tr};
 
 impl World {
     /// Performs an action, and returns its event if it is one.
@@ -78,7 +81,9 @@ impl World {
         let mut event = self.begin(EventKind::Lose, packet.to.node(), Cause::You, true);
         self.counts.lost += 1;
         let (from, to) = (self.endpoint_name(packet.from), self.endpoint_name(packet.to));
-        self.remark(|_| format!("The {} from {from} to {to} is dropped.", label.kind));
+        self.remark(|_| {
+            tr!("The {kind} from {from} to {to} is dropped.", kind = label.kind, from, to)
+        });
         event.message = Some(label);
         if let Some((a, b)) = nodes_of(&packet).filter(|pair| self.is_connection(*pair)) {
             self.break_connection((a, b));
@@ -102,7 +107,7 @@ impl World {
         self.duplicate(packet);
         let number = self.messages;
         self.remark(|_| {
-            format!("A duplicate of the {kind} is now in flight as message #{number}.")
+            tr!("A duplicate of the {kind} is now in flight as message #{number}.", kind, number)
         });
         self.finish(event)
     }
@@ -126,7 +131,7 @@ impl World {
             }
         }
         let mut event = self.begin(EventKind::Delay, to, Cause::You, true);
-        self.remark(|_| format!("The {} is delayed by {by}.", label.kind));
+        self.remark(|_| tr!("The {kind} is delayed by {by}.", kind = label.kind, by));
         event.message = Some(label);
         self.finish(event)
     }
@@ -135,11 +140,11 @@ impl World {
         let event = self.begin(EventKind::Crash, Some(node), Cause::You, true);
         self.remark(|cluster| {
             let lost = if cluster.program(node).is_some() {
-                "All of its state"
+                tr!("All of its state")
             } else {
-                "Any state that is not on its disk"
+                tr!("Any state that is not on its disk")
             };
-            format!("{} crashes. {lost} is lost.", cluster.name(node))
+            tr!("{node} crashes. {lost} is lost.", node = cluster.name(node), lost)
         });
         self.stop(node);
         self.run_inputs();
@@ -171,8 +176,11 @@ impl World {
     fn restart_event(&mut self, node: NodeId) -> Event {
         let event = self.begin(EventKind::Restart, Some(node), Cause::You, true);
         self.remark(|cluster| {
-            let from = if cluster.program(node).is_some() { "" } else { " from its disk" };
-            format!("{} restarts{from}.", cluster.name(node))
+            let me = cluster.name(node);
+            match cluster.program(node) {
+                Some(_) => tr!("{me} restarts.", me),
+                None => tr!("{me} restarts from its disk.", me),
+            }
         });
         self.start(node);
         self.finish(event)
@@ -180,7 +188,9 @@ impl World {
 
     fn wipe_event(&mut self, node: NodeId) -> Event {
         let event = self.begin(EventKind::Wipe, Some(node), Cause::You, true);
-        self.remark(|cluster| format!("{} restarts with an empty disk.", cluster.name(node)));
+        self.remark(|cluster| {
+            tr!("{node} restarts with an empty disk.", node = cluster.name(node))
+        });
         if self.hosts[node.index()].process.is_some() {
             self.stop(node);
         }
@@ -195,12 +205,12 @@ impl World {
     fn pause_event(&mut self, node: NodeId, paused: bool) -> Event {
         let kind = if paused { EventKind::Pause } else { EventKind::Resume };
         let event = self.begin(kind, Some(node), Cause::You, true);
-        let does = if paused {
-            "pauses: it stops processing, and incoming messages queue up"
-        } else {
-            "resumes"
-        };
-        self.remark(|cluster| format!("{} {does}.", cluster.name(node)));
+        self.remark(|cluster| match (paused, cluster.name(node)) {
+            (true, me) => {
+                tr!("{me} pauses: it stops processing, and incoming messages queue up.", me)
+            }
+            (false, me) => tr!("{me} resumes.", me),
+        });
         let host = &mut self.hosts[node.index()];
         (host.paused, host.awake_since) = (paused, self.now);
         self.run_inputs();
@@ -221,9 +231,13 @@ impl World {
         self.remark(|cluster| {
             let cut = link_list(cluster, links);
             match lost {
-                0 => format!("The network is cut at {cut}."),
-                1 => format!("The network is cut at {cut}. One message in flight is lost."),
-                _ => format!("The network is cut at {cut}. {lost} messages in flight are lost."),
+                0 => tr!("The network is cut at {cut}.", cut),
+                1 => tr!("The network is cut at {cut}. One message in flight is lost.", cut),
+                _ => tr!(
+                    "The network is cut at {cut}. {lost} messages in flight are lost.",
+                    cut,
+                    lost
+                ),
             }
         });
         self.finish(event)
@@ -237,7 +251,7 @@ impl World {
             }
             self.links.heal(*from, *to);
         }
-        self.remark(|cluster| format!("Healed: {}.", link_list(cluster, links)));
+        self.remark(|cluster| tr!("Healed: {links}.", links = link_list(cluster, links)));
         self.run_inputs();
         self.finish(event)
     }
@@ -251,10 +265,11 @@ impl World {
         let service = self.protocol.service();
         self.remark(|cluster| {
             service.and_then(|it| it.told(client, operation)).unwrap_or_else(|| {
-                format!(
-                    "{client} sends {} to {}.",
-                    written(&operation.to_string()),
-                    cluster.name(to)
+                tr!(
+                    "{client} sends {command} to {node}.",
+                    client,
+                    command = written(&operation.to_string()),
+                    node = cluster.name(to)
                 )
             })
         });
@@ -264,7 +279,9 @@ impl World {
 
     fn propose_event(&mut self, proposer: NodeId, value: &Operation, round: Option<u64>) -> Event {
         let event = self.begin(EventKind::Propose, Some(proposer), Cause::You, true);
-        self.remark(|cluster| format!("{} is asked to propose {value}.", cluster.name(proposer)));
+        self.remark(|cluster| {
+            tr!("{proposer} is asked to propose {value}.", proposer = cluster.name(proposer), value)
+        });
         let proposal = Proposal { value: Command::new(value.clone(), None), round };
         self.scratch.inputs.push_back((proposer, Input::Propose(proposal)));
         self.run_inputs();
@@ -276,10 +293,10 @@ impl World {
         let event = self.begin(EventKind::Elect, Some(leader), Cause::You, true);
         let named = oracle_recipients(leader, followers);
         self.remark(|cluster| {
-            format!(
-                "The oracle tells {} nodes that {} is the leader.",
-                named.len(),
-                cluster.name(leader)
+            tr!(
+                "The oracle tells {count} nodes that {leader} is the leader.",
+                count = named.len(),
+                leader = cluster.name(leader)
             )
         });
         self.connect_anew(&named);
@@ -301,7 +318,13 @@ impl World {
         for name in started {
             self.join(name);
         }
-        self.remark(|cluster| format!("You ask {} {}.", cluster.name(to), wish(cluster, &request)));
+        self.remark(|cluster| {
+            tr!(
+                "You ask {node} {change}.",
+                node = cluster.name(to),
+                change = requested_change(cluster, &request)
+            )
+        });
         self.scratch.is_refused = false;
         let input = match self.protocol.service() {
             Some(_) => Input::ServiceAdmin(request, self.connected_peers(to)),
@@ -333,7 +356,7 @@ impl World {
 
     fn snapshot_event(&mut self, node: NodeId) -> Event {
         let event = self.begin(EventKind::Snapshot, Some(node), Cause::You, true);
-        self.remark(|cluster| format!("You ask {} to take a snapshot.", cluster.name(node)));
+        self.remark(|cluster| tr!("You ask {node} to take a snapshot.", node = cluster.name(node)));
         self.save_state(node);
         self.run_inputs();
         self.finish(event)
@@ -355,23 +378,26 @@ impl World {
     }
 }
 
-/// What an operator asks for: "to add F".
-fn wish(cluster: &Cluster, request: &AdminRequest) -> String {
+/// The change that an operator asks for, as part of a sentence: "to add F".
+fn requested_change(cluster: &Cluster, request: &AdminRequest) -> String {
     match request {
-        AdminRequest::Add(server, JoinAs::Member) => format!("to add {}", cluster.name(*server)),
+        AdminRequest::Add(server, JoinAs::Member) => {
+            tr!("to add {server}", server = cluster.name(*server))
+        }
         AdminRequest::Add(server, JoinAs::Learner) => {
-            format!("to add {} as a learner", cluster.name(*server))
+            tr!("to add {server} as a learner", server = cluster.name(*server))
         }
         AdminRequest::Add(server, JoinAs::Voter) => {
-            format!("to add {} directly as a voter", cluster.name(*server))
+            tr!("to add {server} directly as a voter", server = cluster.name(*server))
         }
-        AdminRequest::Promote(server) => format!("to promote {}", cluster.name(*server)),
-        AdminRequest::Remove(server) => format!("to remove {}", cluster.name(*server)),
-        AdminRequest::Reconfigure(voters) => {
-            format!("to change the configuration to {}", cluster.list(voters.iter()))
-        }
+        AdminRequest::Promote(server) => tr!("to promote {server}", server = cluster.name(*server)),
+        AdminRequest::Remove(server) => tr!("to remove {server}", server = cluster.name(*server)),
+        AdminRequest::Reconfigure(voters) => fill(
+            msg!("to change the configuration to {voters}"),
+            &[("voters", voters.value(cluster))],
+        ),
         AdminRequest::Transfer(server) => {
-            format!("to transfer leadership to {}", cluster.name(*server))
+            tr!("to transfer leadership to {server}", server = cluster.name(*server))
         }
     }
 }

@@ -6,6 +6,7 @@ use crate::protocol::erased::Witness;
 use crate::protocol::headline::Claim;
 use crate::protocol::inspect::{Inspect, Variable};
 use crate::protocol::value::Value;
+use crate::translation::msg;
 
 impl World {
     /// Checks every node that the step changed. True if one became leader.
@@ -47,7 +48,7 @@ impl World {
     pub fn headline(&self) -> (&'static str, Claim) {
         if let Some(breach) = self.breaches.last() {
             let facts = vec![("invariant", Value::Word(breach.invariant.to_string()))];
-            return ("{invariant} is violated.", Claim { facts, count: None });
+            return (msg!("{invariant} is violated."), Claim { facts, count: None });
         }
         let cuts: Vec<(NodeId, NodeId)> = self.links.cuts().collect();
         self.speed_headline()

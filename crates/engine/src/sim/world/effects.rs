@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::protocol::snapshot::SavedState;
+use crate::translation::tr;
 
 impl World {
     /// Starts a node from its disk.
@@ -231,7 +232,7 @@ impl World {
             self.send_message(Endpoint::Client(client), Endpoint::Node(to), body, self.steps);
         } else if !self.hosts[to.index()].is_awake() {
             self.counts.lost += 1;
-            self.remark(|cluster| format!("{} does not respond.", cluster.name(to)));
+            self.remark(|cluster| tr!("{to} does not respond.", to = cluster.name(to)));
         } else {
             let request = Request { client, sequence, operation, seen };
             self.receive(to, vec![request]);
@@ -265,11 +266,11 @@ impl World {
                 self.scratch.stopped.push(label);
             }
             let (from, to) = (self.endpoint_name(from), self.endpoint_name(to));
-            let why = match is_cut {
-                true => "the link is cut",
-                false => "the connection is broken",
-            };
-            self.remark(|_| format!("The {name} from {from} to {to} is lost because {why}."));
+            self.remark(|_| {
+                let why =
+                    if is_cut { tr!("the link is cut") } else { tr!("the connection is broken") };
+                tr!("The {name} from {from} to {to} is lost because {why}.", name, from, to, why)
+            });
             return;
         }
         let ends = (from.number(), to.number());

@@ -6,6 +6,7 @@ use crate::protocol::inspect::{Inspect, Variable};
 use crate::protocol::membership::Configuration;
 use crate::protocol::options::{OptionSpec, OptionValue};
 use crate::protocol::value::Value;
+use crate::translation::msg;
 use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 
@@ -26,7 +27,7 @@ pub struct NodeVariable {
 const SURROUNDINGS: &[&str] = &["up", "role", "disk", "state"];
 
 /// Their heading.
-const ANY_PROTOCOL: &str = "On every node";
+const ANY_PROTOCOL: &str = msg!("On every node");
 
 impl World {
     /// The protocol.

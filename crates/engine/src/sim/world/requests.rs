@@ -3,6 +3,7 @@
 use super::*;
 use crate::protocol::headline::Claim;
 use crate::protocol::value::{Value, grouped};
+use crate::translation::{msg, tr};
 
 /// The longest time for which an answer says how fast the cluster is.
 const FRESH: Micros = Micros::from_millis(300);
@@ -32,18 +33,24 @@ impl World {
     /// The clients of the load that have something to send do so, all in one event.
     pub(super) fn send_load(&mut self, leader: NodeId) -> Event {
         let mut requests = self.load.retries(self.now);
-        let (kind, again) = if requests.is_empty() {
+        let kind = if requests.is_empty() {
             requests = self.load.ask(self.now, &mut self.meter, &mut self.streams);
-            (EventKind::Request, "")
+            EventKind::Request
         } else {
-            (EventKind::Retry, " again")
+            EventKind::Retry
         };
         let is_unprompted = kind == EventKind::Request && self.load.rate > 0;
         let cause = if is_unprompted { 0 } else { self.load.cause };
         let event = self.begin(kind, Some(leader), Cause::Step(cause), false);
-        self.remark(|cluster| match (requests.len(), cluster.name(leader)) {
-            (1, leader) => format!("A client sends its write{again} to {leader}."),
-            (many, leader) => format!("{many} clients send their writes{again} to {leader}."),
+        self.remark(|cluster| match (requests.len(), kind, cluster.name(leader)) {
+            (1, EventKind::Retry, leader) => {
+                tr!("A client sends its write again to {leader}.", leader)
+            }
+            (1, _, leader) => tr!("A client sends its write to {leader}.", leader),
+            (many, EventKind::Retry, leader) => {
+                tr!("{many} clients send their writes again to {leader}.", many, leader)
+            }
+            (many, _, leader) => tr!("{many} clients send their writes to {leader}.", many, leader),
         });
         self.receive(leader, requests);
         self.run_inputs();
@@ -69,7 +76,7 @@ impl World {
         let event = self.begin(EventKind::Request, Some(node), Cause::Step(came_in), false);
         self.remark(|cluster| {
             let command = written(&request.operation.to_string());
-            format!("{} finishes processing {command}.", cluster.name(node))
+            tr!("{node} finishes processing {command}.", node = cluster.name(node), command)
         });
         self.scratch.inputs.push_back((node, Input::Request(request)));
         self.run_inputs();
@@ -99,8 +106,8 @@ impl World {
         if let answered @ 1.. = std::mem::take(&mut self.scratch.answered) {
             self.load.cause = event.step;
             self.remark(|_| match answered {
-                1 => "A client's write is acknowledged.".to_string(),
-                many => format!("{many} clients receive acknowledgments for their writes."),
+                1 => tr!("A client's write is acknowledged.").to_string(),
+                many => tr!("{many} clients receive acknowledgments for their writes.", many),
             });
         }
     }
@@ -111,8 +118,8 @@ impl World {
         let latency = self.meter.latency()?;
         self.meter.answered_at().filter(|at| self.now <= *at + FRESH.min(latency + latency))?;
         let (says, writes) = match self.load.rate {
-            0 => ("{writes} writes/s at {latency} latency.", self.meter.throughput()?),
-            _ => ("{writes} pending; latency {latency}.", self.load.under_way()),
+            0 => (msg!("{writes} writes/s at {latency} latency."), self.meter.throughput()?),
+            _ => (msg!("{writes} pending; latency {latency}."), self.load.under_way()),
         };
 
         let facts = vec![

@@ -1,6 +1,7 @@
 //! The next event, and its handling.
 
 use super::*;
+use crate::translation::{lookup, tr};
 
 /// The next thing that is due, in order of (time, number).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -141,11 +142,11 @@ impl World {
             self.counts.lost += 1;
             let to = self.endpoint_name(packet.to);
             let why = if down {
-                format!("{to} is down.")
+                tr!("{to} is down.", to)
             } else {
-                "The network dropped the message.".to_string()
+                tr!("The network dropped the message.").to_string()
             };
-            self.remark(|_| format!("The {} to {to} is lost. {why}", label.kind));
+            self.remark(|_| tr!("The {kind} to {to} is lost. {why}", kind = label.kind, to, why));
             if let Some(pair) = nodes_of(&packet).filter(|pair| self.is_connection(*pair)) {
                 self.break_connection(pair);
                 self.run_inputs();
@@ -192,16 +193,23 @@ impl World {
         let step = self.steps;
         self.clients.hear(client, sequence, reply, applied, step);
         self.remark(|cluster| match reply {
-            Reply::Done => format!("{client} receives an acknowledgment for command {sequence}."),
-            Reply::Value(Some(value)) => format!("{client} receives the value {value}."),
-            Reply::Service(answer) => format!("{client} receives a reply: {answer}."),
-            Reply::Value(None) => format!("{client}'s read returns no value."),
+            Reply::Done => {
+                tr!("{client} receives an acknowledgment for command {sequence}.", client, sequence)
+            }
+            Reply::Value(Some(value)) => tr!("{client} receives the value {value}.", client, value),
+            Reply::Service(answer) => tr!("{client} receives a reply: {answer}.", client, answer),
+            Reply::Value(None) => tr!("{client}'s read returns no value.", client),
             Reply::NotLeader(Some(leader)) => {
-                format!("{client} is redirected to leader {}.", cluster.name(*leader))
+                tr!(
+                    "{client} is redirected to leader {leader}.",
+                    client,
+                    leader = cluster.name(*leader)
+                )
             }
             Reply::NotLeader(None) => {
-                format!(
-                    "{client} is told that the node it contacted does not know who the leader is."
+                tr!(
+                    "{client} is told that the node it contacted does not know who the leader is.",
+                    client
                 )
             }
         });
@@ -219,12 +227,18 @@ impl World {
             self.remark(|cluster| match pending {
                 Some(pending) => {
                     let due = pending.due;
-                    format!(
-                        "You triggered {}'s {name} timer, which was due at {due}.",
-                        cluster.name(node)
+                    tr!(
+                        "You triggered {node}'s {name} timer, which was due at {due}.",
+                        node = cluster.name(node),
+                        name = lookup(name),
+                        due
                     )
                 }
-                None => format!("You triggered {}'s {name} timer.", cluster.name(node)),
+                None => tr!(
+                    "You triggered {node}'s {name} timer.",
+                    node = cluster.name(node),
+                    name = lookup(name)
+                ),
             });
         }
         self.scratch.inputs.push_back((node, Input::Timer(timer)));
@@ -237,7 +251,7 @@ impl World {
         let syncing = self.hosts[node.index()].disk.syncing.as_ref();
         let cause = Cause::Step(syncing.map_or(0, |sync| sync.written_in));
         let event = self.begin(EventKind::Sync, Some(node), cause, by_hand);
-        self.remark(|cluster| format!("{}'s fsync finishes.", cluster.name(node)));
+        self.remark(|cluster| tr!("{node}'s fsync finishes.", node = cluster.name(node)));
         self.disk_completes(node);
         self.begin_sync(node);
         self.run_inputs();
@@ -271,7 +285,12 @@ impl World {
         if let Some((sequence, operation)) = again {
             self.remark(|cluster| {
                 let operation = written(&operation.to_string());
-                format!("{client} resends {operation} to {}.", cluster.name(target))
+                tr!(
+                    "{client} resends {operation} to {target}.",
+                    client,
+                    operation,
+                    target = cluster.name(target)
+                )
             });
             self.send_request(client, sequence, operation, target);
         }

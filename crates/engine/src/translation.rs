@@ -1,4 +1,7 @@
-//! The macros that mark text for translation, and the lookup behind them.
+//! The macros that mark text for translation, and the lookup behind them. The page uses them through `quorarium::language`.
+//!
+//! A template is looked up first and filled in afterwards, so names and values are never translated. Translated text is only for
+//! display: it must not be compared with a literal, parsed, or put into anything that is hashed or saved.
 
 use std::cell::Cell;
 use std::fmt::{Display, Write};
@@ -8,61 +11,91 @@ use std::fmt::{Display, Write};
 ///
 /// List the arguments in the order in which their placeholders first appear. The compiler checks this, so the names need
 /// not be in the download. A placeholder takes no format specification: pass `format_args!("{x:.1}")` instead.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! tr {
     (@ $name:ident) => { &$name };
     (@ $name:ident $value:expr) => { &$value };
-    ($english:literal $(,)?) => { $crate::language::lookup($english) };
+    ($english:literal $(,)?) => { $crate::translation::lookup($english) };
     ($english:literal, $($name:ident $(= $value:expr)?),+ $(,)?) => {{
         const _: () = assert!(
-            $crate::language::has_placeholders($english, &[$(stringify!($name)),+]),
+            $crate::translation::has_placeholders($english, &[$(stringify!($name)),+]),
             "tr! takes one argument for each placeholder, in order of first appearance"
         );
-        $crate::language::fill($english, &[$($crate::language::tr!(@ $name $($value)?)),+])
+        $crate::translation::fill($english, &[$($crate::tr!(@ $name $($value)?)),+])
     }};
 }
-pub(crate) use tr;
+pub use tr;
 
 /// Marks a literal for translation and returns it in English. Pass it to [`lookup`] where it is shown.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! msg {
     ($english:literal) => {
         $english
     };
 }
-pub(crate) use msg;
+pub use msg;
+
+/// Finds the translation of an English text.
+pub type Find = fn(&str) -> Option<&'static str>;
 
 thread_local! {
-    /// Finds the translation of an English text.
-    static FIND: Cell<fn(&str) -> Option<&'static str>> = const { Cell::new(|_| None) };
+    /// The language in use, or `None` for English. A function pointer keeps the search out of the English download.
+    pub static FIND: Cell<Option<Find>> = const { Cell::new(None) };
+}
+
+/// True if text is being translated.
+pub fn is_translating() -> bool {
+    FIND.get().is_some()
+}
+
+/// Runs a function with translation turned off, for text that programs read.
+pub fn in_english<T>(run: impl FnOnce() -> T) -> T {
+    let language = FIND.take();
+    let result = run();
+    FIND.set(language);
+    result
 }
 
 /// The translation of English text that comes from a table or from data, or the text itself if it has none.
 #[inline(never)]
-pub(crate) fn lookup(english: &str) -> &str {
-    FIND.get()(english).unwrap_or(english)
+pub fn lookup(english: &str) -> &str {
+    FIND.get().and_then(|find| find(english)).unwrap_or(english)
 }
 
 /// Translates a template and fills it in. The values are in the order in which their placeholders first appear in English.
 #[inline(never)]
-pub(crate) fn fill(english: &str, values: &[&dyn Display]) -> String {
+pub fn fill(english: &str, values: &[&dyn Display]) -> String {
     let mut names = Vec::new();
-    for (name, _) in super::table::parts(english).1 {
+    substitute(english, &mut |_, name| {
         if !names.contains(&name) {
             names.push(name);
         }
-    }
-    let (head, placeholders) = super::table::parts(lookup(english));
-    let mut text = head.to_string();
-    for (name, after) in placeholders {
+    });
+    substitute(lookup(english), &mut |text, name| {
         if let Some((_, value)) = names.iter().zip(values).find(|(known, _)| **known == name) {
             let _ = write!(text, "{value}");
         }
-        text += after;
+    })
+}
+
+/// Copies a template. For each placeholder, `write` gets the copy so far and the text between the braces.
+#[inline(never)]
+pub fn substitute<'t>(template: &'t str, write: &mut dyn FnMut(&mut String, &'t str)) -> String {
+    let (mut text, mut rest) = (String::new(), template);
+    while let Some((before, from)) = rest.split_once('{')
+        && let Some((placeholder, after)) = from.split_once('}')
+    {
+        text.push_str(before);
+        write(&mut text, placeholder);
+        rest = after;
     }
-    text
+    text + rest
 }
 
 /// True if these are the placeholders of a template, in order of first appearance.
-pub(crate) const fn has_placeholders(template: &str, names: &[&str]) -> bool {
+pub const fn has_placeholders(template: &str, names: &[&str]) -> bool {
     let (mut rest, mut seen) = (template.as_bytes(), 0);
     while let [first, after @ ..] = rest {
         rest = after;

@@ -1,0 +1,209 @@
+//! Generates the template from the `tr!` and `msg!` calls in the sources, and from the tables of rules and built-in content.
+
+use quorarium::catalog;
+use quorarium::compare::COMPARISONS;
+use quorarium::find::Case;
+use quorarium::fleet::options::Options;
+use quorarium::lesson::course::{COURSE, lessons};
+use quorarium::presets::PRESETS;
+use quorarium::protocol::erased::AnyProtocol;
+use quorarium::protocol::rule::Rule;
+use quorarium::scenario::parse::parse_statement;
+use quorarium::scenario::statement::AnnotationKind;
+use quorarium::session::fleet::presets as fleet_presets;
+use quorarium::session::open::open_scenario;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
+
+/// The sections that every page needs. Their rows are not repeated in other sections.
+const SHARED: [&str; 4] = ["interface", "simulation", "titles", "options"];
+
+/// The section of a source file, by the start of its path. The first match wins, and a protocol's folder comes before all.
+const SECTIONS: [(&str, &[&str]); 9] = [
+    ("find-page", &["src/web/find", "src/find", "src/render/undecided"]),
+    (
+        "multi-raft-page",
+        &["src/web/fleet", "src/render/fleet", "src/session/fleet", "crates/engine/src/fleet"],
+    ),
+    ("speed-page", &["src/web/speed", "src/experiment"]),
+    ("compare-page", &["src/web/compare", "src/compare"]),
+    ("etcd", &["src/services/etcd", "src/render/etcd"]),
+    ("zookeeper", &["src/services/zookeeper"]),
+    ("services-page", &["src/services", "src/render/recipes"]),
+    ("simulation", &["crates/engine"]),
+    ("interface", &["src"]),
+];
+
+#[derive(Default)]
+struct Sections(BTreeMap<String, Vec<String>>);
+
+impl Sections {
+    fn add<T: ToString>(&mut self, section: &str, rows: impl IntoIterator<Item = T>) {
+        let has_words = |it: &String| {
+            it.split(['{', '}']).step_by(2).any(|it| it.contains(char::is_alphabetic))
+        };
+        let rows = rows.into_iter().map(|it| it.to_string()).filter(has_words);
+        self.0.entry(section.to_string()).or_default().extend(rows);
+    }
+}
+
+fn files(path: &Path) -> Vec<String> {
+    let Ok(entries) = fs::read_dir(path) else {
+        return vec![path.to_string_lossy().replace('\\', "/")];
+    };
+    let mut all: Vec<String> = entries.flat_map(|entry| files(&entry.unwrap().path())).collect();
+    all.sort();
+    all
+}
+
+fn read(path: &str) -> String {
+    fs::read_to_string(path).unwrap().replace("\r\n", "\n")
+}
+
+/// The value of the string literal at the start of some code.
+fn literal(code: &str) -> Option<String> {
+    let (mut letters, mut text) =
+        (code.trim_start().strip_prefix('"')?.chars().peekable(), String::new());
+    while let Some(letter) = letters.next_if(|it| *it != '"') {
+        match (letter, letters.next_if(|_| letter == '\\')) {
+            (_, Some('\n')) => while letters.next_if_eq(&' ').is_some() {},
+            (_, Some(escaped @ ('"' | '\\'))) => text.push(escaped),
+            (_, Some(other)) => {
+                panic!("the template cannot hold the escape \\{other} after \"{text}\"")
+            }
+            (letter, None) => text.push(letter),
+        }
+    }
+    Some(text)
+}
+
+/// The templates of the `tr!` and `msg!` calls in a source file.
+fn marked(source: &str) -> Vec<String> {
+    let code: Vec<&str> = source.lines().filter(|it| !it.trim_start().starts_with("//")).collect();
+    let code = code.join("\n");
+    let is_call = |at: &usize| {
+        let name = code[..*at].rsplit(|it: char| !it.is_alphanumeric() && it != '_').next();
+        matches!(name, Some("tr" | "msg"))
+    };
+    let calls = code.match_indices("!(").map(|(at, _)| at).filter(is_call);
+    calls.filter_map(|at| literal(&code[at + 2..])).collect()
+}
+
+fn section_of(path: &str) -> String {
+    let protocol =
+        path.strip_prefix("crates/engine/src/protocols/").and_then(|it| it.split_once('/'));
+    let section = match protocol {
+        Some((folder, _)) => folder.replace('_', "-"),
+        None => {
+            let has = |(_, starts): &&(_, &[&str])| starts.iter().any(|it| path.starts_with(it));
+            SECTIONS.iter().find(has).unwrap().0.to_string()
+        }
+    };
+    let is_protocol = catalog::find_protocol(&section).is_some();
+    if is_protocol && path.contains("/invariants") { section + "-rules" } else { section }
+}
+
+/// The titles, notes and asides of a scenario, and the names of an experiment's series.
+fn captions(text: &str) -> Vec<String> {
+    let annotation = |line: &str| {
+        let statement = parse_statement(line).ok()?;
+        let kinds = [AnnotationKind::Title, AnnotationKind::Note, AnnotationKind::Aside];
+        kinds.into_iter().find_map(|kind| statement.annotation(kind).map(str::to_string))
+    };
+    let series = |line: &str| {
+        let rest = line.strip_prefix("series ")?;
+        literal(rest).or_else(|| rest.split(' ').next().map(str::to_string))
+    };
+    text.lines().filter_map(|line| series(line).or_else(|| annotation(line))).collect()
+}
+
+/// A source, unless it is only a name and a section number, such as "Raft §5.2".
+fn source(section: &'static str) -> Option<&'static str> {
+    let is_bare = section.split(' ').skip(1).all(|it| it.starts_with('§'));
+    (!is_bare).then_some(section)
+}
+
+fn step_sentences(rule: &Rule) -> impl Iterator<Item = &'static str> + use<> {
+    [rule.what, rule.why]
+        .into_iter()
+        .chain(rule.counts.map(|it| it.decides))
+        .chain(source(rule.section))
+}
+
+fn add_protocol(sections: &mut Sections, protocol: &'static dyn AnyProtocol) {
+    let (profile, own) = (protocol.profile(), catalog::own_rules(protocol));
+    let (name, words) = (profile.name, profile.vocabulary);
+    sections.add(name, protocol.headlines());
+    sections.add(name, own.iter().flat_map(|rule| step_sentences(rule)));
+    sections.add(name, [words.epoch, words.place, words.decided]);
+    sections.add(name, profile.roles.iter().map(|(_, role)| role));
+    sections.add(name, profile.member_roles.iter().flat_map(|it| [it.name, it.plural]));
+    sections.add(name, profile.programs.iter().chain(profile.components).map(|it| it.role));
+    sections.add(name, (0..protocol.timer_count()).map(|index| protocol.timer(index).name));
+    let session = open_scenario(&format!("cluster {name} 3")).unwrap().session;
+    sections.add("options", session.options().iter().map(|(option, _)| option.description));
+    let prose = format!("{name}-rules");
+    sections.add(&prose, own.iter().map(|rule| rule.says));
+    for invariant in session.invariants() {
+        sections.add(&prose, source(invariant.section).into_iter().chain([invariant.says]));
+    }
+    for choice in profile.stances {
+        sections.add(&prose, source(choice.section).into_iter().chain([choice.asks, choice.says]));
+    }
+    for case in Case::all(protocol) {
+        sections.add("find-page", case.guesses().into_iter().chain([case.title]));
+    }
+}
+
+fn add_content(sections: &mut Sections) {
+    sections.add("titles", COURSE.iter().flat_map(|part| [part.title, part.says]));
+    sections.add("titles", catalog::entries().flat_map(|entry| [entry.title, entry.description]));
+    sections.add("titles", lessons().map(|it| it.title));
+    for preset in PRESETS {
+        sections.add("titles", [preset.title()]);
+        sections.add(&format!("{}-captions", preset.protocol), captions(preset.text));
+    }
+    sections.add("compare-page", COMPARISONS.iter().flat_map(|it| captions(it.text)));
+    for path in
+        files(Path::new("content/experiments")).iter().filter(|it| it.ends_with(".scenario"))
+    {
+        sections.add("speed-page", captions(&read(path)));
+    }
+    let fleet = "multi-raft-page";
+    sections.add(fleet, fleet_presets::PRESETS.iter().flat_map(|it| captions(it.text)));
+    sections.add(fleet, Options::all().map(|it| it.description));
+    sections.add(
+        fleet,
+        quorarium::fleet::rules::RULES
+            .iter()
+            .flat_map(|it| source(it.section).into_iter().chain([it.says])),
+    );
+}
+
+/// The text of `template.toml`.
+pub fn template() -> String {
+    let mut sections = Sections::default();
+    for path in ["src", "crates/engine/src"].iter().flat_map(|it| files(Path::new(it))) {
+        if path.ends_with(".rs") {
+            sections.add(&section_of(&path), marked(&read(&path)));
+        }
+    }
+    catalog::loaded().for_each(|protocol| add_protocol(&mut sections, protocol));
+    add_content(&mut sections);
+    let mut sections: Vec<_> = sections.0.into_iter().collect();
+    sections
+        .sort_by_key(|(name, _)| SHARED.iter().position(|it| it == name).unwrap_or(SHARED.len()));
+    let mut text = "# Every text of the page. To add a language, copy this file as docs/languages.md describes. A test generates it.\nname = \"\"\nformat = 2\n".to_string();
+    let mut shared = BTreeSet::new();
+    for (name, rows) in sections {
+        text += &format!("\n[{name}]\n");
+        let mut seen = shared.clone();
+        let rows = rows.into_iter().filter(|it| seen.insert(it.clone()));
+        text.extend(rows.map(|it| format!("{} = \"\"\n", serde_json::json!(it))));
+        if SHARED.contains(&name.as_str()) {
+            shared = seen;
+        }
+    }
+    text
+}
