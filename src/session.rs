@@ -2,7 +2,7 @@
 
 pub mod advance;
 pub mod bookmark;
-mod branch_name;
+pub(crate) mod branch_name;
 mod budget;
 pub mod causal_past;
 mod checks;

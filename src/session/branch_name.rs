@@ -1,6 +1,7 @@
-//! The name of a branch that a move in the past opened: the move itself, as people say it.
+//! The name of a branch that an action in the past opened, which is the action itself in readable form.
 
 use super::resolve;
+use crate::language::tr;
 use crate::scenario::phrase::{Link, LinkEnd, Selector};
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
@@ -9,6 +10,8 @@ use crate::sim::world::World;
 
 /// The most characters of a statement in a name.
 const LETTERS: usize = 48;
+
+const WHAT_IF: &str = "what if: ";
 
 /// A name such as `what if: drop AppendEntries A→D`. It has a message's kind: its number means nothing to a reader.
 pub fn branch_name(world: &World, statement: &Statement) -> String {
@@ -22,7 +25,15 @@ pub fn branch_name(world: &World, statement: &Statement) -> String {
         Some((end, _)) => (&said[..end], "…"),
         None => (&*said, ""),
     };
-    format!("what if: {short}{rest}")
+    format!("{WHAT_IF}{short}{rest}")
+}
+
+/// A branch's name in the reader's language. The stored name stays English, because links and scenarios refer to it.
+pub(crate) fn shown_name(name: &str) -> String {
+    match name.strip_prefix(WHAT_IF) {
+        Some(action) => tr!("what if: {action}", action),
+        None => name.to_string(),
+    }
 }
 
 fn said(world: &World, selector: &Selector) -> String {

@@ -1,5 +1,6 @@
 //! Turns wall time into simulated time, by the rules of `session::watching`.
 
+use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::session::watching;
 
@@ -197,12 +198,14 @@ pub fn in_words(rate: f64) -> String {
         tenths => format!("{}", (tenths + 5) / 10),
     };
     match rate {
-        ..0.96 => format!("Speed: 1 ms per {} s", tenths(1.0 / rate.max(0.001) + 0.05)),
+        ..0.96 => {
+            tr!("Speed: 1 ms per {seconds} s", seconds = tenths(1.0 / rate.max(0.001) + 0.05))
+        }
         1_000.0.. => crate::language::tr!(
             "Speed: {seconds} s per second",
             seconds = tenths(rate / 1_000.0 + 0.05)
         ),
-        _ => format!("Speed: {} ms per second", tenths(rate + 0.05)),
+        _ => tr!("Speed: {count} ms per second", count = tenths(rate + 0.05)),
     }
 }
 

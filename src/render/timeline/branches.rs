@@ -6,6 +6,7 @@ use crate::language::tr;
 use crate::protocol::sort::sort_by_number;
 use crate::render::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
+use crate::session::branch_name::shown_name;
 use crate::session::scene::BranchSummary;
 
 /// The most rows of branches.
@@ -30,7 +31,7 @@ pub fn shapes(
     for key in keys.into_iter().rev() {
         let (split, place) = (key >> 16, usize::try_from(key & 0xffff).unwrap_or_default());
         let Some(branch) = branches.get(place) else { continue };
-        let name = shortened(&branch.name, 34);
+        let name = shortened(&shown_name(&branch.name), 34);
         let pill = 67 * name.chars().count() as i32 + 220;
         let from = scale.x(split).0;
         let start = (from + 160).min(right - pill);

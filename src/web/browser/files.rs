@@ -1,6 +1,7 @@
 //! Files of the page's host and of the reader, the clipboard, and what the browser keeps for the page.
 
 use super::location;
+use crate::language::tr;
 use crate::link::quotable;
 use crate::text::decode;
 use crate::web::browser;
@@ -17,13 +18,13 @@ pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
     let base = document().base_uri().ok().flatten().unwrap_or_default();
     let url = Url::new_with_base(address, &base).map_err(|error| message(&error))?;
     if url.origin() != window().location().origin().unwrap_or_default() {
-        return Err("it is on a different host than this page".to_string());
+        return Err(tr!("it is on a different host than this page").to_string());
     }
     let answer = JsFuture::from(scripts::fetch(&url.href())).await;
     let answer = answer.and_then(|answer| answer.dyn_into::<Response>());
     let answer = answer.map_err(|error| message(&error))?;
     if !answer.ok() {
-        return Err(format!("the server returned status {}", answer.status()));
+        return Err(tr!("the server returned status {status}", status = answer.status()));
     }
     let bytes = match answer.array_buffer() {
         Ok(bytes) => JsFuture::from(bytes).await,
@@ -36,7 +37,7 @@ pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
 pub async fn fetch_text(address: &str) -> Result<String, String> {
     let text = |bytes: Vec<u8>| decode(&bytes).map_err(|_| "it is not a text file".to_string());
     let text = fetch(address).await.and_then(text);
-    text.map_err(|why| format!("Couldn't load {}: {why}.", quotable(address)))
+    text.map_err(|why| tr!("Couldn't load {address}: {why}.", address = quotable(address), why))
 }
 
 /// The message of an exception.

@@ -2,6 +2,7 @@
 
 use crate::compare::report::{MEASURES, spread, verdict};
 use crate::compare::{Comparison, Run};
+use crate::language::{lookup, tr};
 use crate::protocol::command::written;
 use crate::session::cost::Cost;
 use yew::prelude::*;
@@ -11,7 +12,7 @@ pub fn numbers(comparison: &Comparison) -> Html {
     let runs = &comparison.runs;
     let commands = runs.iter().map(|run| run.costs.len()).max().unwrap_or_default();
     html! {
-        <div class="numbers" tabindex="0" role="region" aria-label="Numbers">
+        <div class="numbers" tabindex="0" role="region" aria-label={tr!("Numbers")}>
             <table>
                 <thead>
                     <tr>
@@ -21,18 +22,18 @@ pub fn numbers(comparison: &Comparison) -> Html {
                 </thead>
                 { for (0..commands).map(|place| command(runs, place)) }
                 <tbody>
-                    <tr class="head"><th scope="rowgroup" colspan={(runs.len() + 1).to_string()}>{ "Entire run" }</th></tr>
-                    { row("messages between nodes", runs, |run| html! { { run.sent } }) }
+                    <tr class="head"><th scope="rowgroup" colspan={(runs.len() + 1).to_string()}>{ tr!("Entire run") }</th></tr>
+                    { row(tr!("messages between nodes"), runs, |run| html! { { run.sent } }) }
                     if let Some(watched) = comparison.question() {
-                        { row(&format!("{watched} stored on a majority"), runs, |run| html! { { spread(run) } }) }
+                        { row(&tr!("{watched} stored on a majority", watched), runs, |run| html! { { spread(run) } }) }
                         { row(&watched, runs, |run| html! { { verdict(run).unwrap_or_default() } }) }
                     }
                 </tbody>
             </table>
             <p class="dim">
-                { "For each command, the table counts the messages that the nodes exchanged before the client got its reply. The count includes \
+                { tr!("For each command, the table counts the messages that the nodes exchanged before the client got its reply. The count includes \
                    late acknowledgments from slower nodes. Messages that a node sends after replying to the client are counted separately. Round trips are counted along the chain of messages \
-                   that the command had to wait for, and two messages make one round trip. \"Shared\" means that the command was sent together with other commands, so its messages cannot be counted separately." }
+                   that the command had to wait for, and two messages make one round trip. \"Shared\" means that the command was sent together with other commands, so its messages cannot be counted separately.") }
             </p>
         </div>
     }
@@ -61,7 +62,7 @@ fn command(runs: &[Run], place: usize) -> Html {
 fn row(name: &str, runs: &[Run], cell: impl Fn(&Run) -> Html) -> Html {
     html! {
         <tr>
-            <th scope="row">{ name.to_string() }</th>
+            <th scope="row">{ lookup(name) }</th>
             { for runs.iter().map(|run| html! { <td>{ cell(run) }</td> }) }
         </tr>
     }

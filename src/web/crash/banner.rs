@@ -1,5 +1,6 @@
 //! The banner over the last good step.
 
+use crate::language::tr;
 use crate::web::browser::files;
 use gloo_events::EventListener;
 use gloo_utils::document;
@@ -29,20 +30,22 @@ pub fn banner(document: &Document, step: u64, report: String) -> Option<Element>
     };
     let banner = make("section", "crash", "")?;
     banner.set_attribute("role", "alert").ok()?;
-    let title = make("h2", "", &format!("Internal error at step {step}"))?;
-    let advice = "The simulator has stopped, and the page shows the last step before the error. Reload the page to start again.";
+    let title = make("h2", "", &tr!("Internal error at step {step}", step))?;
+    let advice = tr!(
+        "The simulator has stopped, and the page shows the last step before the error. Reload the page to start again."
+    );
     let advice = make("p", "", advice)?;
-    let copy = make("button", "btn pri", "Copy report")?;
+    let copy = make("button", "btn pri", tr!("Copy report"))?;
     let text = make("textarea", "mono", &report)?;
     text.set_attribute("readonly", "").ok()?;
-    text.set_attribute("aria-label", "Error report").ok()?;
+    text.set_attribute("aria-label", tr!("Error report")).ok()?;
     let button = copy.clone();
     let on_copy = EventListener::new(&copy, "click", move |_| {
         // The browser may refuse: the text beside the button stays.
         let (copied, button) = (files::copy(&report), button.clone());
         yew::platform::spawn_local(async move {
             if copied.await {
-                button.set_text_content(Some("Report copied"));
+                button.set_text_content(Some(tr!("Report copied")));
             }
         });
     });

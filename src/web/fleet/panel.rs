@@ -8,6 +8,7 @@ use super::views::View;
 use crate::fleet::history::{Health, RangeStatus};
 use crate::fleet::options::{KEYS, Keepalive};
 use crate::fleet::{Fleet, STORES_MAX, StoreSet, store_name};
+use crate::language::{lookup, msg, tr};
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
 use crate::render::fleet::{Moment, range};
@@ -21,11 +22,11 @@ use yew::prelude::*;
 
 /// The heartbeat strategies, each with its option's value and the milliseconds between heartbeats.
 const WAYS: [(&str, Keepalive, &str, u64); 5] = [
-    ("Per range, every 50 ms", Keepalive::Range, "range", 50),
-    ("Per range, every second", Keepalive::Range, "range", 1_000),
-    ("Coalesced per pair of stores", Keepalive::Packed, "packed", 1_000),
-    ("Quiesced", Keepalive::Sleep, "sleep", 1_000),
-    ("Quiesced, with store liveness", Keepalive::Store, "store", 1_000),
+    (msg!("Per range, every 50 ms"), Keepalive::Range, "range", 50),
+    (msg!("Per range, every second"), Keepalive::Range, "range", 1_000),
+    (msg!("Coalesced per pair of stores"), Keepalive::Packed, "packed", 1_000),
+    (msg!("Quiesced"), Keepalive::Sleep, "sleep", 1_000),
+    (msg!("Quiesced, with store liveness"), Keepalive::Store, "store", 1_000),
 ];
 
 /// The position of a speed on a logarithmic scale, in percent.
@@ -38,7 +39,7 @@ impl FleetPage {
         let is_alone = self.guide.is_none();
         html! {
             if is_alone || self.selected.is_some() {
-                <aside class="panel" aria-label="Controls">
+                <aside class="panel" aria-label={tr!("Controls")}>
                     if is_alone && self.view == View::Stores { { self.speedometer(moment) } } else if is_alone { { controls(moment.session.fleet()) } }
                     { self.range(moment) }
                 </aside>
@@ -56,9 +57,9 @@ impl FleetPage {
                 <label class="way">
                     <input type="radio" name="keepalive" checked={fleet.options().keepalive() == keepalive && fleet.options().heartbeat() == heartbeat}
                         data-do={format!("do set keepalive {word}\nset heartbeat {heartbeat}")} />
-                    <span>{ says }</span>
-                    <b>{ if steps == 0 { Some("no cost".to_string()) } else { speed.map(times) } }</b>
-                    <small>{ format!("{} packets, {} steps per second", grouped(packets), grouped(steps)) }</small>
+                    <span>{ lookup(says) }</span>
+                    <b>{ if steps == 0 { Some(tr!("no cost").to_string()) } else { speed.map(times) } }</b>
+                    <small>{ tr!("{packets} packets, {steps} steps per second", packets = grouped(packets), steps = grouped(steps)) }</small>
                     { bar(speed.map_or(0, on_scale), on_scale(1.0)) }
                 </label>
             }
@@ -67,40 +68,40 @@ impl FleetPage {
             [fleet.last_second(|it| it.packets), fleet.last_second(|it| it.steps)].map(grouped);
         html! {
             <section class="speedometer">
-                <h2>{ "Heartbeats" }<small>{ "and top simulation speed when idle" }</small></h2>
-                <div role="radiogroup" aria-label="Heartbeat strategy">{ for WAYS.map(way) }</div>
-                <small class="real">{ "real time" }</small>
-                <p><b>{ "Coalescing heartbeats saves packets. Quiescing idle ranges saves CPU time." }</b></p>
-                <small class="counted">if self.past.is_none() { { format!("Last second: {packets} packets, {steps} steps.") } }</small>
+                <h2>{ tr!("Heartbeats") }<small>{ tr!("and top simulation speed when idle") }</small></h2>
+                <div role="radiogroup" aria-label={tr!("Heartbeat strategy")}>{ for WAYS.map(way) }</div>
+                <small class="real">{ tr!("real time") }</small>
+                <p><b>{ tr!("Coalescing heartbeats saves packets. Quiescing idle ranges saves CPU time.") }</b></p>
+                <small class="counted">if self.past.is_none() { { tr!("Last second: {packets} packets, {steps} steps.", packets, steps) } }</small>
             </section>
         }
     }
 
     pub(super) fn range(&self, moment: &Moment) -> Html {
         let Some(id) = self.selected else {
-            return html! { <section><h2>{ "Range details" }</h2><p class="mid">{ "To select a range, click one of its squares or its row in the Ranges view. You can open any range in the Raft lab." }</p></section> };
+            return html! { <section><h2>{ tr!("Range details") }</h2><p class="mid">{ tr!("To select a range, click one of its squares or its row in the Ranges view. You can open any range in the Raft lab.") }</p></section> };
         };
         let picture = |it| {
             memo(Picture {
                 shapes: Rc::new(range::shapes(moment, it)),
                 frame: range::FRAME,
-                label: format!("The replicas of {id}"),
+                label: tr!("The replicas of {id}", id),
                 role: "img",
             })
         };
         html! {
             <section class="range">
                 <div class="name">
-                    <h2>{ format!("Range {id}") }</h2>
-                    if moment.range(id).is_some() { { button("btn pri", "Open", Command::OpenRange) } }
-                    { tool(icon::CROSS, "Close", "close") }
+                    <h2>{ tr!("Range {id}", id) }</h2>
+                    if moment.range(id).is_some() { { button("btn pri", tr!("Open"), Command::OpenRange) } }
+                    { tool(icon::CROSS, tr!("Close"), "close") }
                 </div>
                 if let Some(status) = moment.range(id) {
                     { picture(status) }
                     <p>{ range::sentence(status) }</p>
                     <div class="orders" key={id.0}>{ orders(moment, status) }</div>
                 } else {
-                    <p>{ "This range does not exist at this point in the run." }</p>
+                    <p>{ tr!("This range does not exist at this point in the run.") }</p>
                 }
             </section>
         }
@@ -115,24 +116,24 @@ fn orders(moment: &Moment, status: &RangeStatus) -> Option<Html> {
     let up: StoreSet =
         moment.stores().filter(|(_, it)| it.health == Health::Up).map(|(store, _)| store).collect();
     let transfer = |to: String| {
-        button("btn", &format!("Make {to} leader"), format!("do transfer {id} to {to}"))
+        button("btn", &tr!("Make {to} leader", to), format!("do transfer {id} to {to}"))
     };
-    let choice = |name: &'static str, stores: StoreSet| {
+    let choice = |name: &'static str, label: &'static str, stores: StoreSet| {
         html! {
-            <select class="field" {name} aria-label={format!("Move {name}")}>
+            <select class="field" {name} aria-label={label}>
                 { for stores.iter().map(store_name).enumerate().map(|(place, store)| html! { <option selected={place == 0}>{ store }</option> }) }
             </select>
         }
     };
     Some(html! {
         <>
-            { button("btn", "Write", format!("do request {middle}={}", moment.session.fleet().calls().len() + 1)) }
-            { button("btn", &format!("Split at {middle}"), format!("do split {id} at {middle}")) }
-            { button("btn", "Merge with next", format!("do merge {id}")) }
+            { button("btn", tr!("Write"), format!("do request {middle}={}", moment.session.fleet().calls().len() + 1)) }
+            { button("btn", &tr!("Split at {middle}", middle), format!("do split {id} at {middle}")) }
+            { button("btn", tr!("Merge with next"), format!("do merge {id}")) }
             { for status.leader.iter().flat_map(|leader| ((voters & up) - (*leader).into()).iter()).map(store_name).map(transfer) }
             if !(up - voters).is_empty() {
                 <form data-do={format!("do move {id} {{from}}->{{to}}")}>
-                    <button class="btn">{ "Move" }</button>{ "from" }{ choice("from", voters) }{ "to" }{ choice("to", up - voters) }
+                    <button class="btn">{ tr!("Move") }</button>{ tr!("from") }{ choice("from", tr!("Move from"), voters) }{ tr!("to") }{ choice("to", tr!("Move to"), up - voters) }
                 </form>
             }
         </>
@@ -151,18 +152,18 @@ fn controls(fleet: &Fleet) -> Html {
         html! { <label><input type="radio" name="load" checked={keys == present} data-do={format!("do {lines}")} />{ says }</label> }
     };
     let loads = [
-        (None, "No load"),
-        (Some("even"), "Writes spread evenly over all keys"),
-        (Some("hot"), "Reads, with 80% going to keys that start with p"),
-        (Some("ascending"), "Writes to ascending keys"),
+        (None, tr!("No load")),
+        (Some("even"), tr!("Writes spread evenly over all keys")),
+        (Some("hot"), tr!("Reads, with 80% going to keys that start with p")),
+        (Some("ascending"), tr!("Writes to ascending keys")),
     ];
     html! {
         <section class="placer">
-            <h2>{ "Allocator and load" }</h2>
-            <label><input type="checkbox" checked={fleet.is_placer_on()} data-do="do placer {}" />{ "Rebalance, split and repair automatically" }</label>
-            <div role="radiogroup" aria-label="Load">{ for loads.map(load) }</div>
-            <small>{ "The load is 600 requests per second. A range splits if it receives more than 300 requests per second (a tenth of TiKV's threshold). TiKV counts only reads toward its threshold, but this simulation also counts writes." }</small>
-            if stores < STORES_MAX { <p>{ button("btn", "Add a store", format!("do add s{}", stores + 1)) }</p> }
+            <h2>{ tr!("Allocator and load") }</h2>
+            <label><input type="checkbox" checked={fleet.is_placer_on()} data-do="do placer {}" />{ tr!("Rebalance, split and repair automatically") }</label>
+            <div role="radiogroup" aria-label={tr!("Load")}>{ for loads.map(load) }</div>
+            <small>{ tr!("The load is 600 requests per second. A range splits if it receives more than 300 requests per second (a tenth of TiKV's threshold). TiKV counts only reads toward its threshold, but this simulation also counts writes.") }</small>
+            if stores < STORES_MAX { <p>{ button("btn", tr!("Add a store"), format!("do add s{}", stores + 1)) }</p> }
         </section>
     }
 }

@@ -7,6 +7,7 @@ use super::squares::Squares;
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::history::{Health, StoreStatus};
 use crate::fleet::{SECOND, StoreId, store_name};
+use crate::language::{lookup, tr};
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
 use crate::render::fleet::{Moment, Square, counted, range, seconds, state};
@@ -93,9 +94,9 @@ impl Measure<'_> {
             fair: moment.fair_share(total.unwrap_or(counts.iter().sum())),
         };
         [
-            of("leaders", &tally.leaders, Some(tally.ranges)),
-            of("replicas", &tally.replicas, None),
-            of("requests per second", &tally.requests, None),
+            of(tr!("leaders"), &tally.leaders, Some(tally.ranges)),
+            of(tr!("replicas"), &tally.replicas, None),
+            of(tr!("requests per second"), &tally.requests, None),
         ]
     }
 
@@ -117,8 +118,9 @@ impl FleetPage {
 
     fn stores(&self, moment: &Moment) -> Html {
         let ([leaders, _, requests], tally) = (Measure::all(moment), &moment.seen.tally);
+        let shows_requests = requests.fair > 2;
         let measure =
-            if requests.fair > 2 { Measure { noun: "requests/s", ..requests } } else { leaders };
+            if shows_requests { Measure { noun: tr!("requests/s"), ..requests } } else { leaders };
         let most = self.drawn.squares.iter().map(|it| it.len()).max().unwrap_or_default();
         let store = |((id, status), squares): ((StoreId, StoreStatus), &Rc<Vec<_>>)| {
             let (name, count) = (store_name(id), measure.counts[id.index()]);
@@ -139,7 +141,7 @@ impl FleetPage {
                         <b>{ &name }</b>
                         { faults(moment, &name, status) }
                         if status.health == Health::Up {
-                            <span class="has"><b>{ grouped(count.into()) }</b>{ " " }{ if count == 1 { measure.noun.replace("ers", "er") } else { measure.noun.to_string() } }</span>
+                            <span class="has"><b>{ grouped(count.into()) }</b>{ " " }{ if count == 1 && !shows_requests { tr!("leader") } else { measure.noun } }</span>
                         }
                     </div>
                     { measure.bar(id) }
@@ -158,13 +160,13 @@ impl FleetPage {
         html! {
             <>
                 <p class="legend">
-                    <span><i class="leads" />{ "leader" }</span>
-                    <span><i class="follows" />{ "follower" }</span>
-                    <span><i class="leaderless" />{ format!("leaderless: {}", grouped(tally.leaderless.into())) }</span>
-                    <span>{ format!("quiesced: {}", grouped(tally.asleep.into())) }</span>
-                    <span class="fair">{ format!("fair share: {}", grouped(measure.fair.into())) }</span>
+                    <span><i class="leads" />{ tr!("leader") }</span>
+                    <span><i class="follows" />{ tr!("follower") }</span>
+                    <span><i class="leaderless" />{ tr!("leaderless: {count}", count = grouped(tally.leaderless.into())) }</span>
+                    <span>{ tr!("quiesced: {count}", count = grouped(tally.asleep.into())) }</span>
+                    <span class="fair">{ tr!("fair share: {count}", count = grouped(measure.fair.into())) }</span>
                     if end - start < moment.seen.ranges.len() && self.curve.size.width > 0 {
-                        <b class="fewer">{ format!("Only r{} to r{end} fit on this screen. All {} are still simulated and counted.", start + 1, counted(tally.ranges, "range")) }</b>
+                        <b class="fewer">{ tr!("Only r{first} to r{end} fit on this screen. All {ranges} are still simulated and counted.", first = start + 1, end, ranges = counted(tally.ranges, "range")) }</b>
                     }
                 </p>
                 <div class="stores" key={moment.seen.stores.len()}>{ for moment.stores().zip(&self.drawn.squares).map(store) }</div>
@@ -198,7 +200,7 @@ impl FleetPage {
                     <td class="mono wide">{ status.term }</td>
                     { for moment.stores().map(cell) }
                     <td class="load">
-                        if status.is_asleep { { "quiesced" } } else { <div><span>{ status.requests }</span>{ bar(100 * status.requests / most, 0) }</div> }
+                        if status.is_asleep { { tr!("quiesced") } } else { <div><span>{ status.requests }</span>{ bar(100 * status.requests / most, 0) }</div> }
                     </td>
                 </tr>
             })
@@ -211,18 +213,18 @@ impl FleetPage {
         html! {
             <>
                 <form class="legend" data-do={Command::Select("{name}".to_string())}>
-                    <input class="field" name="name" aria-label="Key or range to find" placeholder="Key or range, e.g. r7" required=true />
-                    <button class="btn">{ "Find" }</button>
+                    <input class="field" name="name" aria-label={tr!("Key or range to find")} placeholder={tr!("Key or range, e.g. r7")} required=true />
+                    <button class="btn">{ tr!("Find") }</button>
                     <span class="grow" />
-                    { format!("{} to {} of {}", first + 1, all.len().min(first + ROWS), grouped(all.len() as u64)) }
-                    { turn("Previous", first.checked_sub(ROWS)) }{ turn("Next", Some(first + ROWS)) }
+                    { tr!("{first} to {last} of {all}", first = first + 1, last = all.len().min(first + ROWS), all = grouped(all.len() as u64)) }
+                    { turn(tr!("Previous"), first.checked_sub(ROWS)) }{ turn(tr!("Next"), Some(first + ROWS)) }
                 </form>
                 <div class="listed">
                     <table>
                         <thead><tr>
-                            <th>{ "Range" }</th><th>{ "Keys" }</th><th class="wide">{ "Epoch" }</th><th class="wide">{ "Term" }</th>
+                            <th>{ tr!("Range") }</th><th>{ tr!("Keys") }</th><th class="wide">{ tr!("Epoch") }</th><th class="wide">{ tr!("Term") }</th>
                             { for moment.stores().map(|(store, _)| html! { <th>{ store_name(store) }</th> }) }
-                            <th>{ "Requests/s" }</th>
+                            <th>{ tr!("Requests/s") }</th>
                         </tr></thead>
                         <tbody>{ for all.iter().skip(first).take(ROWS).filter_map(row) }</tbody>
                     </table>
@@ -235,10 +237,10 @@ impl FleetPage {
 /// A store's health and its fault buttons. The first button is always the same element, so that it keeps the focus.
 fn faults(moment: &Moment, name: &str, StoreStatus { health, since, .. }: StoreStatus) -> Html {
     let (data, says, statement) = match health {
-        Health::Up => (icon::POWER, "Crash", format!("crash {name}")),
-        Health::Down => (icon::RESET, "Restart", format!("restart {name}")),
-        Health::Paused => (icon::PLAY, "Resume", format!("resume {name}")),
-        Health::CutOff => (icon::LINK, "Heal", format!("heal {name}-*")),
+        Health::Up => (icon::POWER, tr!("Crash"), format!("crash {name}")),
+        Health::Down => (icon::RESET, tr!("Restart"), format!("restart {name}")),
+        Health::Paused => (icon::PLAY, tr!("Resume"), format!("resume {name}")),
+        Health::CutOff => (icon::LINK, tr!("Heal"), format!("heal {name}-*")),
     };
     html! {
         <>
@@ -246,7 +248,7 @@ fn faults(moment: &Moment, name: &str, StoreStatus { health, since, .. }: StoreS
                 { icon::icon(data) }<span>{ says }</span>
             </button>
             if health == Health::Up {
-                { tool(icon::SCISSORS, &format!("Isolate {name}"), &format!("do isolate {name}")) }
+                { tool(icon::SCISSORS, &tr!("Isolate {name}", name), &format!("do isolate {name}")) }
             } else {
                 <span class="has gone">{ format!("{} {} s", state(health), (moment.at - since).0 / SECOND.0) }</span>
             }
@@ -261,7 +263,7 @@ fn balance(moment: &Moment) -> Html {
             <tr>
                 <th scope="row">
                     { store_name(store) }
-                    if setup.zones > 1 { <span class="dim">{ format!(" zone {}", setup.zone(store) + 1) }</span> }
+                    if setup.zones > 1 { <span class="dim">{ tr!(" zone {zone}", zone = setup.zone(store) + 1) }</span> }
                     if status.health != Health::Up { <span class="dim">{ format!(" {}", state(status.health)) }</span> }
                 </th>
                 { for measures.iter().map(|it| html! { <td class="load"><div><span>{ grouped(it.counts[store.index()].into()) }</span>{ it.bar(store) }</div></td> }) }
@@ -270,15 +272,15 @@ fn balance(moment: &Moment) -> Html {
     };
     html! {
         <>
-            <p class="legend">{ "When the allocator is on, it balances leaders, replicas and load across the stores." }<span class="fair">{ "fair share" }</span></p>
-            <div class="listed" tabindex="0" role="group" aria-label="Balance">
+            <p class="legend">{ tr!("When the allocator is on, it balances leaders, replicas and load across the stores.") }<span class="fair">{ tr!("fair share") }</span></p>
+            <div class="listed" tabindex="0" role="group" aria-label={tr!("Balance")}>
                 <table class="balance">
-                    <thead><tr><th>{ "Store" }</th>{ for measures.iter().map(|it| html! { <th>{ crate::protocol::headline::capitalised(it.noun) }</th> }) }</tr></thead>
+                    <thead><tr><th>{ tr!("Store") }</th>{ for measures.iter().map(|it| html! { <th>{ crate::protocol::headline::capitalised(it.noun) }</th> }) }</tr></thead>
                     <tbody>{ for moment.stores().map(row) }</tbody>
                 </table>
-                <ol class="remarks" aria-label="Recent events">
+                <ol class="remarks" aria-label={tr!("Recent events")}>
                     { for moment.remarks().take(6).map(|it| html! {
-                        <li><span class="mono dim">{ seconds(it.at) }</span><span>{ &it.says }{ " " }<span class="dim">{ it.rule.map(|rule| rule.section) }</span></span></li>
+                        <li><span class="mono dim">{ seconds(it.at) }</span><span>{ &it.says }{ " " }<span class="dim">{ it.rule.map(|rule| lookup(rule.section)) }</span></span></li>
                     }) }
                 </ol>
             </div>

@@ -1,6 +1,7 @@
 //! The three acts that fit the moment: what a reader would most likely do now, each a statement of the scenario language.
 
 use super::state::LabState;
+use crate::language::tr;
 use crate::protocol::command::written;
 use crate::protocol::inspect::Glyph;
 use crate::protocol::profile::Workload;
@@ -41,7 +42,7 @@ pub fn acts(state: &LabState) -> Html {
 fn deliver(scene: &Scene) -> Option<Act> {
     let MessageScene { number, from, to, .. } =
         scene.messages.first().filter(|_| scene.network_manual)?;
-    let label = format!("Deliver {} → {}", scene.name_of(from), scene.name_of(to));
+    let label = tr!("Deliver {from} → {to}", from = scene.name_of(from), to = scene.name_of(to));
     Some((icon::DELIVER, label, format!("do deliver #{number}")))
 }
 
@@ -83,8 +84,8 @@ fn write(scene: &Scene, command: &str) -> Option<Act> {
     let to = scene.leader().map(|place| &scene.nodes[place]);
     let to = to.or_else(|| scene.nodes.iter().find(|node| node.up && nobody_leads))?;
     let label = match command.strip_prefix("get ") {
-        Some(key) => format!("Read {key}"),
-        None => format!("Write {}", written(command)),
+        Some(key) => tr!("Read {key}", key),
+        None => tr!("Write {command}", command = written(command)),
     };
     Some((icon::CLIENT, label, format!("do request {command} to {}", to.name)))
 }
@@ -95,7 +96,7 @@ fn lock(scene: &Scene) -> Option<Act> {
         .recipes()
         .filter(|view| view.lock.is_some() || view.columns.iter().all(|it| it.program.is_none()))?;
     if let Some(NodeScene { name, .. }) = scene.nodes.iter().find(|node| node.paused) {
-        return Some((icon::PLAY, format!("Resume {name}"), format!("do resume {name}")));
+        return Some((icon::PLAY, tr!("Resume {name}", name), format!("do resume {name}")));
     }
     let is_idle = |(place, node): &(usize, &NodeScene)| {
         node.up
@@ -107,18 +108,18 @@ fn lock(scene: &Scene) -> Option<Act> {
     if let [(_, NodeScene { name, .. }), _, _, ..] = idle[..] {
         return Some((
             icon::CLIENT,
-            format!("Request lock for {name}"),
+            tr!("Request lock for {name}", name),
             format!("do recipe {name} {}", view.asks),
         ));
     }
     let name =
         &scene.nodes[view.columns.iter().find(|it| it.lock == Lock::Held)?.client.index()].name;
-    Some((icon::CROSS, format!("Release {name}'s lock"), format!("do recipe {name} release")))
+    Some((icon::CROSS, tr!("Release {name}'s lock", name), format!("do recipe {name} release")))
 }
 
 fn restart(scene: &Scene) -> Option<Act> {
     let name = &scene.nodes.iter().find(|node| !node.up)?.name;
-    Some((icon::RESET, format!("Restart {name}"), format!("do restart {name}")))
+    Some((icon::RESET, tr!("Restart {name}", name), format!("do restart {name}")))
 }
 
 /// The node that leads or asks to, otherwise any.
@@ -131,5 +132,5 @@ fn crash(scene: &Scene) -> Option<Act> {
     };
     let running = scene.nodes.iter().filter(|node| node.up);
     let name = &running.min_by_key(rank)?.name;
-    Some((icon::POWER, format!("Crash {name}"), format!("do crash {name}")))
+    Some((icon::POWER, tr!("Crash {name}", name), format!("do crash {name}")))
 }

@@ -1,5 +1,6 @@
 //! The invariants: how many hold, and in red those that broke, each with its step.
 
+use crate::language::{lookup, tr};
 use crate::session::InvariantStatus;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
@@ -9,14 +10,14 @@ pub fn invariants(lines: &[InvariantStatus]) -> Html {
     let broken: Vec<_> =
         lines.iter().filter_map(|line| Some((line, line.broken.as_ref()?.0))).collect();
     let says = match broken.len() {
-        0 if lines.len() == 1 => "1 invariant holds".to_string(),
-        0 => format!("{} invariants hold", lines.len()),
-        1 => "1 invariant violated".to_string(),
-        many => format!("{many} invariants violated"),
+        0 if lines.len() == 1 => tr!("1 invariant holds").to_string(),
+        0 => tr!("{count} invariants hold", count = lines.len()),
+        1 => tr!("1 invariant violated").to_string(),
+        many => tr!("{many} invariants violated", many),
     };
     let class = if broken.is_empty() { "i" } else { "i bad" };
     html! {
-        <ul class="inv" aria-label="Invariants">
+        <ul class="inv" aria-label={tr!("Invariants")}>
             <li>
                 <button type="button" {class} data-do="sheet invariants">
                     { icon(if broken.is_empty() { icon::TICK } else { icon::CROSS }) }{ says }
@@ -24,8 +25,8 @@ pub fn invariants(lines: &[InvariantStatus]) -> Html {
             </li>
             { for broken.into_iter().map(|(line, step)| html! {
                 <li>
-                    <button type="button" class="i bad" title={line.says} data-do={format!("seek {step}")}>
-                        { icon(icon::CROSS) }{ format!("{} violated at step {step}", line.name) }
+                    <button type="button" class="i bad" title={lookup(line.says)} data-do={format!("seek {step}")}>
+                        { icon(icon::CROSS) }{ tr!("{invariant} violated at step {step}", invariant = line.name, step) }
                     </button>
                 </li>
             }) }

@@ -10,6 +10,7 @@ use super::rule_source::Sources;
 use super::state::LabState;
 use super::view_options::Panel;
 use super::views::ViewCache;
+use crate::language::tr;
 use crate::link::View;
 use crate::protocol::command::written;
 use crate::session::scene::Scene;
@@ -30,13 +31,13 @@ pub fn panel(state: &LabState, views: &ViewCache, sources: &Sources, list: &Node
         });
     };
     html! {
-        <aside class="panel" aria-label="Details">
+        <aside class="panel" aria-label={tr!("Details")}>
             <div class="tabs">
-                <div class="seg" role="group" aria-label="Details">
+                <div class="seg" role="group" aria-label={tr!("Details")}>
                     { for Panel::ALL.iter().map(|panel| tab(*panel, *panel == open)) }
                 </div>
                 <span class="grow" />
-                <button type="button" class="btn icon quiet" aria-label="Close (Esc)" data-do="close">
+                <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} data-do="close">
                     { icon(icon::CROSS) }
                 </button>
             </div>
@@ -51,9 +52,9 @@ pub fn panel(state: &LabState, views: &ViewCache, sources: &Sources, list: &Node
 
 fn tab(panel: Panel, is_on: bool) -> Html {
     let name = match panel {
-        Panel::Target => "Selected",
-        Panel::Why => "Why",
-        Panel::Steps => "Steps",
+        Panel::Target => tr!("Selected"),
+        Panel::Why => tr!("Why"),
+        Panel::Steps => tr!("Steps"),
     };
     // The one that is open stays open: the cross closes it.
     let action = (!is_on).then(|| format!("panel {}", panel.name()));

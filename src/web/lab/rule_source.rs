@@ -1,5 +1,6 @@
 //! Our source for a protocol's rules: a file beside the page, fetched when the reader asks for it.
 
+use crate::language::tr;
 use crate::web::browser::files;
 use js_sys::{JSON, Reflect};
 use std::pin::Pin;
@@ -65,7 +66,7 @@ impl Sources {
         let excerpt = read(file, rule).filter(JsValue::is_object).and_then(|found| {
             let text = |name: &str| read(&found, name)?.as_string();
             let number = |name: &str| Some(read(&found, name)?.as_f64()? as usize);
-            let place = format!("{}, line {}", text("file")?, number("first")?);
+            let place = tr!("{file}, line {line}", file = text("file")?, line = number("first")?);
             Some(Excerpt { place, cites: number("cites")?, text: text("text")? })
         });
         Some(excerpt.ok_or_else(|| "no excerpt was found for this rule".to_string()))

@@ -2,6 +2,7 @@
 
 use super::explained::Explained;
 use super::view_model::{TraceCache, ViewModel};
+use crate::language::{lookup, tr};
 use crate::protocol::profile::Workload;
 use crate::render::stage::{self, Stage};
 use crate::session::Session;
@@ -53,7 +54,7 @@ impl LabRun {
 
     /// The protocol's name in prose.
     pub fn title(&self) -> &'static str {
-        self.session.protocol_title()
+        lookup(self.session.protocol_title())
     }
 
     /// The present step.
@@ -109,14 +110,14 @@ impl LabRun {
         }
     }
 
-    /// What an audience reads: the author's note, otherwise the headline.
+    /// What the audience reads: the author's note, or else the headline.
     fn headline(&self) -> String {
         self.note().map_or_else(|| self.session.scene().headline, str::to_string)
     }
 
     /// The author's note on this moment; on a detour it would be untrue.
     pub fn note(&self) -> Option<&str> {
-        self.session.caption().filter(|_| self.bookmark.is_none())
+        self.session.caption().filter(|_| self.bookmark.is_none()).map(lookup)
     }
 
     fn go_to_start_of_headline(&mut self) {
@@ -174,16 +175,19 @@ impl LabRun {
         match self.shown.line() {
             Some(line) => {
                 let (headline, (says, why, section)) = (&self.shown.scene.headline, line.brief());
-                format!("Step {}. {headline} {says} {why} {section}", self.step())
+                format!(
+                    "{} {headline} {says} {why} {section}",
+                    tr!("Step {step}.", step = self.step())
+                )
             }
-            None => "Start of the run.".to_string(),
+            None => tr!("Start of the run.").to_string(),
         }
     }
 
-    /// What to do at the start: where nothing happens by itself, somebody has to ask first.
+    /// What to do at the start. If no event is due, the reader has to act first.
     pub fn advice(&self) -> String {
         match self.session.next_due() {
-            Some(_) => "Nothing has happened yet. Click Play, or step forward.".to_string(),
+            Some(_) => tr!("Nothing has happened yet. Click Play, or step forward.").to_string(),
             None => self.needs_request(),
         }
     }
@@ -191,18 +195,24 @@ impl LabRun {
     /// Why nothing happens, and what to do.
     pub fn needs_request(&self) -> String {
         let ask = match self.shown.scene.workload {
-            Workload::Requests => "Send a request or trigger a timeout",
-            Workload::Proposals(_) => "Propose a value",
+            Workload::Requests => tr!("Send a request or trigger a timeout"),
+            Workload::Proposals(_) => tr!("Propose a value"),
         };
-        format!("Nothing will happen on its own. {ask}.")
+        tr!("Nothing will happen on its own. {ask}.", ask)
     }
 
     /// The invariants that are broken at the present step, in sentences.
     pub fn alarm(&self) -> String {
         let broken = self.shown.invariants.iter().filter_map(|line| {
             let (step, seen) = line.broken.as_ref()?;
-            (*step <= self.step())
-                .then(|| format!("{} was violated at step {step}: {seen}.", line.name))
+            (*step <= self.step()).then(|| {
+                tr!(
+                    "{invariant} was violated at step {step}: {seen}.",
+                    invariant = line.name,
+                    step,
+                    seen
+                )
+            })
         });
         broken.collect::<Vec<_>>().join(" ")
     }

@@ -5,6 +5,7 @@ use super::playback::Playback;
 use super::run::LabRun;
 use super::sharing::Sharing;
 use super::view_options::{Panel, Spacing, ViewOptions};
+use crate::language::tr;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::time::Micros;
 use crate::render::target::Target;
@@ -302,7 +303,7 @@ impl LabState {
         crash::note_step(session.position());
         let old = self.run.replace(session);
         self.playback.reset(self.run.session().now());
-        self.playback.narration = "You are back at the start of the run.".to_string();
+        self.playback.narration = tr!("You are back at the start of the run.").to_string();
         self.view_options.forget_targets();
         self.sharing = self.sharing.of_another_history();
         old
@@ -313,9 +314,11 @@ impl LabState {
         let old = self.replace(session);
         let last_step = old.last_step();
         if last_step > 0 {
-            let steps = if last_step == 1 { "step" } else { "steps" };
-            self.sharing.notice = format!(
-                "Your previous run ({last_step} {steps}) was replaced, but you can restore it."
+            let steps = if last_step == 1 { tr!("step") } else { tr!("steps") };
+            self.sharing.notice = tr!(
+                "Your previous run ({last_step} {steps}) was replaced, but you can restore it.",
+                last_step,
+                steps
             );
             self.run.stash(old);
         }

@@ -2,6 +2,7 @@
 
 use super::state::LabState;
 use super::views::ViewCache;
+use crate::language::tr;
 use crate::web::widgets::memo::memo;
 use yew::prelude::*;
 
@@ -30,8 +31,8 @@ pub fn timeline(state: &LabState, views: &ViewCache, hover: Callback<Option<i32>
                     step="1"
                     value={step.to_string()}
                     disabled={last_step == 0}
-                    aria-label="Timeline"
-                    aria-valuetext={format!("Step {step} of {last_step}: {sentence}")}
+                    aria-label={tr!("Timeline")}
+                    aria-valuetext={tr!("Step {step} of {last_step}: {sentence}", step, last_step, sentence)}
                     data-do="seek {}"
                 />
             </div>
@@ -42,7 +43,7 @@ pub fn timeline(state: &LabState, views: &ViewCache, hover: Callback<Option<i32>
                     }
                 </p>
                 if step < last_step && !state.playback.is_playing {
-                    <p class="hint" hidden={state.playback.is_replaying()}>{ "Any action at this earlier step starts a new branch. The current branch is kept." }</p>
+                    <p class="hint" hidden={state.playback.is_replaying()}>{ tr!("Any action at this earlier step starts a new branch. The current branch is kept.") }</p>
                 }
             </div>
         </div>

@@ -1,31 +1,33 @@
 //! Labels for the buttons that fire a timer. Each says what will happen, because a timer's name alone often does not.
 
+use crate::language::{lookup, msg, tr};
+
 /// The label of the button that fires this timer, in a node's panel.
 pub(in crate::web) fn label(timer: &str) -> String {
     let label = match timer {
-        "heartbeat" => "Send heartbeat",
-        "ping" => "Send ping",
-        "check-quorum" => "Run CheckQuorum",
-        "lease" => "Expire lease",
-        "expiry" => "Check for expiry",
-        "renew" => "Renew lease",
-        "connection" | "silence" => "Time out connection",
-        "connect" => "Try next server",
-        "finalize" => "Finalize election",
-        "recipe" => "Restart recipe",
-        "resume" => "Resume watch",
-        "work" => "Finish work",
-        "retire" => "Step down",
-        "stop" => "Shut down",
-        _ => return format!("Trigger {timer} timeout"),
+        "heartbeat" => msg!("Send heartbeat"),
+        "ping" => msg!("Send ping"),
+        "check-quorum" => msg!("Run CheckQuorum"),
+        "lease" => msg!("Expire lease"),
+        "expiry" => msg!("Check for expiry"),
+        "renew" => msg!("Renew lease"),
+        "connection" | "silence" => msg!("Time out connection"),
+        "connect" => msg!("Try next server"),
+        "finalize" => msg!("Finalize election"),
+        "recipe" => msg!("Restart recipe"),
+        "resume" => msg!("Resume watch"),
+        "work" => msg!("Finish work"),
+        "retire" => msg!("Step down"),
+        "stop" => msg!("Shut down"),
+        _ => return tr!("Trigger {timer} timeout", timer = lookup(timer)),
     };
-    label.to_string()
+    lookup(label).to_string()
 }
 
 /// The label of such a button outside the panel, where it must name the node.
 pub(in crate::web) fn label_with_node(name: &str, timer: &str) -> String {
     match timer {
-        "heartbeat" => format!("Send {name}’s heartbeat"),
-        _ => format!("Trigger {name}’s {timer} timeout"),
+        "heartbeat" => tr!("Send {name}’s heartbeat", name),
+        _ => tr!("Trigger {name}’s {timer} timeout", name, timer = lookup(timer)),
     }
 }

@@ -1,5 +1,6 @@
 //! The view model of a step, read anew when the step changes.
 
+use crate::language::tr;
 use crate::session::scene::{BranchSummary, Scene};
 use crate::session::{InvariantStatus, Session};
 use crate::sim::event::Cause;
@@ -64,7 +65,7 @@ impl ViewModel {
     pub fn words(&self) -> (&str, &str, &str) {
         match self.line() {
             Some(line) => (&line.says, &line.why, &line.section),
-            None => ("Nothing has happened yet.", "", ""),
+            None => (tr!("Nothing has happened yet."), "", ""),
         }
     }
 }

@@ -8,6 +8,7 @@ use super::panels::past::PastPanel;
 use super::rule_source::Sources;
 use super::state::LabState;
 use super::view_options::Spacing;
+use crate::language::tr;
 use crate::link::View;
 use crate::render::layout::Beside;
 use crate::render::timeline::{self, Timeline};
@@ -186,7 +187,7 @@ impl ViewCache {
     /// The timeline as a picture.
     pub fn timeline(&self) -> Picture {
         let frame = Frame { width: self.width, height: self.timeline.height };
-        let label = "Overview of the run".to_string();
+        let label = tr!("Overview of the run").to_string();
         Picture { shapes: self.shapes.clone(), frame, label, role: "group" }
     }
 

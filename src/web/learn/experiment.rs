@@ -1,5 +1,6 @@
 //! The plot of an experiment among the prose. Its code is fetched when a lesson first shows one.
 
+use crate::language::tr;
 use crate::web::browser::lazy::{Arrival, Chunks};
 use crate::web::language::translated;
 use crate::web::speed;
@@ -40,7 +41,7 @@ impl Experiment {
             Some(speed) => (speed.figure)(ctx.props().text.clone()),
             _ if self.0.is_loading() => Html::default(),
             _ => {
-                html! { <p class="astray">{ "Couldn't load this plot. Reload the page to try again." }</p> }
+                html! { <p class="astray">{ tr!("Couldn't load this plot. Reload the page to try again.") }</p> }
             }
         };
         html! { <div class="experiment">{ inside }</div> }

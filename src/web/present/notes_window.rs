@@ -2,6 +2,7 @@
 
 use super::command::Command;
 use super::notes_channel::{self, NotesUpdate};
+use crate::language::tr;
 use crate::web::browser::{StyleSheet, on};
 use crate::web::language::translated;
 use gloo_events::EventListener;
@@ -75,8 +76,8 @@ impl Notes {
         if notes_channel::opener().is_none() || told.is_over {
             return html! {
                 <main class="lecturer">
-                    <h1>{ "No presentation is running" }</h1>
-                    <p>{ "This window shows speaker notes. In a lab or a lesson, press P to start presenting, and then W to open the notes." }</p>
+                    <h1>{ tr!("No presentation is running") }</h1>
+                    <p>{ tr!("This window shows speaker notes. In a lab or a lesson, press P to start presenting, and then W to open the notes.") }</p>
                 </main>
             };
         }
@@ -88,15 +89,15 @@ impl Notes {
                         <p class="mid">{ &told.part }</p>
                     </div>
                     <p class="clock">
-                        <b class="mono" aria-label="Elapsed time">{ elapsed(self.since) }</b>
-                        <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Reset)}>{ "Reset" }</button>
+                        <b class="mono" aria-label={tr!("Elapsed time")}>{ elapsed(self.since) }</b>
+                        <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Reset)}>{ tr!("Reset") }</button>
                     </p>
                 </header>
                 { self.buttons() }
                 { self.now() }
-                { list("Notes", &told.notes, "This slide has no notes.") }
+                { list(tr!("Notes"), &told.notes, tr!("This slide has no notes.")) }
                 if !told.presets.is_empty() { { self.presets() } }
-                if !told.events.is_empty() { { list("Recent steps", &told.events, "") } }
+                if !told.events.is_empty() { { list(tr!("Recent steps"), &told.events, "") } }
             </main>
         }
     }
@@ -115,12 +116,12 @@ impl Notes {
             }
         };
         html! {
-            <div class="clicker" role="group" aria-label="Clicker">
-                { button("Previous", "←", Command::Previous, None) }
-                { button("Next", "→", Command::Next, None) }
-                { button("Freeze", "Z", Command::Freeze, Some(told.is_frozen)) }
-                { button("Black out", "B", Command::Black, Some(told.is_black)) }
-                if told.is_exploring { { button("Return", "Backspace", Command::Return, None) } }
+            <div class="clicker" role="group" aria-label={tr!("Clicker")}>
+                { button(tr!("Previous"), "←", Command::Previous, None) }
+                { button(tr!("Next"), "→", Command::Next, None) }
+                { button(tr!("Freeze"), "Z", Command::Freeze, Some(told.is_frozen)) }
+                { button(tr!("Black out"), "B", Command::Black, Some(told.is_black)) }
+                if told.is_exploring { { button(tr!("Return"), "Backspace", Command::Return, None) } }
             </div>
         }
     }
@@ -133,11 +134,11 @@ impl Notes {
                 <p class="says">{ &told.says }</p>
                 <p class="mid">{ &told.why }</p>
                 if let Some((ask, choices)) = &told.question {
-                    <h3>{ "Question for the audience" }</h3>
+                    <h3>{ tr!("Question for the audience") }</h3>
                     <p class="says">{ ask }</p>
                     <ol>{ for choices.iter().map(|choice| html! { <li>{ choice }</li> }) }</ol>
                 }
-                <h3>{ "Up next" }</h3>
+                <h3>{ tr!("Up next") }</h3>
                 <p>{ &told.ahead }</p>
             </section>
         }
@@ -155,7 +156,7 @@ impl Notes {
         };
         html! {
             <section aria-labelledby="presets">
-                <h2 id="presets">{ "Scenarios" }</h2>
+                <h2 id="presets">{ tr!("Scenarios") }</h2>
                 <ul class="ways">{ for (1..=9).zip(&self.told.presets).map(preset) }</ul>
             </section>
         }

@@ -1,5 +1,6 @@
 //! The slides of a part of a lesson, through which the clicker goes forward and back.
 
+use crate::language::tr;
 use crate::lesson::player::Pending;
 use crate::session::bookmark::Bookmark;
 
@@ -33,9 +34,9 @@ impl Round {
     /// The words on the screen.
     pub fn says(self) -> &'static str {
         match self {
-            Round::Vote => "Vote",
-            Round::Talk => "Talk to a neighbor",
-            Round::VoteAgain => "Vote again",
+            Round::Vote => tr!("Vote"),
+            Round::Talk => tr!("Talk to a neighbor"),
+            Round::VoteAgain => tr!("Vote again"),
         }
     }
 

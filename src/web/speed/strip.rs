@@ -3,6 +3,7 @@
 use super::figure::{Figure, Message};
 use crate::experiment::strip::Strip;
 use crate::experiment::{Experiment, figure};
+use crate::language::{lookup, tr};
 use crate::render::Frame;
 use crate::web::browser;
 use crate::web::widgets::icon::{self, icon};
@@ -43,7 +44,7 @@ impl Playing {
 impl Figure {
     pub(super) fn strip_view(&self, ctx: &Context<Self>, experiment: &Experiment) -> Html {
         let (Some(strip), Some(chosen)) = (&self.strip, self.chosen) else {
-            return html! { <h1 class="sr">{ "Performance" }</h1> };
+            return html! { <h1 class="sr">{ tr!("Performance") }</h1> };
         };
         let (link, (series, value)) = (ctx.link(), experiment.point_of(chosen));
         let width = self.widths[1];
@@ -60,7 +61,7 @@ impl Figure {
             let (run, is_on) = (experiment.run_at((place, value)), place == series);
             html! {
                 <button type="button" class={is_on.then_some("on")} aria-pressed={is_on.to_string()} onclick={link.callback(move |_| Message::Choose(run))}>
-                    { &experiment.series[place].name }
+                    { lookup(&experiment.series[place].name) }
                 </button>
             }
         };
@@ -74,18 +75,18 @@ impl Figure {
             Some(Message::Turn(value.saturating_add_signed(by)))
         });
         let (sign, plays) = if self.playing.is_some() {
-            (icon::CROSS, "Stop playing")
+            (icon::CROSS, tr!("Stop playing"))
         } else {
-            (icon::PLAY, "Play slowly")
+            (icon::PLAY, tr!("Play slowly"))
         };
         let (parameter, label) = (experiment.parameter().to_string(), experiment.label(value));
-        let go = if strip.total() == 1.0 { "goes" } else { "go" };
+        let go = if strip.total() == 1.0 { tr!("goes") } else { tr!("go") };
         html! {
             <section class="write">
                 <div class="head">
-                    <h1>{ format!("Where the {} ms {go}", figure(strip.total())) }</h1>
+                    <h1>{ tr!("Where the {time} ms {go}", time = figure(strip.total()), go) }</h1>
                     if experiment.series.len() > 1 {
-                        <div class="seg" role="group" aria-label="Series">{ for (0..experiment.series.len()).map(choice) }</div>
+                        <div class="seg" role="group" aria-label={tr!("Series")}>{ for (0..experiment.series.len()).map(choice) }</div>
                     }
                     <button type="button" class="btn lg" onclick={link.callback(|_| Message::Play)}>{ icon(sign) }{ plays }</button>
                 </div>
@@ -96,7 +97,7 @@ impl Figure {
                         { memo(Picture { shapes, frame, label: strip.words(), role: "img" }) }
                     }
                 </div>
-                <p class="about">{ format!("Drag the handle to change {parameter}, which is now ") }<b>{ label }</b></p>
+                <p class="about">{ tr!("Drag the handle to change {parameter}, which is now ", parameter) }<b>{ label }</b></p>
             </section>
         }
     }

@@ -1,5 +1,6 @@
 //! The causal past of the present event as a list: all that its node could know.
 
+use crate::language::tr;
 use crate::protocol::epoch::Epoch;
 use crate::render::hue;
 use crate::web::widgets::memo::Memo;
@@ -26,15 +27,15 @@ impl Memo for PastPanel {
     fn draw(&self) -> Html {
         let node = &self.node;
         html! {
-            <section class="past" aria-label="Causal past">
+            <section class="past" aria-label={tr!("Causal past")}>
                 <div class="ph">
-                    <h2>{ format!("What {node} could know") }</h2>
+                    <h2>{ tr!("What {node} could know", node) }</h2>
                     <span class="grow" />
                     <span class={format!("pill tb {}", hue(self.epoch))}>
-                        { format!("step {}", self.step) }
+                        { tr!("step {step}", step = self.step) }
                     </span>
                 </div>
-                <div class="chainbox" tabindex="0" role="region" aria-label={format!("What {node} could know")}>
+                <div class="chainbox" tabindex="0" role="region" aria-label={tr!("What {node} could know", node)}>
                     <p class="mid">{ self.lead() }</p>
                     <ol class="chain">
                         { for self.known.iter().map(|(step, epoch, says)| html! {
@@ -46,13 +47,13 @@ impl Memo for PastPanel {
                             </li>
                         }) }
                         if self.earlier > 0 {
-                            <li class="more">{ format!("and {}", earlier(self.earlier)) }</li>
+                            <li class="more">{ tr!("and {events}", events = earlier(self.earlier)) }</li>
                         }
                     </ol>
                     if let Some((step, says)) = &self.unknown {
                         <p class="note">
-                            { format!("Step {step} is ") }<b>{ "not" }</b>
-                            { format!(" in this list: {says} No information about that step had reached {node}.") }
+                            { tr!("Step {step} is ", step) }<b>{ tr!("not") }</b>
+                            { tr!(" in this list: {says} No information about that step had reached {node}.", says, node) }
                         </p>
                     }
                 </div>
@@ -64,19 +65,25 @@ impl Memo for PastPanel {
 impl PastPanel {
     fn lead(&self) -> String {
         if self.known.is_empty() {
-            return format!(
-                "Before step {}, {} could not have known about any event.",
-                self.step, self.node
+            return tr!(
+                "Before step {step}, {node} could not have known about any event.",
+                step = self.step,
+                node = self.node
             );
         }
-        format!(
-            "These are the only events that you can reach by following the arrows backward from step {}. \
-             Other events happened too, but {} cannot know about them.",
-            self.step, self.node
+        tr!(
+            "These are the only events that you can reach by following the arrows backward from step {step}. \
+             Other events happened too, but {node} cannot know about them.",
+            step = self.step,
+            node = self.node
         )
     }
 }
 
 fn earlier(count: usize) -> String {
-    if count == 1 { "one earlier event".to_string() } else { format!("{count} earlier events") }
+    if count == 1 {
+        tr!("one earlier event").to_string()
+    } else {
+        tr!("{count} earlier events", count)
+    }
 }

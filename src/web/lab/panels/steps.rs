@@ -1,5 +1,6 @@
 //! The steps: the sentence of each, its reason, and the section of the paper.
 
+use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::sim::network::Endpoint;
 use crate::sim::trace::{Sentence, TraceLine};
@@ -50,25 +51,25 @@ impl Memo for Steps {
         let last = if to < shown.len() { to.checked_sub(1) } else { None };
         let last = last.map(|last| shown[last]).or(self.lines.last()).map_or(0, step_of);
         html! {
-            <section class="events" aria-label="Steps">
+            <section class="events" aria-label={tr!("Steps")}>
                 <div class="ph">
                     { self.narrowing() }
                     <span class="grow" />
                     <label class="row">
                         <input type="checkbox" checked={self.hides_quiet} data-do="heartbeats {}" />
-                        <span>{ "Hide heartbeats" }</span>
+                        <span>{ tr!("Hide heartbeats") }</span>
                     </label>
                 </div>
                 <div class="evs" ref={self.list.clone()}>
                     if self.last_step == 0 {
                         <p class="empty">
-                            { "Nothing has happened yet." }
+                            { tr!("Nothing has happened yet.") }
                         </p>
                     }
                     if first > 1 {
                         <p class="empty row">
-                            { format!("Earlier steps (1 to {}) are hidden.", first - 1) }
-                            <button type="button" class="btn" data-do="earlier">{ "Show more" }</button>
+                            { tr!("Earlier steps (1 to {last}) are hidden.", last = first - 1) }
+                            <button type="button" class="btn" data-do="earlier">{ tr!("Show more") }</button>
                         </p>
                     }
                     <ol>
@@ -80,7 +81,7 @@ impl Memo for Steps {
                     </ol>
                     if last < self.last_step {
                         <p class="empty">
-                            { format!("Later steps ({} to {}) are hidden.", last + 1, self.last_step) }
+                            { tr!("Later steps ({first} to {last}) are hidden.", first = last + 1, last = self.last_step) }
                         </p>
                     }
                 </div>
@@ -117,10 +118,10 @@ impl Steps {
         let present = self.only.as_ref().map_or("all".to_string(), EventFilter::to_string);
         html! {
             <label>
-                <span class="sr">{ "Filter steps" }</span>
+                <span class="sr">{ tr!("Filter steps") }</span>
                 // Other buttons change it too, and Firefox does not follow the options then.
                 <select class="field" data-do="only {}" ~value={present}>
-                    <option value="all" selected={self.only.is_none()}>{ "All steps" }</option>
+                    <option value="all" selected={self.only.is_none()}>{ tr!("All steps") }</option>
                     { for nodes.chain(commands).map(|(only, name)| html! {
                         <option value={only.to_string()} selected={self.only.as_ref() == Some(&only)}>{ name }</option>
                     }) }

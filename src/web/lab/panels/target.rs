@@ -2,6 +2,7 @@
 //! language.
 
 use super::variables::Variables;
+use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
 use crate::render::target::Target;
@@ -33,7 +34,7 @@ pub fn target_panel(state: &LabState) -> Html {
     let menu = menu.or_else(|| Some(of_node(state, place, scene.nodes.get(place)?)));
     let Some(menu) = menu else { return Html::default() };
     html! {
-        <section class="target" aria-label="Actions">
+        <section class="target" aria-label={tr!("Actions")}>
             <h2 class="what">{ menu.head }</h2>
             <div class="acts">
                 // With its place as key a button keeps the focus when what can be done has changed.
@@ -79,24 +80,24 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
     let (scene, name) = (&state.run.shown.scene, &node.name);
     let mut acts = Vec::new();
     if node.up {
-        acts.push(act(icon::POWER, "Crash", Some("K"), format!("crash {name}")));
+        acts.push(act(icon::POWER, tr!("Crash"), Some("K"), format!("crash {name}")));
     } else {
-        acts.push(act(icon::POWER, "Restart", Some("K"), format!("restart {name}")));
+        acts.push(act(icon::POWER, tr!("Restart"), Some("K"), format!("restart {name}")));
     }
     if node.program.is_none() {
-        acts.push(act(icon::WIPE, "Wipe disk", None, format!("wipe {name}")));
+        acts.push(act(icon::WIPE, tr!("Wipe disk"), None, format!("wipe {name}")));
     }
     if scene.nodes.len() > 1 {
         let is_cut = scene.cuts.iter().any(|(from, to)| [*from, *to].contains(&place));
         acts.push(match is_cut {
-            true => act(icon::LINK, "Heal links", Some("I"), format!("heal {name}-*")),
-            false => act(icon::SCISSORS, "Isolate", Some("I"), format!("isolate {name}")),
+            true => act(icon::LINK, tr!("Heal links"), Some("I"), format!("heal {name}-*")),
+            false => act(icon::SCISSORS, tr!("Isolate"), Some("I"), format!("isolate {name}")),
         });
     }
     if node.up {
         acts.push(match node.paused {
-            true => act(icon::PLAY, "Resume", None, format!("resume {name}")),
-            false => act(icon::PAUSE, "Pause", None, format!("pause {name}")),
+            true => act(icon::PLAY, tr!("Resume"), None, format!("resume {name}")),
+            false => act(icon::PAUSE, tr!("Pause"), None, format!("pause {name}")),
         });
         acts.extend(recipe(scene, place, node));
         for (at, timer) in node.timers.iter().enumerate() {
@@ -104,7 +105,7 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
             acts.push(act(icon::BOLT, label, key, format!("timeout {name} {}", timer.name)));
         }
         if !node.synced {
-            acts.push(act(icon::DISK, "Finish fsync", None, format!("sync {name}")));
+            acts.push(act(icon::DISK, tr!("Finish fsync"), None, format!("sync {name}")));
         }
         acts.extend(administration(scene, place, node));
         if scene.accepts_requests(node) {
@@ -121,20 +122,20 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
         facts: html! {
             <>
                 if let Some((lines, present)) = scene.recipes().and_then(|view| view.column(place)?.program) {
-                    <ol class="recipe" aria-label="Recipe">
+                    <ol class="recipe" aria-label={tr!("Recipe")}>
                         { for lines.iter().enumerate().map(|(at, line)| html! {
-                            <li aria-current={(at == present).then_some("step")}>{ *line }</li>
+                            <li aria-current={(at == present).then_some("step")}>{ lookup(line) }</li>
                         }) }
                     </ol>
                 }
                 <label class="rate">
-                    <span>{ "Clock speed" }</span><output class="mono">{ format!("{rate}×") }</output>
+                    <span>{ tr!("Clock speed") }</span><output class="mono">{ format!("{rate}×") }</output>
                     <input type="range" min="0.1" max="3" step="0.1" value={rate.to_string()}
                         data-do={format!("do set clock {name} {{}}")} />
                 </label>
                 { memo(variables) }
                 <button type="button" class="btn quiet" data-do={format!("only {}", Target::Node(place))}>
-                    { format!("Show steps for {name}") }{ icon(icon::ONWARD) }
+                    { tr!("Show steps for {name}", name) }{ icon(icon::ONWARD) }
                 </button>
             </>
         },
@@ -152,16 +153,20 @@ fn recipe(scene: &Scene, place: usize, node: &NodeScene) -> Vec<Act> {
     let mut acts = Vec::new();
     if !node.paused {
         acts.extend(
-            (column.lock == Lock::Held).then(|| tell(icon::DELIVER, "Use the lock", "use")),
+            (column.lock == Lock::Held).then(|| tell(icon::DELIVER, tr!("Use the lock"), "use")),
         );
         acts.push(match column.program {
-            Some(_) => tell(icon::CROSS, "Release", "release"),
-            None => tell(icon::CLIENT, "Request the lock", &view.asks),
+            Some(_) => tell(icon::CROSS, tr!("Release"), "release"),
+            None => tell(icon::CLIENT, tr!("Request the lock"), &view.asks),
         });
     }
     if view.lock.is_some() {
-        let to = if scene.is_fenced { "off" } else { "on" };
-        acts.push(act(icon::TICK, format!("Turn fencing {to}"), None, format!("set fencing {to}")));
+        let (label, to) = if scene.is_fenced {
+            (tr!("Turn fencing off"), "off")
+        } else {
+            (tr!("Turn fencing on"), "on")
+        };
+        acts.push(act(icon::TICK, label, None, format!("set fencing {to}")));
     }
     acts
 }
@@ -174,7 +179,7 @@ fn administration(scene: &Scene, place: usize, node: &NodeScene) -> Vec<Act> {
     let Some(own) = node.view.as_ref().filter(|view| view.members.is_some()) else {
         return Vec::new();
     };
-    let snapshot = act(icon::COPY, "Take snapshot", None, format!("snapshot {name}"));
+    let snapshot = act(icon::COPY, tr!("Take snapshot"), None, format!("snapshot {name}"));
     let Some(members) = members else { return vec![snapshot] };
     let id = NodeId(u8::try_from(place).unwrap_or(u8::MAX));
     let (votes, learns) =
@@ -183,16 +188,16 @@ fn administration(scene: &Scene, place: usize, node: &NodeScene) -> Vec<Act> {
     if own.leads {
         let is_free = |name: &String| scene.nodes.iter().all(|node| node.name != *name);
         let next = ('A'..='Z').map(String::from).find(is_free).unwrap_or_default();
-        acts.push(act(icon::LINK, format!("Add {next}"), None, format!("add {next}")));
+        acts.push(act(icon::LINK, tr!("Add {next}", next), None, format!("add {next}")));
     } else if votes {
-        acts.push(act(icon::ONWARD, "Make leader", None, format!("transfer to {name}")));
+        acts.push(act(icon::ONWARD, tr!("Make leader"), None, format!("transfer to {name}")));
     } else if learns {
-        acts.push(act(icon::TICK, "Promote", None, format!("promote {name}")));
+        acts.push(act(icon::TICK, tr!("Promote"), None, format!("promote {name}")));
     } else {
-        acts.push(act(icon::LINK, "Add", None, format!("add {name}")));
+        acts.push(act(icon::LINK, tr!("Add"), None, format!("add {name}")));
     }
     if votes || learns {
-        acts.push(act(icon::CROSS, "Remove", None, format!("remove {name}")));
+        acts.push(act(icon::CROSS, tr!("Remove"), None, format!("remove {name}")));
     }
     acts.push(snapshot);
     acts
@@ -206,7 +211,7 @@ fn status(node: &NodeScene) -> Html {
             if let Some(view) = view {
                 <span class={format!("pill tb {}", hue(view.epoch))}>{ &view.badge }</span>
             }
-            <span class="mid">{ node::role(node).to_ascii_lowercase() }</span>
+            <span class="mid">{ node::role_name(node) }</span>
         </>
     }
 }
@@ -215,10 +220,10 @@ fn of_message(scene: &Scene, message: &MessageScene) -> Menu {
     let number = message.number;
     let due = message.due.saturating_sub(scene.now);
     let acts = [
-        act(icon::DELIVER, "Deliver", Some("D"), format!("deliver #{number}")),
-        act(icon::CROSS, "Drop", Some("X"), format!("drop #{number}")),
-        act(icon::CLOCK, "Delay 20 ms", Some("L"), format!("delay #{number} by 20ms")),
-        act(icon::COPY, "Duplicate", Some("U"), format!("duplicate #{number}")),
+        act(icon::DELIVER, tr!("Deliver"), Some("D"), format!("deliver #{number}")),
+        act(icon::CROSS, tr!("Drop"), Some("X"), format!("drop #{number}")),
+        act(icon::CLOCK, tr!("Delay 20 ms"), Some("L"), format!("delay #{number} by 20ms")),
+        act(icon::COPY, tr!("Duplicate"), Some("U"), format!("duplicate #{number}")),
     ];
     Menu {
         head: html! {
@@ -234,8 +239,8 @@ fn of_message(scene: &Scene, message: &MessageScene) -> Menu {
                     <div><dt>{ *name }</dt><dd>{ value.to_string() }</dd></div>
                 }) }
                 <div>
-                    <dt>{ "arrives" }</dt>
-                    <dd>{ if scene.network_manual { "when you deliver it".to_string() } else { format!("in {due}") } }</dd>
+                    <dt>{ tr!("arrives") }</dt>
+                    <dd>{ if scene.network_manual { tr!("when you deliver it").to_string() } else { tr!("in {due}", due) } }</dd>
                 </div>
             </dl>
         },
@@ -248,25 +253,25 @@ fn of_link(scene: &Scene, (from, a): (usize, &NodeScene), (to, b): (usize, &Node
     let way = |start: usize, end: usize, text: String| match scene.cuts.contains(&(start, end)) {
         true => act(
             icon::LINK,
-            format!("Heal {text}"),
+            tr!("Heal {text}", text),
             None,
             format!("heal {}", text.replace(" → ", "->")),
         ),
         false => act(
             icon::SCISSORS,
-            format!("Cut {text}"),
+            tr!("Cut {text}", text),
             None,
             format!("cut {}", text.replace(" → ", "->")),
         ),
     };
     let is_cut = scene.cuts.contains(&(from, to)) || scene.cuts.contains(&(to, from));
     Menu {
-        head: html! { { format!("Link {a} – {b}") } },
+        head: html! { { tr!("Link {a} – {b}", a, b) } },
         facts: Html::default(),
         acts: vec![
             match is_cut {
-                true => act(icon::LINK, "Heal both ways", None, format!("heal {a}-{b}")),
-                false => act(icon::SCISSORS, "Cut both ways", None, format!("cut {a}-{b}")),
+                true => act(icon::LINK, tr!("Heal both ways"), None, format!("heal {a}-{b}")),
+                false => act(icon::SCISSORS, tr!("Cut both ways"), None, format!("cut {a}-{b}")),
             },
             way(from, to, format!("{a} → {b}")),
             way(to, from, format!("{b} → {a}")),
@@ -275,10 +280,10 @@ fn of_link(scene: &Scene, (from, a): (usize, &NodeScene), (to, b): (usize, &Node
 }
 
 fn of_client(client: &ClientScene) -> Menu {
-    let heard = client.heard.as_deref().unwrap_or("waiting for a reply");
+    let heard = client.heard.as_deref().unwrap_or(tr!("waiting for a reply"));
     Menu {
-        head: html! { <>{ format!("Client {}", client.name) }<span class="mid">{ written(&client.command) }</span></> },
-        facts: html! { <dl class="flds"><div><dt>{ "reply" }</dt><dd>{ heard }</dd></div></dl> },
-        acts: vec![act(icon::RESET, "Retry", None, format!("retry {}", client.name))],
+        head: html! { <>{ tr!("Client {name}", name = client.name) }<span class="mid">{ written(&client.command) }</span></> },
+        facts: html! { <dl class="flds"><div><dt>{ tr!("reply") }</dt><dd>{ heard }</dd></div></dl> },
+        acts: vec![act(icon::RESET, tr!("Retry"), None, format!("retry {}", client.name))],
     }
 }

@@ -1,5 +1,6 @@
 //! The variables of one node, by the paper's names and under its headings.
 
+use crate::language::{lookup, tr};
 use crate::render::target::Target;
 use crate::session::scene::{NodeScene, TimerScene};
 use crate::sim::world::queries::NodeVariable;
@@ -20,7 +21,7 @@ pub struct Variables {
 
 impl Memo for Variables {
     fn draw(&self) -> Html {
-        let label = format!("Variables of {}", self.node.name);
+        let label = tr!("Variables of {node}", node = self.node.name);
         html! {
             <div class="vars" role="region" aria-label={label}>
                 { self.variables() }
@@ -44,7 +45,7 @@ impl Variables {
             self.row(variable, target)
         };
         let group = |group: &[NodeVariable]| {
-            let title = group.first().map_or("", |first| first.group);
+            let title = group.first().map_or("", |first| lookup(first.group));
             html! {
                 <>
                     <h3>{ title }</h3>
@@ -66,7 +67,7 @@ impl Variables {
         let is_new = is_written && was.is_none_or(|was| was.value != variable.value);
         html! {
             <div data-do={format!("press {target}")}>
-                <dt><button type="button" title="Why?">{ variable.name }</button></dt>
+                <dt><button type="button" title={tr!("Why?")}>{ variable.name }</button></dt>
                 <dd>
                     if is_new {
                         if let Some(was) = was { <s class="was">{ was.value.abridged() }</s>{ " " } }
@@ -87,14 +88,14 @@ fn timers(timers: &[TimerScene]) -> Html {
     let row = |timer: &TimerScene| {
         html! {
             <div>
-                <dt>{ timer.name }</dt>
-                <dd>{ format!("fires at {} (total duration: {})", timer.due, timer.length) }</dd>
+                <dt>{ lookup(timer.name) }</dt>
+                <dd>{ tr!("fires at {time} (total duration: {duration})", time = timer.due, duration = timer.length) }</dd>
             </div>
         }
     };
     html! {
         <>
-            <h3>{ "Timers" }</h3>
+            <h3>{ tr!("Timers") }</h3>
             <dl>{ for timers.iter().map(row) }</dl>
         </>
     }

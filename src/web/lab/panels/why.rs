@@ -1,5 +1,6 @@
 //! The reasons for the present step or the selected target, and the rules that were carried out.
 
+use crate::language::{lookup, tr};
 use crate::protocol::fact::Citation;
 use crate::protocol::rule::Rule;
 use crate::render::target::Target;
@@ -50,19 +51,19 @@ impl Memo for WhyPanel {
         let answer = match &self.why {
             Some(why) => self.answer(why),
             None => {
-                html! { <p class="mid">{ "Nothing has happened yet, so there is nothing to explain." }</p> }
+                html! { <p class="mid">{ tr!("Nothing has happened yet, so there is nothing to explain.") }</p> }
             }
         };
         html! {
-            <section class="reasons" aria-label="Why" tabindex="0" ref={self.panel.clone()}>
+            <section class="reasons" aria-label={tr!("Why")} tabindex="0" ref={self.panel.clone()}>
                 if self.is_of_thing || self.quorum.is_some() {
                     <div class="ways">
                         if self.is_of_thing {
-                            <button type="button" class="btn" data-do="panel why">{ "Explain this step" }</button>
+                            <button type="button" class="btn" data-do="panel why">{ tr!("Explain this step") }</button>
                         }
                         if let Some(is_on) = self.quorum {
                             <button type="button" class="btn" aria-pressed={is_on.to_string()} data-do="quorum">
-                                { if is_on { "Hide quorums" } else { "Show quorums" } }
+                                { if is_on { tr!("Hide quorums") } else { tr!("Show quorums") } }
                             </button>
                         }
                     </div>
@@ -76,7 +77,7 @@ impl Memo for WhyPanel {
 impl WhyPanel {
     fn answer(&self, why: &Why) -> Html {
         let citations = why.line.as_ref().map_or(&[][..], |line| &line.event.citations);
-        let section = why.line.as_ref().map_or(SIMULATION, |line| &line.section);
+        let section = why.line.as_ref().map_or(lookup(SIMULATION), |line| &line.section);
         let is_by_you = why.line.as_ref().is_some_and(|line| line.event.by_hand);
         html! {
             <>
@@ -87,15 +88,15 @@ impl WhyPanel {
                     </>
                 }) }
                 if !self.is_of_thing { <p class="because"><span class="cite">{ section }</span></p> }
-                if !citations.is_empty() { <h2>{ "What the paper says" }</h2> }
+                if !citations.is_empty() { <h2>{ tr!("What the paper says") }</h2> }
                 { for citations.iter().map(|citation| self.rule(citation)) }
-                <h2>{ "What led to this" }</h2>
+                <h2>{ tr!("What led to this") }</h2>
                 if why.reasons.is_empty() {
-                    <p class="mid">{ if is_by_you { "You triggered this step." } else { "No cause was recorded for this step." } }</p>
+                    <p class="mid">{ if is_by_you { tr!("You triggered this step.") } else { tr!("No cause was recorded for this step.") } }</p>
                 }
                 <ol>{ for why.reasons.iter().map(|reason| self.reason(reason)) }</ol>
                 if why.earlier > 0 {
-                    <p class="dim">{ format!("Earlier steps not shown: {}", why.earlier) }</p>
+                    <p class="dim">{ tr!("Earlier steps not shown: {count}", count = why.earlier) }</p>
                 }
             </>
         }
@@ -103,7 +104,7 @@ impl WhyPanel {
 
     fn reason(&self, reason: &Reason) -> Html {
         let name = reason.node.and_then(|node| self.names.get(node));
-        let above = if reason.is_above { "; see above" } else { "" };
+        let above = if reason.is_above { tr!("; see above") } else { "" };
         html! {
             <li class={format!("d{}", reason.depth)}>
                 <button type="button" class="ev" data-do={format!("seek {}", reason.step)}>
@@ -113,7 +114,7 @@ impl WhyPanel {
                         <span class="why">
                             { name.map_or(String::new(), |name| format!("{name} ")) }
                             { &reason.how }{ above }
-                            if reason.by_hand { <span class="you">{ "you" }</span> }
+                            if reason.by_hand { <span class="you">{ tr!("you") }</span> }
                         </span>
                     </span>
                 </button>
@@ -126,10 +127,10 @@ impl WhyPanel {
         let shown = self.source.as_ref().filter(|(id, _)| id == rule.id);
         html! {
             <div class="rule">
-                <p>{ rule.says }{ " " }<span class="cite">{ rule.section }</span></p>
+                <p>{ lookup(rule.says) }{ " " }<span class="cite">{ lookup(rule.section) }</span></p>
                 <pre>{ lines(rule.pseudocode.iter().copied(), rule.line.filter(|_| !citation.facts.is_empty())) }</pre>
                 <button type="button" class="btn" aria-expanded={shown.is_some().to_string()} data-do={format!("source {}", rule.id)}>
-                    { if shown.is_some() { "Hide source code" } else { "Show source code" } }
+                    { if shown.is_some() { tr!("Hide source code") } else { tr!("Show source code") } }
                 </button>
                 if let Some((_, source)) = shown { { excerpt(source.as_ref()) } }
             </div>
@@ -148,9 +149,9 @@ fn lines<'a>(all: impl Iterator<Item = &'a str>, marked: Option<usize>) -> Html 
 
 fn excerpt(source: Option<&Result<Excerpt, String>>) -> Html {
     match source {
-        None => html! { <p class="mid" role="status">{ "Loading the source code…" }</p> },
+        None => html! { <p class="mid" role="status">{ tr!("Loading the source code…") }</p> },
         Some(Err(words)) => {
-            html! { <p class="mid" role="status">{ format!("Couldn't load the source code: {words}.") }</p> }
+            html! { <p class="mid" role="status">{ tr!("Couldn't load the source code: {words}.", words) }</p> }
         }
         Some(Ok(source)) => html! {
             <>

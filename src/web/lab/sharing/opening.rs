@@ -2,6 +2,7 @@
 
 use super::LabState;
 use crate::catalog::find_protocol;
+use crate::language::tr;
 use crate::link::{Link, Source, TEXT_MAX, quotable};
 use crate::presets;
 use crate::scenario::diagnostic::Diagnostic;
@@ -79,10 +80,11 @@ impl LabState {
             return Ok(presets::file(protocol, name));
         }
         let title = find_protocol(protocol).map_or(protocol, |entry| entry.title);
-        Err(format!(
-            "{title} has no scenario named \"{}\". Available scenarios: {}.",
-            quotable(name),
-            all.join(", ")
+        Err(tr!(
+            "{title} has no scenario named \"{name}\". Available scenarios: {names}.",
+            title,
+            name = quotable(name),
+            names = all.join(", ")
         ))
     }
 
@@ -104,11 +106,11 @@ impl LabState {
             Ok(opened) => opened,
             Err(problem) => {
                 let what = match text {
-                    ScenarioText::Given(_) => "Couldn't open this scenario: ".to_string(),
+                    ScenarioText::Given(_) => tr!("Couldn't open this scenario: ").to_string(),
                     ScenarioText::File(name, _) | ScenarioText::Hosted(name, _) => {
-                        format!("Couldn't open \"{}\": ", quotable(name))
+                        tr!("Couldn't open \"{name}\": ", name = quotable(name))
                     }
-                    _ => "Couldn't open the scenario in this link: ".to_string(),
+                    _ => tr!("Couldn't open the scenario in this link: ").to_string(),
                 };
                 return self.not_opened(format!("{what}{}", problem.sentence()));
             }
@@ -131,8 +133,9 @@ impl LabState {
         problems.extend(shown.map(Diagnostic::sentence));
         match found.len() {
             0 | 1 => {}
-            2 => problems.push("One other line of the scenario also failed.".to_string()),
-            many => problems.push(format!("{} other lines of the scenario also failed.", many - 1)),
+            2 => problems.push(tr!("One other line of the scenario also failed.").to_string()),
+            many => problems
+                .push(tr!("{count} other lines of the scenario also failed.", count = many - 1)),
         }
         problems.extend(correction.map(str::to_string));
         self.sharing.notice = [missed, problems].concat().join(" ");
@@ -154,12 +157,12 @@ impl LabState {
 /// What has been corrected in a system since links to it were first made. `docs/upgrading.md` has the details.
 fn correction(protocol: &str) -> Option<&'static str> {
     match protocol {
-        "etcd" => Some(
-            "Older links may replay differently because Kubernetes pods and etcd's membership changes, watches, leases and locks now behave as they do in the real systems.",
-        ),
-        "zookeeper" => Some(
-            "Older links may replay differently because the Kafka controller and service discovery now watch their znodes, as they do in the real systems.",
-        ),
+        "etcd" => Some(tr!(
+            "Older links may replay differently because Kubernetes pods and etcd's membership changes, watches, leases and locks now behave as they do in the real systems."
+        )),
+        "zookeeper" => Some(tr!(
+            "Older links may replay differently because the Kafka controller and service discovery now watch their znodes, as they do in the real systems."
+        )),
         _ => None,
     }
 }
@@ -175,8 +178,11 @@ fn go_to(session: &mut Session, text: &ScenarioText, link: &Link, is_intact: boo
     };
     if let (Some(name), None) = (&link.branch, named) {
         let (name, shown) = (quotable(name), quotable(&branch.name));
-        missed
-            .push(format!("This run has no branch named \"{name}\". Showing \"{shown}\" instead."));
+        missed.push(tr!(
+            "This run has no branch named \"{name}\". Showing \"{shown}\" instead.",
+            name,
+            shown
+        ));
     }
     let wanted = match (link.step, text) {
         (None, ScenarioText::Preset(..)) => (0..=session.last_step()).find(|step| {
@@ -195,18 +201,22 @@ fn go_to(session: &mut Session, text: &ScenarioText, link: &Link, is_intact: boo
     if let Some(step) = wanted {
         let last = branch.last_step;
         if step > last {
-            missed.push(format!(
-                "This run has no step {step}. Showing its last step ({last}) instead."
+            missed.push(tr!(
+                "This run has no step {step}. Showing its last step ({last}) instead.",
+                step,
+                last
             ));
         }
         missed.extend(session.perform(&branch.switch_near(step)).err().map(|error| error.message));
     }
     if missed.is_empty() && link.fingerprint.is_some_and(|it| !session.world().has_fingerprint(it))
     {
-        missed.push("The state at this step differs from the one that was shared.".to_string());
+        missed
+            .push(tr!("The state at this step differs from the one that was shared.").to_string());
         if is_intact {
             missed.push(
-                "The scenario or the simulator has changed since the link was created.".to_string(),
+                tr!("The scenario or the simulator has changed since the link was created.")
+                    .to_string(),
             );
         }
     }
@@ -218,8 +228,8 @@ fn too_long(text: &ScenarioText) -> String {
         ScenarioText::File(name, _) | ScenarioText::Hosted(name, _) => {
             format!("\"{}\"", quotable(name))
         }
-        ScenarioText::Given(_) => "This scenario".to_string(),
-        _ => "The scenario in this link".to_string(),
+        ScenarioText::Given(_) => tr!("This scenario").to_string(),
+        _ => tr!("The scenario in this link").to_string(),
     };
-    format!("{what} is too large to open. The limit is {TEXT_MAX} bytes.")
+    tr!("{what} is too large to open. The limit is {text_max} bytes.", what, text_max = TEXT_MAX)
 }

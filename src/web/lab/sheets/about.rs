@@ -1,6 +1,7 @@
 //! A description of this lab's protocol, and the differences between its sources.
 
 use crate::catalog::find_protocol;
+use crate::language::{lookup, tr};
 use crate::protocol::design_choice::DesignChoice;
 use crate::web::lab::state::LabState;
 use yew::prelude::*;
@@ -10,8 +11,8 @@ pub fn about(state: &LabState) -> Html {
     let entry = find_protocol(state.run.session().protocol());
     html! {
         <>
-            <p class="mid">{ entry.map_or("", |entry| entry.description) }</p>
-            <h3>{ "Our design choices where the sources leave a detail open or disagree" }</h3>
+            <p class="mid">{ entry.map_or("", |entry| lookup(entry.description)) }</p>
+            <h3>{ tr!("Our design choices where the sources leave a detail open or disagree") }</h3>
             <dl class="checks">{ for state.run.session().design_choices().iter().map(stance) }</dl>
         </>
     }
@@ -20,8 +21,8 @@ pub fn about(state: &LabState) -> Html {
 fn stance(stance: &DesignChoice) -> Html {
     html! {
         <div>
-            <dt>{ stance.asks }</dt>
-            <dd>{ stance.says }{ " " }<span class="cite">{ stance.section }</span></dd>
+            <dt>{ lookup(stance.asks) }</dt>
+            <dd>{ lookup(stance.says) }{ " " }<span class="cite">{ lookup(stance.section) }</span></dd>
         </div>
     }
 }

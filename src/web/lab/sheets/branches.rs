@@ -1,6 +1,8 @@
 //! The branches of the history: go to one, rename it, delete it, compare two.
 
 use super::compare::compare;
+use crate::language::tr;
+use crate::session::branch_name::shown_name;
 use crate::session::scene::BranchSummary;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
@@ -17,18 +19,18 @@ pub fn branches(state: &LabState) -> Html {
         <>
             if let Some(name) = &state.sharing.branches.deleted {
                 <p class="undo" role="status">
-                    <span>{ format!("\"{name}\" was deleted.") }</span>
-                    <button type="button" class="btn" data-do={LabTask::UndoDelete}>{ "Undo" }</button>
+                    <span>{ tr!("\"{name}\" was deleted.", name) }</span>
+                    <button type="button" class="btn" data-do={LabTask::UndoDelete}>{ tr!("Undo") }</button>
                 </p>
             }
             if !state.refusal.is_empty() { <p class="none" role="status">{ &state.refusal }</p> }
             <ul class="lines">{ for branches.iter().enumerate().map(|(place, branch)| line(state, place, branch)) }</ul>
             <form class="one" data-do={LabTask::Branch("{name}".to_string())}>
                 <label>
-                    <span>{ format!("New branch at step {step}") }</span>
+                    <span>{ tr!("New branch at step {step}", step) }</span>
                     { memo(Field { name: Some("name"), value: free_name(branches, step), ..Field::default() }) }
                 </label>
-                <button type="submit" class="btn">{ "Create branch" }</button>
+                <button type="submit" class="btn">{ tr!("Create branch") }</button>
             </form>
             if branches.len() > 1 { { compare(state) } }
         </>
@@ -42,19 +44,24 @@ fn line(state: &LabState, place: usize, branch: &BranchSummary) -> Html {
             <li>
                 <form class="one" data-do={LabTask::Rename(place, "{name}".to_string())}>
                     <label>
-                        <span>{ "New name" }</span>
+                        <span>{ tr!("New name") }</span>
                         { memo(Field { name: Some("name"), value: name.clone(), ..Field::default() }) }
                     </label>
-                    <button type="submit" class="btn pri">{ "Rename" }</button>
+                    <button type="submit" class="btn pri">{ tr!("Rename") }</button>
                 </form>
             </li>
         };
     }
     let left = match &branch.parent {
         Some((parent, at)) => {
-            format!("branched from \"{parent}\" at step {at}, ends at step {}", branch.last_step)
+            tr!(
+                "branched from \"{parent}\" at step {at}, ends at step {last}",
+                parent = shown_name(parent),
+                at,
+                last = branch.last_step
+            )
         }
-        None => format!("ends at step {}", branch.last_step),
+        None => tr!("ends at step {last}", last = branch.last_step),
     };
     let tool = |says: &str, data: &'static str, action: String| {
         let says = format!("{says} \"{name}\"");
@@ -72,12 +79,12 @@ fn line(state: &LabState, place: usize, branch: &BranchSummary) -> Html {
                 aria-current={branch.is_current.then_some("true")}
                 data-do={format!("do {}", branch.switch_near(state.run.step()))}
             >
-                <b>{ name }</b>
+                <b>{ shown_name(name) }</b>
                 <span class="dim">{ left }</span>
             </button>
             if branch.parent.is_some() {
-                { tool("Rename", icon::PEN, LabTask::StartRenaming(place.to_string()).into()) }
-                { tool("Delete", icon::WIPE, LabTask::Delete(place).into()) }
+                { tool(tr!("Rename"), icon::PEN, LabTask::StartRenaming(place.to_string()).into()) }
+                { tool(tr!("Delete"), icon::WIPE, LabTask::Delete(place).into()) }
             }
         </li>
     }

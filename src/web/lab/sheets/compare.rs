@@ -1,7 +1,9 @@
 //! Two branches of the history side by side, with the step where they part and the first difference.
 
+use crate::language::tr;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
+use crate::session::branch_name::shown_name;
 use crate::session::scene::BranchSummary;
 use crate::sim::history::Comparison;
 use crate::sim::trace::TraceLine;
@@ -23,11 +25,11 @@ pub fn compare(state: &LabState) -> Html {
     let other = compared.and_then(|it| place(&it.other)).unwrap_or(present.max(1));
     html! {
         <>
-            <h3>{ "Compare" }</h3>
+            <h3>{ tr!("Compare") }</h3>
             <form class="two" data-do={LabTask::Compare("{one} {other}".to_string())}>
-                { choice("one", "First branch", branches, one) }
-                { choice("other", "Second branch", branches, other) }
-                <button type="submit" class="btn">{ "Compare" }</button>
+                { choice("one", tr!("First branch"), branches, one) }
+                { choice("other", tr!("Second branch"), branches, other) }
+                <button type="submit" class="btn">{ tr!("Compare") }</button>
             </form>
             if let Some(compared) = compared { { found(compared) } }
         </>
@@ -45,7 +47,7 @@ fn choice(
             <span>{ says }</span>
             <select {name} class="field">
                 { for branches.iter().enumerate().map(|(place, branch)| html! {
-                    <option value={place.to_string()} selected={place == chosen}>{ &branch.name }</option>
+                    <option value={place.to_string()} selected={place == chosen}>{ shown_name(&branch.name) }</option>
                 }) }
             </select>
         </label>
@@ -59,19 +61,21 @@ fn found(compared: &Compared) -> Html {
     };
     let last = comparison.split + comparison.same.len() as u64;
     let says = match &comparison.differs {
-        Some(differs) => format!(
-            "The branches split after step {}. Their states first differ at step {}.",
-            comparison.split, differs.step
+        Some(differs) => tr!(
+            "The branches split after step {split}. Their states first differ at step {step}.",
+            split = comparison.split,
+            step = differs.step
         ),
         None if last == comparison.split => {
-            format!(
-                "The branches are identical up to step {}, where one of them ends.",
-                comparison.split
+            tr!(
+                "The branches are identical up to step {step}, where one of them ends.",
+                step = comparison.split
             )
         }
-        None => format!(
-            "The branches split after step {}, but their states match up to step {last}, where one branch ends.",
-            comparison.split
+        None => tr!(
+            "The branches split after step {split}, but their states match up to step {last}, where one branch ends.",
+            split = comparison.split,
+            last
         ),
     };
     html! {
@@ -93,11 +97,11 @@ fn side(name: &str, step: u64, line: &TraceLine) -> Html {
     let way = Statement::Switch { name: Word::new(name), at: Some(step) };
     html! {
         <div>
-            <b>{ name.to_string() }</b>
+            <b>{ shown_name(name) }</b>
             <p>{ &line.says }</p>
             <p class="dim">{ &line.why }</p>
             <button type="button" class="btn" data-do={format!("do {way}")}>
-                { format!("Go to step {step}") }
+                { tr!("Go to step {step}", step) }
             </button>
         </div>
     }
@@ -113,8 +117,11 @@ fn strip(comparison: &Comparison) -> Html {
     let pieces: Vec<bool> =
         same.chunks(a_piece).map(|steps| steps.iter().all(|same| *same)).collect();
     let alike = same.iter().filter(|same| **same).count();
-    let label =
-        format!("The two branches are in the same state at {alike} of {} steps.", same.len());
+    let label = tr!(
+        "The two branches are in the same state at {alike} of {all} steps.",
+        alike,
+        all = same.len()
+    );
     // Neighbours that are alike are drawn as one.
     let mut columns = Vec::new();
     let mut from = 0;

@@ -1,5 +1,6 @@
 //! The invariants: each with its text, and with the state that broke it.
 
+use crate::language::{lookup, tr};
 use crate::session::InvariantStatus;
 use crate::web::lab::state::LabState;
 use yew::prelude::*;
@@ -8,7 +9,7 @@ use yew::prelude::*;
 pub fn invariants(state: &LabState) -> Html {
     html! {
         <>
-            <p class="mid">{ "The simulator checks these invariants after every step." }</p>
+            <p class="mid">{ tr!("The simulator checks these invariants after every step.") }</p>
             <dl class="checks">{ for state.run.shown.invariants.iter().map(line) }</dl>
         </>
     }
@@ -19,13 +20,13 @@ fn line(line: &InvariantStatus) -> Html {
         <div>
             <dt>
                 { line.name }
-                if line.broken.is_none() { <span class="good">{ "holds" }</span> }
+                if line.broken.is_none() { <span class="good">{ tr!("holds") }</span> }
             </dt>
-            <dd>{ line.says }{ " " }<span class="cite">{ line.section }</span></dd>
+            <dd>{ lookup(line.says) }{ " " }<span class="cite">{ lookup(line.section) }</span></dd>
             if let Some((step, seen)) = &line.broken {
                 <dd class="bad">
-                    { format!("Violated: {seen}. ") }
-                    <button type="button" class="btn" data-do={format!("seek {step}")}>{ format!("Go to step {step}") }</button>
+                    { tr!("Violated: {seen}. ", seen) }
+                    <button type="button" class="btn" data-do={format!("seek {step}")}>{ tr!("Go to step {step}", step) }</button>
                 </dd>
             }
         </div>

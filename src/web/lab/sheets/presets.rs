@@ -1,5 +1,6 @@
 //! Accidents: recorded histories to step through and to change.
 
+use crate::language::{lookup, tr};
 use crate::presets;
 use crate::web::lab::state::LabState;
 use crate::web::player::share::save;
@@ -15,8 +16,8 @@ pub fn presets(state: &LabState) -> Html {
                 { for presets::of(protocol).map(|preset| html! {
                     <li>
                         <a href={format!("#/lab/{protocol}?scenario={}", preset.name)} data-do="close">
-                            <b>{ preset.title() }</b>
-                            <span>{ preset.about() }</span>
+                            <b>{ lookup(&preset.title()) }</b>
+                            <span>{ lookup(&preset.about()) }</span>
                         </a>
                     </li>
                 }) }
@@ -29,12 +30,12 @@ fn way_back(state: &LabState) -> Html {
     match state.sharing.address.text {
         Some(Err(_)) => html! {
             <>
-                <p class="mid">{ "Your current run is too long to restore with the browser's Back button. If you open a scenario without saving first, you will lose the run." }</p>
+                <p class="mid">{ tr!("Your current run is too long to restore with the browser's Back button. If you open a scenario without saving first, you will lose the run.") }</p>
                 <div class="ways">{ save() }</div>
             </>
         },
         _ => html! {
-            <p class="mid">{ "Opening a scenario replaces your current run. Use the browser's Back button to return to your run." }</p>
+            <p class="mid">{ tr!("Opening a scenario replaces your current run. Use the browser's Back button to return to your run.") }</p>
         },
     }
 }

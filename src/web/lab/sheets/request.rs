@@ -1,6 +1,7 @@
 //! The sheet for a client's request, or for a value that is proposed.
 
 use crate::catalog::find_protocol;
+use crate::language::tr;
 use crate::protocol::service::Program;
 use crate::render::stage::default_server;
 use crate::render::target::Target;
@@ -33,11 +34,11 @@ pub fn request(state: &LabState) -> Html {
         <>
             <form data-do="do request {command}{to} as {client}">
                 <label>
-                    <span>{ "Command" }</span>
+                    <span>{ tr!("Command") }</span>
                     { memo(Field { name: Some("command"), value: state.next_command(), is_code: true, ..Field::default() }) }
                 </label>
                 <label>
-                    <span>{ "Node" }</span>
+                    <span>{ tr!("Node") }</span>
                     <select name="to" class="field">
                         // Options are inserted from the last on, and the browser chooses the first that it sees.
                         if leads {
@@ -54,17 +55,17 @@ pub fn request(state: &LabState) -> Html {
                     </select>
                 </label>
                 <label>
-                    <span>{ "Client" }</span>
+                    <span>{ tr!("Client") }</span>
                     <select name="client" class="field">
                         { for (1..=5).map(|number| format!("c{number}")).map(|name| html! { <option selected={name == client}>{ name.clone() }</option>
                         }) }
                     </select>
                 </label>
-                <button type="submit" class="btn pri">{ "Send" }</button>
+                <button type="submit" class="btn pri">{ tr!("Send") }</button>
             </form>
             <p class="mid">
-                { if program.is_some() { "Click an example to send it. You can also type " } else { "A command is either " } }<code>{ "key=value" }</code>{ ", which writes a value, or " }
-                <code>{ "get key" }</code>{ ", which reads one." }
+                { if program.is_some() { tr!("Click an example to send it. You can also type ") } else { tr!("A command is either ") } }<code>{ "key=value" }</code>{ tr!(", which writes a value, or ") }
+                <code>{ "get key" }</code>{ tr!(", which reads one.") }
             </p>
             { for program.map(|program| examples(program, &|it| format!("do request {it} as {client}"))) }
         </>
@@ -81,11 +82,11 @@ fn kubectl(state: &LabState, place: usize) -> Html {
                     <span>{ "kubectl" }</span>
                     { memo(Field { name: Some("command"), value, is_code: true, ..Field::default() }) }
                 </label>
-                <button type="submit" class="btn pri">{ "Run" }</button>
+                <button type="submit" class="btn pri">{ tr!("Run") }</button>
             </form>
             { for state.run.shown.scene.nodes[place].program.map(|program| examples(program, &|it| format!("do kubectl {it}"))) }
             <button type="button" class="btn quiet" data-do={format!("open {}", Target::Node(place))}>
-                { "Crash, isolate or pause kubectl" }
+                { tr!("Crash, isolate or pause kubectl") }
             </button>
         </>
     }
@@ -107,10 +108,10 @@ fn examples(program: &Program, action: &dyn Fn(&str) -> String) -> Html {
     };
     html! {
         <>
-            { group("Examples", commands) }
+            { group(tr!("Examples"), commands) }
             if !recipes.is_empty() {
-                <p class="mid">{ "A recipe is a program that keeps running on the client until you click Release." }</p>
-                { group("Recipes", recipes) }
+                <p class="mid">{ tr!("A recipe is a program that keeps running on the client until you click Release.") }</p>
+                { group(tr!("Recipes"), recipes) }
             }
         </>
     }
@@ -124,7 +125,7 @@ fn proposal(state: &LabState, proposers: &[String]) -> Html {
         <>
             <form data-do="do propose {proposer} {value}">
                 <label>
-                    <span>{ "Value" }</span>
+                    <span>{ tr!("Value") }</span>
                     { memo(Field {
                         name: Some("value"),
                         value: state.asked_for.clone().unwrap_or_else(|| "value_X".to_string()),
@@ -133,16 +134,16 @@ fn proposal(state: &LabState, proposers: &[String]) -> Html {
                     }) }
                 </label>
                 <label>
-                    <span>{ "Proposer" }</span>
+                    <span>{ tr!("Proposer") }</span>
                     <select name="proposer" class="field">
                         { for proposers.iter().enumerate().map(|(place, name)| html! {
                             <option selected={asked.map_or(place == 0, |node| node.name == *name)}>{ name }</option>
                         }) }
                     </select>
                 </label>
-                <button type="submit" class="btn pri">{ "Propose" }</button>
+                <button type="submit" class="btn pri">{ tr!("Propose") }</button>
             </form>
-            <p class="mid">{ "The value must be a single word. If you use the same proposer again, it starts over with a higher proposal number." }</p>
+            <p class="mid">{ tr!("The value must be a single word. If you use the same proposer again, it starts over with a higher proposal number.") }</p>
         </>
     }
 }

@@ -1,5 +1,6 @@
 //! The space-time view: its signs, the spacing of its steps, and the diagram.
 
+use crate::language::{lookup, msg, tr};
 use crate::web::lab::view_options::Spacing;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
@@ -7,32 +8,32 @@ use yew::prelude::*;
 
 /// The signs, each with its outline in a box of 26 by 14, its class and its meaning.
 const SIGNS: [(&str, &str, &str); 6] = [
-    ("M1 7H18M18 3.500l7 3.500-7 3.500z", "sign head", "request"),
-    ("M1 7h4m4 0h4m4 0h1M18 3.500l7 3.500-7 3.500z", "sign head", "reply"),
-    ("M8 2l10 10m0-10L8 12", "sign", "lost"),
-    ("M13 2l6 11H7z", "sign full", "timer"),
-    ("M7 1h12v12H7z", "sign full", "client"),
-    ("M13 0a7 7 0 1 0 .1 0zM9.500 7l2.500 2.700 4.500-5.200", "sign tick", "commit"),
+    ("M1 7H18M18 3.500l7 3.500-7 3.500z", "sign head", msg!("request")),
+    ("M1 7h4m4 0h4m4 0h1M18 3.500l7 3.500-7 3.500z", "sign head", msg!("reply")),
+    ("M8 2l10 10m0-10L8 12", "sign", msg!("lost")),
+    ("M13 2l6 11H7z", "sign full", msg!("timer")),
+    ("M7 1h12v12H7z", "sign full", msg!("client")),
+    ("M13 0a7 7 0 1 0 .1 0zM9.500 7l2.500 2.700 4.500-5.200", "sign tick", msg!("commit")),
 ];
 
 /// The view, below the words about the moment. The box of the diagram is measured through `room`.
 pub fn space_time(diagram: Picture, spacing: Spacing, room: &NodeRef, words: Html) -> Html {
     html! {
-        <section class="viewbox" aria-label="Space-time">
+        <section class="viewbox" aria-label={tr!("Space-time")}>
             { words }
             <div class="viewbar">
-                <ul class="signs" aria-label="Legend">
+                <ul class="signs" aria-label={tr!("Legend")}>
                     { for SIGNS.iter().map(|(data, class, word)| html! {
                         <li>
                             <svg class={*class} width="26" height="14" viewBox="0 0 26 14" aria-hidden="true">
                                 <path d={*data} />
                             </svg>
-                            { *word }
+                            { lookup(word) }
                         </li>
                     }) }
                 </ul>
                 <span class="grow" />
-                <div class="seg" role="group" aria-label="Step spacing">
+                <div class="seg" role="group" aria-label={tr!("Step spacing")}>
                     { for Spacing::ALL.iter().map(|known| choice(*known, spacing)) }
                 </div>
             </div>
@@ -44,8 +45,8 @@ pub fn space_time(diagram: Picture, spacing: Spacing, room: &NodeRef, words: Htm
 fn choice(spacing: Spacing, present: Spacing) -> Html {
     let is_on = spacing == present;
     let name = match spacing {
-        Spacing::Time => "Time",
-        Spacing::Steps => "Steps",
+        Spacing::Time => tr!("Time"),
+        Spacing::Steps => tr!("Steps"),
     };
     html! {
         <button

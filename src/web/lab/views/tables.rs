@@ -1,5 +1,6 @@
 //! The tables: the whole state in rows and columns, for close reading and for screen readers.
 
+use crate::language::{lookup, tr};
 use crate::protocol::headline::capitalised;
 use crate::protocol::inspect::{BallotCell, BallotRow, Vocabulary};
 use crate::render::{ballots, hue};
@@ -64,7 +65,7 @@ impl Memo for Tables {
             invariants(&self.invariants),
         ];
         html! {
-            <section class="viewbox tables" aria-label="Tables" tabindex="0">
+            <section class="viewbox tables" aria-label={tr!("Tables")} tabindex="0">
                 { for tables.iter().map(lay_out) }
             </section>
         }
@@ -124,7 +125,7 @@ fn variables(scene: &Scene, before: Option<&Scene>) -> Table {
     for (of_group, name) in names_of_variables(scene) {
         if of_group != group {
             group = of_group;
-            rows.push(Row { head: group.to_string(), cells: Vec::new() });
+            rows.push(Row { head: lookup(group).to_string(), cells: Vec::new() });
         }
         let of = |node: &NodeScene| {
             let is_it = |known: &&NodeVariable| (known.group, known.name) == (of_group, name);
@@ -146,11 +147,11 @@ fn variables(scene: &Scene, before: Option<&Scene>) -> Table {
             .collect();
         rows.push(Row { head: name.to_string(), cells });
     }
-    let caption = format!("Variables after step {}", scene.step);
+    let caption = tr!("Variables after step {step}", step = scene.step);
     Table {
         class: "vartable",
         caption,
-        heads: heads("Variable", scene.nodes.iter().filter(|node| !node.is_unused())),
+        heads: heads(tr!("Variable"), scene.nodes.iter().filter(|node| !node.is_unused())),
         rows,
     }
 }
@@ -171,13 +172,13 @@ fn names_of_variables(scene: &Scene) -> Vec<(&'static str, &'static str)> {
 
 /// The table of ballots, which some protocols have in place of logs.
 fn ballots(scene: &Scene) -> Table {
-    let mut heads = words(&["Proposal", "Value"]);
+    let mut heads = words(&[tr!("Proposal"), tr!("Value")]);
     let cells = scene.ballots.first().map_or(&[][..], |row| &row.cells);
     let name = |cell: &BallotCell| scene.nodes.get(cell.acceptor).map(|node| node.name.clone());
     heads.extend(cells.iter().filter_map(name));
     let row = |row: &BallotRow| {
-        let value = row.value.as_deref().unwrap_or("none yet");
-        let value = if row.chosen { format!("{value}, chosen") } else { value.to_string() };
+        let value = row.value.as_deref().unwrap_or(tr!("none yet"));
+        let value = if row.chosen { tr!("{value}, chosen", value) } else { value.to_string() };
         let cells = row.cells.iter().map(|cell| plain(ballots::words(cell)));
         Row {
             head: row.number.clone(),
@@ -186,22 +187,30 @@ fn ballots(scene: &Scene) -> Table {
     };
     let rows = scene.ballots.iter().map(row).collect();
     let caption = match (scene.ballots.len(), scene.lower_ballots) {
-        (0, _) => "Proposals: none yet".to_string(),
-        (_, 0) => "Proposals".to_string(),
-        (shown, lower) => format!("Proposals: the {shown} highest ({lower} more not shown)"),
+        (0, _) => tr!("Proposals: none yet").to_string(),
+        (_, 0) => tr!("Proposals").to_string(),
+        (shown, lower) => {
+            tr!("Proposals: the {shown} highest ({lower} more not shown)", shown, lower)
+        }
     };
     Table { class: "", caption, heads, rows }
 }
 
 fn logs(scene: &Scene) -> Table {
     let Vocabulary { epoch, place, decided, .. } = scene.vocabulary;
+    let [epoch, place, decided] = [epoch, place, decided].map(lookup);
     let end = |node: &NodeScene| Some(node.view.as_ref()?.log.last()?.index);
     let last = scene.nodes.iter().filter_map(end).max().unwrap_or(0);
     let first = (last + 1).saturating_sub(ENTRIES_MAX).max(1);
     let caption = match (last, first) {
-        (0, _) => "Logs: all empty".to_string(),
-        (_, 1) => format!("Logs: {epoch} and command of each entry"),
-        _ => format!("Logs from {place} {first} (earlier entries not shown: {})", first - 1),
+        (0, _) => tr!("Logs: all empty").to_string(),
+        (_, 1) => tr!("Logs: {epoch} and command of each entry", epoch),
+        _ => tr!(
+            "Logs from {place} {first} (earlier entries not shown: {count})",
+            place,
+            first,
+            count = first - 1
+        ),
     };
     let row = |index: u64| Row {
         head: index.to_string(),
@@ -216,12 +225,14 @@ fn entry(node: &NodeScene, index: u64, decided: &str) -> Cell {
     let Some(entry) = log.iter().rfind(|entry| entry.index == index) else {
         return Cell {
             class: "none".to_string(),
-            words: "no entry".to_string(),
+            words: tr!("no entry").to_string(),
             ..Cell::default()
         };
     };
-    let (class, not) = if entry.committed { ("ok", "") } else { ("hol", "not known to be ") };
-    let words = format!("{not}{decided}");
+    let (class, words) = match entry.committed {
+        true => ("ok", decided.to_string()),
+        false => ("hol", tr!("not known to be {decided}", decided)),
+    };
     let class = format!("{class} {}", hue(entry.epoch));
     let text = format!("{} {}", entry.number, entry.label);
     Cell { class, text, words, is_new: false }
@@ -236,8 +247,8 @@ fn messages(scene: &Scene) -> Table {
             fields.push_str(&format!("{comma}{name} {value}"));
         }
         let arrives = match scene.network_manual {
-            true => "when you deliver it".to_string(),
-            false => format!("at {}", message.due),
+            true => tr!("when you deliver it").to_string(),
+            false => tr!("at {time}", time = message.due),
         };
         let (from, to) = (scene.name_of(&message.from), scene.name_of(&message.to));
         let cells =
@@ -245,41 +256,50 @@ fn messages(scene: &Scene) -> Table {
         rows.push(Row { head: format!("#{}", message.number), cells });
     }
     let caption = match rows.len() {
-        0 => "Messages in flight: none".to_string(),
-        count => format!("Messages in flight: {count}"),
+        0 => tr!("Messages in flight: none").to_string(),
+        count => tr!("Messages in flight: {count}", count),
     };
-    let heads = words(&["Number", "Type", "From", "To", "Fields", "Arrives"]);
+    let heads =
+        words(&[tr!("Number"), tr!("Type"), tr!("From"), tr!("To"), tr!("Fields"), tr!("Arrives")]);
     Table { class: "", caption, heads, rows }
 }
 
 fn clients(scene: &Scene) -> Table {
     let mut rows = Vec::new();
     for client in &scene.clients {
-        let heard = client.heard.as_deref().unwrap_or("no reply yet");
+        let heard = client.heard.as_deref().unwrap_or(tr!("no reply yet"));
         let cells = vec![plain(&*client.command), plain(heard)];
         rows.push(Row { head: client.name.clone(), cells });
     }
     let caption = match scene.requests {
-        0 => "Clients: no requests yet",
-        _ if rows.is_empty() => "Clients: see the variables table",
-        _ => "Clients",
+        0 => tr!("Clients: no requests yet"),
+        _ if rows.is_empty() => tr!("Clients: see the variables table"),
+        _ => tr!("Clients"),
     }
     .to_string();
-    Table { class: "", caption, heads: words(&["Client", "Last command", "Reply"]), rows }
+    Table {
+        class: "",
+        caption,
+        heads: words(&[tr!("Client"), tr!("Last command"), tr!("Reply")]),
+        rows,
+    }
 }
 
 fn invariants(lines: &[InvariantStatus]) -> Table {
     let mut rows = Vec::new();
     for line in lines {
         let (class, state) = match &line.broken {
-            None => ("prose", "holds".to_string()),
-            Some((step, seen)) => ("prose bad", format!("violated at step {step}: {seen}")),
+            None => ("prose", tr!("holds").to_string()),
+            Some((step, seen)) => ("prose bad", tr!("violated at step {step}: {seen}", step, seen)),
         };
         let prose = |class: &str, text: &str| Cell { class: class.to_string(), ..plain(text) };
-        let cells =
-            vec![prose("prose", line.says), prose("prose", line.section), prose(class, &state)];
+        let cells = vec![
+            prose("prose", lookup(line.says)),
+            prose("prose", lookup(line.section)),
+            prose(class, &state),
+        ];
         rows.push(Row { head: line.name.to_string(), cells });
     }
-    let heads = words(&["Name", "Description", "Section", "Status"]);
-    Table { class: "", caption: "Invariants".to_string(), heads, rows }
+    let heads = words(&[tr!("Name"), tr!("Description"), tr!("Section"), tr!("Status")]);
+    Table { class: "", caption: tr!("Invariants").to_string(), heads, rows }
 }
