@@ -1,16 +1,24 @@
-//! The invariants of the architecture, held by a test: which room may know which, what the simulation may not touch,
-//! and that every rule and every file says what it is for.
+//! Enforces the architecture: which module may import which, what the simulation may not use, and that every rule and
+//! every file says what it is for. `docs/architecture.md` gives the reasons.
 #![cfg(not(target_arch = "wasm32"))]
+
+#[path = "support/source.rs"]
+mod source;
 
 use quorarium::catalog;
 use quorarium::protocols::all_protocols;
 use quorarium::session::runner::run_scenario;
+use source::{Source, files_below, sources};
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-/// The rooms, from the one that everybody may know to those that nobody may know.
-const FLOORS: &[&[&str]] = &[
+/// Modules from the lowest layer to the highest. `a` is the file `a.rs` and its folder, `a.rs` is the file alone, and `a/` is
+/// the folder alone.
+type Layers = &'static [&'static [&'static str]];
+
+/// A module may import its own layer and the lower ones.
+const LAYERS: Layers = &[
     &["protocol", "translation"],
     &["machine", "protocols/"],
     &["protocols.rs"],
@@ -27,137 +35,98 @@ const FLOORS: &[&[&str]] = &[
     &["web", "cli", "api", "npm", "deprecated", "main.rs", "lib.rs"],
 ];
 
-/// The engine, and what is above it.
-const FOLDERS: [&str; 2] = ["crates/engine/src", "src"];
+/// Inside `src/web`, a module may import only lower layers, so there can be no cycle.
+const WEB_LAYERS: Layers = &[
+    &["crash.rs", "pace"],
+    &["browser", "action"],
+    &["crash/", "keys", "language"],
+    &["dom_events"],
+    &["widgets"],
+    &["embed", "present"],
+    &["player"],
+    &["lab"],
+    &["compare", "find", "fleet", "speed", "hero"],
+    &["learn", "pages"],
+    &["home", "studio"],
+    &["app"],
+];
 
-/// The longest function and the largest type. A file may be as long as its subject: a table of rules is one thing.
+/// Code that exists once, each with the only file that may contain it.
+const SINGLE_COPIES: &[(&str, &str)] = &[
+    ("<header class=\"top\"", "web/player/header.rs"),
+    ("icon::PAUSE, \"play\"", "web/widgets/transport.rs"),
+    ("class=\"transport\"", "web/widgets/transport.rs"),
+    ("split('&')", "link/query.rs"),
+];
+
+/// Limits on functions and structs. Files have no limit, because a long table of rules is still one subject.
 const FUNCTION_LINES_MAX: usize = 90;
 const FIELDS_MAX: usize = 25;
 
-struct Source {
-    /// Path below the package's `src`, with `/`.
-    path: String,
-    text: String,
+/// The index of a file's layer, and the entry of that layer that contains the file.
+fn layer(layers: Layers, path: &str) -> (usize, &'static str) {
+    let contains = |module: &&&str| {
+        let rest = path.strip_prefix(**module);
+        rest.is_some_and(|rest| {
+            module.ends_with('/') || rest.is_empty() || rest == ".rs" || rest.starts_with('/')
+        })
+    };
+    let mut layers = layers.iter().enumerate();
+    let found = layers.find_map(|(index, modules)| Some((index, *modules.iter().find(contains)?)));
+    found.unwrap_or_else(|| panic!("{path} is in no layer; add its module to tests/tidy.rs"))
 }
 
-impl Source {
-    /// Lines that are code: no comments, and nothing from the first test module on.
-    fn code(&self) -> impl Iterator<Item = &str> {
-        let lines = self.text.lines().take_while(|line| !line.starts_with("#[cfg(test)]"));
-        lines
-            .map(|line| line.split("//").next().unwrap_or_default())
-            .filter(|line| !line.trim().is_empty())
-    }
-
-    /// What this word begins, such as functions, each with its number of lines of code between the braces. Sources are read
-    /// as rustfmt leaves them: a block ends with a brace as far in as it began.
-    fn blocks(&self, word: &str) -> Vec<(String, usize)> {
-        let indent = |line: &str| line.len() - line.trim_start().len();
-        let lines: Vec<&str> = self.code().collect();
-        let begins = |line: &str| {
-            let rest = line.trim_start().trim_start_matches("pub").trim_start_matches("(super)");
-            let rest = rest.trim_start().trim_start_matches("const ").trim_start_matches("async ");
-            rest.strip_prefix(word)
-                .map(|name| name.split(['(', '<', ' ', ';']).next().unwrap().to_string())
-        };
-        let blocks = lines.iter().enumerate().filter_map(|(at, line)| {
-            let name = begins(line).filter(|_| !line.ends_with(';'))?;
-            let body = lines[at..].iter().skip_while(|line| !line.ends_with('{')).skip(1);
-            let is_inside = |inner: &&&str| indent(inner) > indent(line);
-            Some((name, body.take_while(is_inside).count()))
-        });
-        blocks.collect()
-    }
-
-    fn floor(&self) -> usize {
-        let is_in = |room: &&str| match room.strip_suffix('/') {
-            Some(folder) => self.path.starts_with(room) && self.path != format!("{folder}.rs"),
-            None => {
-                self.path == *room
-                    || self.path == format!("{room}.rs")
-                    || self.path.starts_with(&format!("{room}/"))
-            }
-        };
-        let found = FLOORS.iter().position(|rooms| rooms.iter().any(is_in));
-        found.unwrap_or_else(|| panic!("src/{} is in no room: add it to FLOORS", self.path))
-    }
-}
-
-fn files_below(folder: &Path, ending: &str, found: &mut Vec<PathBuf>) {
-    for entry in fs::read_dir(folder).unwrap() {
-        let path = entry.unwrap().path();
-        if path.is_dir() {
-            files_below(&path, ending, found);
-        } else if path.extension().is_some_and(|extension| extension == ending) {
-            found.push(path);
+/// True if the layers allow one file to import another.
+fn may_import(from: &str, to: &str) -> bool {
+    match (from.strip_prefix("web/"), to.strip_prefix("web/")) {
+        (Some(from), Some(to)) => {
+            let (from, to) = (layer(WEB_LAYERS, from), layer(WEB_LAYERS, to));
+            to.0 < from.0 || to == from
         }
+        _ => layer(LAYERS, to).0 <= layer(LAYERS, from).0,
     }
 }
 
-fn sources() -> Vec<Source> {
-    let mut sources = Vec::new();
-    for folder in FOLDERS {
-        let mut paths = Vec::new();
-        files_below(Path::new(folder), "rs", &mut paths);
-        paths.sort();
-        sources.extend(paths.into_iter().map(|path| Source {
-            path: path.strip_prefix(folder).unwrap().to_string_lossy().replace('\\', "/"),
-            text: fs::read_to_string(&path).unwrap(),
-        }));
-    }
-    sources
-}
-
-/// The rooms that the paths of a file name, each with its line: `sim.rs`, or `protocols/raft.rs`. Paths begin at `crate` or
-/// with `super`, which is followed up.
-fn rooms_named(source: &Source) -> Vec<(String, &str)> {
-    let module = source.path.trim_end_matches(".rs");
-    let is_word = |c: char| c.is_alphanumeric() || c == '_' || c == ':';
-    let mut rooms = Vec::new();
-    for line in source.code() {
-        let begins = |word: &&str| word.starts_with("crate::") || word.starts_with("super::");
-        for word in line.split(|c| !is_word(c)).filter(begins) {
-            let mut path: Vec<&str> = module.split('/').collect();
-            for part in word.split("::").filter(|part| !part.is_empty()) {
-                match part {
-                    "crate" => path.clear(),
-                    "super" => drop(path.pop()),
-                    _ => path.push(part),
-                }
-            }
-            assert!(
-                !path.is_empty(),
-                "src/{}: name each room in a line of its own: {line}",
-                source.path
-            );
-            let is_of_protocol = path[0] == "protocols"
-                && path.len() > 1
-                && is_file(&format!("protocols/{}.rs", path[1]));
-            let room = path[..if is_of_protocol { 2 } else { 1 }].join("/");
-            rooms.push((format!("{room}.rs"), line));
-        }
-    }
-    rooms
-}
-
-fn is_file(room: &str) -> bool {
-    FOLDERS.iter().any(|folder| Path::new(folder).join(room).exists())
+fn forbidden_imports(source: &Source) -> Vec<String> {
+    source.imports().into_iter().filter(|to| !may_import(&source.path, to)).collect()
 }
 
 #[test]
 fn dependencies_point_one_way() {
     let mut wrong = Vec::new();
     for source in sources() {
-        for (room, line) in rooms_named(&source) {
-            let used = Source { path: room.clone(), text: String::new() };
-            // A module may re-export its old names, but may not use them.
-            let is_alias = line.starts_with("pub use crate::deprecated::");
-            if !is_alias && is_file(&room) && used.floor() > source.floor() {
-                wrong.push(format!("src/{} uses {room}: {}", source.path, line.trim()));
-            }
-        }
+        wrong.extend(
+            forbidden_imports(&source).iter().map(|to| format!("{} imports {to}", source.path)),
+        );
     }
-    assert!(wrong.is_empty(), "a room may only know those below it:\n{}", wrong.join("\n"));
+    assert!(wrong.is_empty(), "a module may import only lower layers:\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn forbidden_imports_are_found_in_every_spelling() {
+    let found = |path: &str, text: &str| {
+        forbidden_imports(&Source { path: path.into(), text: text.into() })
+    };
+    assert_eq!(found("sim/world.rs", "use crate::session::Session;"), ["session.rs"]);
+    assert_eq!(
+        found("web/player.rs", "use super::{\n    keys,\n    lab::{self, run},\n};"),
+        ["web/lab.rs", "web/lab/run.rs"]
+    );
+    assert_eq!(
+        found("web/find/list.rs", "let code = super::super::speed::CODE;"),
+        ["web/speed.rs"]
+    );
+    assert!(found("web/find.rs", "use crate::web::{keys, player::header};").is_empty());
+}
+
+#[test]
+fn pages_share_one_header_one_set_of_playback_controls_and_one_query_parser() {
+    let sources = sources();
+    for (code, only) in SINGLE_COPIES {
+        let has_it = |source: &&Source| source.code().any(|line| line.contains(code));
+        let files: Vec<&str> = sources.iter().filter(has_it).map(|it| it.path.as_str()).collect();
+        assert_eq!(files, [*only], "{code}");
+    }
 }
 
 #[test]
@@ -181,14 +150,14 @@ fn the_simulation_touches_nothing_that_differs_between_machines() {
         "getrandom",
         "static mut",
     ];
-    let top = FLOORS.len() - 1;
+    let top = LAYERS.len() - 1;
     let mut wrong = Vec::new();
     // A picture is drawn in fractions of pixels, and a mean is a fraction; a state never holds one.
     let may_float = |source: &Source, word: &str| {
-        ["render", "experiment"].iter().any(|room| source.path.starts_with(room))
+        ["render", "experiment"].iter().any(|module| source.path.starts_with(module))
             && word.starts_with('f')
     };
-    for source in sources().into_iter().filter(|source| source.floor() < top) {
+    for source in sources().into_iter().filter(|source| layer(LAYERS, &source.path).0 < top) {
         for line in source.code() {
             let words: BTreeSet<&str> =
                 line.split(|c: char| !(c.is_alphanumeric() || c == '_' || c == ':')).collect();
@@ -275,11 +244,11 @@ fn every_rule_is_listed_once_cited_in_code_and_reached_by_a_scenario() {
     for entry in catalog::entries() {
         let kind = entry.protocol().unwrap();
         let rules = catalog::own_rules(kind);
-        for (place, rule) in rules.iter().enumerate() {
+        for (index, rule) in rules.iter().enumerate() {
             if entry.on.is_none() && !rule.id.starts_with(&format!("{}.", entry.name)) {
                 wrong.push(format!("{} does not begin with its protocol's name", rule.id));
             }
-            if rules[..place].iter().any(|other| other.id == rule.id) {
+            if rules[..index].iter().any(|other| other.id == rule.id) {
                 wrong.push(format!("{} is listed twice", rule.id));
             }
             if rule.says.is_empty() || rule.section.is_empty() || rule.pseudocode.is_empty() {
