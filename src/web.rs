@@ -1,12 +1,7 @@
-//! The page in the browser, made with Yew. No other module touches the document.
+//! The web app, written with Yew. No other module uses the DOM.
 //!
-//! Values go down and actions go up: one reducer, [`lab::state`], holds the session and everything that the reader chose.
-//! The page is a plain function of it, and its buttons name their actions in `data-do` attributes ([`action`]);
-//! the lab listens in one place. Parts that rarely change are `memo`. Nothing in here knows a protocol.
-//!
-//! Code that the start page can do without is fetched when it is first shown (`chunks`).
-//!
-//! Code that needs no document is compiled natively too, and tested there.
+//! A page is drawn from its state, and its buttons name their [`action`] in a `data-do` attribute. Code that needs no DOM is
+//! also compiled and tested natively. `docs/architecture.md` describes the layers.
 
 pub mod action;
 pub mod crash;
@@ -47,7 +42,7 @@ pub(crate) mod speed;
 #[cfg(target_arch = "wasm32")]
 mod widgets;
 
-/// Replaces the shell that index.html shows until the code of the page is here.
+/// Starts the web app, which replaces the placeholder in index.html.
 #[cfg(target_arch = "wasm32")]
 pub fn start() {
     if web_sys::window().is_none() {
@@ -58,7 +53,7 @@ pub fn start() {
     match browser::element("app") {
         Some(host) => yew::platform::spawn_local(async {
             language::speak(&language::chosen().unwrap_or_default()).await;
-            // If it does not come, the page asks again and says so.
+            // If this download fails, the router tries again and reports the error.
             let _ = app::load(&app::visited().0).await;
             yew::Renderer::<app::App>::with_root(host).render();
         }),
