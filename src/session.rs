@@ -96,19 +96,19 @@ pub struct Session {
 }
 
 impl Session {
-    /// A session at step 0 of the same set-up.
+    /// A new session with the same setup, at step 0.
     pub fn restarted(&self) -> Result<Session, String> {
         Session::new(self.context.history.setup().clone(), self.set_up.clone())
     }
 
-    /// A client sends a command to the present leader, if there is one.
+    /// Sends a client's command to the current leader, if there is one.
     pub fn request(&mut self, operation: Operation) -> Result<(), String> {
         let leader = self.world().leader().ok_or("there is no leader")?;
         let client = resolve::USUAL_CLIENT;
         self.context.history.perform(Action::Request { client, operation, to: leader }).map(drop)
     }
 
-    /// A session at step 0. The text is that of its set-up lines, with which the exported history begins.
+    /// Creates a session at step 0. `set_up` holds the setup lines, which begin the exported history.
     pub fn new(setup: Setup, set_up: String) -> Result<Session, String> {
         Ok(Session {
             context: Context::new(History::new(setup)?),
@@ -153,7 +153,7 @@ impl Session {
     pub fn protocol(&self) -> &'static str {
         self.world().protocol().profile().name
     }
-    /// The paper's words.
+    /// The terms that the protocol's paper uses.
     pub fn vocabulary(&self) -> &'static Vocabulary {
         &self.world().protocol().profile().vocabulary
     }
@@ -179,7 +179,7 @@ impl Session {
     pub fn seed(&self) -> u32 {
         self.context.history.setup().seed
     }
-    /// The points on which the protocol's sources differ, and what is done here.
+    /// The points on which the protocol's sources differ, and the choice that this implementation makes.
     pub fn design_choices(&self) -> &'static [DesignChoice] {
         self.world().protocol().profile().stances
     }
@@ -189,17 +189,17 @@ impl Session {
         let is_on = |rule: &'static Rule| !off.iter().any(|known| std::ptr::eq(*known, rule));
         self.world().protocol().profile().rules.iter().map(|rule| (*rule, is_on(rule))).collect()
     }
-    /// All options, the world's first, with their present values.
+    /// All options with their current values, starting with the world's options.
     pub fn options(&self) -> Vec<(&'static OptionSpec, OptionValue)> {
         let settings = self.world().settings().iter();
         settings.map(|(option, value)| (option, value.clone())).collect()
     }
-    /// What is set for single links and nodes, with the values.
+    /// The options that are set for individual links and nodes, with their values.
     pub fn local_options(&self) -> Vec<(LocalOption, String)> {
         let world = self.world();
         world.locals().iter().map(|local| export::local(world.cluster(), local)).collect()
     }
-    /// The value with which an option begins.
+    /// The default value of an option.
     pub fn default_of(&self, option: &OptionSpec) -> &'static str {
         self.context
             .history
@@ -209,7 +209,7 @@ impl Session {
             .map_or(option.default, |(_, value)| value)
     }
 
-    /// The invariants, each with the step that broke it.
+    /// The invariants, each with the step that violated it, if any.
     pub fn invariants(&self) -> Vec<InvariantStatus> {
         self.context.invariants()
     }
@@ -253,12 +253,12 @@ impl Session {
     pub fn last_step(&self) -> u64 {
         self.context.history.last_step()
     }
-    /// The time of the next step: the recorded one in the past, otherwise the next event; none if nothing is left to
-    /// happen.
+    /// The time of the next step: the recorded step when in the past, or else the next event. Returns `None` if no event is
+    /// scheduled.
     pub fn next_due(&self) -> Option<Micros> {
         self.context.history.next_due()
     }
-    /// The present instant.
+    /// The current simulated time.
     pub fn now(&self) -> Micros {
         self.world().now()
     }
@@ -266,11 +266,11 @@ impl Session {
     pub fn scene(&self) -> Scene {
         scene::scene(self.world(), self.context.history.changes_members())
     }
-    /// The members from each step of the current branch on at which they changed.
+    /// Each configuration on the current branch, with the step at which it took effect.
     pub fn members(&self) -> Vec<&(u64, Configuration)> {
         self.context.history.members()
     }
-    /// The names of the first members.
+    /// The names of the initial members.
     pub fn first_members(&self) -> Vec<String> {
         let first = self.context.history.branches()[0].first_world();
         let cluster = first.cluster();
@@ -281,8 +281,7 @@ impl Session {
     pub fn calls(&self) -> Vec<CallRecord> {
         self.world().clients().calls()
     }
-    /// The times of the messages in flight that will change something, and the shortest latency that this network can
-    /// draw.
+    /// The send and arrival times of the in-flight messages that will have an effect, and the network's minimum latency.
     pub fn telling_flights(&self) -> (Vec<(Micros, Micros)>, Micros) {
         self.world().telling_flights()
     }
@@ -291,13 +290,13 @@ impl Session {
         let (says, claim) = self.world().headline();
         (says, fill(says, &claim.facts))
     }
-    /// The scene of the step before the present one; none at the start.
+    /// The scene of the previous step, or `None` at step 0.
     pub fn previous_scene(&self) -> Option<Scene> {
         let step = self.world().steps().checked_sub(1)?;
         let history = &self.context.history;
         Some(scene::scene(&history.world_at(step), history.changes_members()))
     }
-    /// Looks at the session at another step of the current branch. The session stays where it is.
+    /// Calls `look` with the session at another step of the current branch, and then restores the position.
     pub fn at_step<T>(&mut self, step: u64, look: impl FnOnce(&Session) -> T) -> T {
         let (here, cited) = (self.position(), std::mem::take(&mut self.context.cited));
         self.seek(step);
@@ -306,20 +305,20 @@ impl Session {
         self.context.cited = cited;
         seen
     }
-    /// The steps `from..=to` of the current branch in words.
+    /// Describes the steps `from..=to` of the current branch.
     pub fn tell(&self, from: u64, to: u64) -> Vec<TraceLine> {
         self.context.history.trace(from, to)
     }
-    /// The causes of a step, of the value of a variable, or of an entry of a log; none if it is not there.
+    /// The causes of a step, a variable's value or a log entry, or `None` if it does not exist.
     pub fn why(&self, about: About) -> Option<Why> {
         why::why(&self.context.history, about)
     }
-    /// The costs of the clients' commands on the current branch, in the order in which they were asked.
+    /// The costs of the clients' commands on the current branch, in the order in which they were sent.
     pub fn costs(&self) -> Vec<Cost> {
         cost::costs(&self.context.history)
     }
-    /// The outcome of a command on the current branch: the step in which it was first known to be committed, and where
-    /// it stood.
+    /// The outcome of a command on the current branch: the step in which it was first known to be committed, and its
+    /// position in the log.
     pub fn command_outcome(&self, command: &str) -> CommandOutcome {
         command_outcome::command_outcome(&self.context.history, command)
     }
@@ -327,7 +326,7 @@ impl Session {
     pub fn sent(&self) -> u64 {
         self.world().sent()
     }
-    /// The nodes that elected the present leader and those that committed the last command, the older ones first.
+    /// The quorums that elected the current leader and committed the last command, oldest first.
     pub fn quorums(&self) -> Vec<Quorum> {
         why::quorums(&self.context.history)
     }
@@ -361,12 +360,12 @@ impl Session {
         let opened = self.context.history.branch_from(&from.branch, from.at, name);
         opened.map_err(Diagnostic::impossible)
     }
-    /// Gives a branch another name, which must be free. The first branch keeps its own.
+    /// Renames a branch. The new name must be unused, and the first branch cannot be renamed.
     pub fn rename(&mut self, name: &str, new: &str) -> Result<(), Diagnostic> {
         self.context.history.rename(name, new).map_err(Diagnostic::impossible)
     }
-    /// Deletes a branch and those that left it, but never the first one. If the current branch is among them, the
-    /// session goes to its nearest ancestor that stays, at the step where they parted.
+    /// Deletes a branch and its descendants. The first branch cannot be deleted. If the current branch is deleted, the
+    /// session moves to the nearest surviving ancestor, at the step where the two forked.
     pub fn delete_branch(&mut self, name: &str) -> Result<(), Diagnostic> {
         self.context.history.delete(name).map_err(Diagnostic::impossible)
     }
@@ -391,7 +390,7 @@ impl Session {
     pub fn fingerprint(&self) -> u64 {
         self.world().fingerprint()
     }
-    /// The verdict on whether the clients' record so far is linearizable, within this many configurations.
+    /// Checks whether the client history so far is linearizable, exploring at most `budget` configurations.
     pub fn linearizable(&self, budget: u64) -> Verdict {
         self.context.linearizable(budget)
     }
@@ -430,7 +429,7 @@ impl Session {
     pub fn to_block(&self) -> String {
         format!("```scenario\n{}```\n", self.to_scenario())
     }
-    /// The moves to the present state, without the set-up, as the solution of a lesson's goal.
+    /// The actions that lead to the current state, without the setup, as the solution of a lesson's goal.
     pub fn to_solution(&self) -> String {
         let text = self.to_scenario();
         let moves = text.strip_prefix(&self.set_up).unwrap_or(&text);

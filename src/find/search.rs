@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 /// The number of events after which the swarm gives up.
 pub const EVENTS_MAX: u64 = 450_000;
 
-/// The number of events that the swarm still runs after the first failure. Seeds differ more than shrinking can make up for.
+/// The number of events that the swarm runs after the first failure. Trying more seeds helps more than further shrinking.
 const EVENTS_MORE: u64 = 100_000;
 
 /// The swarm stops after this many failing runs.

@@ -22,13 +22,13 @@ impl Bookmark {
         Bookmark { branch, step: session.position() }
     }
 
-    /// The statement that goes there.
+    /// The statement that returns to this position.
     pub fn statement(&self) -> Statement {
         Statement::Switch { name: Word::new(&self.branch), at: Some(self.step) }
     }
 }
 
-/// A branch, and the point on it: settings that were made after the last step belong to it.
+/// A branch and a point on it. Unlike a [`Bookmark`], it includes the settings that were changed after the last step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchPoint {
     /// The name of the branch.

@@ -8,12 +8,13 @@ use crate::scenario::word::Word;
 use crate::sim::network::Endpoint;
 use crate::sim::world::World;
 
-/// The most characters of a statement in a name.
+/// The maximum number of characters of a statement in a name.
 const LETTERS: usize = 48;
 
 const WHAT_IF: &str = "what if: ";
 
-/// A name such as `what if: drop AppendEntries A→D`. It has a message's kind: its number means nothing to a reader.
+/// A name such as `what if: drop AppendEntries A→D`. It gives a message's kind, because the number means nothing to a
+/// reader.
 pub fn branch_name(world: &World, statement: &Statement) -> String {
     let said = match statement {
         Statement::Message(verb, messages) => format!("{verb} {}", said(world, messages)),

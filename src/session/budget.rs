@@ -100,7 +100,7 @@ impl Session {
     }
 }
 
-/// The error of a scenario that has reached the limit to its events.
+/// The error for a scenario that has reached its event limit.
 pub(super) fn too_many_events(now: Micros, most: u64) -> Diagnostic {
     Diagnostic::impossible(format!(
         "stopped at {now}: a scenario can run at most {most} events. Make it shorter, or raise the limit with --max-events"

@@ -1,26 +1,26 @@
-//! The causal past of an event: the events that lead to it along nodes and messages, of which it can have known.
+//! The causal past of an event: all events that happened before it, in the sense of the happens-before relation.
 
 use crate::sim::event::EventKind;
 use crate::sim::history::{NOBODY, Record};
 
-/// The most steps that a past is followed back; what is older counts as known.
+/// The maximum number of steps that the search goes back. Older steps are treated as known.
 pub const FOLLOWED_BACK: u64 = 8_192;
 
 /// The causal past of a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CausalPast {
-    /// The steps in it, from the latest down, without the step itself.
+    /// The steps in the causal past, latest first, excluding the step itself.
     pub steps: Vec<u64>,
 }
 
 impl CausalPast {
-    /// True if a step is in it.
+    /// True if `step` is in the causal past.
     pub fn has(&self, step: u64) -> bool {
         self.steps.binary_search_by(|known| step.cmp(known)).is_ok()
     }
 }
 
-/// True if a node takes part in such an event; no node notices what happens to the network.
+/// True if a node observes this kind of event. No node observes what happens inside the network.
 pub fn is_noticed(kind: EventKind) -> bool {
     !matches!(
         kind,
@@ -36,8 +36,8 @@ fn is_at_its_node(record: &Record) -> bool {
     is_noticed(record.kind) && record.node != NOBODY
 }
 
-/// The causal past of a step of a branch: every event before it at the same node, what sent or set off each of them,
-/// and so on. One walk from the step down: an event is in the past if its node was met already or if it is a cause.
+/// The causal past of a step: every earlier event at the same node, the causes of those events, and so on. One backward
+/// pass is enough: an event is included if it is a known cause, or if a later event at its node is included.
 pub fn causal_past(branch: &[&[Record]], step: u64) -> CausalPast {
     let first = step.saturating_sub(FOLLOWED_BACK).max(1);
     let count = usize::try_from(step - first.min(step)).unwrap_or_default();

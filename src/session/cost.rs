@@ -1,10 +1,10 @@
-//! The cost of each client's command: the messages between nodes, the round trips and the syncs until it was answered.
+//! The cost of each client command: the messages between nodes, the round trips and the fsyncs until the reply.
 //!
-//! The cost is read off the causes of the steps. From the request on, every message that a step because of it sent is
-//! the command's, and so on; a timer that fires belongs to no command. Where a node holds a command back until
-//! something else is answered, the command travels with messages that are not its own: then they are not counted. What
-//! the answering node sends from its answer on, commit notices for example, is counted apart: the client does not wait
-//! for it. Answers of slower nodes that come later are counted: their questions had to be sent.
+//! The cost is derived from the causes of the steps. Every message that the request caused, directly or indirectly, counts
+//! toward the command. A timer belongs to no command. If a node holds a command back until another one is acknowledged, the
+//! command travels in messages that it did not cause, and those are not counted. Messages that the replying node sends from
+//! its reply onward, such as commit notifications, are counted separately because the client does not wait for them. Late
+//! replies from slower nodes are counted, because the requests to them had to be sent.
 
 use crate::protocol::cluster::NodeId;
 use crate::protocol::time::Micros;
@@ -19,50 +19,50 @@ use crate::sim::world::World;
 pub struct Cost {
     /// The command, as text.
     pub command: String,
-    /// The step in which the client asked first.
+    /// The step in which the client first sent the command.
     pub asked: u64,
     /// The time of that step.
     pub asked_at: Micros,
-    /// The step in which it heard the answer, and when; none if it never did.
+    /// The step and time at which the client received the reply, or `None` if it never did.
     pub heard: Option<(u64, Micros)>,
     /// The messages between nodes, by kind, in the order in which the kinds were first sent.
     pub messages: Vec<(&'static str, usize)>,
-    /// Those that the answering node sent from its answer on, and what they led to.
+    /// The messages that the replying node sent from its reply onward, and the messages that those caused.
     pub after: Vec<(&'static str, usize)>,
-    /// True if it travelled with messages of its own: its answer goes back to its request, and to nothing else.
+    /// True if the command traveled in its own messages, so that the reply's chain of causes leads back to the request.
     pub is_alone: bool,
-    /// The number of messages between nodes that lay one behind the other between the request and the answer.
+    /// The number of sequential messages between nodes on the path from the request to the reply.
     pub hops: usize,
-    /// The number of disk syncs that this chain waited for.
+    /// The number of fsyncs that this path waited for.
     pub waited: usize,
-    /// The number of disk syncs because of the command.
+    /// The number of fsyncs that the command caused.
     pub syncs: usize,
 }
 
 impl Cost {
-    /// All messages between nodes until the answer.
+    /// The total number of messages between nodes, excluding those in `after`.
     pub fn sent(&self) -> usize {
         self.messages.iter().map(|(_, count)| count).sum()
     }
 
-    /// All messages after the answer.
+    /// The total number of messages in `after`.
     pub fn sent_after(&self) -> usize {
         self.after.iter().map(|(_, count)| count).sum()
     }
 
-    /// The round trips as text: `1`, `1.5`, `2`. Two messages one behind the other are one.
+    /// The number of round trips as text, such as `1` or `1.5`. Two hops make one round trip.
     pub fn round_trips(&self) -> String {
         let half = if self.hops.is_multiple_of(2) { "" } else { ".5" };
         format!("{}{half}", self.hops / 2)
     }
 
-    /// The time that the client waited; none if it never heard.
+    /// The time that the client waited, or `None` if it never received a reply.
     pub fn latency(&self) -> Option<Micros> {
         self.heard.map(|(_, at)| at - self.asked_at)
     }
 }
 
-/// The costs of a branch's commands, in the order in which they were asked.
+/// The costs of a branch's commands, in the order in which they were sent.
 pub fn costs(history: &History) -> Vec<Cost> {
     let mut ledger = Ledger::default();
     history.visit(1, history.last_step(), &mut |world, event| ledger.take_down(world, event));
@@ -75,11 +75,11 @@ struct Entry {
     kind: EventKind,
     time: Micros,
     node: Option<NodeId>,
-    /// The message that arrived in it, by its position among all.
+    /// The index of the message that arrived in this step.
     message: Option<usize>,
-    /// The step that caused it; 0 for a person and for the set-up.
+    /// The step that caused this one, or 0 for a user action or the setup.
     cause: u64,
-    /// True if a sync of its node's disk was complete in it.
+    /// True if an fsync completed on the node in this step.
     synced: bool,
 }
 
@@ -87,14 +87,14 @@ struct Entry {
 struct Sent {
     number: u64,
     kind: &'static str,
-    /// The step that made it.
+    /// The step that created the message.
     made_in: u64,
-    /// The step in which it left: a later one if it waited for a disk.
+    /// The step in which the message was sent, which is later than `made_in` if it waited for an fsync.
     left_in: u64,
     is_between_nodes: bool,
 }
 
-/// The relation of a step to a command: not caused by it, or caused before or after its answer.
+/// Whether a command caused a step and, if so, whether before or after the reply.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Owed {
     No,
@@ -192,7 +192,8 @@ impl Ledger {
         cost
     }
 
-    /// The step in which a node gave the answer that a client heard in this step: another one if the answer travelled.
+    /// The step in which a node sent the reply that a client received in step `heard`. The two differ if the reply crossed
+    /// the network.
     fn answered_in(&self, heard: u64) -> u64 {
         match self.entry(heard) {
             Some(Entry { node: None, message: Some(message), .. }) => {
@@ -202,7 +203,7 @@ impl Ledger {
         }
     }
 
-    /// Counts forward from the request whatever happened because of it.
+    /// Walks forward from the request, and counts everything that it caused.
     fn count_what_follows(&self, asked: u64, heard: Option<u64>, cost: &mut Cost) {
         let answer = heard.map(|heard| self.answered_in(heard));
         let answerer = answer.and_then(|step| self.entry(step)?.node);
@@ -236,7 +237,7 @@ impl Ledger {
         }
     }
 
-    /// Counts back from the answer what it waited for, one behind the other.
+    /// Walks backward from the reply, and counts the hops and fsyncs on the critical path.
     fn count_the_chain(&self, asked: u64, heard: u64, cost: &mut Cost) {
         let mut step = heard;
         let is_a_sync_of_no_time = |entry: &Entry| entry.synced && entry.kind != EventKind::Sync;

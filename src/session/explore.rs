@@ -69,8 +69,8 @@ impl Session {
             .collect()
     }
 
-    /// A watch that is true where one of these lines is violated or cannot be evaluated; none if there are no such lines.
-    /// It is an error if a line depends on something that a search does not keep track of.
+    /// A watch that is true in any state where one of these lines is violated or cannot be evaluated, or `None` if there
+    /// are no such lines. It is an error if a line depends on something that the search does not track.
     pub fn search_watch(&self) -> Result<Option<Watch>, String> {
         for (verb, condition) in self.checks.watchers() {
             if let Some(term) = untracked(self.world(), condition) {

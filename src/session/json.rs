@@ -16,7 +16,7 @@ pub fn run_to_json(text: &str) -> Result<String, String> {
     if outcome.code == 0 { Ok(outcome.json()) } else { Err(outcome.complaint) }
 }
 
-/// A table by name, in the order in which it was filled.
+/// A map from names to values, in insertion order.
 pub type Table = Map<String, Json>;
 
 /// One step.
@@ -30,19 +30,19 @@ pub struct Step {
     pub event: &'static str,
     /// The sender of the message that it is about.
     pub from: Option<String>,
-    /// The receiver of that message; without a message, the node that it happened to.
+    /// The receiver of that message or, if there is no message, the node at which the step happened.
     pub to: Option<String>,
     /// The message's name in the paper, or the name of the timer that fired.
     pub kind: Option<&'static str>,
     /// The message's number.
     pub message: Option<u64>,
-    /// The rules that it carried out, by id.
+    /// The IDs of the rules that it applied.
     pub cited: Vec<&'static str>,
     /// The event and its reason, in words.
     pub text: String,
     /// The event, in words.
     pub says: String,
-    /// The reason, with the numbers compared; empty where there is nothing to say.
+    /// The reason, including the numbers that were compared. It may be empty.
     pub why: String,
     /// Paper and section of the rules.
     pub section: String,
@@ -55,7 +55,7 @@ pub struct State {
     pub step: u64,
     /// Simulated time, in microseconds.
     pub time_us: u64,
-    /// By node, its variables by the paper's names, with the values that conditions know.
+    /// Each node's variables, under the paper's names, with the values that conditions see.
     pub nodes: Table,
     /// The nodes in order, in words that all protocols share.
     pub cluster: Vec<Node>,
@@ -64,22 +64,22 @@ pub struct State {
     pub in_flight: Vec<Message>,
     /// The directions that are cut.
     pub cuts: Vec<Direction>,
-    /// The clients that have asked, in order.
+    /// The clients that have sent a request, in order.
     pub clients: Vec<Client>,
     /// True if every invariant has held so far.
     pub safe: bool,
-    /// The first invariant that broke.
+    /// The first invariant that was violated.
     pub violated: Option<&'static str>,
 }
 
-/// A node. Its role and what follows from it are known while it runs.
+/// A node. Its role and the fields that depend on the role are known only while it is running.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Node {
     /// Its name.
     pub name: String,
-    /// Its member role, where nodes are not all alike.
+    /// Its member role, if the protocol has member roles.
     pub part: Option<&'static str>,
-    /// True if it runs.
+    /// True if it is running.
     pub up: bool,
     /// True if its process is paused.
     pub paused: bool,
@@ -87,11 +87,11 @@ pub struct Node {
     pub role: Option<&'static str>,
     /// Its term, ballot round or epoch.
     pub epoch: Option<u64>,
-    /// True if it leads, in the sense of the scenario's `leader`.
+    /// True if it is a leader, in the sense of the scenario's `leader`.
     pub leads: bool,
     /// One line about what it is doing.
     pub doing: Option<String>,
-    /// The last place of its log that it knows to be committed together with all places before it.
+    /// The highest index up to which the node knows its whole log to be committed.
     pub committed: u64,
     /// Its log, in order.
     pub log: Vec<Entry>,
@@ -102,11 +102,11 @@ pub struct Node {
 /// An entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry {
-    /// Its place, from 1.
+    /// Its index, from 1.
     pub index: u64,
     /// The term, ballot round or epoch under which it was accepted.
     pub epoch: u64,
-    /// The whole number of which that is a part, as people write it.
+    /// The full number that `epoch` is part of, as it is displayed.
     pub number: String,
     /// The command.
     pub command: String,
@@ -134,7 +134,7 @@ pub struct Message {
     pub from: Option<String>,
     /// The receiver.
     pub to: Option<String>,
-    /// The time when it left, in simulated microseconds.
+    /// The time when it was sent, in simulated microseconds.
     pub sent_us: u64,
     /// The time when it arrives.
     pub due_us: u64,
@@ -145,9 +145,9 @@ pub struct Message {
 /// One direction of a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Direction {
-    /// The node at its beginning.
+    /// The sending node.
     pub from: String,
-    /// The node at its end.
+    /// The receiving node.
     pub to: String,
 }
 
@@ -266,7 +266,7 @@ fn in_flight(scene: &Scene, message: &MessageScene) -> Message {
     }
 }
 
-/// A value as conditions know it; lengths of time and words are texts.
+/// Converts a condition's value to JSON. Durations and words become strings.
 pub fn value(value: &Value) -> Json {
     match value {
         Value::None => Json::Null,

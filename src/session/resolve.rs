@@ -1,4 +1,4 @@
-//! The meaning of a move's words: messages in flight, link directions, clients and commands.
+//! Resolves the words of a statement to in-flight messages, directed links, clients and commands.
 
 use crate::catalog::SERVICES;
 use crate::protocol::cluster::{ClientId, Cluster, NodeId};
@@ -15,15 +15,15 @@ use crate::sim::local::{Local, Region};
 use crate::sim::network::{CLIENT_KINDS, CLIENT_NETWORK, Endpoint};
 use crate::sim::world::World;
 
-/// The client that asks when a line names none.
+/// The client that sends a request if the line names no client.
 pub const USUAL_CLIENT: ClientId = ClientId(1);
 
-/// The one node with this name; otherwise an error that lists the nodes.
+/// The node with this name, or an error that lists the nodes.
 pub fn node(cluster: &Cluster, word: &Word) -> Result<NodeId, Diagnostic> {
     cluster.node(&word.text).ok_or_else(|| word.error(unknown("node", &word.text, cluster.names())))
 }
 
-/// A statement with the name of the present leader wherever it says `leader`.
+/// Replaces `leader` in a statement with the name of the current leader.
 pub fn with_leader(world: &World, statement: &Statement) -> Result<Statement, Diagnostic> {
     let mut statement = statement.clone();
     for word in statement.nodes_mut().into_iter().filter(|word| word.text == LEADER) {
@@ -34,7 +34,8 @@ pub fn with_leader(world: &World, statement: &Statement) -> Result<Statement, Di
     Ok(statement)
 }
 
-/// The numbers of the messages that a selector means, in order. None is an error unless it says `all`.
+/// The numbers of the messages that a selector matches, in order. An empty match is an error unless the selector says
+/// `all`.
 pub fn messages(world: &World, selector: &Selector) -> Result<Vec<u64>, Diagnostic> {
     let in_flight: Vec<MessageLabel> = world.labels().collect();
     let (link, kind, all) = match selector {
@@ -70,7 +71,7 @@ pub fn messages(world: &World, selector: &Selector) -> Result<Vec<u64>, Diagnost
     Ok(numbers)
 }
 
-/// The most messages that an error lists.
+/// The maximum number of messages that an error lists.
 const LISTED: usize = 8;
 
 fn listed(world: &World, in_flight: &[MessageLabel]) -> String {
@@ -93,7 +94,7 @@ fn listed(world: &World, in_flight: &[MessageLabel]) -> String {
     said.join(", ")
 }
 
-/// The value that a node is told to propose: one word that does not mean nothing.
+/// The value that a node should propose, which must be a single word other than `none`.
 pub fn proposed(value: &Word) -> Result<Operation, Diagnostic> {
     let text = &value.text;
     match text.is_empty() || text.contains(char::is_whitespace) || text == "none" {
@@ -102,7 +103,7 @@ pub fn proposed(value: &Word) -> Result<Operation, Diagnostic> {
     }
 }
 
-/// Checks that the protocol's work comes in this way; the error says what to write instead.
+/// Checks that the statement suits the protocol's workload (requests or proposals). The error says what to write instead.
 pub fn check_workload(world: &World, statement: &Statement) -> Result<(), Diagnostic> {
     let (protocol, cluster) = (world.protocol(), world.cluster());
     let title = protocol.profile().title;
@@ -120,7 +121,7 @@ pub fn check_workload(world: &World, statement: &Statement) -> Result<(), Diagno
     }
 }
 
-/// One end of a selector: nothing for `*`, a node, or a client where no node has that name.
+/// Resolves one end of a selector to a node, or to a client if no node has that name. `*` resolves to `None`.
 fn end(cluster: &Cluster, end: &LinkEnd) -> Result<Option<Endpoint>, Diagnostic> {
     match end {
         LinkEnd::Any => Ok(None),
@@ -131,7 +132,7 @@ fn end(cluster: &Cluster, end: &LinkEnd) -> Result<Option<Endpoint>, Diagnostic>
     }
 }
 
-/// The directions that links mean, each once; `*` is every other node.
+/// Expands links into directed links, without duplicates. `*` stands for every other node.
 pub fn directions(cluster: &Cluster, links: &[Link]) -> Result<Vec<(NodeId, NodeId)>, Diagnostic> {
     let mut directions = Vec::new();
     for link in links {
@@ -144,7 +145,7 @@ pub fn directions(cluster: &Cluster, links: &[Link]) -> Result<Vec<(NodeId, Node
     Ok(directions)
 }
 
-/// The directions that one link means.
+/// Expands one link into directed links.
 pub fn of_link(cluster: &Cluster, link: &Link) -> Result<Vec<(NodeId, NodeId)>, Diagnostic> {
     let nodes = |end: &LinkEnd| match end {
         LinkEnd::Any => Ok(cluster.nodes().collect()),
@@ -194,7 +195,7 @@ pub fn locals(
     })
 }
 
-/// The directions from and to a node. A member stays within reach of clients that have no network.
+/// The directed links to and from a node. Clients that bypass the network can still reach a member.
 pub fn around(world: &World, node: NodeId) -> Vec<(NodeId, NodeId)> {
     let cluster = world.cluster();
     let has_network = |peer| {
@@ -207,7 +208,7 @@ pub fn around(world: &World, node: NodeId) -> Vec<(NodeId, NodeId)> {
     peers.flat_map(|peer| [(node, peer), (peer, node)]).collect()
 }
 
-/// The directions between groups. Members not named form one further group; programs not named reach all groups.
+/// The directed links between groups. Unlisted members form one more group, and unlisted programs can reach all groups.
 pub fn between(
     cluster: &Cluster,
     groups: &[Vec<Word>],
@@ -252,7 +253,7 @@ pub fn operation(
         (CommandText::Operation(operation), None)
         | (CommandText::Operation(operation @ Operation::Service(_)), _) => Ok(operation.clone()),
         (CommandText::Operation(short), Some(_)) => {
-            // It has lost its columns, and as a rule stands right behind `request` or `kubectl`.
+            // The command has lost its column numbers, so assume that it directly follows `request` or `kubectl`.
             let mut column = KUBECTL.len() as u32 + 2;
             let word = |text: &str| {
                 let word = Word { text: text.to_string(), column };
@@ -280,7 +281,7 @@ pub fn operation(
     }
 }
 
-/// The error for a command of several words on the map. It names the machine that this protocol can drive.
+/// The error for a multi-word command on the default key-value store. It suggests a state machine that suits this protocol.
 fn lacks_machine(world: &World, command: &CommandText) -> String {
     if matches!(command, CommandText::Words(words) if words[0].text == RECIPE) {
         return "the default key-value store does not support recipes: use `cluster zookeeper 3` (the lock recipe also works with `cluster etcd 3`)".to_string();

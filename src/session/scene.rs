@@ -24,13 +24,13 @@ use std::rc::Rc;
 /// The state after one step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scene {
-    /// The words of the protocol's paper for the things that every protocol has.
+    /// The paper's terms for the concepts that all protocols share.
     pub vocabulary: Vocabulary,
     /// The service on top of the protocol, for its own stage.
     pub service: Option<Payload>,
-    /// The roles of its nodes, with the shapes that stand for them.
+    /// The protocol's roles, each with the shape that represents it.
     pub roles: &'static [(Glyph, &'static str)],
-    /// The source of its work.
+    /// Whether work arrives as client requests or as proposals.
     pub workload: Workload,
     /// The step.
     pub step: u64,
@@ -40,11 +40,11 @@ pub struct Scene {
     pub nodes: Vec<NodeScene>,
     /// The messages in flight, in order of number.
     pub messages: Vec<MessageScene>,
-    /// The cut directions, by places of nodes.
+    /// The directed links that are cut, as pairs of node indexes.
     pub cuts: Vec<(usize, usize)>,
-    /// The clients that have asked, in order. Those of a service are nodes.
+    /// The clients that have sent a request, in order. A service's clients are listed as nodes instead.
     pub clients: Vec<ClientScene>,
-    /// The number of commands that clients have asked for.
+    /// The number of commands that clients have sent.
     pub requests: u64,
     /// True if messages wait to be delivered by hand.
     pub network_manual: bool,
@@ -52,39 +52,40 @@ pub struct Scene {
     pub timers_manual: bool,
     /// True if the resource behind a lock checks tokens.
     pub is_fenced: bool,
-    /// What is true now, in at most eight words.
+    /// The current state, in at most eight words.
     pub headline: String,
-    /// How fast clients are answered, where there is a load or disks take time.
+    /// How fast clients get replies, if there is a load or disk writes take time.
     pub speed: Option<String>,
     /// What the headline counts.
     pub count: Option<Count>,
-    /// The members and whom the leader counts, where members change; before there is a leader, whom a candidate does.
+    /// The configuration that the leader uses, or a candidate if there is no leader. It is set only if the membership
+    /// changes.
     pub members: Option<MembersView>,
-    /// The highest ballots, of a protocol that shows them.
+    /// The highest ballots, if the protocol shows ballots.
     pub ballots: Vec<BallotRow>,
-    /// The number of ballots below those.
+    /// The number of lower ballots that are not listed.
     pub lower_ballots: usize,
-    /// Names of the invariants that broke, in order.
+    /// The names of the violated invariants, in order.
     pub broken: Vec<&'static str>,
 }
 
 impl Scene {
-    /// True for a node that is told to propose a value. Where there are any, nothing is asked of the others.
+    /// True if the node is a proposer. In a protocol with proposers, the other nodes accept no requests.
     fn proposes(&self, node: &NodeScene) -> bool {
         matches!(self.workload, Workload::Proposals(part) if node.part == Some(part))
     }
 
-    /// The nodes that are no programs.
+    /// The cluster members, which excludes nodes that run a client program.
     pub fn members(&self) -> impl Iterator<Item = &NodeScene> {
         self.nodes.iter().filter(|node| node.program.is_none())
     }
 
-    /// What a service says and its clients believe, where that is what the stage shows.
+    /// The service's state and its clients' beliefs, if the stage shows recipes.
     pub fn recipes(&self) -> Option<&recipe::view::View> {
         self.service.as_ref()?.open()
     }
 
-    /// The place of kubectl, where there is Kubernetes.
+    /// The index of the kubectl node, if the scenario has Kubernetes.
     pub fn kubectl(&self) -> Option<usize> {
         self.nodes.iter().position(|node| node.program.is_some() && node.name == KUBECTL)
     }
@@ -94,14 +95,14 @@ impl Scene {
         self.nodes.iter().map(|node| node.name.clone()).collect()
     }
 
-    /// The node that leads, by its place; in the highest epoch if there are several.
+    /// The index of the leader. If there are several, this is the one with the highest epoch.
     pub fn leader(&self) -> Option<usize> {
         let leaders = self.nodes.iter().enumerate().filter(|(_, node)| node.leads());
         let latest = leaders.max_by_key(|(_, node)| node.view.as_ref().map(|view| view.epoch));
         latest.map(|(place, _)| place)
     }
 
-    /// The places of the nodes that are told to propose a value; none where clients send commands.
+    /// The indexes of the proposers. The list is empty if the protocol takes commands from clients.
     pub fn proposers(&self) -> Vec<usize> {
         let nodes = self.nodes.iter().enumerate();
         nodes.filter(|(_, node)| self.proposes(node)).map(|(place, _)| place).collect()
@@ -115,7 +116,7 @@ impl Scene {
         }
     }
 
-    /// The number of nodes of each member role, in their order; where all nodes are alike, the number of nodes.
+    /// The number of nodes in each member role, in order. A protocol without member roles has a single group.
     pub fn parts(&self) -> Vec<(Option<&'static MemberRole>, usize)> {
         let mut parts: Vec<(Option<&'static MemberRole>, usize)> = Vec::new();
         for node in self.members() {
@@ -127,8 +128,8 @@ impl Scene {
         parts
     }
 
-    /// The node that leads the others through phases, or tries to: of several the one for which the headline counts, then
-    /// one that leads already, then the one in the highest epoch.
+    /// The node that drives the protocol's phases, or tries to. If there are several, this prefers the node that the
+    /// headline's count is about, then an established leader, then the highest epoch.
     pub fn hub(&self) -> Option<usize> {
         let counts = self.count.as_ref().and_then(|count| count.hub).map(NodeId::index);
         let leads = self.nodes.iter().enumerate().filter_map(|(place, node)| {
@@ -138,13 +139,13 @@ impl Scene {
         leads.max().map(|(.., place)| place)
     }
 
-    /// Its phases, in order; none where nobody leads through any.
+    /// The phases of the [`hub`](Self::hub), in order. The list is empty if there is no hub.
     pub fn phases(&self) -> &[PhaseView] {
         let hub = self.hub().and_then(|hub| self.nodes[hub].view.as_ref());
         hub.map_or(&[], |view| &view.phases)
     }
 
-    /// The label of the button that asks something of this cluster.
+    /// The label of the button that sends a request to this cluster.
     pub fn request_label(&self) -> &'static str {
         match self.workload {
             Workload::Requests => tr!("Client request"),
@@ -152,14 +153,14 @@ impl Scene {
         }
     }
 
-    /// True if this node can be asked.
+    /// True if the user can send a request to this node.
     pub fn accepts_requests(&self, node: &NodeScene) -> bool {
         let is_asked = node.program.is_none_or(|program| !program.commands.is_empty());
         (self.workload == Workload::Requests && is_asked) || self.proposes(node)
     }
 }
 
-/// The number of ballots in a scene: the highest ones.
+/// The maximum number of ballots in a scene, which keeps the highest ones.
 pub const BALLOTS: usize = 6;
 
 /// A node.
@@ -167,23 +168,23 @@ pub const BALLOTS: usize = 6;
 pub struct NodeScene {
     /// Its name.
     pub name: String,
-    /// Its member role, where nodes are not all alike.
+    /// Its member role, if the protocol has member roles.
     pub part: Option<&'static MemberRole>,
-    /// The program that it runs, if it is no member.
+    /// The program that it runs, if it is not a cluster member.
     pub program: Option<&'static Program>,
-    /// Its region, or else the disk that is set for it alone.
+    /// Its region, or else its own disk setting.
     pub local: Option<String>,
-    /// True if it runs.
+    /// True if it is running.
     pub up: bool,
     /// True if its process is paused.
     pub paused: bool,
-    /// True if its disk has all that it wrote.
+    /// True if all its writes have been fsynced.
     pub synced: bool,
     /// The speed of its clock, in thousandths of the true time.
     pub clock: u32,
-    /// Role, term and log; none while it is crashed.
+    /// Its role, term and log, or `None` while it is down.
     pub view: Option<Rc<NodeView>>,
-    /// For a crashed node: what its disk holds, as it would be seen if the node started again.
+    /// For a crashed node, the state that it would recover from its disk.
     pub disk_view: Option<Rc<NodeView>>,
     /// Its variables, by the paper's names.
     pub variables: Vec<NodeVariable>,
@@ -192,14 +193,14 @@ pub struct NodeScene {
 }
 
 impl NodeScene {
-    /// True for a client of a service that has done nothing, and to which nothing was done: pictures leave it out.
+    /// True for a service's client that has not been used yet. Pictures leave such clients out.
     pub fn is_unused(&self) -> bool {
         self.program.is_some()
             && !self.paused
             && self.view.as_ref().is_some_and(|view| view.doing.is_empty())
     }
 
-    /// True if it runs and leads.
+    /// True if the node is running and is a leader.
     pub fn leads(&self) -> bool {
         self.view.as_ref().is_some_and(|view| view.leads)
     }
@@ -214,34 +215,34 @@ pub struct TimerScene {
     pub name: &'static str,
     /// The time when it fires.
     pub due: Micros,
-    /// The length that was drawn.
+    /// The duration that was picked for it.
     pub length: Micros,
 }
 
-/// A message in flight. Its place on the stage is computed from `sent`, `due` and the clock.
+/// A message in flight. Its position on the stage is computed from `sent`, `due` and the clock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageScene {
     /// Its number.
     pub number: u64,
     /// Its name in the paper.
     pub kind: &'static str,
-    /// The sender: a node by place, or a client by name.
+    /// The sender: a node by index, or a client by name.
     pub from: MessageEnd,
     /// The receiver.
     pub to: MessageEnd,
-    /// True if it answers another message.
+    /// True if it is a reply.
     pub is_reply: bool,
-    /// True if it can arrive twice: not on a connection.
+    /// True if it can be duplicated, which a message on a connection cannot.
     pub can_duplicate: bool,
-    /// The term, ballot or epoch that it carries; 0 for a client's.
+    /// The term, ballot or epoch that it carries, or 0 for a client's message.
     pub epoch: Epoch,
     /// The field or two that matter most.
     pub summary: String,
-    /// What it says, in a word; empty if it only says that its sender is there.
+    /// Its content in one word, or empty for a plain heartbeat.
     pub word: String,
     /// All its fields, by the paper's names.
     pub fields: Vec<(&'static str, Value)>,
-    /// The time when it left.
+    /// The time when it was sent.
     pub sent: Micros,
     /// The time when it arrives.
     pub due: Micros,
@@ -250,7 +251,7 @@ pub struct MessageScene {
 /// The sender or the receiver of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MessageEnd {
-    /// A node, by its place in the cluster.
+    /// A node, by its index in the cluster.
     Node(usize),
     /// A client, by name.
     Client(String),
@@ -274,7 +275,7 @@ pub struct ClientScene {
 pub struct BranchSummary {
     /// Its name.
     pub name: String,
-    /// The name of the branch that it left, and the step at which it did.
+    /// The name of the parent branch, and the step at which this branch forked.
     pub parent: Option<(String, u64)>,
     /// Its last step.
     pub last_step: u64,
@@ -289,11 +290,11 @@ impl BranchSummary {
     }
 }
 
-/// The most groups of members that are shown: those of two leaders of whom one is in the middle of a change.
+/// The maximum number of member groups shown. It is enough for two leaders, one of which is in a membership change.
 const GROUPS: usize = 3;
 
-/// The members as the node knows them that leads, or else the one in the highest epoch that runs. Two that lead may count
-/// different members: then both are shown.
+/// The configuration as the leader sees it, or else as the running node with the highest epoch sees it. If two leaders have
+/// different configurations, both are shown.
 fn members(nodes: &[NodeScene]) -> Option<MembersView> {
     let views = nodes
         .iter()
@@ -325,7 +326,7 @@ fn members(nodes: &[NodeScene]) -> Option<MembersView> {
     Some(members)
 }
 
-/// The scene of a world; `has_changes` is true if its members change at some time.
+/// Builds the scene of a world. `has_changes` is true if the membership changes at any point in the run.
 pub fn scene(world: &World, has_changes: bool) -> Scene {
     let clients =
         world.clients().iter().filter(|_| !world.cluster().has_programs()).map(|(id, client)| {

@@ -14,10 +14,10 @@ use crate::sim::network::{Body, CLIENT_KINDS, CLIENT_NETWORK};
 use crate::sim::trace::TraceLine;
 use crate::sim::world::World;
 
-/// A part of a branch: what each node was before it, its steps, and the messages that touch it.
+/// A section of a branch: the initial state of each node, the steps, and the messages that overlap it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SpaceTime {
-    /// The word for the number of a leader: `term`.
+    /// The protocol's word for an epoch, such as `term`.
     pub epoch: &'static str,
     /// The nodes' names.
     pub names: Vec<String>,
@@ -25,16 +25,17 @@ pub struct SpaceTime {
     pub before: Vec<Appearance>,
     /// The steps, in order and without a gap.
     pub steps: Vec<LaneEvent>,
-    /// The messages in flight at some time in it, in order of number; before them what clients said and heard at once.
+    /// The messages that are in flight at some point in the section, in order of number. Client requests and replies that
+    /// bypass the network come first.
     pub messages: Vec<MessagePath>,
 }
 
 /// The appearance of a node at some instant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Appearance {
-    /// The role's name; `crashed` for a node that does not run.
+    /// The role's name, or `crashed` if the node is down.
     pub role: &'static str,
-    /// The role's shape; none for a node that does not run.
+    /// The role's shape, or `None` if the node is down.
     pub figure: Option<Glyph>,
     /// The term, ballot or epoch.
     pub epoch: Epoch,
@@ -49,15 +50,15 @@ pub struct LaneEvent {
     pub time: Micros,
     /// Its kind.
     pub kind: EventKind,
-    /// The node that it happened to, by place; of a link, one of its ends.
+    /// The index of the node at which it happened. For an event on a link, this is one of the link's ends.
     pub node: usize,
     /// The node's appearance after it.
     pub appearance: Appearance,
-    /// True if a person did it.
+    /// True if the user triggered it.
     pub by_hand: bool,
-    /// True if a command was committed in it that nobody had committed before.
+    /// True if it committed a command for the first time on any node.
     pub committed: bool,
-    /// A few words where it matters: a client's command, a new role, a commit, what a person did.
+    /// A short label for a notable step: a client's command, a role change, a commit or a user action.
     pub label: String,
     /// The event, in a sentence.
     pub says: String,
@@ -66,19 +67,19 @@ pub struct LaneEvent {
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessagePath {
-    /// Its number; 0 where a client and a node speak without the network between them.
+    /// Its number, or 0 for a message between a client and a node that bypasses the network.
     pub number: u64,
     /// Its name in the paper.
     pub kind: &'static str,
-    /// The field or two that matter most; empty if it was lost before anybody could look at it.
+    /// The field or two that matter most, or empty if the message was lost before it could be recorded.
     pub summary: String,
     /// The sender.
     pub from: MessageEnd,
     /// The receiver.
     pub to: MessageEnd,
-    /// The step in which it left.
+    /// The step in which it was sent.
     pub sent_in: u64,
-    /// True if it answers another message.
+    /// True if it is a reply.
     pub is_reply: bool,
     /// The term, ballot or epoch that its sender was in.
     pub epoch: Epoch,
@@ -107,7 +108,7 @@ pub fn space_time(history: &History, from: u64, to: u64) -> SpaceTime {
     if weaver.weave.names.is_empty() {
         weaver.begin(history.world());
     }
-    // The last nodes are clients, and their resource. Those that take no part here need no lane.
+    // The last nodes are clients and their resource. They need no lane if they are idle in this section.
     let SpaceTime { names, before, steps, messages, .. } = &mut weaver.weave;
     let programs = history.world().protocol().profile().programs;
     while let Some(last) = before.len().checked_sub(1)
@@ -138,7 +139,7 @@ impl Weaver {
         self.open_flights(world);
     }
 
-    /// Servers that an operator has added are the last ones.
+    /// Adds lanes for the servers that an operator has added, which come last in the cluster.
     fn let_join(&mut self, world: &World) {
         for node in world.cluster().nodes().skip(self.weave.names.len()) {
             self.weave.names.push(world.cluster().name(node).to_string());
@@ -163,7 +164,7 @@ impl Weaver {
         }
     }
 
-    /// Records what clients said and heard in a step without the network between them and the nodes.
+    /// Records the client requests and replies of a step that bypass the network.
     fn speak(&mut self, world: &World, event: &Event) {
         let travels = world.settings().is_on(&CLIENT_NETWORK);
         let Some(node) = event.node.filter(|_| !travels) else { return };
@@ -273,7 +274,7 @@ fn flight(label: &MessageLabel, epoch: Epoch, delivery: Delivery) -> MessagePath
     }
 }
 
-/// The appearance of a node; its shape is asked for only when its role is another than before.
+/// The appearance of a node. Its shape is looked up only when its role has changed.
 fn guise(world: &World, node: NodeId, before: Option<Appearance>) -> Appearance {
     let Some(status) = world.status(node) else {
         return Appearance { role: msg!("crashed"), figure: None, epoch: Epoch::default() };

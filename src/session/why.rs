@@ -1,7 +1,7 @@
-//! The causes of a step, of a variable's value or of a log's entry, followed back into the past.
+//! Traces the causes of a step, a variable's value or a log entry back through the history.
 //!
-//! Every event names its cause: the step that made its message, set its timer or wrote what its disk has now. An event
-//! that decided by counting names the nodes that it counted, and their answers are found in the past.
+//! Every event records its cause: the step that sent its message, set its timer or issued its disk write. An event that
+//! reached a quorum also records the nodes that it counted, and the search looks up their replies in earlier steps.
 
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeId;
@@ -18,7 +18,7 @@ use crate::sim::world::World;
 /// The longest chain of causes that is shown.
 const DEPTH: usize = 6;
 
-/// The most causes that are shown in all.
+/// The maximum total number of causes that are shown.
 const SHOWN: usize = 24;
 
 /// The subject of the question.
@@ -26,56 +26,56 @@ const SHOWN: usize = 24;
 pub enum About {
     /// A step.
     Step(u64),
-    /// A variable at the present step: the node's place, and the variable's among those that the inspector shows.
+    /// A variable at the current step: the node's index, and the variable's index among those that the inspector shows.
     Variable(usize, usize),
-    /// An entry of a log at the present step: the node's place, and the index.
+    /// A log entry at the current step: the node's index, and the log index.
     Cell(usize, u64),
 }
 
-/// The answer.
+/// An explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Why {
     /// The subject and its reason, in sentences.
     pub sentences: Vec<Sentence>,
-    /// The step whose rules tell more; none if it is the set-up.
+    /// The step whose rules give more detail, or `None` if the cause is the setup.
     pub line: Option<TraceLine>,
-    /// The steps that led to it, each followed by those that led to that one.
+    /// The steps that led to the subject, each followed by its own causes.
     pub reasons: Vec<Reason>,
-    /// The number of steps that lie further back than those.
+    /// The number of earlier causes that are not listed.
     pub earlier: usize,
 }
 
 /// A step that led to another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reason {
-    /// Its distance from what is explained: 0 led to it directly.
+    /// The distance from the subject. A direct cause has depth 0.
     pub depth: usize,
     /// The step; 0 is the set-up.
     pub step: u64,
-    /// The place of the node that it happened to, if any.
+    /// The index of the node at which the step happened, if any.
     pub node: Option<usize>,
     /// The event, in words.
     pub says: String,
-    /// The way in which it led there: "sent the AppendEntriesReply".
+    /// How the step contributed, such as "sent the AppendEntriesReply".
     pub how: String,
-    /// True if a person did it.
+    /// True if the user triggered the step.
     pub by_hand: bool,
-    /// True if what led to it stands further up.
+    /// True if the step's causes are already listed above.
     pub is_above: bool,
 }
 
-/// Nodes that were enough to decide something.
+/// A set of nodes that was large enough to make a decision.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quorum {
     /// Their decision: "elected A".
     pub decided: String,
     /// The step in which they decided.
     pub step: u64,
-    /// Their places.
+    /// The indexes of the nodes.
     pub nodes: Vec<usize>,
 }
 
-/// The causes of something at the present step; none if there is no such step, variable or entry.
+/// Explains something at the current step. Returns `None` if there is no such step, variable or entry.
 pub fn why(history: &History, about: About) -> Option<Why> {
     let mut search = Search::new(history);
     let why = match about {
@@ -92,7 +92,7 @@ pub fn why(history: &History, about: About) -> Option<Why> {
             let shown = world.variables(node).into_iter().nth(place)?;
             let is_same =
                 |past: &World| past.variable(node, shown.name).as_ref() == Some(&shown.value);
-            // The last writer of what surrounds a node is not recorded.
+            // Writes are not recorded for variables that belong to the node's environment.
             let written_in = match shown.written_in {
                 0 => history.last_became_true(world.steps(), &is_same)?,
                 step => step,
@@ -111,7 +111,7 @@ pub fn why(history: &History, about: About) -> Option<Why> {
     Some(Why { reasons: search.reasons, earlier: search.earlier, ..why })
 }
 
-/// The nodes that elected the present leader and those that committed the last command, the older ones first.
+/// The quorums that elected the current leader and committed the last command, oldest first.
 pub fn quorums(history: &History) -> Vec<Quorum> {
     let mut search = Search::new(history);
     let present = history.world().steps();
@@ -150,10 +150,10 @@ impl Why {
     }
 }
 
-/// A walk into the past.
+/// A backward search through the history.
 struct Search<'a> {
     history: &'a History,
-    /// Parts of the branch in words, each by the number of its checkpoint: a part costs one replay.
+    /// The traced parts of the branch, by checkpoint number. They are cached because each part costs one replay.
     parts: Vec<(u64, Vec<TraceLine>)>,
     reasons: Vec<Reason>,
     earlier: usize,
@@ -165,7 +165,7 @@ impl<'a> Search<'a> {
         Search { history, parts: Vec::new(), reasons: Vec::new(), earlier: 0, seen: Vec::new() }
     }
 
-    /// A step in words; none for the set-up.
+    /// The description of a step, or `None` for the setup.
     fn line(&mut self, step: u64) -> Option<&TraceLine> {
         let before = step.checked_sub(1)?;
         let part = before / CHECKPOINT_EVERY;
@@ -183,7 +183,7 @@ impl<'a> Search<'a> {
         self.history.record(step).map(|record| record.kind)
     }
 
-    /// The steps that led to this one directly, in order, each with how it did.
+    /// The direct causes of a step, in order, each with how it contributed.
     fn causes(&mut self, step: u64) -> Vec<(u64, String)> {
         let Some(line) = self.line(step) else { return Vec::new() };
         let event = line.event.clone();
@@ -202,7 +202,7 @@ impl<'a> Search<'a> {
         causes
     }
 
-    /// The step that made the answer of a node that was counted. That of the event's own message is known already.
+    /// The step that sent the reply of a counted node. The cause of the event's own message is already known.
     fn answer(&mut self, event: &Event, voter: NodeId, counted: &Counted) -> Option<(u64, String)> {
         for step in (1..=event.step).rev() {
             let record = self.history.record(step)?;
@@ -226,7 +226,7 @@ impl<'a> Search<'a> {
         None
     }
 
-    /// Records causes, and theirs.
+    /// Records causes recursively.
     fn grow(&mut self, causes: Vec<(u64, String)>, depth: usize) {
         for (step, how) in causes {
             if depth >= DEPTH || self.reasons.len() >= SHOWN {
@@ -256,8 +256,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Records what led to a step. The answers to a leader that sent entries late do not lead back to whoever asked for
-    /// the entry: where a decision committed one, the step that made it is recorded too.
+    /// Records the causes of a step. If the leader replicated an entry late, the replies do not lead back to the client's
+    /// request, so for a commit this also records the step that created the entry.
     fn explain(&mut self, step: u64, depth: usize) {
         let causes = self.causes(step);
         self.grow(causes, depth);
@@ -268,7 +268,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The step that made the last entry that was committed in a step, if the step decided that by counting.
+    /// The step that created the last entry that `step` committed, if `step` committed it by counting a quorum.
     fn committed_entry(&mut self, step: u64) -> Option<(u64, String)> {
         let event = &self.line(step)?.event;
         counted(event).next()?;
@@ -283,7 +283,7 @@ impl<'a> Search<'a> {
         (made < step).then(|| (made, tr!("created entry {index}", index = entry.index)))
     }
 
-    /// Counts a step that is not shown, and the steps behind it.
+    /// Counts a step that is not shown, and its chain of causes.
     fn pass_over(&mut self, step: u64) {
         let mut step = step;
         while step > 0 && !self.seen.contains(&step) {
@@ -293,7 +293,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The causes of an entry: where it came from, and how its node learnt that it is committed.
+    /// The causes of an entry: where it came from, and how its node learned that it is committed.
     fn of_cell(&mut self, node: NodeId, index: u64) -> Option<Why> {
         let history = self.history;
         let (world, present) = (history.world(), history.world().steps());
@@ -319,7 +319,7 @@ impl<'a> Search<'a> {
             causes.push((learnt, tr!("learned that the entry is {decided}", decided)));
             known = tr!("{name} knows that this entry is {decided}.", name, decided);
         }
-        // One step that did two of these is listed once.
+        // A step that is a cause in two ways is listed once.
         causes.dedup_by(|next, first| {
             let is_same = next.0 == first.0;
             if is_same {
@@ -344,7 +344,7 @@ impl<'a> Search<'a> {
         ))
     }
 
-    /// The step in which an entry first stood in any log.
+    /// The step in which an entry first appeared in any log.
     fn made_in(&self, to: u64, entry: &LogCell) -> Option<u64> {
         let has = |past: &World, node| {
             cell(past, node, entry.index).is_some_and(|other| other.number == entry.number)
@@ -352,8 +352,8 @@ impl<'a> Search<'a> {
         self.put_in(to, &|past| past.cluster().nodes().any(|node| has(past, node)))
     }
 
-    /// The step in which something became true. A node that restarts has its log from its disk, where an earlier step
-    /// put it.
+    /// The step in which `is_so` became true. A restart only reloads the log from disk, so this looks past restarts for the
+    /// step that wrote it.
     fn put_in(&self, to: u64, is_so: &dyn Fn(&World) -> bool) -> Option<u64> {
         let mut step = self.history.last_became_true(to, is_so)?;
         while self.kind(step) == Some(EventKind::Restart)
@@ -372,7 +372,7 @@ fn cell(world: &World, node: NodeId, index: u64) -> Option<LogCell> {
     world.node_view(node)?.log.into_iter().find(|cell| cell.index == index)
 }
 
-/// The way in which its cause led to an event.
+/// Describes how an event's cause led to the event.
 fn relation(event: &Event) -> String {
     match (&event.message, event.timer, event.kind) {
         (Some(message), ..) => tr!("sent the {kind}", kind = message.kind),

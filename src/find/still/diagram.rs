@@ -41,7 +41,7 @@ pub fn draw(flow: &mut Flow, found: &Counterexample, current: u64) {
     let diagram = Diagram { found, current };
     let (common, off) = found.off.split_at(found.parts.saturating_sub(1) as usize);
     let mut earlier = diagram.cells(common, Branch::Common);
-    // The last common steps stand left of the fork: all of them if they fit, and otherwise one if it fits.
+    // The last common steps go to the left of the fork: all of them if they fit, and otherwise one if it fits.
     let room = ((flow.width - FORK - BRANCH_MIN) / STEP).max(0) as usize;
     let count = if earlier.len() <= room.min(3) { earlier.len() } else { room.min(1) };
     let nearest = earlier.split_off(earlier.len() - count);
@@ -73,7 +73,7 @@ pub fn draw(flow: &mut Flow, found: &Counterexample, current: u64) {
     }
 }
 
-/// Lays cells out in rows. Also returns the corner where a further cell would stand.
+/// Lays cells out in rows. Also returns the corner where the next cell would go.
 fn rows(cells: Vec<Flow>, width: i32) -> (Flow, (i32, i32)) {
     let (mut flow, mut x, mut y) = (Flow::new(width), 0, 0);
     for cell in cells {

@@ -67,7 +67,7 @@ impl Undecided {
     pub fn with_moves(text: &str) -> Option<Undecided> {
         let moves: Vec<Move> =
             text.split_terminator('_').map(Move::parse).collect::<Option<_>>()?;
-        // Steps that only increase bound the work: no step is computed twice.
+        // Requiring increasing steps bounds the work, because no step is computed twice.
         let mut run = moves.is_sorted_by(|a, b| a.step < b.step).then(Undecided::new)??;
         for Move { step, choice, seed } in moves {
             while run.moments.len() < step {

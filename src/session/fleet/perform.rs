@@ -37,7 +37,7 @@ fn range(fleet: &Fleet, word: &Word) -> Result<RangeId, Diagnostic> {
     fleet.descriptor(id).map(|_| id).map_err(|message| word.error(message))
 }
 
-/// The error of a statement that a fleet does not have.
+/// The error for a statement that Multi-Raft does not support.
 pub fn unsupported(statement: &Statement) -> Diagnostic {
     Diagnostic::invalid(match statement {
         Statement::Transfer(to) => {

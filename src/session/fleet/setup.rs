@@ -1,4 +1,4 @@
-//! The set-up lines of a fleet.
+//! Reads the setup lines of a Multi-Raft scenario.
 
 use super::perform::{configured, unsupported};
 use crate::catalog::find_protocol;

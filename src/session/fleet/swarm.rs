@@ -94,9 +94,9 @@ impl Dice {
 }
 
 impl Run {
-    /// A fleet of random size and options, to whose set-up these lines are added.
+    /// Creates a Multi-Raft cluster with a random size and random options, and adds `lines` to its setup.
     pub fn new(seed: u32, ranges: Option<u32>, lines: &str) -> Result<Run, Diagnostic> {
-        // The fleet draws from the streams of the seed itself.
+        // The seed is inverted because the cluster already uses the random streams of the original seed.
         let mut dice = Dice(Streams::new(!seed));
         let session = FleetSession::run(
             &format!("{}seed {seed}\n{lines}run 3s\n", dice.set_up(ranges)),
