@@ -1,8 +1,8 @@
 //! Pictures as values: a scene becomes a list of keyed shapes, which the page mounts and [`svg`] writes as text.
 //!
-//! Nothing in here touches a browser. A shape is plain data that can be compared, so the page can leave alone what did
-//! not change since the last picture. Lengths are tenths of a pixel, in whole numbers: the same scene gives the same
-//! picture on every machine.
+//! This module does not use the browser. Shapes are plain, comparable data, so the page can skip those that have not
+//! changed since the last picture. Lengths are integers in tenths of a pixel, so a scene gives the same picture on every
+//! machine.
 
 pub mod ballots;
 pub mod count;
@@ -41,7 +41,7 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Length(pub i32);
 
-/// So many whole pixels.
+/// A length of this many whole pixels.
 pub const fn px(pixels: i32) -> Length {
     Length(pixels * 10)
 }
@@ -54,7 +54,7 @@ impl fmt::Display for Length {
     }
 }
 
-/// A place in a picture; in a group, counted from the group's own place.
+/// A position in a picture. Inside a group, it is relative to the group's position.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Point {
     /// To the right.
@@ -64,7 +64,7 @@ pub struct Point {
 }
 
 impl Point {
-    /// A place given in tenths of a pixel.
+    /// A position given in tenths of a pixel.
     pub const fn new(x: i32, y: i32) -> Point {
         Point { x: Length(x), y: Length(y) }
     }
@@ -92,18 +92,19 @@ impl Frame {
     }
 }
 
-/// One thing in a picture.
+/// One element of a picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shape {
-    /// Its identity from one picture to the next; unlike every other key beside it.
+    /// Identifies the shape from one picture to the next. It must be unique among its siblings.
     pub key: String,
     /// The classes that style it.
     pub class: String,
-    /// Its place: the middle of a circle, the corner of a rectangle, the start of a line or of the base of a text.
+    /// Its position: the center of a circle, the corner of a rectangle, the start of a line, or the anchor on a text's
+    /// baseline.
     pub at: Point,
     /// Its form.
     pub form: Form,
-    /// Its name for readers who do not see it, and whether it can be pressed.
+    /// Its accessible name, and whether it is clickable.
     pub label: Option<Label>,
 }
 
@@ -115,7 +116,7 @@ pub enum Form {
         /// Its radius.
         radius: Length,
     },
-    /// The part of a circle's line that is left of a whole turn, from the top and clockwise.
+    /// An arc that shows the remaining part of a full circle, clockwise from the top.
     Arc {
         /// The circle's radius.
         radius: Length,
@@ -136,26 +137,26 @@ pub enum Form {
         /// Its end.
         to: Point,
     },
-    /// Any outline, in SVG's own words.
+    /// An arbitrary SVG path.
     Path {
-        /// The commands of its pen.
+        /// The SVG path data.
         data: String,
     },
     /// A line of text.
     Text {
-        /// Its words.
+        /// The text.
         text: String,
-        /// The end of the text that stands at the place.
+        /// The point of the text that is aligned with the shape's position.
         anchor: Anchor,
     },
     /// Shapes that move together.
     Group {
-        /// From the lowest to the topmost.
+        /// The shapes, in back-to-front order.
         parts: Vec<Shape>,
     },
 }
 
-/// The end of a text that stands at its place.
+/// The point of a text that is aligned with its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Anchor {
     /// Its start.
@@ -166,19 +167,19 @@ pub enum Anchor {
     End,
 }
 
-/// The description of a shape for readers who do not see it.
+/// The description of a shape for screen readers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Label {
-    /// `button` if it can be pressed, otherwise `img`.
+    /// `button` if the shape is clickable, otherwise `img`.
     pub role: &'static str,
-    /// Everything that its looks say.
+    /// Everything that the shape conveys visually, as text.
     pub text: String,
-    /// True if the Tab key stops at it: one shape of a picture at a time.
+    /// True if the Tab key stops at this shape. Only one shape in a picture is a tab stop at a time.
     pub is_tab_stop: bool,
 }
 
 impl Shape {
-    /// A shape that only decorates: its text and its group's label say what there is to say.
+    /// A decorative shape, which has no label because its text or its group's label describes it.
     pub fn new(key: impl Into<String>, class: impl Into<String>, at: Point, form: Form) -> Shape {
         Shape { key: key.into(), class: class.into(), at, form, label: None }
     }
@@ -194,14 +195,15 @@ impl Shape {
         Shape::new(key, class, at, Form::Text { text: text.into(), anchor })
     }
 
-    /// The same shape with a name for readers who do not see it.
+    /// Adds an accessible name to the shape.
     pub fn labelled(mut self, role: &'static str, text: String) -> Shape {
         self.label = Some(Label { role, text, is_tab_stop: false });
         self
     }
 }
 
-/// The class that gives a term, ballot or epoch its colour: an eight-step cycle, and `t0` before the first.
+/// The CSS class for the color of a term, ballot or epoch. The colors repeat in a cycle of eight, and `t0` means no term
+/// yet.
 pub fn hue(epoch: Epoch) -> String {
     format!("t{}", epoch.hue())
 }

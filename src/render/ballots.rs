@@ -1,6 +1,6 @@
-//! The stage of a protocol with member roles: proposers, acceptors and learners from the left to the right. Beside each
-//! acceptor stands what it made of each ballot: a column a ballot, the latest on the right, and below it how many have
-//! accepted.
+//! The stage for a protocol with member roles: proposers, acceptors and learners, from left to right. Next to the acceptors
+//! is a table of their responses, with one column per ballot and the latest on the right. Below each column is the number
+//! of acceptors that accepted the ballot.
 
 use super::layout::{Beside, Layout, Rows, count, tenths};
 use super::ring::WIDE;
@@ -15,16 +15,16 @@ use crate::session::scene::Scene;
 pub static BALLOTS: Stage =
     Stage { layout, beside, describe, lanes: |_| Vec::new(), has_members_on_the_right: true };
 
-/// The room for the numbers of the ballots above the rows, and for the counts below them.
+/// The space for the ballot numbers above the rows, and for the counts below them.
 const HEAD: i32 = 340;
 const FOOT: i32 = 520;
 
-/// The least width of a column with words in it, and of one with signs.
+/// The minimum width of a column with words, and of a column with symbols.
 const WITH_WORDS: i32 = 860;
 const WITH_SIGNS: i32 = 560;
 const WITH_SIGNS_NARROW: i32 = 340;
 
-/// The greatest width of a column.
+/// The maximum width of a column.
 const COLUMN: i32 = 1_280;
 
 /// The gap between two columns.
@@ -79,7 +79,7 @@ fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {
     layout
 }
 
-/// The acceptors, by which ballots are counted.
+/// The indexes of the acceptors.
 fn acceptors(scene: &Scene) -> impl Iterator<Item = usize> {
     let is_acceptor = |at: &usize| scene.nodes[*at].part.is_some_and(|part| part.sized);
     (0..scene.nodes.len()).filter(is_acceptor)
@@ -89,11 +89,11 @@ fn accepted(ballot: &BallotRow) -> usize {
     ballot.cells.iter().filter(|cell| cell.accept == Some(RequestStatus::Done)).count()
 }
 
-/// The latest ballots for which there is room.
+/// Draws as many of the latest ballots as fit.
 fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let (left, right) = layout.rows.log;
     let room = right - left + GAP;
-    // With a third ballot they give way to signs, if there is no room for three.
+    // From the third ballot on, symbols replace the words if three columns of words do not fit.
     let has_words = room >= WITH_WORDS * count(scene.ballots.len().clamp(2, 3));
     let needed = match (has_words, layout.frame.is_narrow()) {
         (true, _) => WITH_WORDS,
@@ -119,7 +119,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     all
 }
 
-/// The base of the counts.
+/// The baseline of the counts.
 fn foot(layout: &Layout) -> i32 {
     tenths(layout.frame.height) - 230
 }
@@ -148,7 +148,8 @@ fn column(
         let at = Point::new(x + 2 * half + 80, top - 10);
         Shape::text("value", "role", at, Anchor::Start, node::shortened(value, letters))
     }));
-    // Without room in the heading the value stands where it was accepted; on a narrow picture messages pass over that.
+    // If the value does not fit in the heading, it goes in the cells that accepted it, except in a narrow picture, where
+    // messages would cover it.
     let fits = |value: &&str| 80 * count(value.chars().count()) + 40 <= width;
     let inside = ballot.value.as_deref().filter(fits).filter(|_| !layout.frame.is_narrow());
     parts.extend(ballot.cells.iter().enumerate().map(|(row, cell)| {
@@ -185,7 +186,7 @@ fn column(
     )
 }
 
-/// What is seen of an outcome: its class, its word, and a sign where there is no room for that.
+/// How an outcome is shown: its class, its word, and a symbol to use if the word does not fit.
 fn seen_of(cell: &BallotCell) -> (&'static str, &'static str, Option<&'static str>) {
     use RequestStatus::{Done, Refused};
     match (cell.promise, cell.accept) {
@@ -225,7 +226,7 @@ fn outcome(
     Shape::new(key, class, at, Form::Group { parts })
 }
 
-/// All ballots in words.
+/// Describes all ballots as text.
 fn describe(scene: &Scene) -> String {
     let name = |place: usize| scene.nodes.get(place).map_or("", |node| &node.name);
     let ballot = |row: &BallotRow| {

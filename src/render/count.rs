@@ -11,8 +11,8 @@ use crate::session::scene::Scene;
 /// A line beside the bracket: its class, its height in tenths of a pixel, and its words.
 type Line = (&'static str, i32, String);
 
-/// The sizes of a picture: the class, the height of the number and of other lines, the distance from the bracket, and
-/// the most letters of a line.
+/// The sizes for a frame: the class, the heights of the number and of other lines, the distance from the bracket, and the
+/// maximum line length.
 fn sizes(frame: Frame) -> (&'static str, i32, i32, i32, usize) {
     match frame.width {
         WIDE.. => ("large", 800, 250, 340, 24),
@@ -21,7 +21,7 @@ fn sizes(frame: Frame) -> (&'static str, i32, i32, i32, usize) {
     }
 }
 
-/// The bracket, and beside it the number and how many are enough. Phases stand above and below it, where there are any.
+/// Draws the bracket, with the count and the quorum size next to it. Any phases go above and below the count.
 pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     let (rows, frame) = (layout.rows, layout.frame);
     let (size, large, small, gap, letters) = sizes(frame);
@@ -37,7 +37,7 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     let after = wrapped(&counted.enough, letters);
     let after = after.iter().map(|words| line("enough", words));
     let after = after.chain(of(PhaseState::Ahead).map(|it| line("phase", lookup(it.name))));
-    // The number stands at the middle of its bracket, as far as all lines stay in the picture.
+    // The number is centered on its bracket, as long as all lines stay inside the picture.
     let middle = match (nodes.first(), nodes.last()) {
         (Some(first), Some(last)) => (first + last) / 2,
         _ => rows.middle(scene.nodes.len().saturating_sub(1)) / 2 + rows.first / 2,
@@ -55,7 +55,7 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     bracket(&nodes, rows).into_iter().chain(lines.into_iter().enumerate().map(text)).collect()
 }
 
-/// A line beside these rows, with a prong to each of them.
+/// Draws a line next to these rows, with a tick to each row.
 pub fn bracket(nodes: &[i32], rows: Rows) -> Option<Shape> {
     let (first, last) = (nodes.first()?, nodes.last()?);
     let (x, left) = (rows.bracket, rows.mark + 220);

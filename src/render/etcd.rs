@@ -1,7 +1,7 @@
-//! The stage of etcd: above what its users see, below the members with their logs. A write goes down into the column of the
-//! entry in question, and its answer comes up from there.
+//! The stage for etcd. The upper half shows what users see, and the lower half shows the members and their logs. A write
+//! travels down to the column of the focused entry, and its reply comes back up from there.
 //!
-//! Lengths are whole pixels in here.
+//! Lengths in this module are in whole pixels.
 
 mod keys;
 mod kubernetes;
@@ -27,7 +27,7 @@ pub static ETCD: Stage =
 const LETTER: i32 = 8;
 const LINE: i32 = 18;
 
-/// The nodes by what they are, and the measures that all parts of the picture share.
+/// The nodes grouped by kind, and the dimensions that all parts of the picture share.
 struct Plan<'s> {
     scene: &'s Scene,
     view: &'s View,
@@ -38,9 +38,9 @@ struct Plan<'s> {
     components: Vec<usize>,
     width: i32,
     is_narrow: bool,
-    /// The terminal stands above the programs, and not before them.
+    /// True if the terminal is above the programs instead of to their left.
     is_stacked: bool,
-    /// There is no room for what only explains.
+    /// True if there is no room for explanatory labels.
     is_small: bool,
     margin: i32,
     radius: i32,
@@ -49,7 +49,8 @@ struct Plan<'s> {
     pitch: i32,
     /// The right edge of the members themselves.
     ring: i32,
-    /// Where the earlier entries end, and where the entry in question begins. The lines of API servers come down between.
+    /// The x coordinates where the earlier entries end and the focused entry begins. The API servers' lines run through
+    /// this gap.
     gutter: (i32, i32),
 }
 
@@ -112,14 +113,15 @@ impl<'s> Plan<'s> {
         self.top + self.pitch * count(row) + self.pitch / 2
     }
 
-    /// The first member stands in the middle, and the others to its sides, so that all links can be seen.
+    /// The position of a member. The first is centered and the others are offset to the sides, so that all links are
+    /// visible.
     fn member(&self, row: usize) -> Point {
         let middle = (self.margin + self.ring) / 2;
         let reach = middle - self.margin - self.radius - if self.is_narrow { 6 } else { 16 };
         at(middle + reach * [0, 10, -10, 6, -6, 10, -10, 4, -4][row % 9] / 10, self.row(row))
     }
 
-    /// Those who use each other, and all between whom something is cut.
+    /// The links to draw: between members, between connected nodes, and wherever a link is cut.
     fn links(&self) -> Vec<(usize, usize)> {
         let size = self.scene.nodes.len();
         let is_drawn = |from: usize, to: usize| {
@@ -142,7 +144,7 @@ impl<'s> Plan<'s> {
         links
     }
 
-    /// The lines that the view has about a node.
+    /// The view's notes about a node.
     fn notes(&self, place: usize) -> Vec<&'s str> {
         self.view
             .notes
@@ -152,7 +154,7 @@ impl<'s> Plan<'s> {
             .collect()
     }
 
-    /// The entry that made a revision, as something that can be pressed: in the leader's log, or else in the first.
+    /// The entry that created a revision, as a click target in the leader's log, or else in the first member's log.
     fn entry_of(&self, revision: u64) -> Option<Target> {
         Some(Target::Cell(self.scene.leader().unwrap_or(0), self.view.commit_of(revision)?.0))
     }

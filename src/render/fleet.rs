@@ -1,4 +1,4 @@
-//! A fleet at one instant of its history: a square for each replica, and what is true in words.
+//! A Multi-Raft cluster at one instant of its history: a square for each replica, and a summary in words.
 
 pub mod range;
 pub mod still;
@@ -19,7 +19,7 @@ use crate::session::fleet::FleetSession;
 use std::borrow::Cow;
 use std::ops::Range;
 
-/// The styles of the pictures, which a still takes along.
+/// The styles of the pictures, which are embedded in a still.
 pub const STYLE: &str = include_str!("../../static/fleet-pictures.css");
 
 /// What a replica is drawn as.
@@ -41,7 +41,7 @@ impl Square {
     }
 }
 
-/// Rows of squares, each as large as the room allows.
+/// A grid of squares that are as large as the available space allows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Grid {
     pub pitch: u32,
@@ -60,7 +60,7 @@ impl Grid {
         (place as u32 % self.columns * self.pitch, place as u32 / self.columns * self.pitch)
     }
 
-    /// Its side; the smallest have no gap between them.
+    /// The side length of a square. The smallest squares have no gap between them.
     pub fn side(self) -> u32 {
         if self.pitch > 2 { self.pitch - (self.pitch / 6).max(1) } else { self.pitch }
     }
@@ -81,7 +81,7 @@ const COUNTS: [[&str; 2]; 6] = [
     [msg!("{count} store"), msg!("{count} stores")],
 ];
 
-/// "1 range", "2,400 ranges".
+/// Formats a count with its noun, such as "1 range" or "2,400 ranges".
 pub fn counted(count: u32, noun: &str) -> String {
     let english = format!("{{count}} {noun}{}", if count == 1 { "" } else { "s" });
     let template = COUNTS.iter().flatten().find(|it| **it == english);
@@ -103,7 +103,7 @@ pub fn state(health: Health) -> &'static str {
     }
 }
 
-/// A fleet at an instant.
+/// A Multi-Raft cluster at one instant.
 pub struct Moment<'a> {
     pub session: &'a FleetSession,
     pub at: Micros,
@@ -139,7 +139,7 @@ impl<'a> Moment<'a> {
         }
     }
 
-    /// For each store its replicas of some ranges, in the order of their numbers.
+    /// Each store's replicas of the `shown` ranges, ordered by range ID.
     pub fn squares(&self, shown: Range<usize>) -> Vec<Vec<(RangeId, Square)>> {
         let mut all = vec![Vec::new(); self.seen.stores.len()];
         for (index, range) in self.seen.ranges.iter().enumerate().take(shown.end).skip(shown.start)
@@ -151,12 +151,12 @@ impl<'a> Moment<'a> {
         all
     }
 
-    /// What each store that is up would have, if all had as much.
+    /// The share of `total` that each live store would have if it were spread evenly.
     pub fn fair_share(&self, total: u32) -> u32 {
         total / (self.stores().filter(|(_, it)| it.health == Health::Up).count() as u32).max(1)
     }
 
-    /// The packets and the steps a second that it takes these ranges to keep alive, while all is calm.
+    /// The packets and steps per second that are needed to keep these ranges alive in an idle, healthy cluster.
     pub fn upkeep(&self, way: Keepalive, heartbeat: Micros) -> (u64, u64) {
         let (ranges, stores) = (u64::from(self.seen.tally.ranges), self.seen.stores.len() as u64);
         let (messages, pairs) = (
@@ -172,7 +172,7 @@ impl<'a> Moment<'a> {
         }
     }
 
-    /// The number of pairs of stores of which the first has a leader, and the second one of its followers.
+    /// The number of store pairs in which the first store has a leader and the second has one of its followers.
     fn leading_pairs(&self) -> u64 {
         let mut followers = [StoreSet::EMPTY; STORES_MAX];
         for range in &self.seen.ranges {
@@ -202,7 +202,7 @@ impl<'a> Moment<'a> {
         lookup(said.unwrap_or_default())
     }
 
-    /// "1/6 of ranges fail over", where that is near enough; otherwise the number.
+    /// Describes `part` as a fraction, as in "1/6 of ranges fail over", if one is close enough, and otherwise as a count.
     fn share(&self, part: u32, singular: &str, plural: &str) -> String {
         let all = self.seen.tally.ranges;
         let one_in = (all + part / 2) / part;
@@ -229,11 +229,11 @@ impl<'a> Moment<'a> {
             return claim;
         }
         let (headline, why) = trouble.or_else(|| self.work()).unwrap_or_else(|| self.calm());
-        // What has just happened says more than what lasts.
+        // A recent event is more informative than the ongoing state.
         (headline, self.lately(2).next().map_or(why, |it| it.says.clone()))
     }
 
-    /// The claim while faults leave ranges without a leader.
+    /// The headline and explanation while faults leave ranges without a leader.
     fn trouble(&self) -> Option<(String, String)> {
         let tally = &self.seen.tally;
         let faulty = self.stores().filter(|(_, it)| it.health != Health::Up);
@@ -305,8 +305,7 @@ impl<'a> Moment<'a> {
         (awake > 0).then(|| (format!("{lead}: {share}."), why.to_string()))
     }
 
-    /// The claim while the placer works, or clients do.
-    /// A change of ranges that has just happened, with the remark on that very change.
+    /// The headline for a recent change to the ranges, together with the remark about that change.
     fn change(&self) -> Option<(String, String)> {
         let headlines = [
             (&SPLIT_IN_LOG, tr!("A range splits, and no data moves.")),

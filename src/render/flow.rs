@@ -108,7 +108,7 @@ impl Flow {
         flow
     }
 
-    /// Puts the still on paper and returns its SVG. `style` is the common sheet, and `own_style` adds to it.
+    /// Adds the background and returns the still as SVG. `style` is the common sheet, and `own_style` adds to it.
     pub fn finish(self, class: &str, label: &str, style: &str, own_style: &str) -> String {
         let (width, height) = (self.width + 2 * MARGIN, self.height + 2 * MARGIN);
         let mut paper = Pen::default();

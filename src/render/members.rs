@@ -1,5 +1,5 @@
-//! The stage of a cluster whose members change: the nodes in a row, below each the entry in question, and below those a
-//! bracket for each group of which a majority is needed. Who only learns stands outside the brackets.
+//! The stage for membership changes. The nodes form a row, with the focused entry below each node. Below the entries is a
+//! bracket for each group that must reach a majority. Learners are outside the brackets.
 
 use super::layout::{Beside, Layout, Rows, count, tenths};
 use super::node::latest_view;
@@ -12,24 +12,24 @@ use crate::protocol::headline::in_words;
 use crate::protocol::inspect::{MemberGroup, MembersView};
 use crate::session::scene::{MessageEnd, Scene};
 
-/// The row, and what counts.
+/// The row of nodes, with the quorum brackets.
 pub static MEMBERS: Stage =
     Stage { layout, beside, describe, lanes: |_| Vec::new(), has_members_on_the_right: true };
 
-/// The least width with room for titles on the left.
+/// The minimum width that leaves room for titles on the left.
 const WITH_TITLES: u32 = 640;
 
-/// The room for them.
+/// The width of those titles.
 const TITLES: i32 = 1_400;
 
-/// The greatest radius of a node, and the greatest distance between two.
+/// The maximum radius of a node, and the maximum distance between two nodes.
 const RADIUS: i32 = 340;
 const PITCH: i32 = 1_800;
 
-/// The gap before those who count nowhere, as a part of the distance between two nodes, in hundredths.
+/// The gap before the non-voting nodes, as a percentage of the distance between two nodes.
 const APART: i32 = 40;
 
-/// The heights in the picture.
+/// The vertical positions in the picture.
 struct Heights {
     /// The middle of the nodes.
     nodes: i32,
@@ -62,7 +62,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     let voters = scene.members.as_ref().map_or(NodeSet::EMPTY, MembersView::voters);
     let is_outside =
         |place: usize| !voters.contains(NodeId(u8::try_from(place).unwrap_or(u8::MAX)));
-    // Those at the end of the row who count nowhere stand apart.
+    // Non-voting nodes at the end of the row are set apart.
     let apart = (0..size).rev().take_while(|place| is_outside(*place)).count();
     let apart = if apart < size { apart } else { 0 };
     let left = if frame.width >= WITH_TITLES { TITLES } else { 60 };
@@ -96,14 +96,14 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     }
 }
 
-/// The entry in question at each node, and the brackets.
+/// Draws the focused entry at each node, and the brackets.
 fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let Some(members) = scene.members.as_ref() else { return Vec::new() };
     if matches!(layout.beside, Beside::Writes | Beside::Nothing) {
         return Vec::new();
     }
     let heights = Heights::of(scene, layout);
-    // Before anybody counts there is nothing in question.
+    // There is no focused entry until a node starts counting toward a quorum.
     let is_asked = !members.what.is_empty();
     let nodes = 0..if is_asked { scene.nodes.len() } else { 0 };
     let mut all: Vec<Shape> =
@@ -116,7 +116,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
         all.push(title("question", "role now", base - 10, &members.what));
         all.push(title("says", "lab2", base + 170, &members.says));
     }
-    // Those who learn have a line of their own, outside of all brackets.
+    // Learners get their own line, outside all brackets.
     let learners = members.learners.iter().filter_map(|(node, _)| layout.places.get(node.index()));
     let learners: Vec<i32> = learners.map(|place| place.x.0).collect();
     if let (Some(first), Some(last)) = (learners.first(), learners.last())
@@ -134,8 +134,8 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     all
 }
 
-/// The entry in question as a node has it: solid if the node itself knows it to be committed. A learner shows how much of
-/// the log it has.
+/// Draws a node's copy of the focused entry, which is solid if the node knows that it is committed. A learner shows how
+/// much of the log it has.
 fn entry(
     scene: &Scene,
     members: &MembersView,
@@ -161,7 +161,7 @@ fn entry(
         })
     };
     let found = log(scene);
-    // A snapshot may stand for the entry.
+    // A snapshot may cover the entry.
     let covers = |entry: u64| latest_view(node).is_some_and(|view| view.covered >= entry);
     let is_covered = members.entry.is_some_and(covers);
     let learns = members.learners.iter().find(|(learner, _)| *learner == id);
@@ -220,7 +220,7 @@ fn entry(
     Shape::new(key, class, at, Form::Group { parts }).labelled("img", words)
 }
 
-/// "a majority", "one short".
+/// Says how close a count is to a majority, such as "a majority" or "one short".
 fn verdict(have: usize, of: usize) -> String {
     match (of / 2 + 1).saturating_sub(have) {
         0 => tr!("a majority").to_string(),
@@ -228,7 +228,7 @@ fn verdict(have: usize, of: usize) -> String {
     }
 }
 
-/// A group: a line below its nodes with a prong to each of them, and how many of them are counted.
+/// Draws a group as a line below its nodes, with a tick to each node and the number that are counted.
 fn bracket(
     (at, group): (usize, &MemberGroup),
     is_asked: bool,
@@ -259,7 +259,7 @@ fn bracket(
     let middle = (first + last) / 2;
     let number = if is_asked { tr!("{have} of {of}", have, of) } else { of.to_string() };
     let side = letter * count(number.chars().count()) / 2 + 130;
-    // A dot for each that is counted.
+    // Each counted node gets a dot.
     let dot =
         |node: NodeId| format!("M{}h0", Point::new(layout.places[node.index()].x.0, top + depth));
     let dots: String = group.counted.iter().map(dot).collect();
@@ -268,7 +268,7 @@ fn bracket(
         Shape::new("dots", "dots", Point::default(), Form::Path { data: dots }),
         Shape::text("of", format!("of {size}"), Point::new(middle, base), Anchor::Middle, number),
     ];
-    // Without room for the titles their first word has to do.
+    // If the titles do not fit, only their first word is shown.
     let has_title = layout.frame.width >= WITH_TITLES && heights.bracket >= 900;
     let word = match group.title.as_str() {
         "Old members" if !has_title => tr!("Old").to_string(),
@@ -291,7 +291,7 @@ fn bracket(
     Shape::new(format!("group{at}"), "group", Point::default(), Form::Group { parts })
 }
 
-/// The members in words.
+/// Describes the configuration as text.
 fn describe(scene: &Scene) -> String {
     let Some(members) = scene.members.as_ref() else { return String::new() };
     let names = |nodes: NodeSet| {

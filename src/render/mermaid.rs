@@ -1,6 +1,6 @@
-//! A sequence diagram in Mermaid's words: the messages between nodes and clients, and what came of them.
+//! Writes a Mermaid sequence diagram of the messages between nodes and clients, and of their effects.
 //!
-//! An arrow stands where its message arrived or was lost, so that the lines are in the order of the steps.
+//! An arrow is placed where its message arrived or was lost, so that the lines are in the order of the steps.
 
 use super::still::heading;
 use crate::language::tr;
@@ -18,8 +18,8 @@ const RESERVED: &[&str] = &[
     "over", "par", "participant", "properties", "rect", "right", "title",
 ];
 
-/// The steps from this one to the present: an arrow a message, a note where a node took another role, where a command
-/// was committed, and where a person intervened. Messages in flight at present come last.
+/// A diagram of the steps from `from` to the current one. Each message is an arrow, and notes mark role changes, commits
+/// and user actions. Messages that are still in flight come last.
 pub fn sequence(session: &Session, from: u64) -> String {
     let to = session.position();
     let space_time = session.space_time(from, to);
@@ -46,7 +46,7 @@ pub fn sequence(session: &Session, from: u64) -> String {
     diagram.text
 }
 
-/// A diagram in the making.
+/// A diagram under construction.
 struct Diagram<'a> {
     weave: &'a SpaceTime,
     text: String,
@@ -72,12 +72,12 @@ impl Diagram<'_> {
         }
     }
 
-    /// Adds the messages that arrived or were lost in a step, and what came of it.
+    /// Adds the messages that arrived or were lost in a step, and the step's effects.
     fn step(&mut self, event: &LaneEvent) {
         let (space_time, step) = (self.weave, event.step);
         let ended =
             |end: Delivery| space_time.messages.iter().filter(move |flight| flight.delivery == end);
-        // A reply that a client hears at once comes of the step.
+        // A reply that reaches its client immediately is an effect of the step.
         let (answers, asks): (Vec<_>, Vec<_>) = ended(Delivery::Arrived(step))
             .partition(|flight| flight.number == 0 && flight.is_reply);
         asks.into_iter().for_each(|flight| self.arrow(flight, ">>", ""));
@@ -97,7 +97,7 @@ impl Diagram<'_> {
     }
 }
 
-/// The words of a note, where a step needs more than its arrows.
+/// The text of a note, if the arrows alone do not explain the step.
 fn note(event: &LaneEvent) -> Option<&str> {
     let is_said = matches!(
         event.kind,
@@ -111,14 +111,14 @@ fn note(event: &LaneEvent) -> Option<&str> {
     }
 }
 
-/// The name by which a diagram knows a node or a client.
+/// The identifier of a node or a client in the diagram.
 fn known_as(name: &str) -> String {
     let is_reserved = RESERVED.contains(&&*name.to_ascii_lowercase());
     if is_reserved { format!("{name}_") } else { name.to_string() }
 }
 
-/// Words without anything that Mermaid would read as its own. `;` would end the line, `#` begin the code of a letter,
-/// and what looks like an element of a page would be taken for one.
+/// Escapes Mermaid's syntax: `;` would end the line, `#` would start an entity code, and anything that looks like an HTML
+/// tag would be parsed as one.
 fn escaped(words: &str) -> String {
     let mut text = String::with_capacity(words.len());
     for letter in words.trim().chars() {
@@ -133,7 +133,7 @@ fn escaped(words: &str) -> String {
     text
 }
 
-/// The steps that a diagram has at most if nobody says where it begins: more cannot be read in a page.
+/// The default maximum number of steps in a diagram. A longer diagram is unreadable on a page.
 const RECENT: u64 = 30;
 
 /// The last steps up to the present one, as a fenced block of Markdown.

@@ -1,4 +1,5 @@
-//! Messages in flight: as far along their link as the clock says, with one word; without room for it, a dot.
+//! Draws messages in flight. The clock determines how far along its link a message is. A message has a one-word label, or
+//! is a dot if the label does not fit.
 
 use super::layout::{Bounds, Layout, along, length};
 use super::{Anchor, Form, Length, Point, Shape, hue, node};
@@ -6,7 +7,7 @@ use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::session::scene::MessageScene;
 
-/// The messages in flight on one link in the same direction, the one that arrives next first.
+/// The messages in flight on one link in the same direction, in order of arrival.
 pub struct Flight<'a> {
     /// Never empty.
     pub messages: Vec<&'a MessageScene>,
@@ -14,14 +15,13 @@ pub struct Flight<'a> {
     pub from: Point,
     /// Its end, at the receiver's edge.
     pub to: Point,
-    /// True if their word matters now.
+    /// True if their label is worth showing now.
     pub is_told: bool,
-    /// The places of everything, by which ways are straight or go over nodes.
+    /// The layout, which determines whether a path is straight or arcs over nodes.
     pub layout: &'a Layout,
 }
 
-/// The place of the messages on their path, in tenths of a pixel from its beginning, and whether their word or their
-/// number is shown.
+/// The position of the messages along their path, in tenths of a pixel, and whether their label or count is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spot {
     done: i32,
@@ -30,22 +30,21 @@ pub struct Spot {
 
 const HEIGHT: i32 = 260;
 
-/// The most letters of a word: enough for the longest name in the papers.
+/// The maximum length of a label, which is enough for the longest message name in the papers.
 const LETTERS: usize = "InstallSnapshot".len();
 
 /// The radius of a dot, and of one with a number in it.
 const DOT: i32 = 75;
 const NUMBERED: i32 = 100;
 
-/// The part of its path on which a message is seen, in hundredths: at its ends it would hide a node.
+/// The part of its path on which a message is drawn, in percent. At either end it would hide a node.
 const SEEN: (i32, i32) = (12, 82);
 
-/// The distance between the places on the path that are tried.
+/// The distance between the candidate positions on the path.
 const STRIDE: i32 = 60;
 
 impl Flight<'_> {
-    /// Its present place: with its word if there is room for it; otherwise a dot, as near as it can be without hiding
-    /// anything.
+    /// Picks the current position, with a label if it fits. Otherwise the message is a dot at the nearest free position.
     pub fn spot(&self, clock: Micros, taken: &[Bounds]) -> Spot {
         let whole = length(self.to.x.0 - self.from.x.0, self.to.y.0 - self.from.y.0);
         let (least, most) = (whole * SEEN.0 / 100, whole * SEEN.1 / 100);
@@ -57,7 +56,7 @@ impl Flight<'_> {
             let all = all.filter(|done| (least..=most).contains(done));
             all.map(move |done| Spot { done, is_told })
         };
-        // A word stays where its message is; a number may give way a little.
+        // A label stays at its message's exact position, but a count may shift along the path.
         let reach = if self.messages.len() > 1 { usize::MAX } else { 1 };
         let hides_words =
             |spot: &Spot| self.layout.lettered.iter().any(|it| it.meets(&self.bounds(*spot)));
@@ -65,7 +64,7 @@ impl Flight<'_> {
         told.chain(near(false)).find(is_free).unwrap_or(Spot { done, is_told: false })
     }
 
-    /// The word of a message, or the number of several.
+    /// The label of a single message, or the count of several.
     fn text(&self) -> String {
         match self.messages[..] {
             [only] if self.is_told => node::shortened(&only.word, LETTERS),
@@ -79,13 +78,13 @@ impl Flight<'_> {
         Point::new(at.x.0, at.y.0 - self.layout.lift(self.from, self.to, self.share(spot)))
     }
 
-    /// The part of the path behind it, in thousandths.
+    /// The fraction of the path that has been traveled, in thousandths.
     fn share(&self, spot: Spot) -> i32 {
         let whole = length(self.to.x.0 - self.from.x.0, self.to.y.0 - self.from.y.0);
         1_000 * spot.done / whole.max(1)
     }
 
-    /// The room that it takes there.
+    /// The bounds of the message at this spot.
     pub fn bounds(&self, spot: Spot) -> Bounds {
         let (width, height) = self.size(spot);
         Bounds::around(self.place(spot), width, height)
@@ -102,7 +101,7 @@ impl Flight<'_> {
         }
     }
 
-    /// The path behind it, in the colour of its term.
+    /// Draws the traveled part of the path, in the color of the message's term.
     pub fn trail(&self, spot: Spot) -> Shape {
         let first = self.messages[0];
         let form = self.layout.way(self.from, self.to, self.place(spot), self.share(spot));
@@ -111,7 +110,7 @@ impl Flight<'_> {
         Shape::new(format!("trail-{}", first.number), class, self.from, form)
     }
 
-    /// The message itself; `way` says from whom to whom it goes.
+    /// Draws the message. `way` names its sender and receiver.
     pub fn shape(&self, spot: Spot, way: &str) -> Shape {
         let first = self.messages[0];
         let (width, height) = self.size(spot);
@@ -132,7 +131,7 @@ impl Flight<'_> {
             .labelled("button", self.describe(&text, way))
     }
 
-    /// The head of an arrow on the path, right before the box.
+    /// Draws an arrowhead on the path, just ahead of the box.
     fn arrow(&self, spot: Spot, width: i32) -> Shape {
         let ahead = self.layout.heading(self.from, self.to, self.share(spot));
         let (x, y) = (ahead.x.0, ahead.y.0);
@@ -146,7 +145,7 @@ impl Flight<'_> {
         Shape::new("arrow", "chev", Point::default(), form)
     }
 
-    /// Its label. The words on it come first, since speech control goes by what is seen.
+    /// The accessible label. The visible words come first, because speech control matches them.
     fn describe(&self, seen: &str, way: &str) -> String {
         let words = |message: &&MessageScene| match message.summary.as_str() {
             "" => message.kind.to_string(),
@@ -158,7 +157,7 @@ impl Flight<'_> {
     }
 }
 
-/// The number of steps in a direction until one is so far to the side, or so far up or down.
+/// The distance along the direction `(x, y)` until the offset reaches `across` horizontally or `upright` vertically.
 fn steps_until(x: i32, y: i32, across: i32, upright: i32) -> i32 {
     let whole = i64::from(length(x, y).max(1));
     let until = |limit: i32, side: i32| match side {
@@ -168,7 +167,7 @@ fn steps_until(x: i32, y: i32, across: i32, upright: i32) -> i32 {
     i32::try_from(until(across, x).min(until(upright, y))).unwrap_or_default()
 }
 
-/// The part of its path that a message has behind it, in thousandths.
+/// The fraction of its path that a message has traveled, in thousandths.
 fn share(message: &MessageScene, clock: Micros) -> i32 {
     let whole = message.due.saturating_sub(message.sent).0.max(1);
     let done = clock.saturating_sub(message.sent).0.min(whole);

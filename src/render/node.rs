@@ -1,4 +1,4 @@
-//! A node as a figure: its role by shape, its term by colour and number, its timer as an arc; and its role in words.
+//! Draws a node. The shape shows its role, the color and number show its term, and an arc shows its timer.
 
 use super::layout::{Bounds, Layout, count};
 use super::{Anchor, Form, Length, Point, Shape, hue, px};
@@ -8,14 +8,14 @@ use crate::protocol::inspect::{Glyph, NodeView, Vocabulary};
 use crate::protocol::time::Micros;
 use crate::session::scene::{NodeScene, Scene, TimerScene};
 
-/// The reader's attention to a node.
+/// How a node is highlighted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Attention {
-    /// It is the one in the inspector.
+    /// True if the inspector shows this node.
     pub is_selected: bool,
-    /// The present step wrote one of its variables.
+    /// True if the current step wrote one of its variables.
     pub is_touched: bool,
-    /// The Tab key stops at it.
+    /// True if the Tab key stops at this node.
     pub is_tab_stop: bool,
 }
 
@@ -23,10 +23,10 @@ pub struct Attention {
 const SIZES: [(&str, i32, i32); 4] =
     [("nm", 240, 165), ("nm medium", 190, 130), ("nm small", 150, 100), ("nm tiny", 120, 80)];
 
-/// The least radius of a figure with an icon over its name.
+/// The minimum radius of a figure with an icon above its name.
 const WITH_ICON: i32 = 270;
 
-/// The figure with its name and its badge; it can be pressed.
+/// Draws the clickable figure, with its name and its badge.
 pub fn figure(
     place: usize,
     node: &NodeScene,
@@ -58,7 +58,7 @@ pub fn figure(
             let base = height * 36 / 100 + if icon.is_some() { radius / 4 } else { 0 };
             Shape::text("name", *class, Point::new(0, base), Anchor::Middle, &*node.name)
         }
-        // A long name stands below its figure.
+        // A long name goes below the figure.
         None => {
             let base = Point::new(0, layout.outer() + BELOW);
             Shape::text("name", "nm tiny below", base, Anchor::Middle, &*node.name)
@@ -75,10 +75,10 @@ pub fn figure(
     shape
 }
 
-/// The distance from the edge of everything around a figure to the base of a name below it.
+/// The distance from a figure's outer edge, including its decorations, to the baseline of a name below it.
 const BELOW: i32 = 90;
 
-/// The largest size in which a name fits into a figure; none if it is too long for all of them.
+/// The largest font size at which a name fits in a figure, or `None` if the name is too long.
 fn size(name: &str, radius: i32) -> Option<&'static (&'static str, i32, i32)> {
     let letters = count(name.chars().count());
     let smallest = SIZES[SIZES.len() - 1].1;
@@ -87,12 +87,12 @@ fn size(name: &str, radius: i32) -> Option<&'static (&'static str, i32, i32)> {
     })
 }
 
-/// True if a name stands below its figure.
+/// True if a name is too long for its figure and goes below it.
 pub fn is_long(name: &str, radius: i32) -> bool {
     size(name, radius).is_none()
 }
 
-/// The room of a node's badge, and of its name if that stands below the figure.
+/// The bounds of a node's badge, and of its name if the name is below the figure.
 pub fn labels(place: usize, node: &NodeScene, layout: &Layout) -> impl Iterator<Item = Bounds> {
     let badge = badge(place, node, layout).map(|badge| {
         let letters = latest_view(node).map_or(0, |view| view.badge.chars().count());
@@ -105,7 +105,7 @@ pub fn labels(place: usize, node: &NodeScene, layout: &Layout) -> impl Iterator<
     badge.into_iter().chain(name)
 }
 
-/// The view of a node; while it is crashed, that of its disk.
+/// The view of a node, or the view of its disk while it is down.
 pub fn latest_view(node: &NodeScene) -> Option<&NodeView> {
     node.view.as_deref().or(node.disk_view.as_deref())
 }
@@ -120,7 +120,7 @@ fn half_badge(letters: usize) -> i32 {
     60 + 40 * count(letters)
 }
 
-/// The classes of a node's figure and colour.
+/// The CSS classes for a node's shape and color.
 fn class_of(node: &NodeScene) -> String {
     let Some(view) = node.view.as_ref().filter(|_| node.up) else {
         return "down t0".to_string();
@@ -130,7 +130,7 @@ fn class_of(node: &NodeScene) -> String {
     format!("{figure} {}{paused}", hue(view.epoch))
 }
 
-/// The class of a figure: how sure its node is of leading.
+/// The CSS class for a role's shape, which shows how close the node is to being the leader.
 pub fn kind_of(figure: Glyph) -> &'static str {
     match figure {
         Glyph::Hexagon => "leader",
@@ -140,7 +140,7 @@ pub fn kind_of(figure: Glyph) -> &'static str {
     }
 }
 
-/// The outline of a role, around the middle.
+/// The outline of a role's shape, centered on the origin.
 pub fn outline(figure: Glyph, radius: i32) -> Form {
     let corners: &[(i32, i32)] = match figure {
         Glyph::Circle | Glyph::Eye => return Form::Circle { radius: Length(radius) },
@@ -180,11 +180,11 @@ fn icon(node: &NodeScene) -> Option<Shape> {
     Some(Shape::new("icon", "ic", Point::new(-85, -230), form))
 }
 
-/// The term, ballot or epoch in its colour, at the figure's outer shoulder.
+/// Draws the term, ballot or epoch in its color, at the figure's upper outer corner.
 pub fn badge(place: usize, node: &NodeScene, layout: &Layout) -> Option<Shape> {
     let view = latest_view(node).filter(|view| view.epoch.number > 0 && !view.badge.is_empty())?;
     if layout.frame.is_narrow() && is_long(&node.name, layout.radius) {
-        // There is room for one of the two; the colour tells the rest.
+        // The name and the badge do not both fit, and the color already shows the term.
         return None;
     }
     let half = half_badge(view.badge.chars().count());
@@ -210,7 +210,7 @@ pub fn timer_arc(place: usize, node: &NodeScene, layout: &Layout, clock: Micros)
     Some(Shape::new(format!("timer-{place}"), "timer", layout.places[place], form))
 }
 
-/// Its role, and what it waits for, where there is room for them.
+/// Draws the node's role and what it is waiting for, if they fit.
 pub fn caption(
     place: usize,
     node: &NodeScene,
@@ -246,7 +246,7 @@ pub fn caption(
     Some(Shape::new(format!("caption-{place}"), "", at, Form::Group { parts }))
 }
 
-/// "election in 170 ms".
+/// Describes a timer, such as "election in 170 ms".
 fn waiting(timer: &TimerScene, clock: Micros) -> String {
     let left = timer.due.saturating_sub(clock).0.div_ceil(1_000);
     tr!("{timer} in {left} ms", timer = lookup(timer.name), left)
@@ -270,7 +270,7 @@ pub(crate) fn role_name(node: &NodeScene) -> &'static str {
     }
 }
 
-/// One line about its state: a disk that is behind and a paused process come first.
+/// One line about the node's state. Unsynced writes and a paused process take priority.
 pub fn doing(node: &NodeScene) -> String {
     match &node.view {
         _ if !node.up && node.program.is_some() => tr!("crashed").to_string(),
@@ -282,7 +282,7 @@ pub fn doing(node: &NodeScene) -> String {
     }
 }
 
-/// Everything that the figure says, in words.
+/// Describes the figure as text.
 pub fn describe(node: &NodeScene, vocabulary: &Vocabulary) -> String {
     let (epoch, place) = (lookup(vocabulary.epoch), lookup(vocabulary.place));
     let Some(view) = node.view.as_ref().filter(|_| node.up) else {
@@ -298,7 +298,7 @@ pub fn describe(node: &NodeScene, vocabulary: &Vocabulary) -> String {
         None if view.covered > 0 => {
             tr!("snapshot up to {place} {index}", place, index = view.covered)
         }
-        // The card or the phase of a node with a member role says what it has to show.
+        // A node with a member role shows its state in its card or phase instead.
         _ if node.part.is_some() || node.program.is_some() => String::new(),
         Some(last) => tr!(
             "last entry has {epoch} {number} and {place} {index}",
@@ -314,7 +314,7 @@ pub fn describe(node: &NodeScene, vocabulary: &Vocabulary) -> String {
     all.collect::<Vec<_>>().join(", ")
 }
 
-/// The text, or as much of it as fits and a sign that there is more.
+/// Truncates a text with an ellipsis if it is too long.
 pub fn shortened(text: &str, letters: usize) -> String {
     if text.chars().count() <= letters {
         return text.to_string();

@@ -1,4 +1,5 @@
-//! Quorums on the stage: a soft outline around the nodes of each, and a mark under those in which two meet.
+//! Draws quorums on the stage: an outline around the nodes of each quorum, and a mark under the nodes in their
+//! intersection.
 
 use super::layout::{Layout, length};
 use super::{Anchor, Form, Frame, Length, Point, Shape, px};
@@ -6,8 +7,7 @@ use crate::language::tr;
 use crate::session::scene::Scene;
 use crate::session::why::Quorum;
 
-/// The distance from the edge of everything that is drawn around a node to the first outline, and from each to the
-/// next.
+/// The distance from a node's outer edge to the first outline, and between consecutive outlines.
 const GAP: i32 = 70;
 
 /// The shapes that lie below everything else on the stage.
@@ -50,7 +50,7 @@ fn class(number: usize) -> &'static str {
     if number == 0 { "quorum first" } else { "quorum" }
 }
 
-/// "committed 5: A, D, E".
+/// Describes a quorum, such as "committed 5: A, D, E".
 fn words(scene: &Scene, quorum: &Quorum) -> String {
     format!("{}: {}", quorum.decided, names(scene, &quorum.nodes))
 }
@@ -60,7 +60,7 @@ fn names(scene: &Scene, nodes: &[usize]) -> String {
     names.map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ")
 }
 
-/// The meaning of the outlines, in the corner where neither a node nor a client stands.
+/// Draws the legend of the outlines, in the corner that has no nodes or clients.
 fn legend(lines: &[(&'static str, String)], frame: Frame) -> Vec<Shape> {
     let end = |length: u32| i32::try_from(length).unwrap_or_default();
     let (right, bottom) = (end(frame.width) - 18, end(frame.height) - 18);
@@ -77,7 +77,7 @@ fn legend(lines: &[(&'static str, String)], frame: Frame) -> Vec<Shape> {
     lines.iter().enumerate().map(line).collect()
 }
 
-/// A line around places at this distance; a line around each where one around all would go around others too.
+/// An outline at `distance` around the points. If it would also enclose any of `others`, each point gets its own outline.
 fn around(places: &[Point], others: &[Point], distance: i32) -> String {
     let hull = hull(places);
     if others.iter().any(|other| is_in(&hull, *other)) {
@@ -86,21 +86,21 @@ fn around(places: &[Point], others: &[Point], distance: i32) -> String {
     outline(&hull, distance)
 }
 
-/// The side on which a third place is, seen from one place to another: positive to the right, as a page is seen.
+/// Which side of the line from `from` to `to` the third point is on. Positive means to the right, as seen on the screen.
 fn side(from: Point, to: Point, third: Point) -> i64 {
     let way = |to: Point| (i64::from(to.x.0 - from.x.0), i64::from(to.y.0 - from.y.0));
     let ((x, y), (third_x, third_y)) = (way(to), way(third));
     x * third_y - y * third_x
 }
 
-/// The places that a line around all of them touches, clockwise from the first of them.
+/// The convex hull of the points, in clockwise order.
 fn hull(places: &[Point]) -> Vec<Point> {
     let far = |from: Point, to: Point| length(to.x.0 - from.x.0, to.y.0 - from.y.0);
     let highest = places.iter().copied().min_by_key(|place| (place.y, place.x));
     let Some(highest) = highest else { return Vec::new() };
     let mut hull = vec![highest];
     let mut from = highest;
-    // Each place has a successor that no other place is to the left of; of several in one line, the farthest.
+    // Gift wrapping: the next corner is the point that has no other point to its left, or the farthest of collinear points.
     for _ in places {
         let others = places.iter().copied().filter(|place| *place != from);
         let next = others.reduce(|best, place| match side(from, best, place) {
@@ -119,7 +119,7 @@ fn hull(places: &[Point]) -> Vec<Point> {
     hull
 }
 
-/// True if a place is within a hull, or on its line.
+/// True if a point is inside a hull or on its boundary.
 fn is_in(hull: &[Point], place: Point) -> bool {
     let ends =
         |axis: fn(&Point) -> i32| hull.iter().map(axis).min().zip(hull.iter().map(axis).max());
@@ -132,7 +132,7 @@ fn is_in(hull: &[Point], place: Point) -> bool {
         && ways.all(|(from, to)| side(*from, *to, place) >= 0)
 }
 
-/// A line around places at this distance. They are the corners of a hull, clockwise.
+/// An outline at `distance` around a convex hull, whose corners are given clockwise.
 fn outline(places: &[Point], distance: i32) -> String {
     let mut data = String::new();
     let count = places.len();

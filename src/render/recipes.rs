@@ -1,7 +1,7 @@
-//! The stage of ZooKeeper, and of a lock on etcd. Rows: what the service says, the sessions, what the clients believe, what the
-//! resource does. Each client has a column, which is yellow where it believes what is not so.
+//! The stage for ZooKeeper, and for a lock on etcd. Its rows show the service's state, the sessions, the clients' beliefs
+//! and the resource. Each client has a column, which is yellow if the client's belief is wrong.
 //!
-//! Lengths are whole pixels in here.
+//! Lengths in this module are in whole pixels.
 
 mod columns;
 mod tree;
@@ -25,7 +25,7 @@ pub static RECIPES: Stage =
 /// The height of a path of the tree, with its gap.
 const PATH: i32 = 28;
 
-/// The measures that all parts of the picture share.
+/// The dimensions that all parts of the picture share.
 struct Plan<'s> {
     scene: &'s Scene,
     view: &'s View,
@@ -33,12 +33,12 @@ struct Plan<'s> {
     /// The resource, if a lock protects it.
     resource: Option<usize>,
     frame: Frame,
-    /// The edges of the columns together, and the width of one.
+    /// The left and right edges of all columns, and the width of one column.
     left: i32,
     right: i32,
     pitch: i32,
     radius: i32,
-    /// There is room for large words.
+    /// True if there is room for large text.
     is_large: bool,
     /// The upper edge of the tree, and the number of its paths that are drawn.
     top: i32,
@@ -46,7 +46,7 @@ struct Plan<'s> {
     /// The upper edge and the height of the clients' own nodes, and of the bars of their sessions.
     nodes: (i32, i32),
     bars: (i32, i32),
-    /// The middle of the clients, the base of what they believe, and the line behind which the resource lies.
+    /// The y coordinates of the clients' centers, the baseline of their beliefs, and the line in front of the resource.
     clients: i32,
     beliefs: i32,
     wall: i32,
@@ -64,7 +64,7 @@ impl<'s> Plan<'s> {
         let pitch = ((right - left) / count(view.columns.len().max(1))).min(230);
         let is_protected = view.lock.as_ref().is_some_and(|it| it.kind != Kind::Controller);
         let has_nodes = view.lock.is_some() || view.columns.iter().any(|it| it.node.is_some());
-        // Each row has its least height. Further paths of the tree come first; what is left then is shared out.
+        // Each row gets its minimum height. Spare height goes first to more paths of the tree, and the rest is shared.
         let least = PATH + if has_nodes { 76 } else { 6 } + 90 + if is_protected { 40 } else { 0 };
         let paths =
             view.paths.len().min(((height - top - least).max(0) * 3 / 4 / PATH) as usize + 1);
@@ -111,7 +111,8 @@ impl<'s> Plan<'s> {
             / 2
     }
 
-    /// Every other server stands aside, so that all links can be seen; on a phone they stand in a row above the tree.
+    /// The position of a server. Servers are staggered so that all links are visible. On a phone they form a row above the
+    /// tree.
     fn server(&self, place: usize) -> Point {
         let (place, all, width) =
             (count(place), count(self.members.len()), self.frame.width as i32);
@@ -166,7 +167,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         layout.places[*member] = plan.server(place);
         layout.links.extend(plan.members[..place].iter().rev().map(|other| (*other, *member)));
     }
-    // In a row, the short links have to lie over the long ones.
+    // In a row, short links must be drawn on top of long ones.
     sort_by_number(&mut layout.links, |(from, to)| (size + from - to) as u64);
     for (place, column) in plan.view.columns.iter().enumerate() {
         let (client, x) = (column.client.index(), plan.middle(place));
@@ -260,7 +261,7 @@ fn events(count: usize) -> String {
     if count == 1 { tr!("1 event").to_string() } else { tr!("{count} events", count) }
 }
 
-/// The events that the last holder has set off by leaving.
+/// Shows the herd effect: the number of watch events that the last holder triggered by leaving.
 fn herd(plan: &Plan, woken: usize, pen: &mut Pen) {
     let events = events(woken);
     match plan.frame.is_narrow() {
@@ -283,7 +284,7 @@ fn herd(plan: &Plan, woken: usize, pen: &mut Pen) {
     }
 }
 
-/// Who has the lock, and who believes so.
+/// The timeline lanes that show which client holds the lock, and which clients believe that they hold it.
 fn lanes(scene: &Scene) -> Vec<Lane> {
     let plan = Plan::new(scene, Frame { width: 0, height: 0 });
     let (mut says, mut believe) = (Vec::new(), Vec::new());

@@ -17,7 +17,7 @@ use crate::session::scene::{NodeScene, Scene};
 const LETTER: i32 = 76;
 const SMALL: i32 = 74;
 
-/// The padding around both, and between them.
+/// The total padding around and between the command and the number.
 const AROUND: i32 = 170;
 
 /// The gap between two entries.
@@ -53,7 +53,7 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
         Beside::Nothing => return Vec::new(),
     }
     let mut all = lines(scene, layout.rows);
-    // On a narrow picture the rows show entries or marks: what the headline counts.
+    // A narrow picture shows either entries or marks, depending on what the headline counts.
     let has_both = !layout.frame.is_narrow();
     let counted = scene.count.as_ref().filter(|_| layout.beside == Beside::All);
     let counts_marks = counted.is_some_and(|counted| counted.entry.is_none());
@@ -106,7 +106,7 @@ fn writes(scene: &Scene, rows: Rows) -> Vec<Shape> {
     std::iter::once(title).chain(scene.nodes.iter().enumerate().map(row)).collect()
 }
 
-/// All logs in words.
+/// Describes all logs as text.
 pub fn describe(scene: &Scene) -> String {
     let decided = lookup(scene.vocabulary.decided);
     let words = |node: &NodeScene| {
@@ -159,7 +159,8 @@ fn lines(scene: &Scene, rows: Rows) -> Vec<Shape> {
 
 impl Columns {
     fn new(scene: &Scene, layout: &Layout, selected: Option<Target>) -> Columns {
-        // A gap can be seen only beside other entries. On a phone these go without their numbers, and take the room of the count.
+        // A gap is visible only next to other entries. On a phone, the entries omit their numbers and use the count's
+        // space.
         let has_gap = |node: &NodeScene| covered(node) + (log(node).len() as u64) < end(node);
         let is_packed = layout.frame.is_narrow() && scene.nodes.iter().any(has_gap);
         let entries = || scene.nodes.iter().filter_map(latest_view).flat_map(|view| &view.log);
@@ -178,7 +179,7 @@ impl Columns {
         } else {
             AROUND + GAP + entries().map(needs).max().unwrap_or_default()
         };
-        // One entry is shown however little room there is, and so many fill it.
+        // At least one entry is always shown, and the entries are widened to fill the available space.
         let ends = scene.nodes.iter().map(end);
         let last = ends.max().unwrap_or_default();
         let room = right - left + GAP;
@@ -274,7 +275,7 @@ impl Columns {
         };
         let mut parts: Vec<Shape> = (self.first..=self.last.min(end)).map(cell).collect();
         if 0 < end && end < self.first {
-            // It is behind, and not empty.
+            // The log is not empty, but it ends before the first visible index.
             let at = Point::new(self.left, height / 2 + 44);
             let says = if rows.role.is_some() { tr!("ends at") } else { tr!("up to") };
             parts.push(Shape::text("end", "lab2", at, Anchor::Start, format!("{says} {end}")));
@@ -284,8 +285,8 @@ impl Columns {
         Shape::new(format!("log-{place}"), class, at, Form::Group { parts })
     }
 
-    /// An entry: its number in the corner, its command in the middle of what is left. Where there is room for one of them
-    /// it is the command, since the colour tells the number. Without an entry there is a gap.
+    /// Draws an entry, with its number in the corner and its command centered in the remaining space. If only one fits, the
+    /// command wins, because the color already shows the number. A missing entry is drawn as a gap.
     fn cell(
         &self,
         scene: &Scene,
@@ -332,7 +333,7 @@ impl Columns {
             true => tr!(", known to be {decided}", decided = lookup(vocabulary.decided)),
             false => String::new(),
         };
-        // Speech control goes by the visible words, so they come first; what did not fit follows.
+        // Speech control matches the visible words, so they come first, followed by any text that did not fit.
         let whole = if seen == command { String::new() } else { format!(", {command}") };
         let words = tr!(
             "{number} {command}, {place} {index} on {node}, {epoch} {number}",
@@ -348,7 +349,7 @@ impl Columns {
     }
 }
 
-/// The mark of a node that is counted: solid if the counting node knows of it.
+/// The mark of a counted node, which is solid if the counting node knows about it.
 fn mark(
     scene: &Scene,
     (counted, before): (&Count, Option<&Scene>),

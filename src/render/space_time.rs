@@ -1,7 +1,7 @@
-//! The history as a Lamport diagram: a lane a node, time from left to right, an arrow a message.
+//! The history as a Lamport diagram, with a lane for each node, an arrow for each message, and time from left to right.
 //!
-//! Hue gives the term of a node, thickness and pattern its role. The causal past of the present event is strong,
-//! everything else faint, and what is recorded beyond the present pale.
+//! Color shows a node's term, and thickness and pattern show its role. The causal past of the current event is emphasized,
+//! other events are faint, and the recorded future is pale.
 
 mod arrows;
 mod axis;
@@ -22,9 +22,9 @@ use axis::Axis;
 const LEFT: i32 = 1_000;
 /// The space right of them.
 const RIGHT: i32 = 240;
-/// The first lane below the upper edge.
+/// The distance from the top edge to the first lane.
 const TOP: i32 = 920;
-/// The last lane above the lower edge.
+/// The distance from the last lane to the bottom edge.
 const BOTTOM: i32 = 900;
 
 /// The number of steps that are drawn after the present one.
@@ -39,25 +39,25 @@ pub struct DiagramParams<'a> {
     pub step: u64,
     /// The causal past of the present step.
     pub past: &'a CausalPast,
-    /// True if the steps stand evenly, and not as far apart as their instants.
+    /// True if the steps are evenly spaced instead of being positioned by time.
     pub is_even: bool,
 }
 
-/// The steps that have room in a picture of this width, around the present one.
+/// The range of steps around the current one that fits in a picture of this width.
 pub fn window(width: u32, step: u64, last_step: u64) -> (u64, u64) {
     let room = u64::from(width.saturating_sub(124) / 19).clamp(12, 150);
     let last = last_step.min(step + AFTER.min(room / 4));
     (last.saturating_sub(room).max(1), last)
 }
 
-/// A diagram in the making.
+/// A diagram under construction.
 struct Diagram<'a> {
     weave: &'a SpaceTime,
     look: DiagramParams<'a>,
     axis: Axis,
 }
 
-/// The strength of a shape.
+/// How strongly a shape is emphasized.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Strength {
     Strong,
@@ -75,7 +75,7 @@ impl Strength {
     }
 }
 
-/// All shapes, from the lowest to the topmost.
+/// All shapes, in back-to-front order.
 pub fn shapes(space_time: &SpaceTime, look: DiagramParams) -> Vec<Shape> {
     let width = i32::try_from(look.frame.width).unwrap_or(8_000) * 10;
     let axis = Axis::new(space_time, (LEFT + 180, width - RIGHT - 120), look.is_even);
@@ -112,7 +112,7 @@ impl Diagram<'_> {
         i32::try_from(self.look.frame.height).unwrap_or(8_000) * 10
     }
 
-    /// The height of a node's lane.
+    /// The y coordinate of a node's lane.
     fn y(&self, node: usize) -> i32 {
         let lanes = i32::try_from(self.weave.names.len()).unwrap_or(9);
         let room = (self.height() - TOP - BOTTOM).max(200 * lanes);
@@ -125,7 +125,7 @@ impl Diagram<'_> {
         self.y(self.weave.names.len().saturating_sub(1)) + 480
     }
 
-    /// The end of the present.
+    /// The x coordinate of the current step.
     fn now_x(&self) -> i32 {
         self.axis.x(self.look.step)
     }
@@ -154,7 +154,7 @@ impl Diagram<'_> {
         all.push(Shape::new("now", "now", Point::default(), Form::Group { parts }));
     }
 
-    /// A step; pressing it goes there.
+    /// Draws the marker of a step. Clicking it goes to that step.
     fn mark(&self, event: &LaneEvent) -> Shape {
         let at = Point::new(self.axis.x(event.step), self.y(event.node));
         let strength = self.strength(event.step).class();
@@ -217,7 +217,7 @@ impl Diagram<'_> {
         shape
     }
 
-    /// The nodes before their lanes, as they are at the present step.
+    /// Draws the nodes to the left of their lanes, in their state at the current step.
     fn figures(&self, all: &mut Vec<Shape>) {
         let radius = if self.weave.names.len() > 1 {
             ((self.y(1) - self.y(0)) / 2 - 10).clamp(120, 200)

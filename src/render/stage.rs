@@ -49,7 +49,7 @@ pub struct Stage {
     pub layout: fn(&Scene, Frame, Beside) -> Layout,
     /// Draws the nodes' logs and the count of the headline, which change only with a step.
     pub beside: fn(&Scene, &Layout, Seen) -> Vec<Shape>,
-    /// Describes the same as text.
+    /// Describes the same content as text.
     pub describe: fn(&Scene) -> String,
     /// The lanes that this stage adds to the timeline.
     pub lanes: fn(&Scene) -> Vec<Lane>,
@@ -62,7 +62,7 @@ pub(super) fn describe_service(scene: &Scene) -> String {
     scene.service.as_ref().map_or_else(String::new, ToString::to_string)
 }
 
-/// The stage on which a scene is drawn: that of a service, of the acceptors, or of nodes that are all alike.
+/// Picks the stage for a scene: a service's stage, the ballot stage, or a stage for nodes without member roles.
 pub fn of(scene: &Scene) -> &'static Stage {
     if scene.service.is_some() {
         return services::stage(scene);
@@ -80,7 +80,7 @@ impl Stage {
         (self.layout)(scene, Frame { width: 1_056, height: 440 }, Beside::All).links
     }
 
-    /// The whole picture, from the lowest shape to the topmost.
+    /// The whole picture, in back-to-front order.
     pub fn picture(&self, scene: &Scene, seen: Seen, look: StageParams) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
         let mut all = (self.beside)(scene, &layout, seen);
@@ -137,7 +137,7 @@ fn figures<'s>(scene: &'s Scene, layout: &Layout) -> impl Iterator<Item = (usize
         .filter(|(at, _)| !layout.without_figure.contains(NodeId(*at as u8)))
 }
 
-/// The votes of nodes that look for a leader, as arrows to the node that each votes for.
+/// Draws each vote in a leader election as an arrow to the node that it supports.
 fn votes(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let vote = |(index, node): (usize, &NodeScene)| {
         let view = node.view.as_ref().filter(|_| node.up)?;
@@ -182,7 +182,7 @@ fn attention(index: usize, node: &NodeScene, scene: &Scene, look: StageParams) -
     }
 }
 
-/// True if messages are lost from one node to another, and the same for the way back.
+/// Whether the link is cut from `from` to `to`, and whether it is cut in the opposite direction.
 fn cut(scene: &Scene, from: usize, to: usize) -> (bool, bool) {
     (scene.cuts.contains(&(from, to)), scene.cuts.contains(&(to, from)))
 }

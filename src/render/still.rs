@@ -1,4 +1,4 @@
-//! A still: one step with its words, as a picture that looks right by itself or as plain text.
+//! A still: one step with its description, as a standalone picture or as plain text.
 
 use super::count::wrapped;
 use super::layout::Beside;
@@ -13,7 +13,7 @@ use crate::sim::trace::TraceLine;
 use std::fmt::Write;
 use std::ops::RangeInclusive;
 
-/// The usual width of a picture, in whole pixels.
+/// The default width of a picture, in whole pixels.
 pub const WIDTH: u32 = 1_180;
 /// The width of a column of text in documentation.
 pub const COLUMN: u32 = 720;
@@ -21,15 +21,15 @@ pub const COLUMN: u32 = 720;
 /// The widths that a picture may have.
 pub const WIDTHS: RangeInclusive<i64> = 320..=4_000;
 
-/// The parts of its height; the stage is as high as this at most.
+/// The maximum height of the stage, the line height, and the margin.
 const STAGE: i32 = 560;
 const LINE: i32 = 24;
 const MARGIN: i32 = 20;
 
-/// The most letters in a line of text.
+/// The maximum number of characters in a line of text.
 const COLUMNS: usize = 100;
 
-/// The words for step 0.
+/// The description of step 0.
 const NOTHING_YET: &str = msg!("Nothing has happened yet.");
 
 /// The styles of a still beyond those of the page. Its font lists leave out the keywords that only browsers know.
@@ -44,7 +44,7 @@ pub(super) const STYLE: &str = ":root{--font-ui:Inter,Helvetica,Arial,sans-serif
 /// [`stylesheet`], which [`svg::styled`] turns into literal colors and fonts.
 pub fn picture(session: &Session, width: u32, style: &str) -> String {
     let across = i32::try_from(width).unwrap_or_default();
-    // A letter of the words is 8 pixels wide.
+    // A character of the description is 8 pixels wide.
     let letters = usize::try_from((across - 2 * MARGIN) / 8).unwrap_or_default();
     let stage_height = STAGE.min(STAGE / 2 + across / 4);
     let scene = session.scene();
@@ -85,7 +85,7 @@ pub fn picture(session: &Session, width: u32, style: &str) -> String {
     svg::styled(&shapes, frame(height), &label, &format!("{style}{STYLE}"))
 }
 
-/// The picture for somebody's page: as wide as a column of text, and light or dark as its surroundings are.
+/// A picture for embedding in another page. It is as wide as a column of text, and follows the page's light or dark theme.
 pub fn figure(session: &Session) -> String {
     picture(session, COLUMN, &stylesheet(Theme::Auto))
 }
@@ -94,7 +94,8 @@ fn heading_and_place(session: &Session, scene: &Scene) -> String {
     format!("{} · {}", heading(session), place(session, scene))
 }
 
-/// The same in plain text: the nodes with their logs, the phases of leaders, the messages in flight, and what happened.
+/// The current step as plain text: the nodes and their logs, the leaders' phases, the messages in flight, and what
+/// happened.
 pub fn text(session: &Session) -> String {
     let scene = session.scene();
     let mut all = format!("{}\n{}\n\n", heading(session), place(session, &scene));
@@ -130,7 +131,7 @@ pub fn text(session: &Session) -> String {
     all
 }
 
-/// The heading of a step: the title that stands over it, or else the protocol.
+/// The heading of a step: the scenario's current title, or else the protocol's name.
 pub fn heading(session: &Session) -> &str {
     lookup(session.heading().unwrap_or(session.protocol_title()))
 }
@@ -152,8 +153,8 @@ fn place(session: &Session, scene: &Scene) -> String {
     )
 }
 
-/// A node's role, its term and its log; what it knows to be committed stands before the bar. For a node that has no
-/// log, its state and its card.
+/// A node's role, term and log, with the entries that it knows to be committed before the bar. A node without a log shows
+/// its state and its card instead.
 fn row(node: &NodeScene, vocabulary: Vocabulary) -> String {
     let Vocabulary { epoch, decided, .. } = vocabulary;
     let Some(view) = &node.view else { return node::role(node).to_ascii_lowercase() };

@@ -1,4 +1,4 @@
-//! The style sheet of a still: the parts of the page's that apply to it.
+//! The style sheet of a still, which consists of the relevant parts of the page's style sheets.
 
 use super::css::{DARK_QUERY, compact};
 
@@ -10,11 +10,11 @@ const TIMELINE: &str = include_str!("../../static/timeline.css");
 /// The colors of a still.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
-    /// Ink on paper.
+    /// Dark on light.
     Light,
     /// Light on dark.
     Dark,
-    /// As its surroundings ask; light on paper.
+    /// Follows the surrounding page's color scheme, and is light in print.
     Auto,
 }
 
@@ -50,7 +50,7 @@ pub(crate) fn with_fixed_theme(still: &str, is_dark: bool) -> String {
     still.replacen(&format!("<style>{DARK_QUERY}"), &format!("<style>{query}"), 1)
 }
 
-/// The part of a style sheet from one mark to the next; a test checks that the marks are there.
+/// The part of a style sheet between two markers. A test checks that the markers exist.
 fn between<'s>(sheet: &'s str, from: &str, to: &str) -> &'s str {
     let start = sheet.find(from).unwrap_or(sheet.len());
     let length = sheet[start..].find(to).unwrap_or_default();

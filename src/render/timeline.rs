@@ -1,4 +1,4 @@
-//! The timeline: who led, what the clients wait for, the other branches, and how fast time passes on the screen.
+//! The timeline: the leaders, the clients' pending calls, the other branches, and the time scale.
 
 mod branches;
 mod calls;
@@ -25,10 +25,10 @@ const BAND: i32 = 20;
 const BAND_TOP: i32 = 8;
 const ROW: i32 = 24;
 
-/// The height of the ruler with its lengths.
+/// The height of the ruler, including its duration labels.
 const RULER: i32 = 26;
 
-/// A lane: its title, and spans that begin at a step, each with its words.
+/// A lane: its title, and its spans, each with its first step and its label.
 pub type Lane = (&'static str, Vec<(u64, String, Span)>);
 
 /// The look of a span.
@@ -41,7 +41,7 @@ pub enum Span {
 }
 
 impl Span {
-    /// An outline for what is not, or not yet, so.
+    /// Returns an outline if `is_open`, for something that is not true or not true yet, and otherwise a solid span.
     pub fn open_if(is_open: bool) -> Span {
         if is_open { Span::Outline } else { Span::Solid }
     }
@@ -52,41 +52,41 @@ impl Span {
 pub struct TimelineData<'a> {
     /// The nodes, in the order of the cluster.
     pub names: &'a [String],
-    /// The steps of the current branch, in order and in pieces.
+    /// The steps of the current branch, in order and in chunks.
     pub records: &'a [&'a [Record]],
-    /// Its nodes have leaders, or take numbers.
+    /// True if the protocol has leaders, or proposers that pick proposal numbers.
     pub has_leaders: bool,
-    /// The nodes that take numbers, where none of them leads.
+    /// The proposers, in a protocol without a leader.
     pub proposers: &'a [usize],
-    /// The words for the number of a leader.
+    /// The protocol's words for a term, ballot or epoch.
     pub vocabulary: Vocabulary,
     /// The present step.
     pub step: u64,
     /// All branches.
     pub branches: &'a [BranchSummary],
-    /// The members from each step on at which they changed; and the names of the first ones.
+    /// Each configuration with the step at which it took effect, and the names of the initial members.
     pub members: &'a [&'a (u64, Configuration)],
     pub first_members: &'a [String],
-    /// The calls of clients up to the present step; none if they have no row.
+    /// The clients' calls up to the current step, or `None` if they have no row.
     pub calls: Option<&'a [CallRecord]>,
     /// The lanes of a service.
     pub lanes: &'a [Lane],
-    /// The window is low: only leaders and ruler are drawn.
+    /// True if the window is so short that only the leaders and the ruler are drawn.
     pub is_low: bool,
 }
 
 /// The drawn timeline.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Timeline {
-    /// From the lowest to the topmost.
+    /// The shapes, in back-to-front order.
     pub shapes: Vec<Shape>,
     /// In whole pixels.
     pub width: u32,
     /// In whole pixels.
     pub height: u32,
-    /// The part of the height that is for dragging; below it hang the other branches.
+    /// The height of the draggable part. The other branches are drawn below it.
     pub track: u32,
-    /// The places of the steps.
+    /// The positions of the steps.
     pub scale: Scale,
 }
 
@@ -101,7 +101,7 @@ pub fn of(
     let names = scene.names();
     let leads = |(glyph, _): &(Glyph, &str)| *glyph == Glyph::Hexagon;
     let lanes = (stage::of(scene).lanes)(scene);
-    // Under a lock the lanes say what clients wait for. Under Kubernetes the row is there from the start.
+    // With a lock, the lanes already show what clients wait for. With Kubernetes, the row of calls is shown from the start.
     let has_lock = scene.recipes().is_some_and(|view| view.lock.is_some());
     let calls =
         Some(session.calls()).filter(|calls| !(has_lock || calls.is_empty() && lanes.is_empty()));
@@ -169,7 +169,7 @@ impl TimelineData<'_> {
         Timeline { shapes, width, height, track: 32, scale }
     }
 
-    /// What you did, as dots on the band of leaders, and the broken invariants.
+    /// Marks the user's actions as dots on the band of leaders, and marks the invariant violations.
     fn marks(&self, scale: &Scale, shapes: &mut Vec<Shape>) {
         let (mut acts, mut broken) = (String::new(), String::new());
         for (step, record) in self.steps() {
@@ -177,7 +177,7 @@ impl TimelineData<'_> {
             if record.broke {
                 broken.push_str(&format!("M{} 4V30", at.x));
             } else if record.by_hand && changes_nodes(record.kind) {
-                // A line of no length with round ends is a dot as wide as its stroke.
+                // A zero-length line with round caps is a dot as wide as its stroke.
                 acts.push_str(&format!("M{at}h0"));
             }
         }
@@ -189,8 +189,7 @@ impl TimelineData<'_> {
         }
     }
 
-    /// The leader of each term, or the proposer with the highest number: the parts tile the branch from its start to
-    /// its last step.
+    /// Draws the leader of each term, or the proposer with the highest proposal number. The spans cover the whole branch.
     fn band(&self, scale: &Scale, is_narrow: bool, shapes: &mut Vec<Shape>) {
         for (place, stretch) in self.stretches().into_iter().enumerate() {
             let left = scale.edge(stretch.first);
@@ -256,7 +255,8 @@ impl TimelineData<'_> {
         all
     }
 
-    /// The leader after a step, or the node with the highest number so far: of two in one round the later node.
+    /// The leader after a step, or the proposer with the highest proposal number so far. The node ID breaks ties within a
+    /// round.
     fn foremost(&self, record: &Record, last: &LeaderSpan) -> (u8, u16) {
         if self.proposers.is_empty() {
             return (record.leader, if record.leader == NOBODY { 0 } else { record.leader_epoch });
@@ -284,19 +284,20 @@ impl TimelineData<'_> {
     }
 }
 
-/// True for what you did to nodes and links; requests stand in a lane of their own, and single messages would cover it.
+/// True for the user's actions on nodes and links. Requests have their own lane, and actions on single messages would
+/// clutter the band.
 fn changes_nodes(kind: EventKind) -> bool {
     use EventKind::{Crash, Cut, Heal, Pause, Restart, Resume, Wipe};
     matches!(kind, Crash | Restart | Wipe | Pause | Resume | Cut | Heal)
 }
 
-/// A part of the branch with one leader in one term, from its first step up to the one where it is over.
+/// A span of the branch with one leader and one term, from its first step to the step at which it ends.
 struct LeaderSpan {
     first: u64,
     until: u64,
     leader: u8,
     epoch: u16,
-    /// True if somebody was in some term in it.
+    /// True if any node had started a term during the span.
     tries: bool,
 }
 

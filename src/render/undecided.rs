@@ -1,4 +1,5 @@
-//! A run between two edges, one for each value: its distance to the nearer edge is the number of steps that are missing there.
+//! Plots a run between two edges, one for each value. The distance to the nearer edge is the number of steps until that
+//! value could be chosen.
 
 use super::pen::Pen;
 use super::{Frame, Shape, hue};
@@ -8,13 +9,13 @@ use crate::protocol::epoch::Epoch;
 /// A moment of the run.
 #[derive(Clone, Copy)]
 pub struct Mark {
-    /// The steps to each value; none if it cannot be reached.
+    /// The number of steps until each value is chosen, or `None` if it cannot be chosen.
     pub short: [Option<usize>; 2],
     /// The highest ballot.
     pub ballot: Epoch,
 }
 
-/// The steps from an edge to the middle, and the pixels of a step of the past.
+/// The number of steps from an edge to the middle, and the width of a past step in pixels.
 const DEPTH: i32 = 7;
 const PITCH: i32 = 4;
 
@@ -67,7 +68,7 @@ pub fn picture(marks: &[Mark], values: [&str; 2], frame: Frame) -> Vec<Shape> {
     for (edge, steps) in edges.into_iter().zip(last.short) {
         let Some(steps) = steps.map(|it| it as i32).filter(|it| *it > 0) else { continue };
         let pitch = ((width - now - 12) / steps).min(30);
-        // It leaves the present level, and meets its edge level.
+        // The curve is horizontal at both ends: at the current step, and where it meets its edge.
         let point = |step: i32| {
             (
                 now + pitch * step,

@@ -18,7 +18,7 @@ fn left(plan: &Plan) -> i32 {
     if plan.is_narrow { 156 } else { plan.ring + 124 }
 }
 
-/// The middle of a client, and the width that it has. Where they do not fit side by side, every other one stands higher.
+/// The center of a client, and its available width. Clients are staggered if they do not fit side by side.
 fn client(plan: &Plan, place: usize) -> (i32, i32, i32) {
     let (room, clients) = (left(plan) - plan.margin - 12, count(plan.clients.len()));
     let width = (room / clients).min(plan.ring - plan.margin);
@@ -33,7 +33,8 @@ pub(super) fn place(plan: &Plan, layout: &mut Layout) {
     }
 }
 
-/// The table shows the store after the selected entry, or else all that is committed.
+/// Draws the clients and the table. The table shows the store after the selected entry, or else after all committed
+/// entries.
 pub(super) fn draw(plan: &Plan, selected: Option<u64>, pen: &mut Pen) {
     for (place, node) in plan.clients.iter().enumerate() {
         let (x, y, width) = client(plan, place);
@@ -78,7 +79,7 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, pen: &mut Pen) {
         );
         bottom -= LINE;
     }
-    // Where the clients have no room for their words, these stand below the keys.
+    // If the clients' text does not fit next to them, it goes below the keys.
     for client in plan.clients.iter().rev().filter(|_| client(plan, 0).2 < 90) {
         let node = &plan.scene.nodes[*client];
         if bottom > 62 + ROW + LINE {
@@ -97,7 +98,7 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, pen: &mut Pen) {
     }
 }
 
-/// The revisions around the one that is shown. Each stands for the entry that made it.
+/// Draws the revisions around the one that is shown. Each one represents the entry that created it.
 fn ruler(plan: &Plan, shown: u64, (left, right): (i32, i32), pen: &mut Pen) {
     let (store, room) = (&plan.view.store, ((right - left - 60) / TICK).max(1) as u64);
     pen.text("lab2", left, 28, tr!("revision"));
@@ -115,7 +116,7 @@ fn ruler(plan: &Plan, shown: u64, (left, right): (i32, i32), pen: &mut Pen) {
     }
 }
 
-/// The keys; of more than there is room for, those up to the one that changed last.
+/// Draws the keys. If they do not all fit, it shows those up to the most recently changed key.
 fn table(plan: &Plan, store: &Store, (left, right): (i32, i32), bottom: i32, pen: &mut Pen) {
     let numbers = if right - left < 420 { 0 } else { 4 };
     let wide = (right - left - NUMBER * numbers) / 2;

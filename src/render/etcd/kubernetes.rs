@@ -1,5 +1,5 @@
-//! The upper half with Kubernetes: the terminal, the API servers, and those who hang on them. A pod is an outline as long as it
-//! is only wanted, and solid where its container runs.
+//! The upper half of etcd's stage with Kubernetes: the terminal, the API servers, and the components that connect to them.
+//! A pod is an outline while it is only desired, and solid once its container is running.
 
 use super::{LETTER, LINE, Pen, Plan, at, fitted, id};
 use crate::language::{lookup, msg, tr};
@@ -13,7 +13,7 @@ use crate::services::etcd::kubernetes::status::ClusterStatus;
 use crate::services::etcd::kubernetes::{KUBELET, SCHEDULER};
 use crate::services::etcd::view::View;
 
-/// The height of the row of programs.
+/// The y coordinate of the row of programs.
 fn level(plan: &Plan) -> i32 {
     plan.top
         * match (plan.is_narrow, plan.is_stacked) {
@@ -39,7 +39,7 @@ fn screen(plan: &Plan) -> ((i32, i32), (i32, i32)) {
     )
 }
 
-/// The left edge of the components, the width that each has, and how many stand in a row.
+/// The left edge of the components, the width of each, and the number per row.
 fn columns(plan: &Plan) -> (i32, i32, i32) {
     let left = plan.gutter.1 + plan.radius + if plan.is_narrow { -4 } else { plan.width / 24 };
     let room = plan.width - left - plan.margin / 2;
@@ -47,7 +47,7 @@ fn columns(plan: &Plan) -> (i32, i32, i32) {
     (left, (room / in_row).min(170), in_row)
 }
 
-/// The number of components that stand before the API servers, since there is no room behind them.
+/// The number of components that go to the left of the API servers, because they do not fit on the right.
 fn before(plan: &Plan) -> i32 {
     let free = if plan.is_stacked { (2 - count(plan.clients.len())).max(0) } else { 0 };
     free.min(count(plan.components.len()) - columns(plan).2)
@@ -161,7 +161,7 @@ pub(super) fn terminal(plan: &Plan, kubectl: usize, pen: &mut Pen) {
     pen.stop_here();
 }
 
-/// What stands by each program: its role, the revision of its cache, and its pods.
+/// Draws the details next to each program: its role, the revision of its cache, and its pods.
 pub(super) fn components(
     plan: &Plan,
     layout: &Layout,
@@ -185,7 +185,7 @@ pub(super) fn components(
                 Form::Text { text, anchor: Anchor::End },
             );
         }
-        // A dot tells in whose row the line ends.
+        // A dot marks the row of the member that the line connects to.
         for (row, member) in plan.members.iter().enumerate() {
             if plan.view.connections.contains(&(id(*api), id(*member))) {
                 pen.add(

@@ -1,4 +1,4 @@
-//! One range of a fleet: its replicas side by side, and a sentence on how it stands.
+//! One Multi-Raft range: its replicas side by side, and a sentence about its status.
 
 use super::{Moment, counted, state};
 use crate::fleet::history::{Health, RangeStatus};
@@ -11,7 +11,7 @@ use crate::render::{Frame, Shape, hue, px};
 
 pub const FRAME: Frame = Frame { width: 308, height: 84 };
 
-/// What the replica on a store is.
+/// The role of the range's replica on a store.
 pub fn role(moment: &Moment, range: &RangeStatus, store: StoreId) -> (Glyph, &'static str) {
     let (voters, learners) =
         range.descriptor.as_ref().map(|it| (it.voters, it.learners)).unwrap_or_default();
@@ -26,7 +26,8 @@ pub fn role(moment: &Moment, range: &RangeStatus, store: StoreId) -> (Glyph, &'s
     }
 }
 
-/// Only one term is known of the past, the leader's or the highest: who is not sure to have it has no hue.
+/// Draws the replicas. The history records only one term per range (the leader's, or else the highest), so a replica that
+/// is not known to be in that term gets no color.
 pub fn shapes(moment: &Moment, range: &RangeStatus) -> Vec<Shape> {
     let (mut pen, room) = (Pen::default(), FRAME.width as i32 / range.replicas.len().max(1) as i32);
     for (place, store) in (0..).zip(range.replicas.iter()) {

@@ -1,4 +1,4 @@
-//! The column of a client: what the service says of it, its session, what it believes, and its last write.
+//! A client's column: its state according to the service, its session, its belief, and its last write.
 
 use super::Plan;
 use crate::language::tr;
@@ -63,7 +63,7 @@ pub(super) fn draw(plan: &Plan, column: &Column, x: i32, pen: &mut Pen) {
     }
 }
 
-/// What is said or believed of a client; with a padlock if that is that it holds the lock.
+/// Draws a client's actual or believed state, with a padlock if that state is holding the lock.
 fn word(plan: &Plan, text: &str, holds: bool, x: i32, y: i32, pen: &mut Pen) {
     match (holds, plan.is_large) {
         _ if text.is_empty() => {}
@@ -78,7 +78,7 @@ fn word(plan: &Plan, text: &str, holds: bool, x: i32, y: i32, pen: &mut Pen) {
     }
 }
 
-/// The leader's count on the left, the client's on the right.
+/// Draws the session's remaining time as two bars: the leader's view on the left, and the client's on the right.
 fn bars(plan: &Plan, session: Session, x: i32, pen: &mut Pen) {
     let (top, height) = plan.bars;
     for (left, rest) in [(x - 11, session.at_leader), (x + 3, session.at_client)] {
@@ -98,7 +98,8 @@ fn bars(plan: &Plan, session: Session, x: i32, pen: &mut Pen) {
     }
 }
 
-/// The write of an earlier holder after that of a later one is marked, whatever has come of it.
+/// Draws the last write. A write by an earlier holder that follows one by a later holder is marked, even if it was
+/// rejected.
 fn last_write(plan: &Plan, (token, is_taken, is_late): (Token, bool, bool), x: i32, pen: &mut Pen) {
     let (top, mut verdict) =
         (plan.beliefs + 12, if is_taken { tr!("accepted") } else { tr!("rejected") }.to_string());

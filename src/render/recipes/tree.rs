@@ -1,4 +1,4 @@
-//! What the service says: the paths of its tree, the clients' own nodes below the last of them, and a flag for each watch.
+//! The service's state: the paths of its tree, the clients' own nodes below the last path, and a flag for each watch.
 
 use super::{PATH, Plan};
 use crate::language::tr;
@@ -61,7 +61,7 @@ fn class(node: &Node) -> String {
     }
 }
 
-/// A name, if need be without its middle: names of one line differ at their ends.
+/// Shortens a name by removing its middle if necessary, because the names in a queue differ at their ends.
 fn squeezed(name: &str, width: i32) -> String {
     let (letters, room): (Vec<char>, usize) =
         (name.chars().collect(), (width * 10 / 75).max(4) as usize);
@@ -75,12 +75,12 @@ fn width_of(text: &str) -> i32 {
     (count(text.chars().count()) * 75 + 9) / 10
 }
 
-/// The width of a node of a path, with what stands behind it.
+/// The width of a node in a path, including its flag and its note.
 fn room(plan: &Plan, node: &Node) -> i32 {
     width_of(&node.name) + 24 + flag_width(plan, node) + width_of(&node.note)
 }
 
-/// One way from the root to a leaf; of one that is too long, its end. Returns the middle of the leaf.
+/// Draws one path from the root to a leaf, or only its end if it is too long. Returns the center of the leaf.
 fn path(plan: &Plan, nodes: &[Node], (mut x, right): (i32, i32), y: i32, pen: &mut Pen) -> i32 {
     let (mut nodes, mut middle) = (nodes, x);
     while nodes.len() > 1 && nodes.iter().map(|it| room(plan, it)).sum::<i32>() > right - x {
@@ -111,7 +111,7 @@ fn flag_width(plan: &Plan, node: &Node) -> i32 {
     if node.watchers.is_empty() { 0 } else { width_of(&plan.names(node.watchers).join(" ")) + 24 }
 }
 
-/// The clients that watch a node. A press asks why the first of them does.
+/// Draws a flag for the clients that watch a node. Clicking it explains why the first client is watching.
 fn flag(plan: &Plan, node: &Node, x: i32, y: i32, pen: &mut Pen) {
     let Some(first) = node.watchers.iter().next().map(|it| it.index()) else { return };
     let mut parts = Pen::default();

@@ -1,4 +1,4 @@
-//! The places of steps: evenly, or as far apart as their instants, with long silences cut short and marked.
+//! Positions the steps, either evenly or by time. Long idle periods are shortened and marked.
 
 use super::{Diagram, TOP};
 use crate::language::tr;
@@ -7,25 +7,25 @@ use crate::protocol::time::Micros;
 use crate::render::{Anchor, Form, Point, Shape};
 use crate::session::space_time::SpaceTime;
 
-/// The least distance of two steps, in tenths of a pixel, where there is room for it.
+/// The minimum distance between two steps if there is room, in tenths of a pixel.
 const LEAST: i64 = 70;
 
-/// The least distance of two numbers on the axis, in tenths of a pixel.
+/// The minimum distance between two axis labels, in tenths of a pixel.
 const NUMBERS: i32 = 620;
 
-/// The places of the steps of a window.
+/// The positions of the steps in a window.
 pub struct Axis {
     first: u64,
-    /// The place of each step, and the one before the first.
+    /// The position of each step, and the position before the first step.
     places: Vec<i32>,
     times: Vec<Micros>,
-    /// The longest silence that is not cut short.
+    /// The longest idle period that is not shortened.
     longest: u64,
     is_even: bool,
 }
 
 impl Axis {
-    /// The places between two ends, in tenths of a pixel.
+    /// Positions the steps between `left` and `right`, in tenths of a pixel.
     pub fn new(space_time: &SpaceTime, (left, right): (i32, i32), is_even: bool) -> Axis {
         let times: Vec<Micros> = space_time.steps.iter().map(|event| event.time).collect();
         let first = space_time.steps.first().map_or(1, |event| event.step);
@@ -33,7 +33,7 @@ impl Axis {
             times.windows(2).map(|pair| pair[1].saturating_sub(pair[0]).0).collect();
         let mut sorted: Vec<u64> = gaps.iter().copied().filter(|gap| *gap > 0).collect();
         sort_by_number(&mut sorted, |gap| *gap);
-        // Most gaps are those of one exchange; what is much longer is waiting.
+        // Most gaps are within one exchange of messages. A much longer gap is an idle period.
         let usual = sorted.get(sorted.len() * 3 / 4).copied().unwrap_or(1);
         let longest = (usual * 3).max(1);
         let weights: Vec<u64> =
@@ -54,7 +54,7 @@ impl Axis {
         Axis { first, places, times, longest, is_even }
     }
 
-    /// The place of a step; one before the window stands a little before its first.
+    /// The position of a step. A step before the window is placed slightly before the window's first step.
     pub fn x(&self, step: u64) -> i32 {
         if step < self.first {
             return self.places[0] - 120;
@@ -64,7 +64,7 @@ impl Axis {
     }
 }
 
-/// The round length, in microseconds, of which at least one fits between two numbers.
+/// A round interval between axis labels that is at least `least`, in microseconds.
 fn unit(least: u64) -> u64 {
     let mut unit = 1;
     loop {
@@ -148,7 +148,7 @@ impl Diagram<'_> {
         }
     }
 
-    /// A silence cut short: a break in every lane, and its length where there is room.
+    /// Draws a shortened idle period as a break in every lane, with its duration if there is room.
     fn silence(&self, x: i32, gap: u64, all: &mut Vec<Shape>) {
         let mut data = String::new();
         for place in 0..self.weave.names.len() {

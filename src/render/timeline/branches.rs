@@ -1,4 +1,4 @@
-//! The other branches of a history: each hangs from the step at which it parts from the current one.
+//! The other branches of a history, each attached to the step at which it forks from the current branch.
 
 use super::Target;
 use super::scale::Scale;
@@ -9,7 +9,7 @@ use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::session::branch_name::shown_name;
 use crate::session::scene::BranchSummary;
 
-/// The most rows of branches.
+/// The maximum number of rows of branches.
 const ROWS_MAX: usize = 3;
 
 /// Draws the branches, and returns the number of rows they take. A branch for which there is no room is only counted.

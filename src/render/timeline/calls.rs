@@ -1,4 +1,5 @@
-//! The calls of clients, from the request to the answer; of those that overlap, each as far as the next.
+//! The clients' calls, each drawn from request to reply. A call that overlaps the next one is cut off where the next
+//! begins.
 
 use super::scale::Scale;
 use super::{BAND, TimelineData};
@@ -7,10 +8,10 @@ use crate::protocol::command::{Reply, written};
 use crate::render::layout::count;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 
-/// The least width of a call.
+/// The minimum width of a call.
 const LEAST: i32 = 60;
 
-/// All calls at this height.
+/// Draws all calls at `top`.
 pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<Shape>) {
     for (place, call) in history.calls.unwrap_or_default().iter().enumerate() {
         let next = history
@@ -39,7 +40,7 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
             _ => command,
         };
         if let Some(text) = [words, brief].into_iter().find(fits) {
-            // An answer stands at the moment in which it came.
+            // A service's reply is right-aligned, so that it appears at the time when it arrived.
             let (x, anchor) = match call.answered {
                 Some((_, Reply::Service(_))) => (right - left - 90, Anchor::End),
                 _ => (90, Anchor::Start),

@@ -1,4 +1,4 @@
-//! The members, from one change to the next, and below them those who learn.
+//! The timeline's membership lanes: the voters in each configuration, and the learners below them.
 
 use super::Span;
 use super::scale::Scale;
@@ -8,7 +8,7 @@ use crate::protocol::membership::Configuration;
 use crate::render::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 
-/// The two lanes at this height; returns the height below them.
+/// Draws the two lanes at `top`, and returns the y coordinate below them.
 pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<Shape>) -> i32 {
     let first = history.first_members.join(" ");
     let mut voters = vec![(0, first, Span::Solid)];
@@ -40,7 +40,7 @@ fn said(members: &Configuration) -> String {
     }
 }
 
-/// One lane: spans that begin at a step, each as far as the next one that says something else.
+/// Draws one lane. Each span starts at a step and extends to the next span with a different label.
 pub fn lane(
     history: &TimelineData,
     scale: &Scale,

@@ -1,5 +1,5 @@
-//! The ruler: a tick each simulated millisecond, wide apart in a flight and crowded in silence, and below it the lengths.
-//! Where no time passes, it counts steps.
+//! The ruler has a tick for each simulated millisecond, with durations below. Ticks are far apart while messages are in
+//! flight and dense during idle periods. If no time passes, the ruler counts steps instead.
 
 use super::TimelineData;
 use super::scale::Scale;
@@ -8,16 +8,16 @@ use crate::protocol::time::Micros;
 use crate::render::layout::count;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 
-/// The least distance between two ticks, in tenths of a pixel.
+/// The minimum distance between two ticks, in tenths of a pixel.
 const TICK: i32 = 30;
 
-/// The distance from which ticks are long: a millisecond that can be watched.
+/// The spacing from which ticks are drawn long, because a millisecond is then wide enough to follow.
 const WIDE: i32 = 250;
 
-/// The width of a letter of a length.
+/// The width of a character in a duration label.
 const LETTER: i32 = 75;
 
-/// The ruler below this height.
+/// Draws the ruler below `top`.
 pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<Shape>) {
     let mut ruler = Ruler { top, ticks: String::new(), labels: Vec::new(), free: scale.left() };
     let end = history.steps().last().map_or(Micros::ZERO, |(_, record)| record.time);
@@ -63,7 +63,7 @@ impl Ruler {
         }
     }
 
-    /// Steps that are alike in how fast time passes share a length.
+    /// Draws the ticks. Consecutive steps with a similar time scale share one duration label.
     fn times(&mut self, history: &TimelineData, scale: &Scale) {
         let mut from = (scale.left(), Micros::ZERO);
         let mut stretch = (scale.left(), Micros::ZERO, false);
