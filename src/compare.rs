@@ -1,7 +1,7 @@
 //! Comparisons: one script and one seed, run by several protocols, and shown on one clock.
 //!
-//! A comparison is a scenario without a `cluster` line, run once for each column. Beyond the words of every scenario it
-//! has
+//! A comparison is a scenario without a `cluster` line, which runs once for each column. It adds a few statements to the
+//! scenario language:
 //!
 //! ```text
 //! title When is z=3 committed?                          # the question
@@ -15,10 +15,10 @@
 //! request z=3
 //! ```
 //!
-//! `set`, `rule`, `given` and the moves hold for every column, so they must make sense in all of them; a statement for
-//! one protocol alone says so: `in zab elect A with A B C`. All columns stand on one clock: time passes by `run 20ms`,
-//! and a move after which the clocks differ is refused. A session here is at any step; [`Run::step_at`] gives the step
-//! of an instant.
+//! `set`, `rule`, `given` and the actions apply to every column, so they must be valid in all of them. A statement for a
+//! single protocol has a prefix: `in zab elect A with A B C`. All columns share one clock: time passes with `run 20ms`, and
+//! an action that would leave the clocks different is rejected. A column's session may be at any step, and [`Run::step_at`]
+//! gives the step for an instant.
 
 mod column;
 pub mod picture;
@@ -42,25 +42,25 @@ use crate::session::{Session, setup};
 use crate::sim::history::Record;
 use column::Column;
 
-/// The most columns that fit side by side.
+/// The maximum number of columns, which is as many as fit side by side.
 pub const COLUMNS_MAX: usize = 3;
 
-/// The most steps of each column.
+/// The maximum number of steps in each column.
 pub const STEPS_MAX: u64 = 10_000;
 
 /// A script that was run by several protocols.
 pub struct Comparison {
     /// Its question: its `title`.
     pub question: String,
-    /// Its description: the `note` before the first move.
+    /// Its description, which is the `note` before the first action.
     pub about: String,
     /// The seed of all columns.
     pub seed: u32,
     /// The watched command, as scenarios write it.
     pub watched: Option<String>,
-    /// The moves of every column, in order.
+    /// The actions that all columns perform, in order.
     pub moves: Vec<Move>,
-    /// The notes between the moves, each with the instant from which it is true.
+    /// The notes between the actions, each with the instant from which it applies.
     pub captions: Vec<(Micros, String)>,
     /// The columns.
     pub runs: Vec<Run>,
@@ -68,7 +68,7 @@ pub struct Comparison {
     pub end: Micros,
 }
 
-/// A move of the script.
+/// An action in the script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
     /// Its time.
@@ -81,9 +81,9 @@ pub struct Move {
 pub struct Run {
     /// Its title: the protocol, and the options that it does not share.
     pub title: String,
-    /// The whole run, at any step.
+    /// The whole run. The session may be positioned at any step.
     pub session: Session,
-    /// The same as an ordinary scenario.
+    /// The run as an ordinary scenario.
     pub text: String,
     /// The number of messages that its nodes sent to each other.
     pub sent: u64,
@@ -104,7 +104,7 @@ impl Run {
         self.session.records().into_iter().flatten()
     }
 
-    /// True if no invariant broke in it.
+    /// True if the run violated no invariant.
     pub fn is_safe(&self) -> bool {
         self.session.invariants().iter().all(|invariant| invariant.broken.is_none())
     }
@@ -123,7 +123,7 @@ impl Comparison {
         }
     }
 
-    /// The watched command as people read it.
+    /// The watched command, formatted for display.
     pub fn question(&self) -> Option<String> {
         self.watched.as_deref().map(written)
     }
@@ -148,7 +148,7 @@ impl Comparison {
         stops
     }
 
-    /// Runs a comparison to its end. The errors are those of all bad lines, or of the first that cannot be carried out.
+    /// Runs a comparison to its end. It reports every invalid line, or else the first line that cannot be performed.
     pub fn open(text: &str) -> Result<Comparison, Vec<Diagnostic>> {
         let scenario = parse(text)?;
         let columns = column::columns(&scenario).map_err(|error| vec![error])?;
@@ -188,13 +188,13 @@ impl Comparison {
         })
     }
 
-    /// The next instant at which something happens in a column; none at the end.
+    /// The next instant at which something happens in any column, or `None` at the end.
     pub fn next(&self, at: Micros) -> Option<Micros> {
         let later = self.instants().filter(|instant| *instant > at);
         later.min().or((self.end > at).then_some(self.end))
     }
 
-    /// The last instant before this one at which something happened in a column; none at the start.
+    /// The previous instant at which something happened in any column, or `None` at the start.
     pub fn previous(&self, at: Micros) -> Option<Micros> {
         let earlier = self.instants().filter(|instant| *instant < at);
         earlier.max().or((at > Micros::ZERO).then_some(Micros::ZERO))
@@ -204,7 +204,7 @@ impl Comparison {
         self.runs.iter().flat_map(Run::records).map(|record| record.time)
     }
 
-    /// The caption of an instant: the last `note` between the moves up to it.
+    /// The caption at an instant, which is the last `note` among the actions up to then.
     pub fn caption(&self, at: Micros) -> Option<&str> {
         let said = self.captions.iter().rev().find(|(from, _)| *from <= at);
         said.map(|(_, text)| lookup(text))
@@ -232,7 +232,7 @@ fn said(scenario: &Scenario, kind: AnnotationKind) -> String {
     said.unwrap_or_default().to_string()
 }
 
-/// Checks the words of each condition. One condition serves several protocols, so it is enough if it suits one of them.
+/// Checks the names in each condition. A condition serves several protocols, so it only has to be valid for one of them.
 fn check_words(scenario: &Scenario, opened: &[(Column, Session)]) -> Result<(), Diagnostic> {
     let introduced = Introduced::by(&scenario.to_string());
     for (line, statement) in scenario.statements() {
@@ -246,14 +246,14 @@ fn check_words(scenario: &Scenario, opened: &[(Column, Session)]) -> Result<(), 
     Ok(())
 }
 
-/// The moves and notes of all columns, with their times.
+/// The actions and notes of all columns, with their times.
 #[derive(Default)]
 struct Script {
     moves: Vec<Move>,
     captions: Vec<(Micros, String)>,
 }
 
-/// Carries the script out on every column.
+/// Runs the script on every column.
 fn play(scenario: &Scenario, opened: &mut [(Column, Session)]) -> Result<Script, Diagnostic> {
     let mut script = Script::default();
     for (line, statement) in setup::after_setup(scenario) {
@@ -296,7 +296,7 @@ fn play(scenario: &Scenario, opened: &mut [(Column, Session)]) -> Result<Script,
     Ok(script)
 }
 
-/// Checks that all columns stand at one instant.
+/// Checks that all columns are at the same instant.
 fn check_clocks(line: u32, opened: &[(Column, Session)]) -> Result<(), Diagnostic> {
     let Some(((first, one), others)) = opened.split_first() else { return Ok(()) };
     let Some((other, session)) = others.iter().find(|(_, session)| session.now() != one.now())

@@ -1,4 +1,4 @@
-//! Experiments: one scenario, run once for each value of a parameter, and a closed form to hold the results against.
+//! Experiments: one scenario that runs once for each value of a parameter, and a formula to compare the results with.
 //!
 //! ```text
 //! cluster raft 3
@@ -8,8 +8,9 @@
 //! curve 2*disk + rtt
 //! ```
 //!
-//! Each [`run`] is an ordinary history, which a lab can open. The formula sees its settings and nothing of what happened
-//! in it. Fractions are only added, multiplied and divided, which all machines do alike. `docs/speed.md` has the language.
+//! Each [`run`] is an ordinary history, which a lab can open. The formula can read the run's settings, but not its events.
+//! Floating-point numbers are only added, multiplied and divided, which gives the same result on every machine.
+//! `docs/speed.md` describes the language.
 
 mod formula;
 pub mod measurement;
@@ -45,15 +46,15 @@ pub(crate) const TITLES: &[(&str, &str)] =
 pub struct Experiment {
     /// What all runs have in common.
     scenario: Scenario,
-    /// The values of the parameter; at least one.
+    /// The values of the parameter. There is at least one.
     pub values: Vec<Setting>,
-    /// The seeds with which each point is run; none if once, with that of the scenario.
+    /// The seeds with which each point is run, or `None` to run it once with the scenario's seed.
     pub seeds: Option<RangeInclusive<u32>>,
-    /// What a run gives.
+    /// The quantity that each run measures.
     pub measure: Measure,
-    /// At least one.
+    /// The series. There is at least one.
     pub series: Vec<Series>,
-    /// The points, each as the places of its series and of its value. Runs are numbered by point, and then by seed.
+    /// The points, each as a series index and a value index. Runs are numbered by point, and then by seed.
     pub points: Vec<(usize, usize)>,
 }
 
@@ -64,7 +65,7 @@ pub enum Parameter {
     Option(Word),
     /// An option of one link or one node.
     Local(LocalOption),
-    /// The number of nodes. The cluster keeps its first N.
+    /// The number of nodes. The cluster keeps its first N nodes.
     Nodes,
     /// The node whose timer fires first.
     Leader,
@@ -85,10 +86,10 @@ pub struct Setting {
 /// The runs that share a line of the plot.
 #[derive(Clone, Debug, Default)]
 pub struct Series {
-    /// Empty if there is no other.
+    /// The name, which is empty if this is the only series.
     pub name: String,
     settings: Vec<Setting>,
-    /// The pieces of its closed form.
+    /// The pieces of its formula.
     curves: Vec<Curve>,
 }
 
@@ -101,7 +102,7 @@ struct Curve {
 }
 
 worded! {
-    /// What a run gives.
+    /// The quantity that a run measures.
     Measure {
         /// The mean time until a client gets its reply, in milliseconds.
         Latency = "latency",
@@ -118,7 +119,7 @@ pub struct Listed {
     /// Its name in links.
     pub name: String,
     pub text: String,
-    /// True if the page runs it at once, false if it only leads there.
+    /// True if the page runs the experiment immediately, and false if it only links to it.
     pub is_in_front: bool,
 }
 
@@ -136,7 +137,7 @@ impl Experiment {
         self.seeds.clone().map_or(1, Iterator::count)
     }
 
-    /// The number of all runs.
+    /// The total number of runs.
     pub fn runs(&self) -> usize {
         self.points.len() * self.repeats()
     }
@@ -146,7 +147,7 @@ impl Experiment {
         &self.values[0].parameter
     }
 
-    /// The unit of the values; none unless all of them are numbers.
+    /// The unit of the values, or `None` unless all of them are numbers.
     pub fn axis_unit(&self) -> Option<&'static str> {
         let units = self.values.iter().map(|it| quantity(&it.value.text).map(|(_, unit)| unit));
         units.reduce(|a, b| a.and(b))?
@@ -160,7 +161,7 @@ impl Experiment {
         formula::LETTERS.iter().filter(|it| words.contains(&it.0)).map(|it| (it.0, it.2)).collect()
     }
 
-    /// The places of a run's series and of its value.
+    /// The series index and the value index of a run.
     pub fn point_of(&self, run: usize) -> (usize, usize) {
         self.points[run / self.repeats()]
     }
@@ -183,7 +184,7 @@ impl Experiment {
         self.run_at((0, self.values.iter().position(is_set)?))
     }
 
-    /// What sets a run apart: "pipelined, batch 64, seed 3".
+    /// The settings that distinguish a run, such as "pipelined, batch 64, seed 3".
     pub fn name_of(&self, run: usize) -> String {
         let (series, value) = self.point_of(run);
         let is_turned = *self.parameter() != Parameter::Seed;
@@ -195,7 +196,7 @@ impl Experiment {
         parts.into_iter().flatten().collect::<Vec<_>>().join(", ")
     }
 
-    /// A value as people read it: a leader is called after its region.
+    /// The display label of a value. A leader is labeled with its region.
     pub fn label(&self, value: usize) -> String {
         let value = &self.values[value].value;
         let region = self.scenario.statements().find_map(|(_, it)| match it {
@@ -219,7 +220,7 @@ impl Setting {
         }
     }
 
-    /// Its place on an axis; none if it is no number.
+    /// The value's position on an axis, or `None` if it is not a number.
     fn number(&self) -> Option<f64> {
         quantity(&self.value.text).map(|(number, _)| number)
     }
@@ -278,12 +279,12 @@ fn quantity(text: &str) -> Option<(f64, &'static str)> {
     Some((millionths as f64 / per_unit, unit))
 }
 
-/// A length in milliseconds.
+/// A duration in milliseconds.
 fn millis(length: Micros) -> f64 {
     length.0 as f64 / 1e3
 }
 
-/// A number as people read it: 0.5, 22.6, 85,333.
+/// Formats a number for display, such as 0.5, 22.6 or 85,333.
 pub fn figure(number: f64) -> String {
     match number {
         100.0.. => grouped(number.round() as u64),
@@ -292,7 +293,7 @@ pub fn figure(number: f64) -> String {
     }
 }
 
-/// A number to a thousandth, which of a millisecond is as fine as the clock.
+/// Rounds to three decimal places, which for milliseconds is the resolution of the clock.
 fn rounded(number: f64) -> f64 {
     (number * 1e3).round() / 1e3
 }

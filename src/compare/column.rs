@@ -1,5 +1,5 @@
-//! A column of a comparison as an ordinary scenario: its `compare` line becomes the `cluster` line, and what only
-//! comparisons have is left out.
+//! Turns a column of a comparison into an ordinary scenario. Its `compare` line becomes the `cluster` line, and the
+//! statements that are specific to comparisons are left out.
 
 use super::{COLUMNS_MAX, STEPS_MAX, at};
 use crate::scenario::diagnostic::Diagnostic;
@@ -11,11 +11,11 @@ use crate::session::Session;
 pub struct Column<'s> {
     line: u32,
     said: &'s phrase::ColumnSpec,
-    /// Its scenario; the lines have the numbers of the comparison.
+    /// Its scenario, which keeps the comparison's line numbers.
     pub scenario: Scenario,
 }
 
-/// The columns, two at least.
+/// The columns of a comparison, which must have at least two.
 pub fn columns(scenario: &Scenario) -> Result<Vec<Column<'_>>, Diagnostic> {
     let said = scenario.statements().filter_map(|(line, statement)| match statement {
         Statement::Compare(column) => Some((line, column)),
@@ -57,7 +57,7 @@ impl Column<'_> {
         Diagnostic { line, message, ..error }
     }
 
-    /// The statement of a line for this column; none if it is for another protocol.
+    /// The statement that this column should perform, or `None` if the line is for another protocol.
     pub fn statement_for<'l>(&self, statement: &'l Statement) -> Option<&'l Statement> {
         match statement {
             Statement::In { protocol, statement } => {
@@ -69,7 +69,7 @@ impl Column<'_> {
 
     /// The protocol, and the options of this column alone.
     pub fn title(&self, session: &Session) -> String {
-        // The title names a service already.
+        // The title already names the service.
         let options = self
             .said
             .options
@@ -80,7 +80,7 @@ impl Column<'_> {
     }
 }
 
-/// The scenario of one column. Its own options come last, so that they win.
+/// The scenario of one column. Its own options come last, so that they override the shared ones.
 fn ordinary(scenario: &Scenario, own: u32, said: &phrase::ColumnSpec) -> Scenario {
     let mut lines: Vec<Line> = Vec::new();
     let end = end_of_set_up(scenario);

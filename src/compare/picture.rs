@@ -1,5 +1,5 @@
-//! The pictures that only a comparison has: the stage with the watched entry marked, the band of leaders on the common clock,
-//! and the script on an axis of time.
+//! The pictures that are specific to a comparison: the stage with the watched entry marked, the band of leaders on the
+//! common clock, and the script on a time axis.
 
 use super::report::milliseconds;
 use super::{Comparison, Move, Run};
@@ -29,7 +29,7 @@ pub const NARROW_SIDES: (i32, i32) = (16, 16);
 /// A generous average width of a letter in the 12-pixel interface font, in tenths of a pixel.
 pub(super) const LETTER: i32 = 66;
 
-/// A scale of time across a picture.
+/// A time scale across a picture.
 #[derive(Clone, Copy)]
 pub(super) struct Scale {
     left: i32,
@@ -38,7 +38,7 @@ pub(super) struct Scale {
 }
 
 impl Scale {
-    /// From 0 to the end, between two places in whole pixels.
+    /// A scale from time 0 to `end`, between two positions in whole pixels.
     fn new(left: i32, right: i32, end: Micros) -> Scale {
         Scale { left: left * 10, right: right.max(left + 1) * 10, end: end.0.max(1) }
     }
@@ -89,14 +89,14 @@ fn mark(shapes: &mut [Shape], keys: &[String]) {
     }
 }
 
-/// A time with one leader, or with none.
+/// A period with one leader, or with no leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeaderSpan {
     /// Its beginning.
     pub from: Micros,
     /// Its end.
     pub to: Micros,
-    /// The place of the leader, if there is one.
+    /// The index of the leader, if there is one.
     pub leader: Option<usize>,
     /// Its term, ballot or epoch.
     pub epoch: Epoch,
@@ -136,7 +136,7 @@ pub fn band(
     {
         shapes.push(safe_mark(scale, line.event.time, &command));
     }
-    // It stands beside the band, so that it crosses no word.
+    // The marker is drawn outside the band, so that it does not cross any label.
     let form = Form::Path { data: "M-4.500 0h9L0 5zM0 31V36".to_string() };
     shapes.push(Shape::new("present", "present", Point::new(scale.x(at), 0), form));
     shapes
@@ -183,7 +183,7 @@ pub(super) fn letters(text: &str) -> i32 {
     i32::try_from(text.chars().count()).unwrap_or(i32::MAX / 1_000)
 }
 
-/// A line down from the band, a tick, and the time.
+/// Marks the commit with a line down from the band, a check mark, and the time.
 fn safe_mark(scale: Scale, at: Micros, command: &str) -> Shape {
     let says = tr!("{command} committed at {time}", command, time = milliseconds(at));
     let tick = "M-4 45.3l2.7 2.9 5-5.7".to_string();
@@ -203,7 +203,7 @@ fn safe_mark(scale: Scale, at: Micros, command: &str) -> Shape {
     Shape::new("safe", "hand safe", Point::new(scale.x(at), 0), Form::Group { parts })
 }
 
-/// The moves of one instant, as the script shows them.
+/// The actions at one instant, as the script shows them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MoveGroup {
     /// Their time.
@@ -213,7 +213,7 @@ pub struct MoveGroup {
     sign: &'static str,
 }
 
-/// The moves of the script, those of one instant together.
+/// Groups the script's actions by instant.
 pub fn group_moves(moves: &[Move]) -> Vec<MoveGroup> {
     let of_one = moves.chunk_by(|one, next| one.at == next.at);
     of_one
@@ -247,7 +247,7 @@ pub(super) fn script_scale(end: Micros, width: u32) -> Scale {
     Scale::new(left, pixels(width) - right, end)
 }
 
-/// The script on an axis of time: ticks, the moves, and the present.
+/// Draws the script on a time axis, with ticks, the actions, and the playhead.
 pub fn script(comparison: &Comparison, at: Micros, width: u32) -> Vec<Shape> {
     let is_narrow = is_narrow(width);
     let scale = script_scale(comparison.end, width);

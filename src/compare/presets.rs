@@ -1,6 +1,6 @@
-//! The comparisons with a name, compiled in.
+//! The built-in comparisons.
 
-/// A comparison as links open it.
+/// A built-in comparison that a link can open by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ComparisonPreset {
     /// Its name in links, which is that of its file.
@@ -11,7 +11,7 @@ pub struct ComparisonPreset {
 
 macro_rules! comparisons {
     ($($name:literal)*) => {
-        /// All of them, in the order in which they are best looked at.
+        /// All built-in comparisons, in the recommended order.
         pub static COMPARISONS: &[ComparisonPreset] = &[$(ComparisonPreset {
             name: $name,
             text: include_str!(concat!("../../content/scenarios/compare/", $name, ".scenario")),

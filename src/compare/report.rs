@@ -1,4 +1,4 @@
-//! A comparison as a table: for each command a row, for each column its cost there.
+//! A comparison as a table, with a row for each command and its cost in each column.
 
 use super::{Comparison, Run};
 use crate::language::{lookup, msg, tr};
@@ -8,12 +8,12 @@ use crate::session::scene::NodeScene;
 use crate::sim::trace::TraceLine;
 use std::fmt::Write;
 
-/// Whole milliseconds, as texts write them.
+/// Formats a time in whole milliseconds.
 pub fn milliseconds(at: Micros) -> String {
     format!("{} ms", (at.0 + 500) / 1_000)
 }
 
-/// Names as a sentence lists them: `A, B and C`.
+/// Joins names as in a sentence: `A, B and C`.
 pub fn listed(names: &[String]) -> String {
     match names {
         [first @ .., last] if !first.is_empty() => {
@@ -82,7 +82,7 @@ pub fn spread(run: &Run) -> String {
     spread.map_or(tr!("never").to_string(), milliseconds)
 }
 
-/// A measure of a command: a word for it, and the function that reads it off.
+/// A measure of a command: its label, and the function that extracts it from the cost.
 pub type Measure = (&'static str, fn(&Cost) -> String);
 
 /// All measures of a command.
@@ -98,7 +98,7 @@ pub const MEASURES: &[Measure] = &[
     }),
 ];
 
-/// A number that can be counted only of a command that travelled alone.
+/// Formats a count that is meaningful only if the command traveled in its own messages.
 fn own(cost: &Cost, count: usize) -> String {
     if cost.is_alone { count.to_string() } else { tr!("shared").to_string() }
 }

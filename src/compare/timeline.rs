@@ -96,7 +96,7 @@ fn command(
     shapes
 }
 
-/// A piece of the bar with the longest of some texts that fits; none if the piece has no length.
+/// A piece of the bar, labeled with the longest of the texts that fits. Returns `None` if the piece has zero length.
 fn bar(
     key: String,
     class: String,
@@ -110,7 +110,7 @@ fn bar(
     }
     let form = Form::Rect { width: Length(width), height: px(BAR.1), corner: px(5) };
     let mut parts = vec![Shape::new("part", "", Point::default(), form)];
-    // Room for the tick at its beginning, and at its end.
+    // Leave room for the ticks at both ends.
     let room = width - 360;
     if let Some(text) = says.iter().find(|text| BAR_LETTER * letters(text) <= room) {
         let at = Point::new(200, BAR.1 * 5 + 50);

@@ -1,4 +1,4 @@
-//! Closed forms: arithmetic on the settings of a world, with units.
+//! Formulas: arithmetic on the settings of a world, with units.
 
 use super::{Measure, millis, quantity, rounded};
 use crate::language::msg;
@@ -11,7 +11,7 @@ use crate::sim::network::Endpoint;
 use crate::sim::world::World;
 use std::ops::RangeInclusive;
 
-/// The letters of the field, each with the name that it is short for and its meaning.
+/// The conventional symbols, each with the name that it abbreviates and its meaning.
 pub const LETTERS: [(&str, &str, &str); 9] = [
     ("d", "disk", msg!("fsync time")),
     ("d0", "leader-disk", msg!("leader's fsync time")),
@@ -24,13 +24,13 @@ pub const LETTERS: [(&str, &str, &str); 9] = [
     ("n", "nodes", msg!("nodes")),
 ];
 
-/// The most characters of a formula, and so the deepest nesting.
+/// The maximum length of a formula, which also limits its nesting depth.
 const LENGTH_MAX: usize = 200;
 
-/// A number of milliseconds to some power: 1 is a time, 0 a plain number, -1 a rate.
+/// A value and the exponent of its unit, milliseconds: 1 for a time, 0 for a plain number, and -1 for a rate.
 type Quantity = (f64, i32);
 
-/// The value of a formula in the unit of what is measured; none where it divides by zero.
+/// Evaluates a formula in the unit of the measure. Returns `None` on division by zero.
 pub fn value(formula: &Word, world: &World, measure: Measure) -> Result<Option<f64>, Diagnostic> {
     if formula.text.len() > LENGTH_MAX {
         return Err(formula.error(format!("a formula can have at most {LENGTH_MAX} characters")));
@@ -65,7 +65,7 @@ fn mean(range: &RangeInclusive<Micros>) -> f64 {
     millis(*range.start() + *range.end()) / 2.0
 }
 
-/// The running voters beside the leader, each with its mean round trip, the nearest first.
+/// The running voters other than the leader, each with its mean round-trip time, nearest first.
 pub fn followers(world: &World, leader: NodeId) -> Vec<(NodeId, f64)> {
     let way = |from, to| mean(&world.latency(Endpoint::Node(from), Endpoint::Node(to)));
     let running = world
@@ -77,11 +77,11 @@ pub fn followers(world: &World, leader: NodeId) -> Vec<(NodeId, f64)> {
     all
 }
 
-/// Every option that is a number, and what follows from them for the present leader.
+/// Every numeric option, and the values derived from those options for the current leader.
 fn variables(world: &World) -> Vec<(&'static str, Quantity)> {
     let (leader, nodes) = (world.leader().unwrap_or_default(), world.voters().len());
     let (followers, disk) = (followers(world, leader), |node| millis(world.sync_time(node)));
-    // The slowest of the fastest majority.
+    // The time of the slowest node in the fastest majority.
     let majority = |own: f64, time: &dyn Fn(&(NodeId, f64)) -> f64| {
         let mut times: Vec<f64> = followers.iter().map(time).chain([own]).collect();
         times.sort_by(f64::total_cmp);
@@ -122,10 +122,10 @@ fn literal(text: &str) -> Option<Quantity> {
     })
 }
 
-/// Computes a formula while it reads it.
+/// Evaluates a formula while parsing it.
 struct Reader<'a> {
     rest: &'a str,
-    /// The column behind the formula.
+    /// The column just after the formula.
     end: u32,
     variables: Vec<(&'static str, Quantity)>,
 }
@@ -144,7 +144,7 @@ impl Reader<'_> {
         }
     }
 
-    /// Factors that stand side by side are multiplied: `2d`, `1.5 (r + d)`.
+    /// Parses a product. Adjacent factors are multiplied, as in `2d` or `1.5 (r + d)`.
     fn product(&mut self) -> Result<Quantity, Diagnostic> {
         let (mut product, mut power) = self.factor()?;
         loop {
@@ -179,7 +179,7 @@ impl Reader<'_> {
                 return self.close((best, power));
             }
         }
-        // The longest beginning that means something: names have hyphens, and numbers units.
+        // Take the longest valid prefix, because names can contain hyphens and numbers can have units.
         let rest = self.rest;
         for length in (1..=rest.len()).rev() {
             let Some((word, after)) = rest.split_at_checked(length) else { continue };
@@ -203,7 +203,7 @@ impl Reader<'_> {
         })
     }
 
-    /// A further term, which has to be of the same kind as the first.
+    /// Parses another term, which must have the same unit as the first.
     fn alike(
         &mut self,
         power: i32,

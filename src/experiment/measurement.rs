@@ -1,4 +1,4 @@
-//! All runs of an experiment, one by one, and their results: for a plot, and as CSV.
+//! Performs the runs of an experiment one by one, and collects their results for a plot or as CSV.
 
 use super::{Experiment, Parameter, rounded, strip};
 use crate::language::tr;
@@ -7,57 +7,57 @@ use crate::text::short_csv_cell;
 use serde::{Deserialize, Serialize};
 use std::fmt::Write;
 
-/// About the most dots of a plot; of more runs, some are left out evenly.
+/// The approximate maximum number of dots in a plot. If there are more runs, they are sampled evenly.
 const DOTS_MAX: usize = 1_000;
 
 /// The runs of one value in one series.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Point {
-    /// Runs with what they gave, the least first. The least, the middle one and the greatest are always among them.
+    /// The runs and their results, in ascending order. The minimum, the median and the maximum are always included.
     pub dots: Vec<(usize, f64)>,
-    /// The mean of all runs that gave something.
+    /// The mean of all runs that produced a result.
     pub mean: f64,
-    /// What the closed form says.
+    /// The value that the formula predicts.
     pub formula: Option<f64>,
-    /// The number of runs that gave nothing.
+    /// The number of runs that produced no result.
     pub failed: usize,
-    /// The first of them, and why.
+    /// The first such run, and the reason.
     pub problem: Option<(usize, String)>,
-    /// Where leaders are compared: the times at which this one heard of each disk that has its write.
+    /// If leaders are compared, the times at which this leader learned that each disk has its write.
     pub answers: Vec<f64>,
 }
 
 impl Point {
-    /// The middle run.
+    /// The median run.
     pub fn median(&self) -> Option<(usize, f64)> {
         self.dots.get(self.dots.len() / 2).copied()
     }
 }
 
-/// What is known after some runs.
+/// The results of the runs so far.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Results {
     /// The number of runs so far.
     pub done: usize,
-    /// In the order of the experiment's points.
+    /// The results for each of the experiment's points, in the same order.
     pub points: Vec<Point>,
 }
 
-/// An experiment under way.
+/// An experiment in progress.
 pub struct Measurement<'a> {
     experiment: &'a Experiment,
-    /// With all dots, in no order.
+    /// The results with all dots, unsorted.
     results: Results,
 }
 
 impl<'a> Measurement<'a> {
-    /// Before the first run.
+    /// Creates a measurement with no runs yet.
     pub fn new(experiment: &'a Experiment) -> Self {
         let points = vec![Point::default(); experiment.points.len()];
         Measurement { experiment, results: Results { done: 0, points } }
     }
 
-    /// After the last one.
+    /// Performs all runs of an experiment.
     pub fn whole(experiment: &'a Experiment) -> Result<Self, Diagnostic> {
         let mut measurement = Measurement::new(experiment);
         while !measurement.is_done() {
@@ -71,7 +71,7 @@ impl<'a> Measurement<'a> {
         self.results.done == self.experiment.runs()
     }
 
-    /// Carries out a further run. Points take turns, from both ends, so that the first runs tell how long all will take.
+    /// Performs the next run. It cycles through the points from both ends, so that the first runs predict the total time.
     pub fn step(&mut self) -> Result<(), Diagnostic> {
         let Results { done, points } = &mut self.results;
         let (round, turn) = (*done / points.len(), *done % points.len());
@@ -93,7 +93,7 @@ impl<'a> Measurement<'a> {
         Ok(())
     }
 
-    /// The warning, if the runs so far took so many milliseconds that all will take more than a minute.
+    /// A warning if the experiment will take more than a minute, given that the runs so far took `elapsed` milliseconds.
     pub fn warning(&self, elapsed: f64) -> Option<String> {
         let runs = self.experiment.runs();
         let seconds = elapsed / 1e3 * runs as f64 / self.results.done as f64;
@@ -116,7 +116,7 @@ impl<'a> Measurement<'a> {
     /// The results so far.
     pub fn results(&self) -> Results {
         let mut results = self.results.clone();
-        // While runs come in, the plot is drawn again and again.
+        // Fewer dots are kept while runs are in progress, because the plot is redrawn often.
         let most = if self.is_done() { DOTS_MAX } else { DOTS_MAX / 5 };
         let gaps = most.div_ceil(results.points.len()).next_multiple_of(2);
         for Point { dots, mean, .. } in &mut results.points {
@@ -131,7 +131,7 @@ impl<'a> Measurement<'a> {
         results
     }
 
-    /// Every run in order, with what it gave and what the formula says.
+    /// Every run in order, with its result and the formula's prediction.
     pub fn rows(&self) -> impl Iterator<Item = (usize, Option<f64>, Option<f64>)> {
         (0..self.experiment.runs()).map(|run| {
             let point = &self.results.points[run / self.experiment.repeats()];
@@ -140,7 +140,7 @@ impl<'a> Measurement<'a> {
         })
     }
 
-    /// The same as CSV. Numbers have their units in the first line.
+    /// The rows as CSV, with the units in the header.
     pub fn csv(&self) -> String {
         let Experiment { measure, series, values, .. } = self.experiment;
         let cell = |number: Option<f64>| number.map(|it| it.to_string()).unwrap_or_default();

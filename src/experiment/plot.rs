@@ -1,4 +1,4 @@
-//! The results of an experiment as a picture. Every dot is a run, and every line the formula.
+//! Plots the results of an experiment. Each dot is a run, and each line is a formula.
 
 use super::formula::LETTERS;
 use super::measurement::{Point, Results};
@@ -15,13 +15,13 @@ const CIRCLES_MAX: usize = 60;
 /// The row of marks that the keyboard skips.
 const AGAIN: usize = usize::MAX;
 
-/// The place of a run in a plot.
+/// The position of a run in a plot.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Mark {
     pub run: usize,
     pub x: i32,
     pub y: i32,
-    /// Its line or its row, for the keyboard; `AGAIN` for a further dot of a run.
+    /// The line or row that keyboard navigation uses, or `AGAIN` for an additional dot of the same run.
     pub row: usize,
 }
 
@@ -29,15 +29,15 @@ pub struct Mark {
 pub struct Plot {
     pub frame: Frame,
     pub shapes: Vec<Shape>,
-    /// Row by row.
+    /// The marks, row by row.
     pub marks: Vec<Mark>,
 }
 
-/// An axis from 0 to the greatest number on it.
+/// An axis from 0 to its largest value.
 struct Axis {
     step: f64,
     most: f64,
-    /// The pixels of both ends.
+    /// The pixel positions of both ends.
     ends: (i32, i32),
 }
 
@@ -132,7 +132,7 @@ impl Experiment {
         }
     }
 
-    /// Draws the results so far, with one run chosen. A plot of rows is as high as it needs.
+    /// Draws the results so far, with one run selected. A plot of rows is as tall as it needs to be.
     pub fn plot(
         &self,
         results: &Results,
@@ -305,7 +305,7 @@ impl Drawing<'_> {
         }
     }
 
-    /// Writes each label as near to its height as it can stand without overlapping another or passing `bottom`.
+    /// Places each label as close to its preferred height as possible, without overlapping another or passing `bottom`.
     fn stack(&mut self, mut labels: Vec<(i32, Label)>, x: i32, bottom: i32) {
         labels.sort_by_key(|it| it.0);
         let height = |label: &Label| label.len() as i32 * 16 + 6;
@@ -321,7 +321,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// The numbers of the chosen run, and of the others at its value where there is room.
+    /// Shows the result of the selected run and, if there is room, the results of the other runs at the same parameter
+    /// value.
     fn read_out(&mut self, chosen: usize) {
         let Some(own) = self.marks.iter().find(|it| it.run == chosen) else { return };
         let mut taken: Vec<i32> = Vec::new();
@@ -404,8 +405,8 @@ impl Drawing<'_> {
         }
     }
 
-    /// For one leader, a row for each series: when the answers come, and which of them commits. A series with nodes down stands
-    /// in the row of the one before it. Without series, a row for each leader.
+    /// Draws a row for each series of one leader, showing when the acknowledgments arrive and which one commits the write.
+    /// A series with nodes down shares the previous series' row. If there are no series, each leader gets a row.
     fn leaders(&mut self) {
         let Drawing { experiment, points, .. } = *self;
         let leader = self.chosen.map_or(0, |run| experiment.point_of(run).1);
@@ -495,7 +496,7 @@ impl Drawing<'_> {
     }
 }
 
-/// A text in lines that fit a width.
+/// Wraps a text into lines that fit a width.
 fn wrapped(text: &str, width: i32) -> impl Iterator<Item = String> + use<> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {

@@ -1,4 +1,4 @@
-//! From a text to an experiment: the lines `vary`, `measure`, `curve` and `series`, and all that can be wrong with them.
+//! Parses and validates an experiment's `vary`, `measure`, `curve` and `series` lines.
 
 use super::{Curve, Experiment, Measure, Parameter, Series, Setting, formula, quantity, rounded};
 use crate::protocol::options::OptionValue;
@@ -13,16 +13,16 @@ use crate::scenario::word::{Word, unknown};
 use crate::session::Session;
 use std::ops::RangeInclusive;
 
-/// The most statements: each is read once for every point.
+/// The maximum number of statements, because each one is read once for every point.
 const STATEMENTS_MAX: usize = 200;
 
-/// The most points of a plot.
+/// The maximum number of points in a plot.
 const POINTS_MAX: usize = 1_000;
 
-/// The most runs of an experiment.
+/// The maximum number of runs in an experiment.
 const RUNS_MAX: usize = 1_000_000;
 
-/// What the lines have said so far.
+/// The state of the parser after the lines so far.
 #[derive(Default)]
 struct Reader {
     /// The names of the cluster's options.
@@ -31,13 +31,13 @@ struct Reader {
     values: Vec<Setting>,
     seeds: Option<(RangeInclusive<u32>, Setting)>,
     measure: Option<(Measure, u32)>,
-    /// The curves before the first series, which are those of all.
+    /// The curves before the first series, which apply to every series.
     curves: Vec<Curve>,
     series: Vec<Series>,
 }
 
 impl Experiment {
-    /// Reads an experiment; the error is that of the first bad line.
+    /// Parses an experiment, or returns the error of the first invalid line.
     pub fn open(text: &str) -> Result<Experiment, Diagnostic> {
         let whole = parse(text).map_err(|mut errors| errors.remove(0))?;
         if let Some((line, _)) = whole.statements().nth(STATEMENTS_MAX) {
@@ -77,7 +77,7 @@ impl Experiment {
         Ok(experiment)
     }
 
-    /// Lists the points, and sets each one up, so that a wrong value shows before anything has run.
+    /// Lists the points and sets each one up, so that an invalid value is reported before anything runs.
     fn find_points(&mut self, measure_line: u32) -> Result<(), Diagnostic> {
         let (values, first) = (self.values.len(), self.values[0].clone());
         let wrong = |message: String| Err(first.value.error(message).on_line(first.line));
@@ -239,7 +239,7 @@ impl Reader {
     }
 }
 
-/// Both ends of a range; a single value is both.
+/// The two ends of a range. A single value serves as both ends.
 fn ends(word: &Word) -> Result<(Word, Word), Diagnostic> {
     let (first, last) = word.split_once("..").unwrap_or((word.clone(), word.clone()));
     if first.text.is_empty() {
@@ -263,7 +263,7 @@ fn number(word: &Word) -> Result<(f64, &'static str), Diagnostic> {
     })
 }
 
-/// A number that has to have this unit.
+/// Parses a number that must have this unit.
 fn number_in(unit: &str, word: &Word) -> Result<f64, Diagnostic> {
     match number(word)? {
         (number, own) if own == unit => Ok(number),
@@ -276,7 +276,7 @@ fn number_in(unit: &str, word: &Word) -> Result<f64, Diagnostic> {
 /// The numbers of a range, and their unit.
 fn range(word: &Word) -> Result<(RangeInclusive<f64>, &'static str), Diagnostic> {
     let (first, last) = ends(word)?;
-    // Where one end lacks its unit, it is that of the other.
+    // The range's unit is taken from whichever end has one.
     let unit = number(&first)?.1.max(number(&last)?.1);
     let (low, high) = (number_in(unit, &first)?, number_in(unit, &last)?);
     if high < low {
@@ -287,7 +287,7 @@ fn range(word: &Word) -> Result<(RangeInclusive<f64>, &'static str), Diagnostic>
     Ok((low..=high, unit))
 }
 
-/// The values of a range, a step apart; plain numbers need none.
+/// The values of a range at intervals of `by`, which is optional for plain numbers.
 fn steps(word: &Word, by: Option<Word>) -> Result<Vec<Word>, Diagnostic> {
     let (range, unit) = range(word)?;
     let (first, span) = (*range.start(), range.end() - range.start());

@@ -1,4 +1,4 @@
-//! One run of an experiment: its scenario, and the moves by which it is measured.
+//! One run of an experiment: its scenario, and the actions that measure it.
 
 use super::{Experiment, Measure, Parameter, Setting, formula, millis, rounded};
 use crate::language::in_english;
@@ -12,25 +12,25 @@ use crate::session::{Session, setup::after_setup};
 use crate::sim::load;
 use crate::sim::world::World;
 
-/// The fewest writes of a load that are measured; half as many go before, until the queues have their length.
+/// The minimum number of writes that are measured under load. Half as many come first as a warm-up, to fill the queues.
 const WRITES: u64 = 2_048;
 
-/// The most steps of a run, as a session counts them.
+/// The maximum number of steps in a run, as a session's budget counts them.
 const STEPS_MAX: u64 = 2_000_000;
 
-/// A run at its end.
+/// A finished run.
 pub struct Run {
     pub session: Session,
-    /// The step at which the measuring began.
+    /// The step at which the measurement began.
     pub from: u64,
-    /// What was measured, or why nothing was.
+    /// The result, or the reason why there is none.
     pub value: Result<f64, String>,
-    /// What the closed form says.
+    /// The value that the formula predicts.
     pub formula: Option<f64>,
 }
 
 impl Experiment {
-    /// Carries a run out. It fails only for a line that is wrong whatever happens.
+    /// Performs a run. It fails only if a line is invalid regardless of what happens in the run.
     pub fn run(&self, number: usize) -> Result<Run, Diagnostic> {
         let point = self.point_of(number);
         let scenario = self.scenario_at(point, self.seed_of(number)).unwrap_or_default();
@@ -66,7 +66,7 @@ impl Experiment {
         self.settings_at(point).filter(|it| it.parameter == parameter).last()
     }
 
-    /// The scenario with the settings of a point; none if its leader is among the nodes that it leaves out.
+    /// The scenario with the settings of a point, or `None` if the point's leader is not in the resized cluster.
     pub(super) fn scenario_at(&self, point: (usize, usize), seed: Option<u32>) -> Option<Scenario> {
         let mut scenario = self.scenario.clone();
         let options = self.settings_at(point).filter_map(|it| Some((it.line, it.statement()?)));
@@ -88,7 +88,7 @@ impl Experiment {
         let leader = self.setting_at(point, Parameter::Leader);
         let mut moves = after_setup(scenario).peekable();
         if let Some(Setting { value, line, .. }) = leader {
-            // It takes the place of the node that the scenario itself lets stand first.
+            // This timeout replaces the one with which the scenario picks its first candidate.
             moves.next_if(|(_, it)| matches!(it, Statement::Timeout { .. }));
             let timeout = Statement::Timeout { node: value.clone(), timer: None };
             run.session.perform(&timeout).map_err(|error| error.on_line(*line))?;
@@ -121,7 +121,7 @@ impl Experiment {
 }
 
 impl Measure {
-    /// Checks that a scenario has something of this kind to be measured.
+    /// Checks that this measure applies to the scenario.
     pub(super) fn check(self, scenario: &Scenario, world: &World) -> Result<(), Diagnostic> {
         let profile = world.protocol().profile();
         let sets_load = |it: &Statement| match it {
@@ -154,7 +154,7 @@ impl Run {
         self.session.perform(&parse_statement(statement)?)
     }
 
-    /// Waits for a condition, which means that this has come.
+    /// Waits for a condition. `what` names the awaited event in the error message.
     fn until(&mut self, condition: &str, what: &str) -> Result<(), Diagnostic> {
         self.perform(&format!("run until {condition} within 60s")).map_err(|error| {
             match error.kind {
@@ -177,13 +177,13 @@ impl Run {
     fn time_to_leader(&mut self) -> Result<f64, Diagnostic> {
         let began = self.session.now();
         self.from = self.session.position();
-        // One that is cut off or paused still believes that it leads.
+        // A partitioned or paused leader still believes that it is the leader.
         let old = self.world().leader().map_or("none", |it| self.world().cluster().name(it));
         self.until(&format!("leader != none and leader != {old}"), "new leader")?;
         Ok(millis(self.session.now() - began))
     }
 
-    /// The mean wait of the scenario's requests; if it has none, that of one write to a cluster at rest.
+    /// The mean latency of the scenario's requests or, if it has none, the latency of one write to an idle cluster.
     fn single_writes(&mut self) -> Result<f64, Diagnostic> {
         if self.session.calls().is_empty() {
             self.until("leader != none", "leader")?;
@@ -210,9 +210,9 @@ impl Run {
         Ok(waits.iter().sum::<f64>() / waits.len() as f64)
     }
 
-    /// The mean wait or the answers a second, from one instant of answers to another.
+    /// The mean latency or the throughput, measured between two instants at which replies arrive.
     fn under_load(&mut self, measure: Measure) -> Result<f64, Diagnostic> {
-        // Whole rounds of a closed loop.
+        // Measure whole rounds of a closed loop.
         let quarter = (WRITES / 4).next_multiple_of(self.world().load().clients.max(1));
         self.await_answers(2 * quarter)?;
         self.from = self.session.position();
@@ -232,7 +232,7 @@ impl Run {
         }
     }
 
-    /// Waits for so many more answers, and for the others of that instant, as long as any come.
+    /// Waits for `count` more replies and any others at the same instant, as long as replies keep arriving.
     fn await_answers(&mut self, count: u64) -> Result<(), Diagnostic> {
         let enough = self.world().meter().answered + count;
         while let answered = self.world().meter().answered
@@ -244,7 +244,7 @@ impl Run {
     }
 }
 
-/// Puts a setting in the place of the last line that sets the same thing, or else at the end of the set-up.
+/// Replaces the last line that sets the same thing, or else adds the setting at the end of the setup.
 fn put(scenario: &mut Scenario, number: u32, new: Statement) {
     let sets_the_same = |line: &Line| match (&line.statement, &new) {
         (Some(Statement::Set { option: a, .. }), Statement::Set { option: b, .. }) => a == b,
@@ -260,7 +260,7 @@ fn put(scenario: &mut Scenario, number: u32, new: Statement) {
     }
 }
 
-/// Gives the cluster another size. Returns the nodes that are gone, whose local settings go with them.
+/// Resizes the cluster, and returns the removed nodes. Their local settings are removed too.
 fn resize(scenario: &mut Scenario, size: u8) -> Vec<String> {
     let mut gone = Vec::new();
     for line in &mut scenario.lines {

@@ -1,4 +1,4 @@
-//! One write as a strip to scale: the syncs and flights that its answer waited for, read off the steps of a run.
+//! Draws one write to scale, as a strip of the fsyncs and messages that its reply waited for.
 
 use super::plot::handle;
 use super::run::Run;
@@ -11,7 +11,7 @@ use crate::render::{Frame, Shape, node};
 use crate::sim::event::{Cause, EventKind};
 use crate::sim::world::World;
 
-/// A flight from one node to another, or a sync if both are the same; times in milliseconds since the request.
+/// A message from one node to another, or an fsync if both nodes are the same. Times are in milliseconds since the request.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Piece {
     pub from: NodeId,
@@ -20,12 +20,12 @@ pub struct Piece {
     pub ends: f64,
 }
 
-/// The way of a write.
+/// The critical path of a write.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Strip {
-    /// What the answer waited for, one behind the other.
+    /// The messages and fsyncs that the reply waited for, in sequence.
     pub pieces: Vec<Piece>,
-    /// The leader's sync, if nothing waited for it.
+    /// The leader's fsync, if it is not on the critical path.
     beside: Option<Piece>,
     leader: NodeId,
     names: Vec<String>,
@@ -36,12 +36,12 @@ fn at_request(run: &Run) -> World {
     run.session.context.history.world_at(run.from)
 }
 
-/// The times at which the leader's own disk, and each follower, first answered after the request.
+/// The times at which the leader's own disk and each follower first acknowledged the write.
 pub(super) fn answers(run: &Run) -> Vec<f64> {
     let mut world = at_request(run);
     let (asked, leader) = (world.now(), world.leader());
     let mut heard = vec![None; world.cluster().size()];
-    // The slow ones answer after the run has ended.
+    // Slow followers reply after the run has ended.
     for event in
         std::iter::from_fn(|| world.advance(false)).take(400).filter(|it| it.node == leader)
     {
@@ -58,7 +58,8 @@ pub(super) fn answers(run: &Run) -> Vec<f64> {
 }
 
 impl Strip {
-    /// Follows the causes back from the answer to the request; none unless that is all that the run measured.
+    /// Follows the causes back from the reply to the request. Returns `None` unless the run measured exactly that one
+    /// write.
     pub fn of(run: &Run) -> Option<Strip> {
         let world = at_request(run);
         let (asked, leader) = (world.now(), world.leader()?);
@@ -109,7 +110,7 @@ impl Strip {
         }
     }
 
-    /// The sum in words.
+    /// Describes the sum as text.
     pub fn words(&self) -> String {
         let piece = |it: &Piece| format!(" + {} {}", figure(it.ends - it.begins), self.name_of(it));
         tr!(
@@ -119,7 +120,7 @@ impl Strip {
         )
     }
 
-    /// The picture; what comes after `now` is veiled.
+    /// Draws the strip. Everything after `now` is dimmed.
     pub fn draw(&self, frame: Frame, now: Option<f64>) -> Vec<Shape> {
         let (width, height, is_wide) =
             (frame.width as i32, frame.height as i32, frame.width >= 900);
@@ -187,7 +188,7 @@ impl Strip {
         pen.0
     }
 
-    /// The terms of the sum, each over its piece as far as there is room.
+    /// Draws the terms of the sum, each above its piece if there is room.
     fn sum(&self, pen: &mut Pen, x: &dyn Fn(f64) -> i32, is_wide: bool) {
         let (class, room, base) = if is_wide { ("term large", 124, 52) } else { ("term", 62, 32) };
         let mut terms = vec![(x(0.0) - room / 2, "0".to_string(), tr!("client").to_string())];

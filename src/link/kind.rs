@@ -23,7 +23,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// The kind of a name without its query. Any name that is no other kind is taken for a lab.
+    /// The kind of a name without its query. A name that matches no other kind is treated as a lab.
     pub fn of(name: &str) -> Kind {
         match name.split_once('/').unwrap_or((name, "")) {
             ("learn", _) => Kind::Lesson,

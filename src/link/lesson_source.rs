@@ -1,4 +1,4 @@
-//! The lesson and the part that an address names, read as strictly as a link to a moment.
+//! Parses the lesson and the part that an address names, as strictly as other links are parsed.
 
 use super::query::percent_encode;
 use super::{Query, quotable};
@@ -6,17 +6,17 @@ use super::{Query, quotable};
 /// The origin of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LessonSource {
-    /// One of ours, by its id.
+    /// A built-in lesson, by its ID.
     Ours(String),
     /// A compiled file of this host, by its address.
     File(String),
-    /// One of a course on this host: the address of its folder, and the id.
+    /// A lesson of a course on this host: the address of the course's folder, and the lesson's ID.
     InCourse(String, String),
 }
 
 impl LessonSource {
-    /// The lesson and the part, from 0, that an address names: `raft-roles`, `raft-roles/2`, or nothing with
-    /// `file=…&part=2`. Without a number it begins where a reader does. The error is a sentence.
+    /// Parses the lesson and the zero-based part from `raft-roles`, `raft-roles/2`, or an empty name with `file=…&part=2`.
+    /// Without a part number, the lesson opens at the reader's starting point. The error is a full sentence.
     pub fn parse(name: &str, query: &str) -> Result<(LessonSource, Option<usize>), String> {
         let (id, number) = match name.split_once('/') {
             Some((id, number)) => (id, Some(number)),
@@ -50,7 +50,7 @@ impl LessonSource {
         Some(folder.trim_end_matches('/').to_string()).filter(|it| !it.is_empty())
     }
 
-    /// Another lesson of the same course; none for a lesson that came alone.
+    /// Another lesson of the same course, or `None` for a standalone lesson.
     pub fn sibling(&self, id: &str) -> Option<LessonSource> {
         match self {
             LessonSource::Ours(_) => Some(LessonSource::Ours(id.to_string())),
@@ -61,7 +61,7 @@ impl LessonSource {
         }
     }
 
-    /// The address of the list of its course; with an id, of that lesson where a reader begins it.
+    /// The address of the course's lesson list or, given an ID, of that lesson without a part number.
     pub fn in_course(&self, id: Option<&str>) -> String {
         let path = id.map(|id| format!("/{id}")).unwrap_or_default();
         match self {
@@ -96,7 +96,7 @@ impl LessonSource {
         Ok((LessonSource::File(file), number.as_deref().map(part).transpose()?))
     }
 
-    /// The address of its file. No id leads out of the folder.
+    /// The address of the lesson's file. An ID cannot escape the folder.
     pub fn file(&self) -> String {
         match self {
             LessonSource::Ours(id) => format!("./lessons/{id}.lesson"),
