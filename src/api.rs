@@ -1,6 +1,7 @@
-//! The calls for programs outside the page: plain functions, checked arguments, and values that JavaScript can hold.
+//! The API for programs outside the page: plain functions that check their arguments and return values that JavaScript can
+//! hold.
 //!
-//! The npm package (`src/npm/`) puts classes above these functions and documents each for JavaScript.
+//! The npm package (`src/npm/`) wraps these functions in classes, and documents them for JavaScript.
 
 pub mod lists;
 
@@ -18,8 +19,8 @@ use crate::session::{Session, runner};
 use serde::Serialize;
 use serde_json::Value as Json;
 
-/// The result of a call, or its error. Nothing has happened then, except with a statement that goes on for long, of which
-/// the events before the error have happened.
+/// The result of a call. A failed call changes nothing, except that a long-running statement keeps the events that ran
+/// before the error.
 pub type ApiResult<T> = Result<T, Diagnostic>;
 
 /// The text, if it is short enough to be opened here.
@@ -30,17 +31,17 @@ fn measured(text: &str) -> ApiResult<&str> {
     }
 }
 
-/// The error about a longer one.
+/// The error for a text that exceeds the size limit.
 pub fn too_long() -> Diagnostic {
     Diagnostic::at(0, format!("the text is too long: the limit is {TEXT_MAX} bytes"))
 }
 
-/// Carries a scenario out as far as it can be; the errors on the way are listed.
+/// Runs a scenario as far as possible, and lists the errors that occurred.
 pub fn open(text: &str) -> ApiResult<OpenedScenario> {
     open::open_within(measured(text)?, Some(STEPS_MAX))
 }
 
-/// The same with a named scenario, such as `raft/figure-8`.
+/// Like [`open()`], for a built-in scenario such as `raft/figure-8`.
 pub fn named(name: &str) -> ApiResult<OpenedScenario> {
     let found = measured(name)?
         .split_once('/')
@@ -55,12 +56,12 @@ pub fn named(name: &str) -> ApiResult<OpenedScenario> {
     }
 }
 
-/// One step forward, in words; none if nothing is left to happen by itself.
+/// Takes one step and describes it. Returns `None` if no event is scheduled.
 pub fn step(session: &mut Session) -> Option<Step> {
     session.step_traced().map(|line| json::step(session, &line))
 }
 
-/// One step back. False at the start.
+/// Goes back one step. Returns false at the start.
 pub fn back(session: &mut Session) -> bool {
     let before = session.position().checked_sub(1);
     before.inspect(|step| session.seek(*step)).is_some()
@@ -82,7 +83,7 @@ fn check_step(session: &Session, step: u64) -> ApiResult<u64> {
     }
 }
 
-/// Carries out one statement.
+/// Performs one statement.
 pub fn perform(session: &mut Session, statement: &str) -> ApiResult<()> {
     let statements = session.read_line(measured(statement)?)?;
     session.limit(Some(STEPS_MAX));
@@ -91,12 +92,12 @@ pub fn perform(session: &mut Session, statement: &str) -> ApiResult<()> {
     outcome
 }
 
-/// The answer to a condition, with the actual values in it.
+/// The result of a condition, with the actual values that it read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Check {
     /// True if it holds.
     pub holds: bool,
-    /// The values that it asks for, in words; empty if there are none.
+    /// The values that the condition read, as text. It is empty if there are none.
     pub because: String,
 }
 
@@ -110,7 +111,7 @@ pub fn check(session: &Session, condition: &str) -> ApiResult<Check> {
     Ok(Check { holds, because: condition.explain(session.facts()) })
 }
 
-/// The steps `from..=to` of the current branch in words.
+/// Describes the steps `from..=to` of the current branch.
 pub fn tell(session: &Session, from: u64, to: u64) -> ApiResult<Vec<Step>> {
     let (from, to) = range(session, from, to)?;
     Ok(session.tell(from, to).iter().map(|line| json::step(session, line)).collect())
@@ -129,7 +130,7 @@ pub fn state(session: &Session) -> State {
     rounded(json::state(session))
 }
 
-/// A state with no whole number beyond those that JavaScript tells apart: it reads the same from JSON.
+/// Rounds the integers that JavaScript cannot represent exactly, so that the state survives a round trip through JSON.
 fn rounded(mut state: State) -> State {
     let fields = state.in_flight.iter_mut().map(|message| &mut message.fields);
     fields.chain([&mut state.nodes]).flat_map(|table| table.values_mut()).for_each(round);
@@ -158,7 +159,7 @@ pub enum Still {
     Text,
 }
 
-/// A still of a step; without one, of the present step.
+/// Renders a still of a step, which defaults to the current one.
 pub fn still(session: &mut Session, form: Still, step: Option<u64>) -> ApiResult<String> {
     let draw = |session: &Session| match form {
         Still::Svg => still::picture(session, still::WIDTH, &stylesheet(Theme::Light)),
@@ -173,16 +174,17 @@ pub fn still(session: &mut Session, form: Still, step: Option<u64>) -> ApiResult
     }
 }
 
-/// The outcome of a whole scenario, as the command line's `run --json` has it.
+/// The outcome of a whole scenario, as `run --json` reports it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Verdict {
-    /// 0: every expectation held. 1: one did not, a move was impossible, or an invariant broke. 2: the text is wrong.
+    /// 0 if every expectation held; 1 if one failed, an action was impossible or an invariant was violated; 2 if the text
+    /// is invalid.
     pub code: u8,
-    /// The errors, one a line; empty if the code is 0.
+    /// The errors, one per line. It is empty if the code is 0.
     pub complaint: String,
     /// The steps up to the end of the run.
     pub steps: Vec<Step>,
-    /// The state there; none if the text is wrong from the start.
+    /// The final state, or `None` if the text is invalid from the start.
     pub end: Option<State>,
 }
 

@@ -111,7 +111,7 @@ impl Failure {
     }
 }
 
-/// Carries out the command line.
+/// Runs the command line.
 pub fn main() -> ExitCode {
     ExitCode::from(exit_code(match Arguments::try_parse() {
         Ok(Arguments { command, limits }) => dispatch(command, limits),

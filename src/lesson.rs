@@ -1,12 +1,12 @@
-//! Guided lessons: their data, their player, and their proof.
+//! Guided lessons: their data, their player, and their checker.
 //!
-//! An author writes Markdown with a few fenced blocks. It is read natively ([`compile`]), proved by being played
-//! ([`check`]), and travels to the page as data ([`Lesson::to_bytes`]): neither Markdown nor TOML is read in a browser.
-//! A [`player::Player`] plays it over a session; the page draws what the player shows, and the checker is a reader who
-//! follows the author's script. A lesson only does what a scenario can do: nothing in it stages a state.
+//! An author writes Markdown with a few fenced blocks. The native program parses it ([`compile`]), checks it by playing it
+//! ([`check`]), and serializes it for the page ([`Lesson::to_bytes`]), so the browser parses neither Markdown nor TOML. A
+//! [`player::Player`] plays the lesson on a session. The page draws what the player shows, and the checker acts as a reader
+//! who follows the author's script. A lesson can only do what a scenario can do, so it cannot fake a state.
 //!
-//! Prose speaks about the cluster beside it. Braces hold a value of the language of conditions, filled from the state
-//! at the moment when the paragraph is shown ([`prose`]).
+//! The prose describes the cluster next to it. Braces hold an expression in the condition language, which is evaluated when
+//! the paragraph is shown ([`prose`]).
 
 #[cfg(not(target_arch = "wasm32"))]
 pub mod check;
@@ -30,7 +30,7 @@ use serde::{Deserialize, Serialize};
 /// The version of the format that authors write.
 pub const FORMAT: u8 = 1;
 
-/// The version of the data that it becomes.
+/// The version of the compiled format.
 const COMPILED: u8 = 4;
 
 /// The first bytes of compiled lessons; the version follows.
@@ -45,7 +45,7 @@ pub struct Lesson {
     pub title: String,
     /// Its language, as a tag such as `de`.
     pub lang: String,
-    /// The languages in which a translation lies beside it.
+    /// The languages into which it has been translated.
     pub translations: Vec<String>,
     /// Its position in its course, if it has one.
     pub place: Option<Place>,
@@ -57,8 +57,8 @@ pub struct Lesson {
     pub after: Vec<String>,
     /// The terms that its prose refers to.
     pub terms: Vec<GlossaryTerm>,
-    /// Its parts, one idea each. Questions from earlier lessons stand after its own parts, so that these keep their
-    /// numbers in links, and are asked before them.
+    /// Its parts, each with one idea. Recall questions from earlier lessons are asked first but stored last, so that the
+    /// lesson's own parts keep their numbers in links.
     pub parts: Vec<Part>,
     /// The earlier lessons that the last parts ask about, by id.
     pub recalls: Vec<String>,
@@ -75,7 +75,7 @@ pub struct Place {
     pub next: Option<(String, String)>,
 }
 
-/// A term, explained.
+/// A glossary term and its definition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GlossaryTerm {
     /// Its name in links, with `-` for its spaces.
@@ -91,7 +91,7 @@ pub struct Part {
     pub title: String,
     /// Its contents, in order.
     pub blocks: Vec<Block>,
-    /// What a later part explains, and this one therefore does not show.
+    /// The details that this part hides because a later part introduces them.
     pub hides: Vec<Detail>,
 }
 
@@ -102,7 +102,7 @@ impl Part {
     }
 }
 
-/// Something around the nodes and their messages that stays hidden until a part explains it.
+/// An element of the interface that stays hidden until a part introduces it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Detail {
@@ -116,9 +116,9 @@ pub enum Detail {
     Views,
     /// The invariants.
     Invariants,
-    /// The waits of the nodes, as arcs and in words.
+    /// The nodes' timers, as arcs and as text.
     Waits,
-    /// The stamps of a register.
+    /// The timestamps of a register.
     Stamps,
     /// The terms of Raft, as numbers and colours.
     Terms,
@@ -159,9 +159,9 @@ impl Detail {
 /// The contents of a part.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Block {
-    /// A paragraph, a list, or lines as they stand.
+    /// A paragraph, a list, or preformatted lines.
     Prose(Prose),
-    /// Lines of a scenario: a set-up, or moves.
+    /// Lines of a scenario: a setup, or actions.
     Scenario(String),
     /// A question about the next step.
     Predict(Predict),
@@ -169,28 +169,28 @@ pub enum Block {
     Do(Do),
     /// One script run by several protocols, by its name.
     Compare(String),
-    /// The text of an experiment, whose plot stands in the prose.
+    /// The text of an experiment, whose plot is shown in the prose.
     Experiment(String),
-    /// A note for whoever teaches.
+    /// A note for the teacher.
     Note(Vec<Prose>),
-    /// The lesson in three lines, at its end.
+    /// A three-line summary at the end of the lesson.
     Remember(Vec<Text>),
     /// What the part shows for the first time, each with its meaning.
     Shows(Vec<(Detail, Text)>),
-    /// From here on the picture outlines the groups that elected and committed.
+    /// From here on, the picture outlines the election and commit quorums.
     Quorums,
 }
 
-/// A question, asked while the cluster stands still.
+/// A question, asked while the simulation is paused.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Predict {
     /// The question.
     pub ask: Text,
-    /// The statements that bring the answer about, one a line.
+    /// The statements that produce the answer, one per line.
     pub until: String,
     /// Two to four answers.
     pub choices: Vec<Choice>,
-    /// The targets that it is about, in the words of [`prose::LinkTarget::Look`]; all else is dimmed.
+    /// The targets that it is about, in the syntax of [`prose::LinkTarget::Look`]. Everything else is dimmed.
     pub focus: Vec<String>,
 }
 
@@ -201,7 +201,7 @@ pub struct Choice {
     pub says: Text,
     /// The condition under which it is right.
     pub holds: String,
-    /// The reason why it is right, or the error of its reader.
+    /// Why the answer is right, or what a reader who picks it has misunderstood.
     pub why: Text,
 }
 
@@ -214,28 +214,29 @@ pub struct Do {
     pub check: String,
     /// The condition under which it can no longer be reached; empty if it always can.
     pub lost: String,
-    /// Help, one after the other: first a question, last an action.
+    /// The hints in order, from a guiding question to a concrete action.
     pub hints: Vec<Text>,
-    /// The statements of one way to get there.
+    /// The statements of one solution.
     pub solution: String,
     /// The targets that it is about, as in a question.
     pub focus: Vec<String>,
-    /// One press on a message delivers it.
+    /// True if a single click on a message delivers it.
     pub delivers: bool,
-    /// Buttons, each with its words and its statements.
+    /// The buttons, each with its label and its statements.
     pub buttons: Vec<(String, String)>,
-    /// The beginnings of the statements that a solution may have, such as `crash`; empty for the usual ones.
+    /// The prefixes of the statements that a solution may use, such as `crash`. An empty list allows the default
+    /// statements.
     pub allows: Vec<String>,
-    /// A line whose values follow the cluster; it may be empty.
+    /// A status line whose values update with the cluster. It may be empty.
     pub reading: Text,
 }
 
-/// The errors of bytes that are no lesson.
+/// Why bytes could not be decoded as a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DecodeError {
-    /// They are something else, or damaged.
+    /// The bytes are not a lesson, or are corrupt.
     Foreign,
-    /// They are of another version of the format.
+    /// The bytes use another version of the format.
     OtherVersion(u8),
 }
 
@@ -258,7 +259,7 @@ impl Lesson {
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut bytes = MARK.to_vec();
         bytes.push(COMPILED);
-        // Only values of types that no lesson has cannot be written.
+        // Serialization fails only for types that a lesson does not contain.
         bytes.extend(postcard::to_allocvec(self).unwrap_or_default());
         bytes
     }
@@ -276,7 +277,7 @@ impl Lesson {
         (rest.is_empty() && !lesson.parts.is_empty()).then_some(lesson).ok_or(DecodeError::Foreign)
     }
 
-    /// The meaning of a glossary term of it.
+    /// The definition of one of the lesson's glossary terms.
     pub fn term(&self, name: &str) -> Option<&str> {
         self.terms.iter().find(|term| term.name == name).map(|term| &*term.says)
     }
@@ -296,19 +297,19 @@ impl Lesson {
         self.parts.len().saturating_sub(self.recalls.len())
     }
 
-    /// The parts in the order in which a reader meets them: first the questions from lessons that this reader knows.
+    /// The parts in reading order, starting with the recall questions from lessons that this reader knows.
     pub fn order(&self, is_known: impl Fn(&str) -> bool) -> Vec<usize> {
         let own = self.own_parts();
         let is_asked = |part: &usize| self.recalled_in(*part).is_some_and(&is_known);
         (own..self.parts.len()).filter(is_asked).chain(0..own).collect()
     }
 
-    /// The earlier lesson that a part asks about; none for its own parts.
+    /// The earlier lesson that a recall part asks about, or `None` for the lesson's own parts.
     pub fn recalled_in(&self, part: usize) -> Option<&str> {
         self.recalls.get(part.checked_sub(self.own_parts())?).map(String::as_str)
     }
 
-    /// True if a part is played on a fleet.
+    /// True if a part runs on Multi-Raft.
     pub fn has_fleet(&self, part: usize) -> bool {
         let set_up = self.set_up_of(part).and_then(|at| self.parts[at].blocks.first());
         matches!(set_up, Some(Block::Scenario(text)) if parse(text).is_ok_and(|it| it.is_fleet()))
@@ -321,7 +322,7 @@ impl Lesson {
     }
 }
 
-/// True if lines set up a cluster of their own, be it well or badly.
+/// True if the scenario has a `cluster` line, valid or not.
 pub fn has_cluster(scenario: &str) -> bool {
     scenario.lines().any(|line| first_word(line).0 == "cluster")
 }

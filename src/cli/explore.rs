@@ -12,7 +12,7 @@ use quorarium::sim::swarm::Failure as SearchFailure;
 use quorarium::sim::world::World;
 use std::fs;
 use std::path::PathBuf;
-// The time that a search takes is the machine's own; nothing of it reaches a simulation.
+// The wall clock only times the search, and never affects a simulation.
 #[expect(clippy::disallowed_types)]
 use std::time::Instant;
 
@@ -110,7 +110,7 @@ struct Explorer {
     watch: Option<Watch>,
 }
 
-/// Searches; the exit code.
+/// Runs the search and returns the exit code.
 pub fn run(arguments: &Arguments, limits: input::Limits) -> Result<u8, Failure> {
     let explorer = Explorer::open(&Input::scenario(&arguments.file, limits)?, limits)?;
     let world = explorer.session.world();
@@ -239,8 +239,8 @@ impl Explorer {
         Search::watching(self.session.world(), self.theory, question, self.watch.clone())
     }
 
-    /// Tries small budgets in place of the bounds that were not given: they reach deeper, and prove less. Returns the first
-    /// violation that is found with one, and its number of steps.
+    /// Tries small budgets for the bounds that were not given, which reaches deeper but proves less. Returns the first
+    /// violation found, and its number of steps.
     fn small_budgets(&self, question: &Question, limits: &Limits) -> Option<(End, usize)> {
         let given = question.bounds;
         let mut tried = vec![given];

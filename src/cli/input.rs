@@ -82,7 +82,7 @@ fn built_in() -> impl Iterator<Item = (String, &'static str)> {
 }
 
 impl Input {
-    /// Reads a file, or standard input, of at most so many bytes.
+    /// Reads at most `most` bytes from a file or from standard input.
     pub fn read(path: &Path, most: u64) -> Result<Input, Failure> {
         let name =
             if is_stdin(path) { File::STDIN.to_string() } else { path.display().to_string() };

@@ -30,7 +30,7 @@ fn open(file: &Path, limits: Limits) -> Result<(Experiment, Input), Failure> {
     Ok((Experiment::open(&input.text).map_err(|error| input.failure(2, &[error]))?, input))
 }
 
-/// Measures and prints; the exit code, or what is wrong with the file.
+/// Runs the experiment, prints the results, and returns the exit code.
 pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     let (experiment, input) = open(&arguments.file, limits)?;
     let (name, invalid) = (&input.name, |error| input.failure(2, &[error]));

@@ -65,7 +65,7 @@ impl From<Colours> for Theme {
     }
 }
 
-/// The still. A scenario that fails gets no picture, and the exit code that `run` gives it.
+/// Renders the still. A failing scenario produces no picture, and exits with the same code as `run`.
 pub fn render(arguments: &Arguments, limits: Limits) -> Result<Vec<u8>, Failure> {
     match (arguments.format, arguments.scale) {
         (Format::Png, _) if io::stdout().is_terminal() => Err(Failure::invalid(

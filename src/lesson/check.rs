@@ -1,4 +1,4 @@
-//! A lesson proves itself: it is played by a reader who follows its author, and everything that it says must hold.
+//! Checks a lesson by playing it as the author's script says. Every claim in the lesson must hold.
 
 use super::Block;
 use super::compile::Source;
@@ -13,19 +13,19 @@ use crate::session::Simulation;
 
 use std::rc::Rc;
 
-/// The contents of a lesson, once it was proved.
+/// A summary of a lesson that passed the check.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CheckReport {
     /// The number of parts.
     pub parts: usize,
-    /// Its questions with the answers that the state gives.
+    /// Its questions, with the answers that the simulation produced.
     pub answers: Vec<Answer>,
     /// The number of goals.
     pub goals: usize,
 }
 
-/// A question with the answer that the state gives. That one of its choices holds is proved; that it is the one that its
-/// author means can only be read.
+/// A question with the answer that the simulation produced. The check proves that one choice holds, but the author must
+/// confirm that it is the intended one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
     /// The question.
@@ -38,21 +38,21 @@ pub struct Answer {
     pub lengths: Vec<usize>,
 }
 
-/// How often a reader would be right, in percent, who reads no question.
+/// How often a reader would be right without reading the questions, in percent, for each guessing strategy.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Guesses {
-    /// Who always takes the first choice.
+    /// Always picking the first choice.
     pub first: usize,
-    /// Who always takes the shortest.
+    /// Always picking the shortest choice.
     pub shortest: usize,
-    /// Who always takes the longest.
+    /// Always picking the longest choice.
     pub longest: usize,
-    /// Who takes any.
+    /// Picking at random.
     pub any: usize,
 }
 
 impl Guesses {
-    /// Over these questions. Where some choices are of one length, any of them is taken.
+    /// Computes the rates over these questions. Ties in length are broken at random.
     pub fn over(answers: &[Answer]) -> Guesses {
         let share = |is_taken: &dyn Fn(&Answer, usize) -> bool| {
             let hundredths = answers.iter().map(|answer| {
@@ -71,12 +71,12 @@ impl Guesses {
     }
 }
 
-/// Plays every part; the errors are everything that does not hold, with the lines of the file.
+/// Plays every part, and reports each claim that does not hold with its line in the file.
 pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
     let lesson = Rc::new(source.lesson.clone());
     let mut proof = CheckReport::default();
     let mut wrong = Vec::new();
-    // What it asks about earlier lessons has a file of its own.
+    // The recall questions about earlier lessons are checked with their own file.
     for (at, part) in lesson.parts.iter().enumerate().take(source.lines.len()) {
         proof.parts += 1;
         proof.goals += part.goals();
@@ -109,7 +109,7 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
     Err(complaints)
 }
 
-/// The error of a part whose own solution would not count if a student handed it in.
+/// An error if the author's own solution would be rejected when handed in by a student.
 fn uncounted(player: &Player, session: &dyn Simulation) -> Option<PlayError> {
     let (block, _) = player.goals().next()?;
     let solution = Solution::read(&player.solution(session).unwrap_or_default());
@@ -123,7 +123,7 @@ fn uncounted(player: &Player, session: &dyn Simulation) -> Option<PlayError> {
     Some(PlayError { part: player.part(), block: Some(block), error })
 }
 
-/// Checks that every run of an experiment gives something, and that each mean is within 2 % of its curve.
+/// Checks that every run of an experiment produces a result, and that each mean is within 2% of its curve.
 fn measure(text: &str) -> Result<(), Diagnostic> {
     let experiment = Experiment::open(text)?;
     for (place, point) in Measurement::whole(&experiment)?.results().points.into_iter().enumerate()
@@ -153,7 +153,7 @@ fn answer(seen: &ShownBlock) -> Option<Answer> {
     })
 }
 
-/// Plays a part to its end, and notes targets that are not there; returns the error that stopped it, if one did.
+/// Plays a part to its end, and records missing targets. Returns the error that stopped it, if any.
 fn play(
     player: &mut Player,
     session: &mut dyn Simulation,
@@ -195,7 +195,7 @@ fn solve(
     Ok(())
 }
 
-/// Checks that every target of a reader's attention is there when the words are shown.
+/// Checks that every highlighted target exists when the text that refers to it is shown.
 fn look(player: &Player, session: &dyn Simulation, looked: &mut usize, wrong: &mut Vec<PlayError>) {
     let scene = session.scene();
     let mut need = |block: usize, target: &str| {

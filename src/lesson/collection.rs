@@ -1,4 +1,4 @@
-//! Lessons of a folder put together, with their links to each other and the terms that they explain to each other.
+//! Assembles the lessons of a folder, and resolves the links and glossary terms that they share.
 
 use super::compile::{Source, from_toml, read};
 use super::course::{Listed, Outline};
@@ -51,16 +51,16 @@ fn slug(name: &str) -> String {
     words.collect::<Vec<_>>().join("-").to_ascii_lowercase()
 }
 
-/// Lessons that were read, and the errors of the others.
+/// The lessons that were read successfully, and the errors of the others.
 #[derive(Debug, Default)]
 pub struct Collection {
     /// Each lesson with the path of its file.
     pub lessons: Vec<(String, Source)>,
-    /// Their translations, likewise.
+    /// Each translation with the path of its file.
     pub translations: Vec<(String, Source)>,
-    /// The list of them, if they are a course.
+    /// The outline, if the lessons form a course.
     pub outline: Option<Outline>,
-    /// Questions about them, a part each, with the path of their file.
+    /// The recall questions, one per part, with the path of their file.
     pub recall: Option<(String, Source)>,
     /// Every term that a lesson explains, by name.
     pub terms: Vec<GlossaryTerm>,
@@ -207,7 +207,7 @@ impl Collection {
         self.wrong.extend(wrong);
     }
 
-    /// Hides in each part what a later one shows for the first time.
+    /// Hides each detail in all parts before the one that introduces it.
     fn hide_what_comes_later(&mut self) {
         let shown = |part: &Part| -> Vec<Detail> {
             let blocks = part.blocks.iter().filter_map(|block| match block {
@@ -225,7 +225,7 @@ impl Collection {
         }
     }
 
-    /// Puts two questions about earlier lessons before each: about the last one, and about the third before it.
+    /// Adds two recall questions to each lesson: one about the previous lesson, and one about the lesson three back.
     fn recall(&mut self) {
         let Some(at) = self.lessons.iter().position(|(_, it)| it.lesson.id == RECALL) else {
             return;
@@ -306,7 +306,7 @@ impl Collection {
         self.number(title.unwrap_or_else(|| "Lessons".to_string()));
     }
 
-    /// Makes the list of a course, and tells each lesson its position.
+    /// Builds the outline of a course, and gives each lesson its position.
     pub fn number(&mut self, title: String) {
         let listed = |(_, Source { lesson, about, .. }): &(String, Source)| Listed {
             id: lesson.id.clone(),
@@ -324,7 +324,8 @@ impl Collection {
         self.outline = Some(Outline { title, lessons });
     }
 
-    /// A translation has the position of its original, and may differ from it in words alone: a solution counts in both.
+    /// Gives each translation the position of its original. The two may differ only in wording, so a solution is valid for
+    /// both.
     fn join_translations(&mut self) {
         for (path, Source { lesson, id_line, lines, .. }) in &mut self.translations {
             let mut complain =
@@ -377,14 +378,14 @@ impl Collection {
     }
 }
 
-/// All of a part that is not words.
+/// Everything in a part except its wording.
 fn script(part: &Part) -> Vec<&str> {
     let mut all = Vec::new();
     for block in &part.blocks {
         match block {
             Block::Scenario(text) | Block::Compare(text) => all.push(&**text),
             Block::Predict(predict) => {
-                // The order of the choices is drawn from the words of the question.
+                // The order of the choices depends on the question's wording, so they are compared in sorted order.
                 let mut holds: Vec<&str> = predict.choices.iter().map(|it| &*it.holds).collect();
                 holds.sort_unstable();
                 all.extend(holds.into_iter().chain([&*predict.until]));

@@ -1,4 +1,4 @@
-//! From the text of a lesson to the lesson: front matter, prose and blocks, each error with its line.
+//! Compiles the text of a lesson: its front matter, prose and blocks. Every error has a line number.
 
 mod blocks;
 mod lint;
@@ -21,7 +21,7 @@ use toml::Spanned;
 pub struct Source {
     /// The lesson; its terms are those that it explains itself.
     pub lesson: Lesson,
-    /// What stands before its first part, as plain words.
+    /// The introduction before the first part, as plain text.
     pub about: String,
     /// The lines of its parts and blocks.
     pub lines: Vec<PartLines>,
@@ -63,7 +63,7 @@ struct FrontMatter {
     minutes: u8,
     #[serde(default = "nothing")]
     after: Spanned<Vec<String>>,
-    // For the search alone: the build script reads it.
+    // Only the build script reads this field, for the search index.
     #[serde(default, rename = "asked")]
     _asked: Vec<String>,
     #[serde(default)]
@@ -73,7 +73,7 @@ struct FrontMatter {
 }
 
 impl FrontMatter {
-    /// What is wrong in it, and where.
+    /// The errors in the front matter, each with its span.
     fn errors(&self) -> impl Iterator<Item = (Range<usize>, String)> {
         let id = self.id.get_ref();
         let is_plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';

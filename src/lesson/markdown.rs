@@ -1,5 +1,5 @@
-//! Markdown as the blocks of a lesson: headings begin parts, fences hold what is not prose, and nothing else is
-//! allowed.
+//! Parses Markdown into the blocks of a lesson. Headings begin parts, fences hold everything that is not prose, and other
+//! constructs are rejected.
 
 use super::prose::{Inline, LinkTarget, Prose, Text};
 use crate::scenario::diagnostic::Diagnostic;
@@ -24,7 +24,7 @@ pub(super) struct RawPart {
 pub(super) enum RawBlock {
     /// Prose.
     Prose(Prose),
-    /// The text in a fence, after the word behind the fence.
+    /// A fenced block: its info word and its text.
     Fence(String, String),
 }
 
@@ -36,7 +36,7 @@ pub(super) fn read(
 ) -> (Vec<(u32, Prose)>, Vec<RawPart>) {
     let text = &with_one_word_addresses(text);
     let events = Parser::new_ext(text, Options::empty()).into_offset_iter();
-    // A line's end inside a paragraph joins the words about it, and becomes a space when its position is known.
+    // A soft line break is merged with the text around it, and becomes a space once its position is known.
     let events = events.map(|(event, span)| match event {
         Event::SoftBreak => (Event::Text("\n".into()), span),
         other => (other, span),
@@ -107,7 +107,7 @@ fn with_one_word_addresses(text: &str) -> String {
 /// A space in an address.
 const SPACE: &str = "%20";
 
-/// Prose alone, as a question, a choice or a note has it, with its lines.
+/// Parses prose without parts or fences, as in a question, a choice or a note. Each piece comes with its line.
 pub(super) fn prose(text: &str, line: u32, wrong: &mut Vec<Diagnostic>) -> Vec<(u32, Prose)> {
     let (prose, parts) = read(text, line, wrong);
     if !parts.is_empty() {
@@ -119,7 +119,7 @@ pub(super) fn prose(text: &str, line: u32, wrong: &mut Vec<Diagnostic>) -> Vec<(
     prose
 }
 
-/// A single run of words.
+/// Parses a single paragraph.
 pub(super) fn text(text: &str, line: u32, wrong: &mut Vec<Diagnostic>) -> Text {
     let mut prose = prose(text, line, wrong);
     match (prose.pop(), prose.is_empty()) {
@@ -199,7 +199,7 @@ impl Reader<'_, '_> {
         items
     }
 
-    /// An item of a list: words, or blocks.
+    /// Parses a list item, which holds either inline text or blocks.
     fn item(&mut self) -> Vec<Prose> {
         let mut item = Vec::new();
         loop {
@@ -219,14 +219,14 @@ impl Reader<'_, '_> {
         item
     }
 
-    /// The inlines up to the end of the element that has begun.
+    /// Parses the inlines up to the end of the current element.
     fn inlines(&mut self) -> Text {
         let words = self.words();
         self.events.next();
         words
     }
 
-    /// The inlines up to whatever is none.
+    /// Parses inlines up to the first event that is not an inline.
     fn words(&mut self) -> Text {
         let mut text = Text::new();
         while let Some((event, line)) = self.events.next_if(|(event, _)| !ends_words(event)) {
@@ -264,7 +264,7 @@ impl Reader<'_, '_> {
         text
     }
 
-    /// Words, and the values between braces.
+    /// Splits a text into words and the values between braces.
     fn split(&mut self, words: &str, line: u32, text: &mut Text) {
         let mut rest = words;
         while let Some((before, behind)) = rest.split_once('{') {
@@ -287,7 +287,7 @@ impl Reader<'_, '_> {
         }
     }
 
-    /// A heading's words as they stand.
+    /// Reads a heading as plain text.
     fn plain(&mut self, line: u32) -> String {
         let mut title = String::new();
         let mut is_words = true;
@@ -305,7 +305,7 @@ impl Reader<'_, '_> {
         title
     }
 
-    /// Passes over the element that has begun.
+    /// Skips the current element.
     fn skip(&mut self) {
         let mut depth = 1;
         while depth > 0 {

@@ -1,8 +1,8 @@
 //! A lesson being played: the blocks of a part that are shown, the one that waits for the reader, and the outcomes.
 //!
-//! The player does nothing to a cluster but perform statements on a session, and asks nothing of it but conditions. A
-//! part begins where its author's script brings it, whatever the reader did in the part before, so that the prose is
-//! true. Inside a part the reader may do anything; goals are the last thing in it, and nothing builds on them.
+//! The player only performs statements on a session and evaluates conditions on it. Each part starts in the state that the
+//! author's script produces, whatever the reader did in the previous part, so that the prose stays true. Within a part the
+//! reader may do anything. Goals come last in a part, and nothing depends on them.
 
 mod script;
 mod view;
@@ -25,7 +25,7 @@ use crate::session::fleet::FleetSession;
 use script::{holds, said, set_up};
 use std::rc::Rc;
 
-/// A part of a lesson, as far as its reader has come.
+/// A part of a lesson, and the reader's progress through it.
 #[derive(Clone, Debug)]
 pub struct Player {
     lesson: Rc<Lesson>,
@@ -36,12 +36,12 @@ pub struct Player {
 }
 
 impl Player {
-    /// Enters a part: a session that stands where the part begins, and the player of it.
+    /// Enters a part, and returns its player and a session at the start of the part.
     pub fn enter(lesson: Rc<Lesson>, part: usize) -> Result<(Player, Session), PlayError> {
         Player::enter_on(lesson, part)
     }
 
-    /// The same for any part, whether it has one cluster or a fleet.
+    /// Like [`Player::enter`], for a part with either a single cluster or Multi-Raft.
     pub fn enter_any(
         lesson: Rc<Lesson>,
         part: usize,
@@ -57,7 +57,7 @@ impl Player {
         }
     }
 
-    /// The same on a simulation of this kind.
+    /// Like [`Player::enter`], on a simulation of type `S`.
     pub fn enter_on<S: Simulation>(
         lesson: Rc<Lesson>,
         part: usize,
@@ -86,9 +86,9 @@ impl Player {
     ) -> Result<Player, PlayError> {
         let mut player =
             Player { lesson, part, seen: Vec::new(), goals_from: None, wrong: Vec::new() };
-        // The goals of the part before do not belong to this one.
+        // Clear the goals of the previous part.
         session.set_goals(Vec::new());
-        // Moves right below the heading lead to the beginning of the part.
+        // Actions directly below the heading produce the part's starting state.
         if let Some(Block::Scenario(text)) = player.blocks().first() {
             let (text, lesson) = (text.clone(), player.lesson.clone());
             if lesson.set_up_of(part) != Some(part) {
@@ -104,7 +104,7 @@ impl Player {
         Ok(player)
     }
 
-    /// Carries out the author's script to the end of the part.
+    /// Runs the author's script to the end of the part.
     fn follow(&mut self, session: &mut dyn Simulation) -> Result<(), PlayError> {
         loop {
             match self.pending() {
@@ -130,7 +130,7 @@ impl Player {
         &self.seen
     }
 
-    /// The errors so far, beyond those that stopped something.
+    /// The non-fatal errors so far.
     pub fn wrong(&self) -> &[PlayError] {
         &self.wrong
     }
@@ -147,7 +147,7 @@ impl Player {
         })
     }
 
-    /// The effect of the reader's next press.
+    /// What the reader's next click will do.
     pub fn pending(&self) -> Pending {
         match self.seen.last() {
             Some(ShownBlock::Moves(false)) => Pending::Moves(self.seen.len() - 1),
@@ -159,12 +159,12 @@ impl Player {
         }
     }
 
-    /// The step from which the goals are to be reached.
+    /// The step at which the goals were set.
     pub fn goals_from(&self) -> Option<u64> {
         self.goals_from.as_ref().map(|from| from.at.step)
     }
 
-    /// What the reader has done since the goals were set, as a file to hand in. None once a solution was shown.
+    /// The reader's actions since the goals were set, as a file to hand in. Returns `None` once a solution has been shown.
     pub fn solution(&self, session: &dyn Simulation) -> Option<String> {
         let from =
             self.goals_from.as_ref().filter(|_| self.goals().all(|(_, it)| !it.was_shown))?;
@@ -176,7 +176,8 @@ impl Player {
         self.pending() == Pending::Nothing && self.seen.len() == self.blocks().len()
     }
 
-    /// The targets of the present scene for which all else is dimmed; none if nothing is.
+    /// The targets in the current scene that stay highlighted while the rest is dimmed. If the list is empty, nothing is
+    /// dimmed.
     pub fn focus(&self, session: &Session) -> Vec<Target> {
         let focus = match (self.pending(), self.seen.last()) {
             (Pending::Question(_), Some(ShownBlock::Question(question))) => &question.predict.focus,
@@ -193,12 +194,12 @@ impl Player {
         focus.iter().filter_map(|target| resolve_target(target, &scene)).collect()
     }
 
-    /// True if one press on a message delivers it.
+    /// True if a single click on a message delivers it.
     pub fn delivers(&self) -> bool {
         self.goals().find(|(_, goal)| !goal.is_reached).is_some_and(|(_, goal)| goal.task.delivers)
     }
 
-    /// The command or the value that the open goal needs, as its solution has it.
+    /// The command or value that the open goal needs, taken from its solution.
     pub fn asked_for(&self) -> Option<String> {
         let (_, goal) = self.goals().find(|(_, goal)| !goal.is_reached)?;
         statements(&goal.task.solution).find_map(|(_, line)| match parse_statement(line) {
@@ -218,7 +219,7 @@ impl Player {
         }
     }
 
-    /// Makes the waiting moves, or takes the step that answers the waiting question; then shows what follows.
+    /// Performs the pending actions, or the step that answers the pending question, and then shows the next blocks.
     pub fn go_on(&mut self, session: &mut dyn Simulation) -> Result<(), PlayError> {
         let (Pending::Moves(block) | Pending::Question(block)) = self.pending() else {
             return Ok(());
@@ -234,7 +235,7 @@ impl Player {
                 let done = perform(session, &predict.until).map_err(in_block);
                 let before = self.wrong.len();
                 self.answer(block, &predict, session);
-                // After a step that failed, it is no error that no answer came true.
+                // If the step failed, do not also report that no answer came true.
                 self.wrong.truncate(if done.is_ok() { self.wrong.len() } else { before });
                 self.show_more(session);
                 return done;
@@ -293,7 +294,7 @@ impl Player {
     /// Shows the blocks that no longer wait for anything.
     fn show_more(&mut self, session: &mut dyn Simulation) {
         while let Some(block) = self.blocks().get(self.seen.len()).cloned() {
-            // The prose that closes a part is shown when its goals are reached; goals are all shown at once.
+            // All goals are shown at once. The prose that closes a part is shown when they are reached.
             let waits = match self.pending() {
                 Pending::Moves(_) | Pending::Question(_) => true,
                 Pending::Goals => !matches!(block, Block::Do(_) | Block::Note(_)),
@@ -353,7 +354,7 @@ impl Player {
             }
             Block::Do(mut task) => {
                 task.goal = filled(&task.goal, facts, &mut wrong);
-                // It is filled whenever it is drawn; here only to see that it can be.
+                // The reading is filled in each time it is drawn. This call only checks for errors.
                 filled(&task.reading, facts, &mut wrong);
                 for hint in &mut task.hints {
                     *hint = filled(hint, facts, &mut wrong);
@@ -376,7 +377,7 @@ impl Player {
     /// Makes the session check the goals after every event.
     fn set_goals(&self, session: &mut dyn Simulation) {
         if session.goals_reached().len() != self.goals().count() {
-            // A text that is no condition is never reached.
+            // A goal whose condition does not parse is never reached.
             let check = |goal: &Goal| goal.task.check.parse().unwrap_or(Condition::Or(Vec::new()));
             session.set_goals(self.goals().map(|(_, goal)| check(goal)).collect());
         }
@@ -414,8 +415,8 @@ impl Player {
         }
     }
 
-    /// Plays the author's solution of a goal, from where the goals were set: on a branch of its own, so that nothing is
-    /// lost.
+    /// Plays the author's solution of a goal from the point where the goals were set. It uses a new branch, so that the
+    /// reader's work is kept.
     pub fn show_solution(
         &mut self,
         block: usize,
@@ -435,7 +436,7 @@ impl Player {
         Ok(())
     }
 
-    /// Plays the author's solution of the first open goal, from where the session stands.
+    /// Plays the author's solution of the first open goal, from the session's current state.
     pub(super) fn solve(&mut self, session: &mut dyn Simulation) -> Result<(), PlayError> {
         let Some(block) = self.goals().find(|(_, it)| !it.is_reached).map(|(block, _)| block)
         else {

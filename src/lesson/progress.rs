@@ -1,34 +1,34 @@
-//! The parts of lessons that a reader has done. They stay in the reader's browser; a code carries them to another one.
+//! The lesson parts that a reader has completed. They are stored in the browser, and a code transfers them to another one.
 
 use crate::text::is_invisible;
 use std::fmt;
 use std::str::FromStr;
 
-/// The parts that were done, by lesson. It prints as the code: `1~quorums.1-3.5~flp.2`.
+/// The completed parts of each lesson. It is displayed as the transfer code, such as `1~quorums.1-3.5~flp.2`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// Each lesson with its completed parts, from 0 and in order. Lessons that this page does not know stay in it.
+    /// Each lesson with its completed parts, zero-based and sorted. Lessons that this page does not know are kept.
     lessons: Vec<(String, Vec<usize>)>,
 }
 
 /// The version of the code.
 const VERSION: &str = "1";
 
-/// The longest code that is read.
+/// The maximum length of a code.
 const CODE_MAX: usize = 20_000;
 
 impl Progress {
-    /// True if a part was done, from 0.
+    /// True if the zero-based part is completed.
     pub fn has(&self, lesson: &str, part: usize) -> bool {
         self.parts(lesson).contains(&part)
     }
 
-    /// The number of parts of a lesson that were done.
+    /// The number of completed parts of a lesson.
     pub fn count(&self, lesson: &str) -> usize {
         self.parts(lesson).len()
     }
 
-    /// Adds a part that was done; true if that is new.
+    /// Marks a part as completed, and returns true if it was not completed before.
     pub fn add(&mut self, lesson: &str, part: usize) -> bool {
         let Err(index) = self.parts(lesson).binary_search(&part) else { return false };
         match self.lessons.iter_mut().find(|(known, _)| known == lesson) {
@@ -38,7 +38,7 @@ impl Progress {
         true
     }
 
-    /// Adds what was done elsewhere.
+    /// Merges in the progress from another browser.
     pub fn merge(&mut self, other: &Progress) {
         for (lesson, parts) in &other.lessons {
             for part in parts {

@@ -10,7 +10,7 @@ use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 use std::cell::Cell;
 
-/// A run of words.
+/// A sequence of inline elements.
 pub type Text = Vec<Inline>;
 
 /// A piece of prose.
@@ -20,7 +20,7 @@ pub enum Prose {
     Paragraph(Text),
     /// A list: true if its items are numbered, and the items.
     List(bool, #[serde(deserialize_with = "nested")] Vec<Vec<Prose>>),
-    /// Lines as they stand.
+    /// Preformatted lines.
     Verbatim(String),
 }
 
@@ -29,22 +29,22 @@ pub enum Prose {
 pub enum Inline {
     /// Words.
     Words(String),
-    /// A value: in a lesson the expression, in what is shown its value.
+    /// A value. It holds the expression in a lesson, and the evaluated result once it is shown.
     Value(String),
     /// Bold words.
     Strong(#[serde(deserialize_with = "nested")] Text),
     /// Words in italics.
     Emphasis(#[serde(deserialize_with = "nested")] Text),
-    /// A name of the paper's, or something typed.
+    /// Inline code, such as a name from the paper or something to type.
     Code(#[serde(deserialize_with = "nested")] Text),
-    /// Words that lead somewhere.
+    /// A link.
     Link(#[serde(deserialize_with = "nested")] Text, LinkTarget),
 }
 
-/// The deepest nesting of prose: lists in lists, bold words in links.
+/// The maximum nesting depth of prose, such as lists in lists or bold words in links.
 const DEPTH_MAX: u8 = 16;
 
-/// Reads prose inside of other prose. Bytes may come from anybody, and could nest until the stack is full.
+/// Deserializes nested prose with a depth limit, because untrusted input could otherwise overflow the stack.
 fn nested<'de, D: Deserializer<'de>, T: Deserialize<'de>>(data: D) -> Result<T, D::Error> {
     thread_local! {
         static DEPTH: Cell<u8> = const { Cell::new(0) };
@@ -62,7 +62,7 @@ fn nested<'de, D: Deserializer<'de>, T: Deserialize<'de>>(data: D) -> Result<T, 
 /// The target of a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum LinkTarget {
-    /// A target on the stage, which is lit: `A`, `leader`, `A->B RequestVote`, `A-B`, `A.log[3]`, `A.votedFor`.
+    /// A target to highlight on the stage: `A`, `leader`, `A->B RequestVote`, `A-B`, `A.log[3]`, `A.votedFor`.
     Look(String),
     /// A rule.
     Rule(String),
@@ -77,7 +77,7 @@ pub enum LinkTarget {
 }
 
 impl LinkTarget {
-    /// The target that a link of Markdown names: the word before its first colon says which kind it is.
+    /// Parses the destination of a Markdown link. The word before the first colon gives its kind.
     pub fn parse(address: &str) -> Option<LinkTarget> {
         let (kind, rest) = address.split_once(':')?;
         let name = rest.trim().to_string();
@@ -87,14 +87,15 @@ impl LinkTarget {
             "term" => LinkTarget::Term(name),
             "lesson" => LinkTarget::Lesson(name),
             "find" => LinkTarget::Find(name),
-            // No other scheme, so that no address can be a script.
+            // No other scheme is allowed, so that a link cannot run a script.
             "https" => LinkTarget::Web(address.to_string()),
             _ => return None,
         })
     }
 }
 
-/// Fills every value of a text from the state. An expression without a value stays as it was written, and is an error.
+/// Fills in every value of a text from the state. An expression that has no value is left as written and reported in
+/// `wrong`.
 pub fn filled(text: &Text, facts: &dyn Facts, wrong: &mut Vec<String>) -> Text {
     let mut done = Vec::with_capacity(text.len());
     for part in text {
@@ -114,7 +115,7 @@ pub fn filled(text: &Text, facts: &dyn Facts, wrong: &mut Vec<String>) -> Text {
 }
 
 impl Prose {
-    /// The same with its values filled.
+    /// A copy with its values filled in.
     pub fn filled(&self, facts: &dyn Facts, wrong: &mut Vec<String>) -> Prose {
         match self {
             Prose::Paragraph(text) => Prose::Paragraph(filled(text, facts, wrong)),
@@ -128,7 +129,7 @@ impl Prose {
         }
     }
 
-    /// Its runs of words, on all levels.
+    /// All texts in this prose, including nested ones.
     pub fn texts(&self) -> Vec<&Text> {
         match self {
             Prose::Paragraph(text) => vec![text],
@@ -166,13 +167,13 @@ pub fn plain(text: &Text) -> String {
     text.iter().map(words).collect()
 }
 
-/// A value of the present state as prose has it.
+/// Evaluates an expression in the current state, and formats it for prose.
 fn value(asked: &str, facts: &dyn Facts) -> Result<String, String> {
     let term: Expr = asked.parse().map_err(|fault: Diagnostic| fault.message)?;
     term.value(facts).map(|value| worded(&value))
 }
 
-/// Times have a space before their unit, and commands an arrow.
+/// Formats a value for prose: a time gets a space before its unit, and a command gets an arrow.
 fn worded(value: &Value) -> String {
     match value {
         Value::Duration(length) => {
@@ -189,7 +190,7 @@ fn worded(value: &Value) -> String {
     }
 }
 
-/// The target of a scene that a link leads to; none if it is not there now.
+/// The target in a scene that a link refers to, or `None` if the scene does not have it.
 pub fn resolve_target(target: &str, scene: &Scene) -> Option<Target> {
     let node = |name: &str| match name {
         "leader" => scene.leader(),

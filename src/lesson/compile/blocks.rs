@@ -288,7 +288,7 @@ impl Reader<'_> {
         }
     }
 
-    /// The same for a condition on its own.
+    /// Checks a standalone condition against the current cluster.
     pub(super) fn check_condition(&mut self, condition: Condition, line: u32) {
         self.check_words(&Statement::Check(CheckVerb::Expect, condition), line);
     }
@@ -321,7 +321,7 @@ impl Reader<'_> {
                 why: self.text(why.get_ref(), at(why.span())),
             });
         }
-        // The order gives nothing away, wherever the author put the right one; it is the same for all readers.
+        // Rotate the choices so that their order does not reveal the answer. The order is the same for all readers.
         if !choices.is_empty() {
             let first = Digest::of(read.ask.get_ref().as_str()) % choices.len() as u64;
             choices.rotate_left(first as usize);
@@ -383,7 +383,7 @@ impl Reader<'_> {
         }
     }
 
-    /// Checks that a rule that is referred to exists.
+    /// Checks that a referenced rule exists.
     pub(super) fn rule(&mut self, id: &str, line: u32) {
         let rules: Vec<&str> = catalog::loaded()
             .flat_map(|protocol| protocol.profile().rules)
@@ -403,7 +403,7 @@ impl Reader<'_> {
     }
 }
 
-/// The line before the statements of a value: a text in three quotation marks may begin on the next line.
+/// The line before a value's statements. A triple-quoted string may begin on the next line.
 fn before_statements(value: &Spanned<String>, text: &str, line: u32) -> u32 {
     let at = value.span().start;
     let begins_below = text

@@ -1,4 +1,4 @@
-//! The statements of a lesson, and its conditions, on a session.
+//! Runs a lesson's statements and evaluates its conditions on a session.
 
 use super::super::{Block, Lesson};
 use super::view::PlayError;
@@ -9,7 +9,7 @@ use crate::session::Simulation;
 use crate::session::setup;
 use crate::text::is_invisible;
 
-/// The session at the beginning of a part that sets one up.
+/// Opens the session for a part that sets up a cluster.
 pub fn set_up<S: Simulation>(lesson: &Lesson, part: usize) -> Result<S, PlayError> {
     let wrong = |error: Diagnostic| PlayError { part, block: Some(0), error };
     let Some(Block::Scenario(text)) = lesson.parts.get(part).and_then(|part| part.blocks.first())
@@ -24,7 +24,7 @@ pub fn set_up<S: Simulation>(lesson: &Lesson, part: usize) -> Result<S, PlayErro
     Ok(session)
 }
 
-/// Carries out statements, one a line. A block that sets up a cluster is opened by `set_up`, never here.
+/// Performs statements, one per line. A block that sets up a cluster must go through `set_up` instead.
 pub fn perform(session: &mut dyn Simulation, text: &str) -> Result<(), Diagnostic> {
     let mut all = Vec::new();
     for (line, text) in statements(text) {
@@ -34,7 +34,7 @@ pub fn perform(session: &mut dyn Simulation, text: &str) -> Result<(), Diagnosti
     session.perform_all(&all)
 }
 
-/// The lines that say something, with their numbers from 1.
+/// The lines that contain a statement, with their numbers from 1.
 pub fn statements(text: &str) -> impl Iterator<Item = (u32, &str)> {
     let lines = (1..).zip(
         text.lines().map(|line| line.trim_matches(|c: char| c.is_whitespace() || is_invisible(c))),

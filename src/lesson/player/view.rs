@@ -9,18 +9,18 @@ use crate::session::bookmark::Bookmark;
 pub struct PlayError {
     /// The part, from 0.
     pub part: usize,
-    /// The block, from 0; none is the part as a whole.
+    /// The zero-based block, or `None` for the part as a whole.
     pub block: Option<usize>,
-    /// The error; its line is that in the block's statements, and 0 if it is about none of them.
+    /// The error. Its line is relative to the block's statements, or 0 if it is not about a statement.
     pub error: Diagnostic,
 }
 
 /// A block as it is shown, with its values filled.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ShownBlock {
-    /// A block that asks nothing.
+    /// A block that needs no input from the reader.
     Plain(Block),
-    /// Moves that the reader sets off; whether they have been made.
+    /// Actions that the reader triggers, and whether they have been performed.
     Moves(bool),
     /// A question.
     Question(Question),
@@ -35,7 +35,7 @@ pub struct Question {
     pub predict: Predict,
     /// The choice of the reader.
     pub chosen: Option<usize>,
-    /// The outcome; none before the answer.
+    /// The outcome, or `None` until the question is answered.
     pub outcome: Option<Outcome>,
 }
 
@@ -44,7 +44,7 @@ pub struct Question {
 pub enum Outcome {
     /// This choice is right.
     Right(usize),
-    /// None of them came true, or several did: the reader had changed the run.
+    /// No choice came true, or several did, because the reader changed the run.
     Astray,
 }
 
@@ -61,18 +61,18 @@ pub struct Goal {
     pub was_shown: bool,
     /// The last position at which it could still be reached.
     pub in_reach: Option<Bookmark>,
-    /// True if it can no longer be reached from the present one.
+    /// True if it can no longer be reached from the current position.
     pub is_lost: bool,
 }
 
-/// The effect of the reader's next press.
+/// What the reader's next click will do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pending {
-    /// It makes the moves of this block.
+    /// It performs the actions of this block.
     Moves(usize),
     /// It answers the question in this block.
     Question(usize),
-    /// Goals are open; the part can be left all the same.
+    /// Some goals are open, but the reader may leave the part anyway.
     Goals,
     /// There is nothing left in the part.
     Nothing,
