@@ -1,8 +1,9 @@
-//! The contract of a service: one process on every node, a pure step like that of a protocol.
+//! The interface of a service: one process on every node, with a pure step function like a protocol's.
 //!
-//! On a member the process is the server. It holds a copy of the machine, hands commands to the protocol, and hears from it:
-//! [`Service::prepare`] on the leader before the log, [`Service::apply`] on all after it, [`Service::read`] when the leader has
-//! made sure that it leads. On every other node it is a program, which only sends messages.
+//! On a member, the process is the server. It holds a replica of the state machine and submits commands to the protocol,
+//! which calls back: [`Service::prepare`] on the leader before a command is appended, [`Service::apply`] on every member
+//! after it is committed, and [`Service::read`] once the leader has confirmed its leadership. On every other node the
+//! process is a program, which only sends messages.
 
 use super::layer::{Node, Parts};
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
@@ -35,28 +36,28 @@ pub trait Service: Clone + 'static {
     const ON: &'static str;
     /// Its tables of rules.
     const RULES: &'static [&'static [&'static Rule]];
-    /// Rules of the protocol that do not exist on this machine.
+    /// The protocol's rules that do not apply with this state machine.
     const WITHOUT: &'static [&'static str];
-    /// Rules of the protocol whose steps the server tells in its own words, such as those that answer clients.
+    /// The protocol's rules whose steps the server describes in its own words, such as those that reply to clients.
     const RETOLD: &'static [&'static str];
     /// Its tables of invariants.
     const INVARIANTS: &'static [&'static [&'static Invariant]];
-    /// Its headlines, in order. Where none is true, that of the protocol stands.
+    /// Its headlines, in order of priority. If none applies, the protocol's headline is shown.
     const HEADLINES: &'static [Headline<Self>];
 
     /// Its messages. `Request` and `Reply` are kinds of every cluster, and not among its `KINDS`.
     type Message: Message;
     /// The timers of all its processes.
     type Timer: Timer;
-    /// What only an observer knows.
+    /// The ghost state, which only the observer has.
     type Ghost: Clone + Default + 'static;
 
     /// Reads the words of a client's command. An error has the position of the word that is wrong.
     fn parse(client: ClientId, words: &[&str]) -> Result<Payload, (usize, String)>;
-    /// The sentence of the step in which a client is told a command; none if it just sends it.
+    /// Describes the step in which a client is given a command, or returns `None` if the client simply sends it.
     fn told(client: ClientId, operation: &Operation) -> Option<String>;
 
-    /// The process starts, and knows nothing.
+    /// Starts the process with empty state.
     fn start(out: &mut Outbox<Self>) -> Self;
     /// A message arrives.
     fn on_message(&mut self, from: NodeId, message: Self::Message, out: &mut Outbox<Self>);
@@ -64,14 +65,14 @@ pub trait Service: Clone + 'static {
     fn on_timer(&mut self, timer: Self::Timer, out: &mut Outbox<Self>);
     /// A connection opened or broke.
     fn on_link(&mut self, peer: NodeId, state: LinkState, out: &mut Outbox<Self>);
-    /// Clients: it is told to send a command.
+    /// On a client, handles an instruction to send a command.
     fn on_instruction(&mut self, instruction: Instruction, out: &mut Outbox<Self>);
-    /// Clients: the server that it stays with, if it does.
+    /// On a client, the server that it stays connected to, if any.
     fn own_server(&self) -> Option<NodeId> {
         None
     }
 
-    /// Servers: the member knows of another leader, or of none.
+    /// On a server, handles a change in the leader that the member knows of, which may be none.
     fn on_leader(&mut self, epoch: Epoch, out: &mut Outbox<Self>);
     /// Servers: the member is about to handle a message of this kind.
     fn on_protocol_message(&mut self, _kind: &str, _out: &mut Outbox<Self>) {}
@@ -79,7 +80,7 @@ pub trait Service: Clone + 'static {
     fn admits(&mut self, _from: NodeId, _out: &mut Outbox<Self>) -> bool {
         true
     }
-    /// The leader's server: what the protocol is to do for an operator's request, or nothing if the service rejects it.
+    /// On the leader, turns an operator's request into one for the protocol, or into nothing if the service rejects it.
     /// `connected` says how long the member has been connected to each peer.
     fn on_admin(
         &self,
@@ -90,19 +91,21 @@ pub trait Service: Clone + 'static {
     ) -> Option<AdminRequest> {
         Some(request)
     }
-    /// The leader's server: what goes into the log for a command that it has proposed.
+    /// On the leader, returns the operation to append to the log for a proposed command.
     fn prepare(&mut self, command: Operation, out: &mut Outbox<Self>) -> Operation;
-    /// Servers: the next entry is committed. It `is_own` if this member leads, and appended it in this epoch.
+    /// On a server, applies the next committed entry. `is_own` is true if this member is the leader and appended the entry
+    /// in this epoch.
     fn apply(&mut self, origin: Origin, command: &Command, is_own: bool, out: &mut Outbox<Self>);
-    /// The leader's server: it has applied all that was committed when it asked to [confirm](Outbox::confirm) this call.
+    /// On the leader, serves a read. Everything that was committed when it asked to [confirm](Outbox::confirm) this call
+    /// has been applied.
     fn read(&mut self, _call: Call, _out: &mut Outbox<Self>) {}
-    /// Servers: the protocol has not taken what was proposed, or cannot confirm.
+    /// On a server, handles the protocol's rejection of a proposal or a confirmation.
     fn on_refused(&mut self, _call: Call, _out: &mut Outbox<Self>) {}
-    /// Servers: the machine, for a protocol that takes snapshots.
+    /// On a server, saves the state machine for a snapshot.
     fn save(&self) -> Option<Payload> {
         None
     }
-    /// Servers: the machine becomes that of a snapshot.
+    /// On a server, restores the state machine from a snapshot.
     fn restore(&mut self, _saved: &Payload, _out: &mut Outbox<Self>) {}
 
     /// Shows the variables.
@@ -112,17 +115,17 @@ pub trait Service: Clone + 'static {
 
     /// Records a message that a node is about to handle.
     fn overhear(ghost: &mut Self::Ghost, from: NodeId, to: NodeId, message: &Self::Message);
-    /// Checks the invariants after a node has changed, and returns each breach with what was seen.
+    /// Checks the invariants after a node has changed, and returns each violation with what was observed.
     fn observe(ghost: &mut Self::Ghost, nodes: Nodes<Self>) -> Vec<(&'static str, String)>;
-    /// True while nothing goes on but upkeep, for which the page need not slow down.
+    /// True while there is only background activity, for which the page need not slow down.
     fn is_idle(ghost: &Self::Ghost, now: Micros) -> bool;
-    /// The values that belong to no node. Random runs ask for `committedRevision`, and wait for `converged`.
+    /// The global values that conditions can read. Random runs read `committedRevision`, and wait for `converged`.
     fn globals(ghost: &Self::Ghost, nodes: Nodes<Self>) -> Vec<(&'static str, Value)>;
     /// What its stage draws.
     fn view(ghost: &Self::Ghost, nodes: Nodes<Self>) -> Payload;
 }
 
-/// A call, by the node that made it and that node's number for it. No number is used twice, also not after a crash.
+/// Identifies a call by its node and that node's sequence number. Numbers are never reused, even after a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Call {
     /// The node.
@@ -137,11 +140,11 @@ impl From<CallId> for Call {
     }
 }
 
-/// What a step of a process knows of its surroundings, and asks of them.
+/// The environment of a process during one step, and the collector of its effects.
 pub struct Outbox<'o, 's, S> {
     /// The node.
     pub me: NodeId,
-    /// Servers: the leader, as far as the member has heard.
+    /// On a server, the leader as far as the member knows.
     pub leader: Option<NodeId>,
     /// Servers: the member's role when this step began.
     pub(super) role: &'static str,
@@ -163,17 +166,17 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
         self.cluster().name(self.me)
     }
 
-    /// What this node's clock shows.
+    /// The time on this node's clock.
     pub fn now(&self) -> Micros {
         self.step.time
     }
 
-    /// A number above all that this node has counted up to in its earlier lives. Real programs take it from the date.
+    /// A number above any that this node used before it restarted. Real programs derive it from the wall clock.
     pub fn fresh_number(&self) -> u64 {
         self.step.number << 20
     }
 
-    /// A short number that no other step has, where real programs draw a random one.
+    /// A short number that is unique to this step. Real programs use a random number instead.
     pub fn unique_number(&self) -> u64 {
         self.step.number
     }
@@ -183,7 +186,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
         self.step.environment.settings.is_on(option)
     }
 
-    /// The length that an option has.
+    /// The value of a duration option.
     pub fn length(&self, option: &'static OptionSpec) -> Micros {
         self.step.environment.settings.length(option).unwrap_or_default()
     }
@@ -206,7 +209,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
         !self.rules_off().contains(&rule)
     }
 
-    /// Cites the rule that this step carries out, with its values.
+    /// Cites the rule that this step applies, with its values.
     pub fn cite(&mut self, rule: &'static Rule, facts: &[Fact]) {
         let reader = self.step.telling.then_some(self.cluster());
         let citation = Citation::new(rule, self.me, facts, reader);
@@ -216,7 +219,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
         }
     }
 
-    /// Sends a message. It waits for no disk: a service speaks of what is committed.
+    /// Sends a message without waiting for an fsync, because a service only reports committed state.
     pub fn send(&mut self, to: NodeId, message: S::Message) {
         self.step.effects.push(Effect::Send {
             to,
@@ -225,7 +228,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
         });
     }
 
-    /// Gives up a connection.
+    /// Closes a connection.
     pub fn close(&mut self, peer: NodeId) {
         self.step.effects.push(Effect::Close(peer));
     }
@@ -242,14 +245,14 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
             .push(Effect::SetTimer { timer: self.timer_index(timer), after: after..=after });
     }
 
-    /// Sets a timer, unless it ran when this step began.
+    /// Sets a timer, unless it was already running when this step began.
     pub fn keep_timer(&mut self, timer: S::Timer, after: Micros) {
         if !self.step.clock.is_set(self.timer_index(timer)) {
             self.set_timer(timer, after);
         }
     }
 
-    /// Sets a timer to an instant of this node's clock; without one, stops it.
+    /// Sets a timer to an instant on this node's clock, or cancels it if `instant` is `None`.
     pub fn wake_at(&mut self, timer: S::Timer, instant: Option<Micros>) {
         match instant {
             Some(instant) => self.set_timer(timer, instant.saturating_sub(self.now())),
@@ -267,7 +270,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
             + S::Timer::ALL.iter().position(|it| *it == timer).unwrap_or_default()
     }
 
-    /// Clients: what it was told to do has ended so.
+    /// On a client, reports the outcome of an instruction.
     pub fn report(&mut self, instruction: &Instruction, outcome: &str) {
         let Instruction { client, sequence, .. } = *instruction;
         self.step.effects.push(Effect::Reply {
@@ -277,17 +280,17 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
         });
     }
 
-    /// Servers: true if the member leads.
+    /// On a server, true if the member is the leader.
     pub fn leads(&self) -> bool {
         self.leader == Some(self.me)
     }
 
-    /// The leader's server: hands a command to the protocol, which may lose it.
+    /// On the leader, proposes a command to the protocol, which may lose it.
     pub fn propose(&mut self, call: Call, command: Payload) {
         self.request(call, Operation::Service(command));
     }
 
-    /// The leader's server: lets the protocol make sure that it still leads.
+    /// On the leader, asks the protocol to confirm that this member is still the leader.
     pub fn confirm(&mut self, call: Call) {
         self.request(call, Operation::Get { key: "commitIndex".to_string() });
     }
@@ -309,7 +312,7 @@ impl<'s, S: Service> Outbox<'_, 's, S> {
         pending.is_some_and(|it| it.due + Micros(it.length.0 * (count - 1)) <= clock.now)
     }
 
-    /// The leader's server: the next heartbeat leaves now, and tells the others what is committed.
+    /// On the leader, sends the next heartbeat immediately, so that the followers learn the commit index.
     pub fn announce_commit(&mut self) {
         let heartbeat = self.heartbeat_timer();
         if !self.inputs.iter().any(|input| matches!(input, Input::Timer(_))) {
@@ -347,7 +350,7 @@ impl<'w, S: Service> Nodes<'w, S> {
     }
 }
 
-/// A table of invariants: for each a constant for its name, the name, its source and its sentence.
+/// Defines a table of invariants. Each has a constant for its name, the name, its source and its description.
 macro_rules! invariants {
     ($($constant:ident $name:literal, $section:literal, $says:literal;)*) => {
         $(const $constant: &str = $name;)*
@@ -357,19 +360,19 @@ macro_rules! invariants {
 }
 pub(super) use invariants;
 
-/// A sentence with names in braces, and what fills it if it is true now.
+/// A sentence with placeholders in braces, and a function that returns their values if the sentence is true now.
 pub type Headline<S> = (&'static str, fn(&Moment<S>) -> Option<Claim>);
 
 /// What a headline may look at.
 pub struct Moment<'w, S: Service> {
     /// The processes.
     pub nodes: Nodes<'w, S>,
-    /// What is known from outside.
+    /// The observer's ghost state.
     pub ghost: &'w S::Ghost,
 
-    /// The members that run and can talk to a majority.
+    /// The running members that can reach a majority.
     pub with_quorum: NodeSet,
-    /// True if one of these leads.
+    /// True if one of those members is a leader.
     pub is_led: bool,
 }
 
@@ -381,7 +384,7 @@ impl<S: Service> Moment<'_, S> {
     }
 }
 
-/// A fact that is worded only if somebody looks.
+/// A fact that is formatted lazily.
 pub struct Text<'a>(pub &'a dyn Display);
 
 impl Variable for Text<'_> {
@@ -394,7 +397,7 @@ impl Variable for Text<'_> {
     }
 }
 
-/// A variable that is worked out only if somebody looks.
+/// A variable that is computed lazily.
 pub struct Derived<'a>(u64, &'a dyn Fn() -> Value);
 
 impl<'a> Derived<'a> {
@@ -419,7 +422,7 @@ pub fn list(items: &mut dyn Iterator<Item = String>) -> Value {
     Value::List(items.map(|it| Value::from_text(&it)).collect())
 }
 
-/// Values by name, with one copy of the code for all tables.
+/// A table of values by name. It takes a trait object so that all tables share one copy of the code.
 pub fn table(entries: &mut dyn Iterator<Item = (String, Value)>) -> Value {
     entries.collect()
 }

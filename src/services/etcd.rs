@@ -1,7 +1,7 @@
 //! etcd 3.6 on Raft, and Kubernetes on etcd.
 //!
-//! The log holds requests, and every member carries them out on its own copy of the store. What is not in the log is lost
-//! with its member: who waits for an answer, who watches, and on the leader when each lease runs out.
+//! The log holds requests, and every member applies them to its own replica of the store. State outside the log is lost
+//! when its member crashes: pending requests, watches, and the leader's lease deadlines.
 //!
 //! | in etcd | here |
 //! |---|---|
@@ -86,7 +86,7 @@ static RESOURCE: Program = resource::program(&CLIENT);
 /// The process on a node.
 #[derive(Clone)]
 pub enum Etcd {
-    /// On a member.
+    /// The server on a member.
     Server(Server),
     /// A client of etcd.
     Client(Client),
@@ -96,11 +96,11 @@ pub enum Etcd {
     ApiServer(ApiServer),
     /// A controller manager, a scheduler or a kubelet.
     Component(Component),
-    /// What locks protect.
+    /// The resource that locks protect.
     Resource(Resource),
 }
 
-/// What every process does.
+/// The interface that all processes share.
 trait Process {
     fn on_message(&mut self, from: NodeId, message: Message, out: &mut Outbox);
     fn on_timer(&mut self, _timer: Timer, _out: &mut Outbox) {}
@@ -123,22 +123,22 @@ impl Process for Resource {
 /// The timers of all processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The call that has least time left is given up.
+    /// The call with the earliest deadline times out.
     Request,
-    /// The leader: the next lease runs out.
+    /// On the leader, the next lease expires.
     Expiry,
     /// Members: watches that require a leader are cancelled.
     NoLeader,
-    /// Programs: what has failed, or not begun, is tried.
+    /// A program retries what has failed or has not started yet.
     Retry,
-    /// API servers: the cache is given up.
+    /// An API server discards its cache.
     Cache,
-    /// A Lease object is renewed or looked at, or the lease of a lock is renewed.
+    /// A Lease object is renewed or checked, or the lease of a lock is renewed.
     Renew,
     /// The holder of a Lease object or of a lock stops.
     RenewDeadline,
-    /// A controller manager looks at the nodes, a scheduler binds, a kubelet's containers have started, the work under
-    /// a lock is done.
+    /// A controller manager checks the nodes, a scheduler binds pods, a kubelet's containers have started, or the work
+    /// under a lock is done.
     Work,
     /// A member that has applied its own removal stops.
     Stop,

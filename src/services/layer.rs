@@ -1,7 +1,7 @@
 //! A service and the protocol below it, as one protocol.
 //!
-//! The protocol does not know of the service. Its clients' requests come from the server beside it, which also takes what it
-//! applies and answers; to its invariants a program is a server that never joined and does not run.
+//! The protocol is unaware of the service. The server on the same node submits its client requests, and receives its
+//! applied entries and replies. To the protocol's invariants, a program looks like a server that never joined and is down.
 
 use super::contract::{Moment, Nodes, Outbox, Service};
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
@@ -29,7 +29,7 @@ use std::any::Any;
 use std::marker::PhantomData;
 use std::sync::OnceLock;
 
-/// The [`AnyProtocol`] of a service. The code of the protocol below has to be here when it is first used.
+/// The [`AnyProtocol`] of a service. The underlying protocol's code must be loaded before the first use.
 pub struct Layer<S>(OnceLock<&'static Parts>, PhantomData<fn() -> S>);
 
 /// The protocol below, and the tables of both.
@@ -111,7 +111,7 @@ impl<S: Service> Node<S> {
         (node as &dyn Any).downcast_ref()
     }
 
-    /// The protocol handles its inputs, the server hears what came of each, and may have further ones.
+    /// Passes inputs to the protocol and their effects to the server, which may produce further inputs.
     fn run_protocol(&mut self, out: &mut Outbox<S>) {
         while let Some(member) = self.member.as_mut().filter(|_| !out.inputs.is_empty()) {
             let (mut input, mut proposed) = (out.inputs.remove(0), None);
@@ -146,7 +146,8 @@ impl<S: Service> Node<S> {
         }
     }
 
-    /// What the protocol has meant for the map and for clients goes to the server. The world still sees what is applied.
+    /// Redirects the protocol's effects on the state machine and on clients to the server. The world still sees applied
+    /// entries.
     fn take_effects(&mut self, mut index: usize, out: &mut Outbox<S>) {
         while let Some(effect) = out.step.effects.get_mut(index) {
             match effect {

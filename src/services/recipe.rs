@@ -1,8 +1,7 @@
-//! Recipes: programs of clients that make locks and elections out of what a service offers.
+//! Recipes: client programs that build locks and elections from a service's primitives.
 //!
-//! Here is what they have in common on every service: what they can be told, what one of them believes, the [`resource`] that a
-//! lock protects, and the [`observer`] who holds beliefs against the service. The requests that they make stand with each
-//! service.
+//! This module has the parts that all services share: the commands, a client's belief, the [`resource`] that a lock
+//! protects, and the [`observer`] that checks beliefs against the service. Each service defines its recipes' requests.
 
 pub mod observer;
 pub mod resource;
@@ -26,7 +25,7 @@ use rules::*;
 use std::fmt;
 use std::rc::Rc;
 
-/// The time between the look at one's lock and the write.
+/// The time between checking the lock and writing to the resource.
 pub static WORK: OptionSpec = OptionSpec {
     name: "work",
     kind: OptionKind::Length { least: MIN_TIMER },
@@ -34,7 +33,7 @@ pub static WORK: OptionSpec = OptionSpec {
     description: "How long a client works between checking that it holds the lock and writing to the resource.",
 };
 
-/// The time after which a recipe that has lost everything begins anew.
+/// The delay before a recipe starts again after losing its session.
 pub const BEGIN_ANEW: Micros = Micros::from_millis(200);
 
 /// The commands of random runs in which all clients want one lock.
@@ -78,7 +77,7 @@ impl Kind {
         KINDS[self as usize].1.split(' ').next().unwrap_or_default()
     }
 
-    /// True if clients stand in line for it, each with a node of its own.
+    /// True if clients queue for it, each with its own node.
     pub fn has_line(self) -> bool {
         matches!(self, Kind::Lock | Kind::ReadLock | Kind::WriteLock | Kind::Election)
     }
@@ -89,7 +88,7 @@ impl Kind {
     }
 }
 
-/// A recipe with what it works on.
+/// A recipe and the path that it works on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Recipe {
     pub kind: Kind,
@@ -98,7 +97,7 @@ pub struct Recipe {
 }
 
 impl Recipe {
-    /// True if both ask for one lock.
+    /// True if both recipes contend for the same lock.
     pub fn contends_with(&self, other: &Recipe) -> bool {
         self.kind.is_lock()
             && other.kind.is_lock()
@@ -113,14 +112,14 @@ impl fmt::Display for Recipe {
     }
 }
 
-/// What the program of a client can be told.
+/// A command for a client's recipe.
 #[derive(Clone)]
 pub enum Command {
-    /// It begins.
+    /// Starts a recipe.
     Start(Recipe),
-    /// It does the work that its lock protects.
+    /// Does the work that the lock protects.
     Use,
-    /// It gives back what it has, and ends.
+    /// Releases what the recipe holds, and ends it.
     Release,
 }
 
@@ -156,7 +155,7 @@ impl Command {
         if let Operation::Service(payload) = operation { payload.open() } else { None }
     }
 
-    /// The sentence of the step in which a client is told this.
+    /// Describes the step in which a client is given this command.
     pub fn told(&self, client: ClientId) -> String {
         match self {
             Command::Start(recipe) => {
@@ -168,7 +167,7 @@ impl Command {
     }
 }
 
-/// A number that is higher for each later holder of a lock.
+/// A fencing token: a number that increases with each holder of a lock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Token {
     /// A revision, or the epoch of a controller.
@@ -193,7 +192,7 @@ pub enum Lock {
     None,
     Waiting,
     Held,
-    /// It had it when it last heard of the service, and does not use it until it hears again.
+    /// The client held the lock when it last heard from the service, and will not use it until contact is restored.
     Suspended,
     Lost,
 }
@@ -204,14 +203,14 @@ pub struct Belief {
     /// The recipe that it runs, or ran last.
     pub recipe: Option<Recipe>,
     pub lock: Lock,
-    /// Its own node or key, with the token that this stands for.
+    /// Its own node or key, with the corresponding token.
     pub own: Option<(Rc<str>, Token)>,
     /// The write that its work will end with.
     work: Option<Write>,
 }
 
 impl Belief {
-    /// The lock is this client's.
+    /// Records that this client holds the lock.
     pub fn hold<S: Service>(&mut self, out: &mut Outbox<S>) {
         self.lock = Lock::Held;
         if let Some((_, token)) = self.own {
@@ -219,7 +218,7 @@ impl Belief {
         }
     }
 
-    /// The service has been silent for too long, or is heard again.
+    /// Handles losing or regaining contact with the service.
     pub fn on_contact<S: Service>(&mut self, is_heard: bool, out: &mut Outbox<S>) {
         let Some(Recipe { path, .. }) = &self.recipe else { return };
         match self.lock {
@@ -235,7 +234,7 @@ impl Belief {
         }
     }
 
-    /// What it had is gone.
+    /// Records that the client has lost its lock.
     pub fn lose<S: Service>(&mut self, out: &mut Outbox<S>) {
         if let Some(Recipe { path, .. }) = self.recipe.as_ref().filter(|it| it.kind.is_lock()) {
             self.lock = Lock::Lost;
@@ -243,7 +242,7 @@ impl Belief {
         }
     }
 
-    /// It no longer wants what it has.
+    /// Records that the client has released its lock.
     pub fn release<S: Service>(&mut self, out: &mut Outbox<S>) {
         self.lock = Lock::None;
         if let Some(Recipe { path, .. }) = &self.recipe {
@@ -251,7 +250,7 @@ impl Belief {
         }
     }
 
-    /// Looks at its lock, and works until the timer fires.
+    /// Checks the lock, and works until the timer fires.
     pub fn begin_work<S: Service>(&mut self, timer: S::Timer, out: &mut Outbox<S>) {
         let (Lock::Held, Some(recipe), Some((_, token))) = (self.lock, &self.recipe, &self.own)
         else {
@@ -273,14 +272,14 @@ impl Belief {
         self.work.is_some()
     }
 
-    /// The work is done. Another look at the lock would not help: the pause may come right after it.
+    /// Finishes the work. Checking the lock again would not help, because the client could be paused just after the check.
     pub fn end_work<S: Service>(&mut self, out: &mut Outbox<S>) -> Option<Write> {
         let write = self.work.take()?;
         out.cite(&WRITE, facts![token = Text(&write.token)]);
         Some(write)
     }
 
-    /// In a word or two.
+    /// The belief in a word or two.
     pub fn words(&self) -> &'static str {
         lookup(
             ["", msg!("waiting"), msg!("has lock"), msg!("not sure"), msg!("lost lock")]
@@ -298,12 +297,12 @@ impl Belief {
     }
 }
 
-/// The reasons for which a program does not begin, and does not end.
+/// The reasons why a recipe cannot be started, and why it cannot be ended.
 pub const IS_BUSY: &str =
     msg!("can run only one recipe at a time, so release the current one first");
 pub const IS_IDLE: &str = msg!("is not running a recipe");
 
-/// A program cannot do what it is told.
+/// Reports that a recipe has rejected a command.
 pub fn refuse<S: Service>(reason: &'static str, out: &mut Outbox<S>) {
     out.cite(&REFUSE, facts![reason = lookup(reason)]);
 }

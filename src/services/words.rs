@@ -4,10 +4,10 @@ use crate::protocol::value::COUNTER_MAX;
 use crate::scenario::word::unknown;
 use std::rc::Rc;
 
-/// A value, or the position of the word that is wrong and a sentence.
+/// A value, or the position of the invalid word and an error message.
 pub type Parsed<T> = Result<T, (usize, String)>;
 
-/// The words of a command, taken one after the other; an error shows its form.
+/// The words of a command, which are consumed in order. An error shows the command's usage.
 pub(super) struct Words<'a> {
     words: &'a [&'a str],
     at: usize,
@@ -19,12 +19,12 @@ impl<'a> Words<'a> {
         Words { words, at: 0, usage: "" }
     }
 
-    /// The error about the word that was taken last.
+    /// An error about the last word that was consumed.
     pub fn wrong(&self, message: String) -> (usize, String) {
         (self.at - 1, message)
     }
 
-    /// The error that something else should come next.
+    /// An error that says what was expected next.
     pub fn wanted(&self, what: &str) -> (usize, String) {
         let usage = self.usage;
         match self.words.get(self.at) {
@@ -79,7 +79,7 @@ impl<'a> Words<'a> {
         self.words.get(self.at) == Some(&word) && self.option(word).is_some()
     }
 
-    /// Takes the next word if it begins so, and returns the rest of it.
+    /// Consumes the next word if it starts with `name`, and returns the rest of the word.
     pub fn option(&mut self, name: &str) -> Option<&'a str> {
         let value = self.words.get(self.at)?.strip_prefix(name)?;
         self.at += 1;
@@ -109,12 +109,12 @@ impl<'a> Words<'a> {
         self.whole(word, least)
     }
 
-    /// The number behind `name=`, if that comes next.
+    /// The number after `name=`, if that comes next.
     pub fn numbered(&mut self, name: &str) -> Parsed<Option<u64>> {
         self.option(name).map(|digits| self.whole(digits, 0)).transpose()
     }
 
-    /// A number behind `name=` and a flag, in any order; either may be missing.
+    /// A number after `name=` and a flag, in either order. Both are optional.
     pub fn number_and_flag(&mut self, name: &str, flag: &str) -> Parsed<(u64, bool)> {
         let is_first = self.take(flag);
         Ok((self.numbered(name)?.unwrap_or(0), is_first || self.take(flag)))

@@ -1,7 +1,7 @@
 //! ZooKeeper 3.9 on ZAB, and its recipes.
 //!
-//! The log holds results: the leader alone works out what a request does, and every server applies that. What is not in the
-//! log is lost with its server: connections, watches, and on the leader when each session runs out.
+//! The log holds results: only the leader computes what a request changes, and every server applies those changes. State
+//! outside the log is lost when its server crashes: connections, watches, and the leader's session deadlines.
 //!
 //! | in ZooKeeper | here |
 //! |---|---|
@@ -76,7 +76,7 @@ static SESSION_TIMEOUT: OptionSpec = OptionSpec {
     description: "The timeout that a client requests for its next session. The server limits this timeout to between 2 and 20 ticks.",
 };
 
-/// The timeout that a client gets for the one that it wants.
+/// The session timeout that a client gets when it requests `wanted`.
 fn negotiated(wanted: Micros, out: &Outbox) -> Micros {
     let tick = out.length(&TICK).0;
     Micros(wanted.0.clamp(2 * tick, 20 * tick))
@@ -87,18 +87,18 @@ static RESOURCE: Program = resource::program(&CLIENT);
 /// The process on a node.
 #[derive(Clone)]
 pub enum ZooKeeper {
-    /// On a member.
+    /// The server on a member.
     Server(Server),
     /// A client.
     Client(Box<Client>),
-    /// What locks protect.
+    /// The resource that locks protect.
     Resource(Resource),
 }
 
 /// The timers of all processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The leader: the next session runs out.
+    /// On the leader, the next session expires.
     Expiry,
     /// Clients: it has sent nothing for a third of its timeout.
     Ping,
@@ -106,7 +106,7 @@ pub enum Timer {
     Silence,
     /// Clients: it tries the next server.
     Connect,
-    /// A recipe begins anew.
+    /// A recipe starts again.
     Recipe,
     /// The work under a lock is done.
     Work,
@@ -194,7 +194,7 @@ impl Service for ZooKeeper {
         }
     }
 
-    /// A command leaves only when there is a session.
+    /// A client sends a command only once it has a session.
     fn told(client: ClientId, operation: &Operation) -> Option<String> {
         Some(match recipes::Command::of(operation) {
             Some(command) => command.told(client),

@@ -1,6 +1,6 @@
-//! The calls of a program that have no answer yet, its watches, and the server that it turns to.
+//! A program's pending calls and watches, and the server that it currently uses.
 //!
-//! Every call ends with a reply. If none can come, since the connection is gone or the time is up, one is made here.
+//! Every call ends with a reply. If the connection is lost or the call times out, this module generates the reply.
 
 use super::command::Error;
 use super::kubernetes::api::{Status, Verb};
@@ -26,7 +26,7 @@ pub struct Calls {
     last: u64,
     /// Servers to which it has no connection.
     lost: NodeSet,
-    /// Retries since something went well.
+    /// The number of retries since the last success.
     retries: u32,
 }
 
@@ -34,12 +34,12 @@ pub struct Calls {
 struct Open {
     number: u64,
     server: NodeId,
-    /// None for a watch that has begun.
+    /// The deadline, or `None` for an established watch.
     deadline: Option<Micros>,
 }
 
 impl Calls {
-    /// Programs of one kind begin at different servers.
+    /// Programs of the same kind start at different servers.
     pub fn new(out: &Outbox) -> Calls {
         let servers = out.cluster().servers(out.me);
         let kind = out.cluster().running(out.cluster().program(out.me));
@@ -54,13 +54,13 @@ impl Calls {
         }
     }
 
-    /// Asks a member, and returns the number of the call.
+    /// Sends a request to an etcd member, and returns the number of the call.
     pub fn ask_etcd(&mut self, command: Payload, patience: Micros, out: &mut Outbox) -> u64 {
         out.send(self.server, Message::Request(self.last + 1, command));
         self.open(patience, out)
     }
 
-    /// Asks an API server, likewise.
+    /// Sends a request to an API server, and returns the number of the call.
     pub fn ask_api(&mut self, verb: Verb, patience: Micros, out: &mut Outbox) -> u64 {
         out.send(self.server, Message::ApiRequest(self.last + 1, Rc::new(verb)));
         self.open(patience, out)
@@ -77,7 +77,7 @@ impl Calls {
         self.last
     }
 
-    /// A reply has come. The call is over, unless it is a watch that `goes_on`.
+    /// Handles a reply, which ends the call unless it is a watch that `goes_on`.
     pub fn on_reply(&mut self, number: u64, goes_on: bool, out: &mut Outbox) {
         let Some(index) = self.open.iter().position(|call| call.number == number) else { return };
         if goes_on {
@@ -96,7 +96,7 @@ impl Calls {
         }
     }
 
-    /// The timer: a server that is silent for so long is left. Returns the replies to all that was asked of it.
+    /// Handles a timeout by abandoning the unresponsive server. Returns a reply for each call that was pending there.
     pub fn on_deadline(&mut self, out: &mut Outbox) -> Vec<Message> {
         let Some(Open { server, .. }) = self.most_urgent() else { return Vec::new() };
         out.cite(&GIVE_UP, facts![server]);
@@ -104,7 +104,7 @@ impl Calls {
         self.fail(server, Error::DeadlineExceeded, out)
     }
 
-    /// Returns the replies to all that was asked over a connection that broke.
+    /// Handles a change in a connection. If it broke, this returns a reply for each call that was pending on it.
     pub fn on_link(&mut self, server: NodeId, state: LinkState, out: &mut Outbox) -> Vec<Message> {
         if state == LinkState::Up {
             self.lost.remove(server);
@@ -129,7 +129,7 @@ impl Calls {
         self.open.iter().filter(|call| call.server == server).map(reply).collect()
     }
 
-    /// Turns to the next server, if possible one that it is connected to.
+    /// Switches to the next server, preferring one that is connected.
     pub fn move_on(&mut self, out: &Outbox) {
         let all = out.cluster().servers(out.me);
         let connected = all - self.lost;
@@ -141,7 +141,7 @@ impl Calls {
         !self.lost.contains(self.server)
     }
 
-    /// Sets the timer for a retry: the more have failed, the later.
+    /// Sets the timer for a retry, with exponential backoff.
     pub fn back_off(&mut self, timer: Timer, out: &mut Outbox) {
         out.keep_timer(timer, Micros(BACK_OFF.0 << self.retries));
         self.retries = DOUBLINGS.min(self.retries + 1);
@@ -156,7 +156,7 @@ impl Calls {
     }
 }
 
-/// Takes what a program has noted for a call out of its list.
+/// Removes and returns the data that a program has stored for a call.
 pub fn take<T>(noted: &mut Vec<(u64, T)>, number: u64) -> Option<T> {
     let index = noted.iter().position(|(known, _)| *known == number)?;
     Some(noted.remove(index).1)

@@ -1,4 +1,4 @@
-//! A client of etcd: it sends what it is told, once, keeps what it hears, and may ask for a lock.
+//! An etcd client. It sends each command once, records the results, and may request a lock.
 
 use super::calls::{Calls, take};
 use super::command::{Answer, Error, Outcome, Request};
@@ -53,14 +53,14 @@ pub static CLIENT: Program = Program {
 #[derive(Clone)]
 pub struct Client {
     calls: Calls,
-    /// What it was told, for each call that is not over.
+    /// The instruction behind each pending call.
     open: Vec<(u64, Instruction)>,
     watches: Watches,
-    /// The command that it has sent last, or heard of last.
+    /// The command that it most recently sent or got a reply to.
     pub(super) last: Option<Instruction>,
-    /// The answer to that.
+    /// The reply to that command.
     pub(super) heard: Option<Answer>,
-    /// The highest revision that it has heard of.
+    /// The highest revision that it has seen.
     seen: u64,
     pub(super) events: SharedVec<Rc<str>>,
     pub(super) mutex: Box<Mutex>,
@@ -88,7 +88,7 @@ impl Client {
         let Some(command) = parse::from_operation(&instruction.operation) else { return };
         let patience = Micros(2 * out.length(&REQUEST_TIMEOUT).0);
         if let Request::Unwatch = Request::of(&command) {
-            // Its watches end wherever they are.
+            // Cancel its watches at every member that has one.
             for member in self.watches.end(&mut self.calls, out) {
                 if member != instruction.to {
                     self.calls.server = member;

@@ -1,4 +1,4 @@
-//! What is left out of etcd and Kubernetes, and what is done otherwise.
+//! Where this implementation omits or departs from etcd and Kubernetes.
 
 use crate::protocol::design_choice::DesignChoice;
 

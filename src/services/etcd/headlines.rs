@@ -1,4 +1,4 @@
-//! The headlines, in the order in which one hides the next. During an election those of Raft stand.
+//! The headlines, in order of priority. During an election, Raft's headlines are shown instead.
 
 use super::Etcd;
 use super::kubernetes::object::Kind;
@@ -51,7 +51,7 @@ fn status(now: &Moment) -> ClusterStatus {
     ClusterStatus::new(&now.ghost.store, &now.nodes)
 }
 
-/// The nodes whose processes are so.
+/// The nodes whose processes match a predicate.
 fn those(now: &Moment, are: &dyn Fn(NodeId, &Etcd) -> bool) -> NodeSet {
     now.nodes
         .all()
@@ -120,7 +120,7 @@ fn is_silent(now: &Moment) -> Option<Claim> {
     })
 }
 
-/// While a client waits, Raft says how far its entry has come.
+/// While a client waits, Raft's headline shows the progress of its entry.
 fn is_committed(now: &Moment) -> Option<Claim> {
     let waiting = those(
         now,

@@ -1,7 +1,7 @@
 //! The invariants of etcd and Kubernetes.
 //!
-//! The observer keeps a store of its own, on which it carries out each command once, when the first member has committed it,
-//! with every rule on. Against that it holds every message that reaches a client, and every process that has changed.
+//! The observer keeps its own store, with every rule on, and applies each command as soon as the first member commits it.
+//! It checks every message to a client, and every changed process, against that store.
 
 use super::command::{Answer, Error, Outcome, Request, Txn, Watch};
 use super::kubernetes::api::{self, Selector, Verb};
@@ -21,7 +21,7 @@ use crate::services::contract::{Call, Nodes, invariants};
 use crate::services::recipe::observer::Observer;
 use std::rc::Rc;
 
-// Of several that break at once, the first here is reported first.
+// If several invariants are violated at once, they are reported in this order.
 invariants! {
     SAME_MACHINE "Same Machine", "Our own rule, after etcd, corrupt.go",
         "Members that have applied the log up to the same index have the same keys, leases and compaction revision.";
@@ -49,71 +49,72 @@ invariants! {
         "A cache may be stale, but it always matches what etcd contained at the cache's revision.";
 }
 
-/// The most calls that are remembered. Those whose answers were lost never end; the one that was silent longest makes room.
+/// The maximum number of calls that are remembered. A call whose reply was lost never ends, so the longest-idle call is
+/// evicted.
 const CALLS_MAX: usize = 256;
 
-/// What only the observer knows.
+/// The ghost state, which only the observer has.
 #[derive(Clone, Default)]
 pub struct Ghost {
-    /// The store after all that is committed.
+    /// The store after all committed entries.
     pub store: Store,
     /// The commands that changed a key, in order: the first made revision 2.
     pub commits: SharedVec<Mark>,
-    /// The number of containers, from each step on in which it changed.
+    /// The number of containers, with each step at which it changed.
     pub containers: Rc<Vec<(u64, usize)>>,
-    /// Under Kubernetes or a lock: the instant by which the last request that was no upkeep should have had its effects.
+    /// With Kubernetes or a lock, the instant by which the last non-routine request should have had its effects.
     pub idle_from: Option<Micros>,
     /// The deployments that were deleted.
     pub deleted: Objects,
-    /// The client that has had the last answer, if that was older than an answer before it.
+    /// The client that received the last reply, if that reply was older than an earlier one.
     pub has_read_the_past: Option<NodeId>,
     pub locks: Observer,
-    /// The resource has got a write in this step.
+    /// True if the resource received a write in this step.
     is_written: bool,
     /// The number of commands that are committed.
     position: usize,
     /// The digest of the store of the first member that was seen to have applied up to an index.
     digests: SharedVec<Mark>,
-    /// For each node, a digest of what was checked of it last.
+    /// For each node, a digest of the state that was last checked.
     checked: Vec<u64>,
-    /// The highest revision in any answer.
+    /// The highest revision in any reply.
     acknowledged: u64,
     calls: Vec<Rc<Asked>>,
     leases: Vec<LeaseLife>,
-    /// The latest term whose leader has taken over the leases, and when the leader of an earlier term last acted as one.
+    /// The latest term whose leader has taken over the leases, and when a stale leader last acted as leader.
     lease_term: Epoch,
     stale_leader_at: Option<Micros>,
-    /// The clock of some member has been wrong.
+    /// True if any member's clock has been skewed.
     is_skewed: bool,
-    /// The messages of this step, and what broke in it.
+    /// This step's messages, and the violations in this step.
     overheard: Vec<(Call, Message)>,
     broken: Vec<(&'static str, String)>,
 }
 
-/// An index of the log, and a number that belongs to it: the step in which it was committed, or a digest.
+/// A log index with an associated number: either the step in which it was committed, or a digest.
 pub type Mark = (u64, u64);
 
-/// A call that a server has got.
+/// A call that a server has received.
 #[derive(Clone)]
 struct Asked {
     call: Call,
     request: Message,
     at: Micros,
-    /// The highest revision in any answer by then.
+    /// The highest revision in any reply when the call arrived.
     acknowledged: u64,
-    /// For a write that is committed: its answer.
+    /// For a committed write, the expected reply.
     expected: Option<Answer>,
-    /// For a watch: the first revision that it has not got.
+    /// For a watch, the first revision that it has not received.
     next: u64,
 }
 
-/// The first lease with an id. A later one may be ended by what was proposed for the first, in etcd too.
+/// The first lease with a given ID. As in etcd, a revocation proposed for it may end a later lease with the same ID.
 #[derive(Clone)]
 struct LeaseLife {
     id: u64,
-    /// Its clients may rely on it until then.
+    /// The time until which its clients may rely on it.
     promised: Micros,
-    /// When its end was committed, and whether it had run out.
+    /// When its revocation was committed, and whether it had expired.
     ended: Option<(Micros, bool)>,
     is_granted_again: bool,
 }
@@ -131,7 +132,7 @@ impl Ghost {
         self.overheard.push((Call { client, number }, message.clone()));
     }
 
-    /// Within one step a request may arrive, be committed and be answered: so they are looked at in this order.
+    /// A request may arrive, be committed and get its reply within one step, so these are checked in that order.
     pub(super) fn observe(&mut self, nodes: &Nodes<Etcd>) -> Vec<(&'static str, String)> {
         let (overheard, (_, at)) = (std::mem::take(&mut self.overheard), nodes.witness.now());
         let is_request =
@@ -202,7 +203,7 @@ impl Ghost {
         self.broken.push((invariant, seen));
     }
 
-    /// Carries out what was committed in this step.
+    /// Applies the entries that were committed in this step.
     fn commit(&mut self, nodes: &Nodes<Etcd>) {
         let (step, now) = nodes.witness.now();
         while let Some((origin, entry)) = nodes.witness.committed(self.position) {
@@ -276,7 +277,7 @@ impl Ghost {
         &mut self.leases[place]
     }
 
-    /// True if a lease has ended because nobody renewed it.
+    /// True if a lease has expired because it was not renewed.
     pub(super) fn has_run_out(&self, id: u64) -> bool {
         self.leases.iter().any(|life| life.id == id && matches!(life.ended, Some((_, true))))
     }
@@ -330,7 +331,7 @@ impl Ghost {
         self.calls.push(asked);
     }
 
-    /// Returns the revision after them.
+    /// Checks the events that a watch received, and returns the revision after them.
     fn check_events(
         &mut self,
         watch: &Watch,
@@ -385,7 +386,7 @@ impl Ghost {
         }
     }
 
-    /// An API server has said that a request has succeeded.
+    /// Checks a write that an API server has reported as successful.
     fn check_write(&mut self, verb: &Verb, answer: &Objects, client: &str) {
         let (Verb::Create(_) | Verb::Update(..), [object]) = (verb, &answer.items[..]) else {
             return;
@@ -408,7 +409,7 @@ impl Ghost {
         let Object { version, node, .. } =
             before.as_deref().and_then(Object::decode).unwrap_or_default();
         match verb {
-            // An update that changes nothing is answered with the version that it named.
+            // An update that changes nothing returns the version that it named.
             Verb::Update(_, _, Some(named)) if ![version, revision].contains(named) => {
                 self.breach(
                     NO_LOST_UPDATE,
@@ -465,7 +466,7 @@ impl Ghost {
         }
     }
 
-    /// True unless this is what was checked of a node last.
+    /// Records a node's digest, and returns true if it differs from the one that was last checked.
     fn is_news(&mut self, node: NodeId, digest: u64) -> bool {
         self.checked.resize(self.checked.len().max(node.index() + 1), 0);
         std::mem::replace(&mut self.checked[node.index()], digest) != digest

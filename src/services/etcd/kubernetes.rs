@@ -1,7 +1,8 @@
-//! Kubernetes, as far as the road of a `kubectl apply` goes.
+//! The parts of Kubernetes that a `kubectl apply` passes through.
 //!
-//! Only an API server talks to etcd, and all others talk only to an API server. Nobody is told what to do: a component compares
-//! what is wished with what it sees, makes one write, and may be restarted at any time. Slow times are a tenth of the real ones.
+//! Only an API server talks to etcd, and all other components talk only to an API server. No component gives orders to
+//! another: each compares the desired state with the actual state, makes one write, and may be restarted at any time. Long
+//! durations are a tenth of the real ones.
 
 pub mod api;
 mod api_server;

@@ -14,7 +14,7 @@ use crate::services::recipe::observer::Believer;
 use crate::services::recipe::view::{Column, Node, Session, View};
 use crate::services::recipe::{Lock, Recipe, resource};
 
-/// The oldest key of a lock, of all or of one client.
+/// The oldest key of a lock, among all clients or for one client.
 fn first<'s>(store: &'s Store, lock: &Recipe, client: Option<&str>) -> Option<&'s KeyValue> {
     let prefix = format!("{}/", lock.path);
     let line = store
@@ -50,7 +50,7 @@ pub fn observe(ghost: &mut Ghost, nodes: &Nodes<Etcd>) -> Option<(&'static str, 
     ghost.locks.see_holders(holders, &believers, nodes)
 }
 
-/// True if the first in every line knows that it holds the lock.
+/// True if the first client in every queue knows that it holds the lock.
 pub fn are_taken(ghost: &Ghost, nodes: &Nodes<Etcd>) -> bool {
     let is_held = |key: &KeyValue| {
         clients(nodes)
@@ -62,7 +62,7 @@ pub fn are_taken(ghost: &Ghost, nodes: &Nodes<Etcd>) -> bool {
         .all(|lock| first(&ghost.store, lock, None).is_some_and(is_held))
 }
 
-/// The view of the lock, while anybody has it or asks for it.
+/// The view of the lock, while any client holds it or waits for it.
 pub fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Option<Payload> {
     let (lock, witness, cluster) =
         (ghost.locks.lock.as_ref()?, nodes.witness, nodes.witness.cluster());

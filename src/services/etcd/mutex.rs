@@ -1,7 +1,7 @@
-//! The lock on etcd (`concurrency/mutex.go`): a key for each client, with a lease, in line by their create revisions.
+//! The lock on etcd (`concurrency/mutex.go`). Each client has a key with a lease, and the keys queue by create revision.
 //!
-//! Two mistakes of the lock on ZooKeeper cannot be made here. A key is named after its lease, so that a second try makes no
-//! second key; and a watch begins at the revision of the list, so that no deletion falls between the two.
+//! Two mistakes that are possible with ZooKeeper's lock cannot happen here. A key is named after its lease, so a retry does
+//! not create a second key. A watch starts at the revision of the list, so it cannot miss a deletion between the two.
 //!
 //! The holder gets no early warning. Its session is done a whole ttl after the last renewal's reply arrived, which is after
 //! the leader has expired the lease, so even a holder that is only cut off can overlap with the next one.
@@ -24,14 +24,14 @@ use crate::services::recipe::{
 };
 use std::rc::Rc;
 
-/// The ttl that it asks for, and its wait after a failure.
+/// The TTL that it requests, and its backoff after a failure.
 const TTL: Micros = Micros::from_millis(1_000);
 const BACK_OFF: Micros = Micros::from_millis(50);
 
 /// How often the client library checks its deadlines: every second in etcd.
 const DEADLINE_CHECK: Micros = Micros::from_millis(100);
 
-/// Its leases have numbers from here on, above those that people type.
+/// The first lease ID that locks use, which is above the IDs that users type.
 const FIRST_LEASE: u64 = 1_000;
 
 const LINES: &[&str] = &[
@@ -44,7 +44,7 @@ const LINES: &[&str] = &[
     msg!("To release, delete my key."),
 ];
 
-/// Where it stands, in the order of the lines.
+/// The recipe's steps, in the order of its lines.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum Step {
     #[default]
@@ -63,7 +63,7 @@ pub struct Mutex {
     /// Its lease with the ttl, once that is granted.
     pub lease: u64,
     pub ttl: Option<Micros>,
-    /// When the reply to its last renewal arrived. The leader has counted from an earlier moment.
+    /// When the reply to its last renewal arrived. The leader started its countdown earlier.
     pub renewed: Micros,
     /// Its last call failed.
     pub has_failed: bool,
@@ -75,7 +75,7 @@ pub struct Mutex {
 }
 
 impl Mutex {
-    /// The lines of the recipe, and the place of the present one.
+    /// The lines of the recipe, and the index of the current line.
     pub fn listing(&self) -> Option<(&'static [&'static str], usize)> {
         (self.belief.lock != Lock::None).then_some((LINES, self.step as usize))
     }
@@ -165,7 +165,7 @@ impl Mutex {
         };
     }
 
-    /// Its watch may be gone, or at a member that it no longer hears from.
+    /// Schedules a new watch, because the old one may be gone or at a member that no longer responds.
     pub fn watch_again(&self, out: &mut Outbox) {
         if self.step == Step::Watch {
             out.set_timer(Timer::Retry, BACK_OFF);
@@ -178,7 +178,7 @@ impl Mutex {
         }
     }
 
-    /// It has no lease, and waits for nothing.
+    /// Resets the recipe, so that it has no lease and no pending calls.
     fn stop(&mut self, calls: &mut Calls, out: &mut Outbox) {
         self.end_watch(calls, out);
         (self.step, self.ttl, self.renewal) = (Step::Grant, None, None);
@@ -200,7 +200,7 @@ impl Mutex {
         match answer.outcome {
             Outcome::Error(Error::LeaseNotFound) => self.lose(calls, out),
             Outcome::Error(error) => {
-                // A member that is silent or gone has been left already.
+                // After these two errors, the client has already switched to another member.
                 if !matches!(error, Error::ConnectionLost | Error::DeadlineExceeded) {
                     calls.move_on(out);
                 }

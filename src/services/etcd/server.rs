@@ -1,4 +1,4 @@
-//! The server on a member: the way of a request from the client to the leader, through the log or past it, and back.
+//! The server on a member. It takes a request from the client to the leader, through the log or around it, and back.
 
 use super::command::{Answer, Error, Outcome, Request, Txn};
 use super::lessor::Lessor;
@@ -28,11 +28,11 @@ pub struct Server {
     pub(super) membership: Membership,
     pub(super) lessor: Lessor,
     pub(super) watchers: Watchers,
-    /// The requests of its own clients that have no answer yet, by their deadlines.
+    /// The pending requests of its own clients, ordered by deadline.
     waiting: Vec<Waiting>,
-    /// The leader: reads and renewals that wait for a majority, each with the member that was asked.
+    /// On the leader, the reads and renewals that wait for a quorum, each with the member that received it.
     confirming: Vec<(Call, NodeId, Payload)>,
-    /// The leader: renewals of expired leases, which wait until the revocation is applied.
+    /// On the leader, the renewals of expired leases, which wait until the revocation is applied.
     too_late: Vec<(Call, NodeId, Payload)>,
 }
 
@@ -41,9 +41,9 @@ struct Waiting {
     call: Call,
     command: Payload,
     deadline: Micros,
-    /// It has left for a leader.
+    /// True if the request has been sent to a leader.
     is_sent: bool,
-    /// For a read: the index that the leader has named.
+    /// For a read, the read index that the leader returned.
     read_index: Option<u64>,
 }
 
@@ -81,7 +81,7 @@ impl Process for Server {
         }
     }
 
-    /// What a client has asked for ends with its connection. What is proposed may still be committed.
+    /// Drops a disconnected client's requests and watches. Its proposals may still be committed.
     fn on_client_gone(&mut self, client: NodeId, out: &mut Outbox) {
         self.watchers.remove(client);
         self.forget(&|call| call.client == client, out);
@@ -142,7 +142,7 @@ impl Server {
         }
     }
 
-    /// The leader has a request that this member was asked.
+    /// On the leader, handles a request that `member` received.
     fn lead(&mut self, call: Call, member: NodeId, command: Payload, out: &mut Outbox) {
         if Request::of(&command).is_logged() {
             return out.propose(call, command);
@@ -157,7 +157,8 @@ impl Server {
         if !needs_quorum { self.on_confirmed(call, out) } else { out.confirm(call) }
     }
 
-    /// A new leader gets all that waits, except writes that an earlier one may have: those would be done twice.
+    /// Sends the pending requests to a new leader, except writes that an earlier leader may have, because those could be
+    /// applied twice.
     pub(super) fn on_leader(&mut self, out: &mut Outbox) {
         self.confirming.clear();
         self.too_late.clear();
@@ -175,8 +176,8 @@ impl Server {
         }
     }
 
-    /// The log holds the request itself. Only the shortest ttl is settled here: it follows from an option, which may
-    /// change between the moments in which two members apply the entry.
+    /// The log holds the request itself. Only the minimum TTL is resolved here, because it depends on an option that may
+    /// change between the times at which two members apply the entry.
     pub(super) fn prepare(&self, operation: Operation, out: &mut Outbox) -> Operation {
         let Operation::Service(command) = &operation else { return operation };
         let prepared = match Request::of(command) {
@@ -198,7 +199,7 @@ impl Server {
         ))
     }
 
-    /// Every member carries out a committed request, and the one that was asked answers.
+    /// Applies a committed request. The member that received the request replies.
     pub(super) fn apply(&mut self, index: u64, entry: &Command, is_own: bool, out: &mut Outbox) {
         self.applied = index;
         if is_own {
@@ -254,7 +255,7 @@ impl Server {
         answer
     }
 
-    /// A leader that hands over, or was removed, takes no writes. Only a client of its own hears of that.
+    /// A leader that is transferring leadership, or was removed, rejects writes. Only its own clients get an error.
     pub(super) fn on_refused(&mut self, call: Call, out: &mut Outbox) {
         if out.leads() {
             out.cite(&DROP_PROPOSAL, facts![client = call.client]);
@@ -262,7 +263,7 @@ impl Server {
         }
     }
 
-    /// The leader answers a read or a renewal, once it has made sure that it still leads, where that is needed.
+    /// On the leader, serves a read or a renewal after leadership has been confirmed, if confirmation is needed.
     pub(super) fn on_confirmed(&mut self, call: Call, out: &mut Outbox) {
         let Some(place) = self.confirming.iter().position(|(known, ..)| *known == call) else {
             return;
@@ -305,14 +306,14 @@ impl Server {
         }
     }
 
-    /// Answers a client, if it still waits.
+    /// Replies to a client, if it is still waiting.
     fn answer(&mut self, call: Call, answer: Answer, out: &mut Outbox) {
         if self.forget(&|known| known == call, out) {
             reply(call, answer, out);
         }
     }
 
-    /// True if any of these calls has waited.
+    /// Removes the matching calls, and returns true if any of them was pending.
     fn forget(&mut self, is_meant: &dyn Fn(Call) -> bool, out: &mut Outbox) -> bool {
         let before = self.waiting.len();
         self.waiting.retain(|waiting| !is_meant(waiting.call));
@@ -357,7 +358,7 @@ impl Server {
     }
 }
 
-/// Sends a client its answer.
+/// Sends a reply to a client.
 pub(super) fn reply(call: Call, answer: Answer, out: &mut Outbox) {
     out.cite(&ANSWER, facts![client = call.client, answer = Text(&answer.outcome)]);
     out.send(call.client, Message::Reply(call.number, answer));

@@ -1,6 +1,6 @@
-//! The replicated machine of etcd: keys with all their versions, and leases. It knows no clock and no client.
+//! The replicated state machine of etcd: keys with all their versions, and leases. It has no access to clocks or clients.
 //!
-//! A compaction only moves the first revision that may be asked for; nothing is freed.
+//! Compaction only raises the first revision that can be requested. It frees no memory.
 
 use super::command::{Answer, Compare, Error, Field, Keys, Op, Outcome, Request, Txn};
 use super::rules::{KEEP_CREATE, LEAVE_LEASE, ONE_REVISION};
@@ -18,7 +18,7 @@ pub struct KeyValue {
     pub key: Rc<str>,
     /// The value.
     pub value: Rc<str>,
-    /// The revision since which the key has lived.
+    /// The revision at which the key was created.
     pub create: u64,
     /// The revision of this version: `mod`.
     pub modified: u64,
@@ -29,7 +29,7 @@ pub struct KeyValue {
 }
 
 impl KeyValue {
-    /// As a watch tells it: `PUT:/a=1@4`, `DELETE:/a@5`.
+    /// The version as a watch event: `PUT:/a=1@4`, `DELETE:/a@5`.
     pub fn event(&self) -> String {
         match self.version {
             0 => format!("DELETE:{}@{}", self.key, self.modified),
@@ -58,7 +58,7 @@ pub struct Lease {
     pub id: u64,
     /// How long it lasts without a renewal.
     pub ttl: Micros,
-    /// The keys that go with it.
+    /// The keys that are attached to it.
     pub keys: Vec<Rc<str>>,
 }
 
@@ -69,13 +69,13 @@ pub struct Store {
     pub compacted: u64,
     /// All changes, in order.
     pub history: SharedVec<Change>,
-    /// The keys that live, in order.
+    /// The live keys, in order.
     pub keys: Rc<Vec<Rc<KeyValue>>>,
     /// The leases.
     pub leases: Rc<Vec<Lease>>,
 }
 
-/// The keys follow from the history.
+/// The keys are not hashed, because the history determines them.
 impl Hash for Store {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.compacted, &self.history, &self.leases).hash(state);
@@ -88,7 +88,7 @@ impl Store {
         self.history.last().map_or(1, |change| change.after.modified)
     }
 
-    /// A key that lives.
+    /// The current version of a key, unless it is deleted.
     pub fn get(&self, key: &str) -> Option<&Rc<KeyValue>> {
         self.keys.get(self.search(key).ok()?)
     }
@@ -103,7 +103,7 @@ impl Store {
         self.history.iter_from(self.history.partition_point(|it| it.after.modified < revision))
     }
 
-    /// The changes of these keys in the first revision that has any, from this one on.
+    /// The changes to these keys in the first revision, at or after `from`, that changed any of them.
     pub fn next_events(&self, keys: &Keys, from: u64) -> Vec<Rc<KeyValue>> {
         let mut events: Vec<Rc<KeyValue>> = Vec::new();
         for Change { after, .. } in self.since(from) {
@@ -128,7 +128,7 @@ impl Store {
         past
     }
 
-    /// Carries out a request, without the rules that are `off`. One that fails changes nothing.
+    /// Applies a request, ignoring the rules that are `off`. A failed request changes nothing.
     pub fn execute(&mut self, request: &Request, off: &[&Rule]) -> Answer {
         let outcome = self.try_execute(request, off).unwrap_or_else(Outcome::Error);
         Answer { revision: self.revision(), outcome }
@@ -214,7 +214,7 @@ impl Store {
         }
     }
 
-    /// An operation that was checked; what it changes gets the revision `modified`.
+    /// Applies a validated operation. Its changes get the revision `modified`.
     fn run(&mut self, op: &Op, modified: u64, off: &[&Rule]) -> Outcome {
         match op {
             Op::Put { key, value, lease } => {
@@ -251,7 +251,7 @@ impl Store {
         before.len() - self.keys.len()
     }
 
-    /// A key belongs to this lease, and to no other.
+    /// Attaches a key to this lease, and detaches it from any other.
     fn attach(&mut self, key: &Rc<str>, id: u64) {
         for lease in Rc::make_mut(&mut self.leases) {
             lease.keys.retain(|other| other != key);
@@ -267,7 +267,7 @@ impl Store {
         self.history.push(Change { after, before });
     }
 
-    /// Replaces the living version of a key, and returns the old one.
+    /// Replaces the current version of a key, and returns the old one.
     fn set(&mut self, key: &str, new: Option<Rc<KeyValue>>) -> Option<Rc<KeyValue>> {
         let found @ (Ok(index) | Err(index)) = self.search(key);
         let keys = Rc::make_mut(&mut self.keys);

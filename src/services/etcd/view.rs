@@ -19,21 +19,21 @@ use std::rc::Rc;
 /// What the stage draws beside the nodes.
 #[derive(Default)]
 pub struct View {
-    /// The store after all that is committed.
+    /// The store after all committed entries.
     pub store: Store,
-    /// For each revision from 2 on: the index of its entry, and the step in which that was committed.
+    /// For each revision from 2 on, the index of its entry and the step in which the entry was committed.
     pub commits: SharedVec<Mark>,
-    /// The number of containers, from each step on in which it changed.
+    /// The number of containers, with each step at which it changed.
     pub containers: Rc<Vec<(u64, usize)>>,
-    /// Each program with a server that it asks or watches.
+    /// Each program, paired with a server that it calls or watches.
     pub connections: Vec<(NodeId, NodeId)>,
     /// Lines about a node: the revision of a member, the watches of a client and its last event.
     pub notes: Vec<(NodeId, String)>,
-    /// The leases as each member that leads counts them: that member, the lease, and the time that is left.
+    /// The leases as each leader tracks them: the leader, the lease, and the remaining time.
     pub leases: Vec<(NodeId, u64, Micros)>,
     /// kubectl, if it runs.
     pub kubectl: Option<Kubectl>,
-    /// The pods, where there is Kubernetes.
+    /// The cluster's status, if the scenario has Kubernetes.
     pub census: Option<ClusterStatus>,
 }
 

@@ -1,4 +1,4 @@
-//! The watches at one member. They are fed from its own copy of the store, however far behind that is.
+//! The watches at one member. They are served from the member's own replica of the store, however stale it is.
 
 use super::command::{Answer, Error, Outcome, Watch};
 use super::message::Message;
@@ -35,7 +35,7 @@ impl Watchers {
         self.notify(store, out);
     }
 
-    /// Sends each watch what it has not got, a message for each revision.
+    /// Sends each watch the events that it has not received, in one message per revision.
     pub fn notify(&mut self, store: &Store, out: &mut Outbox) {
         self.0.retain_mut(|(call, watch)| {
             let (client, compacted) = (call.client, store.compacted);
@@ -85,7 +85,7 @@ fn cancel_without_leader(call: Call, out: &mut Outbox) {
     reply(call, Error::NoLeader.into(), out);
 }
 
-/// Each as `c2:/a@4`: the client, the keys, and the next revision.
+/// Shows each watch as `c2:/a@4`: the client, the keys, and the next revision.
 impl Variable for Watchers {
     fn value(&self, cluster: &Cluster) -> Value {
         list(

@@ -18,7 +18,7 @@ struct Stream {
     instruction: Instruction,
     /// Its `from` is the first revision that the client has not received.
     watch: Watch,
-    /// The call and its member; none while it waits to resume.
+    /// The call and its member, or `None` while the watch waits to resume.
     call: Option<(u64, NodeId)>,
     is_resumed: bool,
     /// The application has been told that the watch has begun.
@@ -43,7 +43,7 @@ impl Watches {
         open.into_iter().map(|(_, member)| member).collect()
     }
 
-    /// Notes that a revision has arrived. False if the call is none of these watches.
+    /// Records that a revision has arrived. Returns false if the call is not one of these watches.
     pub fn on_event(&mut self, number: u64, revision: u64) -> bool {
         self.index_of(number).map(|index| self.0[index].watch.from = revision + 1).is_some()
     }
@@ -78,7 +78,7 @@ impl Watches {
         None
     }
 
-    /// The timer: asks the next member for each watch that has lost its connection.
+    /// Resumes each disconnected watch at the next member, when the timer fires.
     pub fn resume(&mut self, calls: &mut Calls, out: &mut Outbox) {
         let server = calls.server;
         for stream in self.0.iter_mut().filter(|it| it.call.is_none()) {

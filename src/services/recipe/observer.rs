@@ -1,4 +1,4 @@
-//! What only an observer knows of a lock: who has it, who believes so, and what has come of that.
+//! The observer's view of a lock: which clients hold it, which believe that they do, and the consequences.
 
 use super::resource::{Arrival, Resource};
 use super::{Belief, Kind, Lock, Recipe};
@@ -23,12 +23,12 @@ invariants! {
 pub struct Believer<'w> {
     pub node: NodeId,
     pub recipe: &'w Recipe,
-    /// Its node is gone in a way that no recipe can guard against.
+    /// True if its node was removed in a way that no recipe can guard against.
     pub is_excused: bool,
 }
 
 impl<'w> Believer<'w> {
-    /// A client, if it is one.
+    /// The client as a believer, if it believes that it holds a lock.
     pub fn of(node: NodeId, belief: &'w Belief, is_excused: &dyn Fn(&str) -> bool) -> Option<Self> {
         let (own, _) = belief.own.as_ref().filter(|_| belief.lock == Lock::Held)?;
         Some(Believer { node, recipe: belief.recipe.as_ref()?, is_excused: is_excused(own) })
@@ -41,27 +41,27 @@ impl<'w> Believer<'w> {
     }
 }
 
-/// Who holds the lock as the service says, and who believes so.
+/// The clients that hold the lock according to the service, and those that believe that they hold it.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 pub struct Holding {
     pub holders: NodeSet,
     pub believers: NodeSet,
 }
 
-/// The observer's record. Invariants are about all locks; the rest is about the one that was asked for last.
+/// The observer's record. The invariants cover all locks, and the rest covers the most recently requested lock.
 #[derive(Clone, Default)]
 pub struct Observer {
-    /// That lock.
+    /// The most recently requested lock.
     pub lock: Option<Recipe>,
-    /// Its holders, from each step on in which they changed.
+    /// Its holders, with each step at which they changed.
     pub history: SharedVec<(u64, Holding)>,
-    /// The events that clients have got since a holder last left; none before the first has.
+    /// The number of watch events since a holder last left, or `None` if no holder has left yet.
     pub woken: Option<usize>,
     /// The clients that ask for a lock, or have one, in the order in which they began.
     asking: Vec<(NodeId, Recipe)>,
-    /// Believers exclude each other.
+    /// True if several clients believe that they hold a lock that they cannot share.
     is_contested: bool,
-    /// The last write, if a later holder had written before it; until the lock moves on.
+    /// The last write, if a later holder had already written. It is kept until the lock changes hands.
     late: Option<Arrival>,
 }
 
@@ -71,7 +71,7 @@ impl Observer {
         self.history.last().map_or_else(Holding::default, |(_, it)| *it)
     }
 
-    /// A client has taken a step.
+    /// Records a client's belief after its step.
     pub fn see_client(&mut self, node: NodeId, belief: &Belief) {
         let wanted = belief.recipe.as_ref().filter(|_| belief.lock != Lock::None);
         if wanted != self.asking.iter().find(|(it, _)| *it == node).map(|(_, lock)| lock) {
@@ -89,7 +89,7 @@ impl Observer {
         }
     }
 
-    /// A client gets an event.
+    /// Records that a client has received a watch event.
     pub fn see_event(&mut self, client: NodeId) {
         self.woken = self
             .woken
@@ -123,7 +123,7 @@ impl Observer {
         ))
     }
 
-    /// The resource has got a write: checks Tokens Rise.
+    /// Checks Tokens Rise after the resource has received a write.
     pub fn see_write(&mut self, resource: &Resource) -> Option<(&'static str, String)> {
         let last = resource.0.last()?;
         let (token, highest) =
@@ -133,7 +133,7 @@ impl Observer {
             .then(|| (TOKENS_RISE, tr!("The resource accepted fencing token {token} after it had accepted token {highest}.", token, highest)))
     }
 
-    /// The values that belong to no node.
+    /// The global values that conditions can read.
     pub fn globals(&self, cluster: &Cluster) -> Vec<(&'static str, Value)> {
         let holders = self.now().holders;
         vec![
@@ -143,13 +143,13 @@ impl Observer {
         ]
     }
 
-    /// For a headline: the write of an earlier holder has come after that of a later one.
+    /// The headline's facts if an earlier holder wrote after a later one.
     pub fn wrote_late<S: Service>(&self, is_taken: bool, now: &Moment<S>) -> Option<Claim> {
         let late = self.late.as_ref()?;
         now.claim(late.is_taken == is_taken, facts![client = late.client])
     }
 
-    /// For a headline: several believe what can be true of one.
+    /// The headline's facts if several clients believe that they hold an exclusive lock.
     pub fn several_believe<S: Service>(&self, now: &Moment<S>) -> Option<Claim> {
         now.claim(
             self.is_contested,
@@ -157,7 +157,7 @@ impl Observer {
         )
     }
 
-    /// For a headline: the only holder.
+    /// The headline's facts if the lock has a single holder.
     pub fn holder<S: Service>(&self, now: &Moment<S>) -> Option<Claim> {
         let holders = self.now().holders;
         let holder = holders.iter().next()?;

@@ -1,4 +1,4 @@
-//! The resource: what a lock protects. It stands outside the cluster, and knows only what clients write to it.
+//! The resource that a lock protects. It is outside the cluster, and knows only what clients write to it.
 
 use super::Token;
 use super::rules::{FENCE, TAKE_WRITE};
@@ -12,7 +12,7 @@ use crate::protocol::shared_vec::SharedVec;
 use crate::services::contract::{Derived, Outbox, Service, Text, list};
 use std::rc::Rc;
 
-/// Whether tokens count.
+/// Whether the resource checks fencing tokens.
 pub static FENCING: OptionSpec = OptionSpec {
     name: "fencing",
     kind: OptionKind::Switch,
@@ -23,7 +23,7 @@ pub static FENCING: OptionSpec = OptionSpec {
 /// Its name, and its role.
 pub const NAME: &str = "resource";
 
-/// The program, which is linked to these clients and to nobody else.
+/// The resource's program, which is connected only to these clients.
 pub const fn program(clients: &'static Program) -> Program {
     Program {
         role: NAME,
@@ -42,7 +42,7 @@ pub fn node(cluster: &Cluster) -> NodeId {
     cluster.node(NAME).unwrap_or_default()
 }
 
-/// A write of somebody who believed that they held a lock.
+/// A write by a client that believed that it held a lock.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Write {
     pub lock: Rc<str>,
@@ -55,12 +55,12 @@ pub struct Arrival {
     pub client: NodeId,
     name: Rc<str>,
     pub write: Write,
-    /// Fencing was on.
+    /// True if fencing was on.
     pub is_checked: bool,
     pub is_taken: bool,
 }
 
-/// The resource, as all that has arrived.
+/// The resource, represented by all writes that have arrived.
 #[derive(Clone, Default)]
 pub struct Resource(pub SharedVec<Arrival>);
 
@@ -84,12 +84,12 @@ impl Resource {
         self.0.push(Arrival { client, name, write, is_checked, is_taken: fence.is_none() });
     }
 
-    /// The writes that it has taken under a lock.
+    /// The writes that it has accepted under a lock.
     pub fn taken(&self, lock: &str) -> impl Iterator<Item = &Arrival> {
         self.0.iter().filter(move |it| it.is_taken && *it.write.lock == *lock)
     }
 
-    /// Shows the variables: the clients whose writes it has taken, and those that it has refused.
+    /// Shows the variables: the clients whose writes it has accepted, and those whose writes it has rejected.
     pub fn inspect(&self, see: &mut dyn Inspect) {
         see.group(msg!("On the resource"));
         for (name, is_taken) in [("writes", true), ("refused", false)] {

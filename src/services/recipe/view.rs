@@ -1,4 +1,4 @@
-//! What a service says beside what its clients believe, for the stage and the panel.
+//! A service's actual state next to its clients' beliefs, for the stage and the panel.
 
 use super::observer::{Holding, Observer};
 use super::resource::Resource;
@@ -14,17 +14,17 @@ use crate::protocol::time::Micros;
 pub struct View {
     /// The name of the service, and its word for what keeps a client's nodes alive.
     pub titles: [&'static str; 2],
-    /// The ways from the root to the leaves of what is committed, the one that changed last at the end.
+    /// The root-to-leaf paths of the committed tree, with the most recently changed path last.
     pub paths: Vec<Vec<Node>>,
-    /// One for each client that has done something. Their nodes hang from the last of the paths.
+    /// A column for each client that has done something. The clients' nodes are drawn below the last path.
     pub columns: Vec<Column>,
-    /// The lock that was asked for last.
+    /// The most recently requested lock.
     pub lock: Option<Recipe>,
-    /// The words that begin a recipe for it.
+    /// The statement words that start a recipe for that lock.
     pub asks: String,
-    /// Its holders, from each step on in which they changed.
+    /// The lock's holders, with each step at which they changed.
     pub history: SharedVec<(u64, Holding)>,
-    /// The events since a holder last left.
+    /// The number of watch events since a holder last left.
     pub woken: Option<usize>,
 }
 
@@ -44,42 +44,43 @@ pub struct Node {
 #[derive(Default)]
 pub struct Column {
     pub client: NodeId,
-    /// The server that it is connected to, or tries.
+    /// The server that it is connected to, or is trying to connect to.
     pub server: Option<NodeId>,
     pub is_connected: bool,
     /// Its own node.
     pub node: Option<Node>,
-    /// What the service says of it, and what it believes.
+    /// Its state according to the service, and its own belief.
     pub says: &'static str,
     pub believes: String,
-    /// The service has given it the lock.
+    /// True if the service has granted it the lock.
     pub holds: bool,
-    /// It believes what is not so.
+    /// True if its belief is wrong.
     pub is_wrong: bool,
     pub session: Option<Session>,
-    /// The number of events that it has got.
+    /// The number of events that it has received.
     pub events: usize,
-    /// The token of its last write, whether that was taken, and whether a later holder had written before.
+    /// The token of its last write, whether the write was accepted, and whether a later holder had already written.
     pub write: Option<(Token, bool, bool)>,
-    /// The lines of the recipe that it runs, and the place of the present one.
+    /// The lines of the recipe that it runs, and the index of the current line.
     pub program: Option<(&'static [&'static str], usize)>,
     pub lock: Lock,
 }
 
-/// A session or a lease, which is counted twice.
+/// A session or a lease, whose timeout the leader and the client track separately.
 #[derive(Clone, Copy)]
 pub struct Session {
     pub timeout: Micros,
-    /// The service has ended it.
+    /// True if the service has ended it.
     pub is_ended: bool,
-    /// The time that is left as the leader counts, if there is one.
+    /// The remaining time according to the leader, if there is one.
     pub at_leader: Option<Micros>,
-    /// The same as the client counts, if it runs. One that is paused has not looked at its clock.
+    /// The remaining time according to the client, if it is running. A paused client has not read its clock since it
+    /// paused.
     pub at_client: Option<Micros>,
 }
 
 impl Column {
-    /// Adds what a client believes of a lock. `name` is what its own node is called.
+    /// Adds a client's belief about a lock. `name` gives the display name of the client's own node.
     pub fn believe(&mut self, belief: &Belief, observer: &Observer, name: &dyn Fn(&str) -> String) {
         self.lock = belief.lock;
         let Some((recipe, lock)) = belief.recipe.as_ref().zip(observer.lock.as_ref()) else {
@@ -96,12 +97,12 @@ impl Column {
 }
 
 impl View {
-    /// The column of the node at a place in the cluster.
+    /// The column of the node at this index in the cluster.
     pub fn column(&self, place: usize) -> Option<&Column> {
         self.columns.iter().find(|it| it.client.index() == place)
     }
 
-    /// Adds what the observer and the resource know, and says it all in words.
+    /// Adds the state of the observer and the resource, and a text description of the whole view.
     pub fn finish(
         mut self,
         observer: &Observer,

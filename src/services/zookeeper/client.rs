@@ -1,4 +1,4 @@
-//! A client of ZooKeeper: it sends what it is told, once, keeps what it hears, and may run a recipe.
+//! A ZooKeeper client. It sends each command once, records the results, and may run a recipe.
 
 use super::command::{Error, Outcome, Request};
 use super::handle::{Caller, Handle, Notice, State};
@@ -74,10 +74,10 @@ pub static CLIENT: Program = Program {
 /// A client.
 #[derive(Clone, Default)]
 pub struct Client {
-    /// None until it is told something.
+    /// The handle, or `None` until the client is given a command.
     pub(super) handle: Option<Handle>,
     pub(super) program: recipe::Program,
-    /// The answer to the last command.
+    /// The result of the last command.
     pub(super) heard: Option<Outcome>,
     pub(super) events: SharedVec<Event>,
     /// Its clock in its last step.
@@ -97,7 +97,7 @@ impl Client {
         {
             return;
         }
-        // A client stays with its server, unless it is told another.
+        // A client stays with its server, unless the instruction names another one.
         let mut notices = Vec::new();
         if handle.is_over() {
             handle.server = to;
@@ -169,7 +169,7 @@ impl Client {
         }
     }
 
-    /// Hands each notice to whoever waits for it.
+    /// Passes each notice to the caller that is waiting for it.
     fn take(&mut self, notices: Vec<Notice>, out: &mut Outbox) {
         self.clock = out.now();
         let Some(handle) = &mut self.handle else { return };
@@ -203,7 +203,7 @@ impl Client {
         }
     }
 
-    /// What it believes, or else what it has heard.
+    /// The client's belief, or else its last result.
     pub(super) fn doing(&self) -> String {
         let Some(handle) = &self.handle else { return String::new() };
         if let (Some(Outcome::Error(error)), Some(words)) = (&self.heard, self.program.words()) {

@@ -1,4 +1,4 @@
-//! What is left out of ZooKeeper and its recipes, and what is done otherwise.
+//! Where this implementation omits or departs from ZooKeeper and its recipes.
 
 use crate::protocol::design_choice::DesignChoice;
 

@@ -1,4 +1,5 @@
-//! The client library, which ZooKeeper calls the handle: one session, one server at a time, and requests in their order.
+//! The client library, which ZooKeeper calls the handle. It has one session, uses one server at a time, and keeps requests
+//! in order.
 
 use super::command::{Error, Op, Outcome, Read, Request};
 use super::message::{Connect, Message, PING_XID};
@@ -13,7 +14,7 @@ use crate::protocol::service::Instruction;
 use crate::protocol::time::Micros;
 use crate::services::contract::Text;
 
-/// The wait after a server has turned the client away. The Java client draws up to a second.
+/// The backoff after a server has rejected the client. The Java client waits a random time of up to a second.
 const BACK_OFF: Micros = Micros::from_millis(50);
 
 /// What a client knows of its session.
@@ -26,16 +27,16 @@ pub enum State {
     Closed,
 }
 
-/// Who waits for an answer.
+/// The caller that is waiting for a reply.
 #[derive(Clone)]
 pub enum Caller {
-    /// Whoever told the client a command.
+    /// The user, who gave the client a command.
     User(Instruction),
-    /// The recipe, with its number for the question.
+    /// The recipe, with its number for the request.
     Recipe(u64),
     /// The work of a controller.
     Work,
-    /// The handle itself, which makes a node that the next request needs.
+    /// The handle itself, which creates a znode that the next request needs.
     Handle,
 }
 
@@ -51,22 +52,22 @@ pub struct Handle {
     pub state: State,
     pub session: Session,
     pub timeout: Micros,
-    /// The server that it is connected to, or tries.
+    /// The server that it is connected to, or is trying to connect to.
     pub server: NodeId,
     /// The last zxid that it has seen.
     pub seen: Zxid,
-    /// When it last heard its server, on its own clock.
+    /// When it last heard from its server, on its own clock.
     pub heard_at: Micros,
     pub watches: Watches,
-    /// The requests that have not left.
+    /// The requests that have not been sent.
     pub outgoing: Vec<(Caller, Command)>,
-    /// Those that have, and have no answer.
+    /// The requests that have been sent and have no reply yet.
     pub pending: Vec<(Caller, Packet)>,
     xid: u64,
 }
 
 impl Handle {
-    /// Its first request opens a session.
+    /// Creates a handle. Its first request opens a session.
     pub fn new(client: ClientId, server: NodeId, out: &Outbox) -> Handle {
         Handle {
             state: State::Closed,
@@ -82,7 +83,7 @@ impl Handle {
         }
     }
 
-    /// True if it has a session, for all that it knows.
+    /// True if it has a session, as far as it knows.
     pub fn has_session(&self) -> bool {
         matches!(self.state, State::Connected | State::Disconnected)
     }
@@ -92,7 +93,7 @@ impl Handle {
         matches!(self.state, State::Expired | State::Closed)
     }
 
-    /// A request leaves as soon as there is a connection.
+    /// Queues a request, which is sent as soon as there is a connection.
     pub fn ask(&mut self, caller: Caller, command: Command, out: &mut Outbox) {
         self.outgoing.push((caller, command));
         if self.is_over() {
@@ -103,7 +104,7 @@ impl Handle {
         self.flush(out);
     }
 
-    /// Sends what waits. Nothing overtakes a request for which a node has to be made first.
+    /// Sends the queued requests. No request overtakes one that is waiting for a znode to be created.
     fn flush(&mut self, out: &mut Outbox) {
         while self.state == State::Connected
             && !self.outgoing.is_empty()
@@ -130,7 +131,8 @@ impl Handle {
         Micros((self.timeout.0 * count / 3).max(1))
     }
 
-    /// A server has a third of the timeout to answer, as in Java with three servers; for a new session, all of it.
+    /// Connects to a server, which has a third of the timeout to reply, as in the Java client with three servers. For a new
+    /// session it has the full timeout.
     fn connect(&mut self, out: &mut Outbox) {
         self.xid += 1;
         let (server, is_new) = (self.server, self.state == State::Connecting);
@@ -218,12 +220,12 @@ impl Handle {
             _ => (request == Request::CloseSession).then_some(State::Closed),
         };
         let mut notices = end.map_or_else(Vec::new, |state| self.end(state, out));
-        // The end of the session comes first, and the requests behind this one fail last.
+        // The end of the session is reported first, and the failures of later requests last.
         notices.insert(usize::from(end.is_some()), Notice::Answer(caller, request, outcome));
         notices
     }
 
-    /// The session is over, and with it all watches and all requests.
+    /// Ends the session, along with all its watches and requests.
     fn end(&mut self, state: State, out: &mut Outbox) -> Vec<Notice> {
         (self.state, self.watches) = (state, Watches::default());
         out.cancel_timer(Timer::Ping);
@@ -256,7 +258,8 @@ impl Handle {
         Vec::new()
     }
 
-    /// The connection is gone, and the client turns to this server or to the next. What has left may be carried out or not.
+    /// Drops the connection, and switches to `to` or to the next server. Requests that were already sent may or may not be
+    /// applied.
     pub fn leave(&mut self, to: Option<NodeId>, out: &mut Outbox) -> Vec<Notice> {
         self.server = to.unwrap_or(out.cluster().servers(out.me).after(self.server));
         out.cancel_timer(Timer::Ping);

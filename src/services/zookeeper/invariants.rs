@@ -1,7 +1,7 @@
 //! The invariants of ZooKeeper and of its recipes.
 //!
-//! The observer keeps a tree of its own, with each transaction from the moment in which the first server commits it. Against
-//! that it holds every transaction, every answer that reaches a client, and every process that has changed.
+//! The observer keeps its own tree, and applies each transaction as soon as the first server commits it. It checks every
+//! transaction, every reply to a client, and every changed process against that tree.
 
 use super::client::Client;
 use super::command::{Error, Outcome, Path, Read, Request, brief};
@@ -49,48 +49,48 @@ invariants! {
         "A client that is waiting for a lock appears in the queue exactly once. The client is always either waiting for a server's reply or watching a znode that is ahead of its own.";
 }
 
-/// The time in which what a message sets off should have happened.
+/// The time within which a message should have had all its effects.
 const AFTERMATH: Micros = Micros::from_millis(15);
 
-/// What only the observer knows.
+/// The ghost state, which only the observer has.
 #[derive(Clone, Default)]
 pub struct Ghost {
-    /// The tree after all that is committed.
+    /// The tree after all committed transactions.
     pub tree: Tree,
     pub locks: Observer,
-    /// The instant from which on nothing goes on but pings.
+    /// The instant after which only pings are sent.
     pub idle_from: Micros,
-    /// The client that has had the last answer, if the committed tree would have given another.
+    /// The client that received the last reply, if that reply was stale.
     pub has_read_the_past: Option<NodeId>,
     /// The digest of the tree after each transaction.
     digests: SharedVec<(Zxid, u64)>,
     past: Past,
-    /// All events that anybody could have watched for.
+    /// Every event that a client could have watched for.
     events: SharedVec<(Zxid, Event)>,
-    /// When the leader last heard of each session that is open, or that a client may believe in.
+    /// When the leader last heard from each session that is open, or that a client may believe is open.
     heard: Vec<(Session, Micros)>,
-    /// The latest epoch that was led: what a deposed leader hears does not count.
+    /// The latest epoch that has had a leader. Messages that a deposed leader receives are ignored.
     epoch: u64,
-    /// By node.
+    /// The observations of each node, by node index.
     seen: Vec<Rc<Seen>>,
-    /// The nodes whose clocks have been wrong.
+    /// The nodes whose clocks have been skewed.
     skewed: NodeSet,
-    /// The message of this step with its receiver, and what broke in it.
+    /// This step's message with its receiver, and the violations in this step.
     overheard: Option<(NodeId, Message)>,
     broken: Vec<(&'static str, String)>,
 }
 
-/// What is remembered of a node.
+/// What the observer remembers about a node.
 #[derive(Clone, Default)]
 struct Seen {
-    /// Servers: the zxid and the number of sessions at which its tree was checked.
+    /// For a server, the zxid and the number of sessions when its tree was last checked.
     checked: (Zxid, usize),
-    /// Clients: its handle before this step.
+    /// For a client, its handle before this step.
     handle: Option<Handle>,
-    /// The zxids of its last answer, and of its server when it connected.
+    /// The zxid of the client's last reply, and the zxid of its server when it connected.
     answered: Zxid,
     connected: Zxid,
-    /// When it last heard a server.
+    /// When the client last heard from a server.
     heard_at: Micros,
 }
 
@@ -308,7 +308,8 @@ impl Ghost {
             (is_get && self.tree.read(&first.request).value() != outcome.value()).then_some(node);
     }
 
-    /// A node that came and went while the client was away is the one event that ZooKeeper may miss.
+    /// Checks for missed watch events. ZooKeeper may miss only a znode that was created and deleted while the client was
+    /// disconnected.
     fn check_events(&mut self, watches: &Watches, seen: &Seen, until: Zxid, client: &str) {
         let is_owed = |(zxid, event): &&(Zxid, Event)| {
             watches.0.iter().any(|it| {
@@ -330,7 +331,7 @@ impl Ghost {
         }
     }
 
-    /// The reason for which nothing will ever give a waiting client its lock, if there is one.
+    /// The reason why a waiting client will never get its lock, if there is one.
     fn why_forgotten(&self, Client { handle, program, .. }: &Client) -> Option<String> {
         let handle = handle.as_ref().filter(|it| {
             program.belief.lock == Lock::Waiting && it.pending.is_empty() && it.outgoing.is_empty()
@@ -362,7 +363,7 @@ impl Ghost {
         Some(tr!("is waiting for {path}, which is its own znode", path = brief(&twin.path)))
     }
 
-    /// The nodes to whose owners the tree gives a lock.
+    /// The znodes whose owners hold the lock, according to the tree.
     pub fn holding(&self, recipe: &Recipe) -> Vec<&Rc<Znode>> {
         if !recipe.kind.has_line() {
             return self.tree.get(&recipe.path).into_iter().collect();
@@ -392,8 +393,8 @@ impl Ghost {
         self.broken.extend(self.locks.see_holders(holders, &believers, nodes));
     }
 
-    /// A client stops two thirds of the timeout after its last answer, and the leader waits for the whole. That leaves one
-    /// third between the leader's last news of the client and that answer.
+    /// A client stops using its lock two thirds of the timeout after its last reply, and the leader waits for the full
+    /// timeout. So that reply may arrive at most one third of the timeout after the leader last heard from the client.
     fn is_excused(&self, node: NodeId, handle: &Handle, own: &str, nodes: &Nodes) -> bool {
         if self.tree.timeout(handle.session).is_some() {
             return self.tree.get(own).is_none_or(|it| it.owner != Some(handle.session));
@@ -407,7 +408,7 @@ impl Ghost {
     }
 }
 
-/// The clients that run, and have been told something.
+/// The running clients that have been given a command.
 pub fn clients<'w>(nodes: &Nodes<'w>) -> Vec<(NodeId, &'w Client, &'w Handle)> {
     let client = |(node, process): (NodeId, &'w ZooKeeper)| match process {
         ZooKeeper::Client(it) => Some((node, &**it, it.handle.as_ref()?)),

@@ -1,4 +1,4 @@
-//! The recipes on ZooKeeper. Each is one function from its step and an answer or an event to its next question.
+//! The recipes on ZooKeeper. Each is a function from its current step and a reply or an event to its next request.
 //!
 //! | recipes | file |
 //! |---|---|
@@ -27,16 +27,16 @@ use crate::services::recipe::{
 use rules::REGISTER_AGAIN;
 use std::rc::Rc;
 
-/// Where a recipe stands: as a rule, the question that it has asked.
+/// The state of a recipe, which is usually the request that it has sent.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub enum Step {
-    /// None runs.
+    /// No recipe is running.
     #[default]
     Done,
-    /// Its session has ended, and it has not begun anew.
+    /// Its session has ended, and it has not started again.
     Lost,
     Create,
-    /// It does not know whether it has a node: first a sync, then the look.
+    /// It does not know whether its znode exists, so it syncs and then looks for the znode.
     Sync,
     Find,
     /// It reads its token.
@@ -50,11 +50,11 @@ pub enum Step {
     Delete,
 }
 
-/// What a recipe goes on with.
+/// An input that advances a recipe.
 pub enum Input {
     Begin,
     Answer(Outcome),
-    /// The connection broke before this request had its answer.
+    /// The connection broke before this request got its reply.
     Lost(Request),
     Event(Path),
     Release,
@@ -72,12 +72,12 @@ pub struct Program {
     /// The nodes that it has yet to read, and what it has read of the others.
     unread: Vec<Path>,
     read: Vec<Rc<str>>,
-    /// The beginning of its own node's path, which no other node has.
+    /// The unique prefix of its own znode's path.
     guid: Path,
     is_leaving: bool,
-    /// The recipe that begins when this one has left.
+    /// The recipe that starts once this one has finished releasing.
     next: Option<Recipe>,
-    /// The number of its last question. Answers to earlier ones no longer matter.
+    /// The number of its last request. Replies to earlier requests are ignored.
     asked: u64,
 }
 
@@ -87,7 +87,7 @@ impl Program {
         self.belief.recipe.as_ref().filter(|_| self.step != Step::Done)
     }
 
-    /// The lines of that recipe, and the place of the present one.
+    /// The lines of that recipe, and the index of the current line.
     pub fn listing(&self) -> Option<(&'static [&'static str], usize)> {
         let kind = self.recipe()?.kind;
         let step = if self.is_leaving { Step::Delete } else { self.step };
@@ -203,14 +203,14 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
         }
     }
 
-    /// Trying again would not help.
+    /// Ends the recipe, because retrying would not help.
     fn give_up(&mut self, reason: &'static str) {
         refuse(reason, self.out);
         self.program.belief.lock = Lock::None;
         self.finish();
     }
 
-    /// It begins anew after a while.
+    /// Records the loss of the session. The recipe starts again after a delay.
     fn lose(&mut self) {
         self.program.belief.lose(self.out);
         self.rest(Step::Lost);
@@ -240,7 +240,7 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
         }
     }
 
-    /// What every recipe does unless it knows better.
+    /// The default handling of an input, for recipes that do not handle it themselves.
     fn as_usual(&mut self, input: Input) {
         match input {
             Input::Lost(request) => self.ask(self.program.step, request),
@@ -258,7 +258,7 @@ impl<'r, 'o, 's> Run<'r, 'o, 's> {
         self.handle.ask(Caller::Recipe(self.program.asked), command.into(), self.out);
     }
 
-    /// Goes to a step in which it waits for no answer.
+    /// Moves to a step that waits for no reply.
     fn rest(&mut self, step: Step) {
         self.program.step = step;
         self.program.asked += 1;

@@ -1,4 +1,4 @@
-//! The server on a member: the way of a request from the client to the leader, through the log, and back.
+//! The server on a member. It takes a request from the client to the leader, through the log, and back.
 
 use super::command::{Error, Outcome, Request};
 use super::connection::Connection;
@@ -21,15 +21,15 @@ use crate::services::contract::{Call, Derived, Text, list, table};
 /// The server of ZooKeeper.
 #[derive(Clone, Default)]
 pub struct Server {
-    /// All that it has delivered.
+    /// The tree after all delivered transactions.
     pub(super) tree: Tree,
-    /// The leader: the tree after all that it has proposed, while that is more.
+    /// On the leader, the tree after all proposed transactions, while some of them are not yet delivered.
     proposed: Option<Tree>,
     /// The epoch that it leads, if it does.
     pub(super) leads: Option<u64>,
     pub(super) tracker: Tracker,
     pub(super) connections: Vec<Connection>,
-    /// Followers: the sessions that it has heard since the leader's last PING.
+    /// On a follower, the sessions that it has heard from since the leader's last PING.
     touched: Vec<Session>,
 }
 
@@ -60,7 +60,7 @@ impl Server {
         }
     }
 
-    /// The leader is a server like the others, which needs no network to reach itself.
+    /// Sends a message. The leader is also a server, and its messages to itself bypass the network.
     fn send(&mut self, to: NodeId, message: Message, out: &mut Outbox) {
         if to == out.me { self.on_message(to, message, out) } else { out.send(to, message) }
     }
@@ -87,7 +87,8 @@ impl Server {
         self.send(leader, Message::Revalidate(session, xid), out);
     }
 
-    /// The leader: from now on it takes this session's writes from this server only.
+    /// On the leader, makes `server` the session's owner, and from then on accepts the session's writes only from that
+    /// server.
     fn revalidate(&mut self, server: NodeId, session: Session, xid: u64, out: &mut Outbox) {
         let timeout = self.tracker.get(session).map(|tracked| {
             tracked.owner = Some(server);
@@ -135,7 +136,7 @@ impl Server {
         self.send(leader, Message::Forward(packet), out);
     }
 
-    /// The leader has a request that this server was asked.
+    /// On the leader, handles a request that `server` received.
     fn lead(&mut self, server: NodeId, packet: Packet, out: &mut Outbox) {
         let client = out.cluster().client(packet.session.client).unwrap_or_default();
         if packet.request == Request::Sync {
@@ -157,8 +158,8 @@ impl Server {
         connection.answer_reads(&self.tree, out);
     }
 
-    /// The log holds the result, which the leader works out as if all that it has proposed were committed. If any of that is
-    /// lost, so is this: ZAB keeps the order of a primary.
+    /// Computes the result to append to the log, as if all earlier proposals were committed. This is safe because ZAB
+    /// preserves primary order: if an earlier proposal is lost, so is this one.
     pub(super) fn prepare(&mut self, command: &Payload, out: &mut Outbox) -> Option<Operation> {
         let (epoch, (server, packet)) = self.leads.zip(command.open::<(NodeId, Packet)>())?;
         let proposed = self.proposed.get_or_insert_with(|| self.tree.clone());
@@ -194,7 +195,7 @@ impl Server {
         Some(Operation::Service(Payload::new(transaction, text, None)))
     }
 
-    /// Every server makes the changes and tells those who watch. Then the one that was asked answers.
+    /// Applies a transaction and fires the watches. Then the server that received the request replies.
     pub(super) fn apply(&mut self, zxid: Zxid, transaction: &Transaction, out: &mut Outbox) {
         self.tree.apply(zxid, &transaction.changes);
         self.proposed.take_if(|proposed| proposed.zxid <= zxid);
@@ -239,7 +240,7 @@ impl Server {
         }
     }
 
-    /// A tick at which a session may be over.
+    /// Handles a tick at which sessions may expire.
     pub(super) fn expire(&mut self, out: &mut Outbox) {
         let now = out.now();
         for Tracked { session, .. } in
@@ -256,7 +257,7 @@ impl Server {
         self.tracker.set_timer(out);
     }
 
-    /// The leader's PING: a follower says whom it has heard.
+    /// Replies to the leader's PING with the sessions that this follower has heard from.
     pub(super) fn on_ping(&mut self, out: &mut Outbox) {
         if let Some(leader) = out.leader.filter(|_| !self.touched.is_empty()) {
             let clients = clients(&self.touched, out);
@@ -265,7 +266,7 @@ impl Server {
         }
     }
 
-    /// No connection outlasts its server's leader.
+    /// Handles a leader change, which closes all client connections.
     pub(super) fn on_leader(&mut self, epoch: u64, out: &mut Outbox) {
         let clients: NodeSet = self.connections.drain(..).map(|it| it.client).collect();
         if !clients.is_empty() {
@@ -277,7 +278,7 @@ impl Server {
         self.tracker.on_leader(&self.tree, out);
     }
 
-    /// Its watches end. Its session does not, and what is proposed may still be committed.
+    /// Drops a client's connection and watches. Its session continues, and its proposals may still be committed.
     pub(super) fn on_client_gone(&mut self, client: NodeId) {
         self.connections.retain(|it| it.client != client);
     }

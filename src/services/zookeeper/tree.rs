@@ -1,7 +1,7 @@
-//! The replicated machine of ZooKeeper: nodes and sessions. It knows no clock and no connection.
+//! The replicated state machine of ZooKeeper: znodes and sessions. It has no access to clocks or connections.
 //!
-//! The leader [works out](Tree::work_out) what a request changes, and every server [applies](Tree::apply) those changes without
-//! asking anything.
+//! The leader [computes](Tree::work_out) what a request changes, and every server [applies](Tree::apply) those changes
+//! unconditionally.
 
 use super::command::{Error, Op, Outcome, Path, Read, Request, brief};
 use crate::protocol::cluster::ClientId;
@@ -35,12 +35,12 @@ pub struct Znode {
     pub czxid: Zxid,
     pub mzxid: Zxid,
     pub pzxid: Zxid,
-    /// The session that it ends with, if it is ephemeral.
+    /// The session that owns it, if it is ephemeral.
     pub owner: Option<Session>,
 }
 
 impl Znode {
-    /// All but its path and its data.
+    /// The znode's metadata, which is everything except its path and its data.
     pub fn stat(&self) -> Value {
         let owner = self.owner.map_or("none".to_string(), |it| it.client.to_string());
         let fields: [(&str, &dyn fmt::Display); 6] = [
@@ -59,10 +59,10 @@ impl Znode {
     }
 }
 
-/// A part of a result. It depends on nothing: names and versions are in it.
+/// One change in a transaction. It is self-contained, because it includes the final names and versions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
-    /// With the parent's new count of creates.
+    /// Creates a znode, and gives the parent's new count of creates.
     Create(Rc<Znode>, u64),
     Set {
         path: Path,
@@ -82,7 +82,7 @@ pub struct Packet {
     pub request: Request,
 }
 
-/// What the log holds: the result of a request, also of one that has failed.
+/// A log entry, which holds the result of a request even if the request failed.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Transaction {
     pub packet: Packet,
@@ -91,7 +91,7 @@ pub struct Transaction {
 }
 
 impl Transaction {
-    /// One that changes nothing.
+    /// A failed transaction, which changes nothing.
     pub fn failed(packet: &Packet, error: Error) -> Transaction {
         Transaction { packet: packet.clone(), changes: Vec::new(), outcome: Outcome::Error(error) }
     }
@@ -110,12 +110,12 @@ impl fmt::Display for Transaction {
     }
 }
 
-/// One copy of the machine. Clones share nearly everything.
+/// One replica of the state machine. Clones share nearly everything.
 #[derive(Clone, Hash)]
 pub struct Tree {
-    /// The last transaction that is in it.
+    /// The last applied transaction.
     pub zxid: Zxid,
-    /// In the order of their paths.
+    /// The znodes, sorted by path.
     pub nodes: Rc<Vec<Rc<Znode>>>,
     /// The open sessions, with their timeouts.
     pub sessions: Rc<Vec<(Session, Micros)>>,
@@ -146,7 +146,7 @@ impl Tree {
         self.sessions.iter().find(|(open, _)| *open == session).map(|(_, timeout)| *timeout)
     }
 
-    /// The answer to a request that changes nothing.
+    /// The result of a read-only request.
     pub fn read(&self, request: &Request) -> Outcome {
         let Request::Read { read, path, .. } = request else { return Outcome::Ok };
         match (read, self.get(path).cloned()) {
@@ -159,7 +159,7 @@ impl Tree {
         }
     }
 
-    /// The result that a write has if it comes next, with this zxid.
+    /// Computes the transaction for a write, assuming that it is applied next with this zxid.
     pub fn work_out(&self, packet: &Packet, zxid: Zxid) -> Transaction {
         match self.result(packet, zxid) {
             Ok((changes, outcome)) => Transaction { packet: packet.clone(), changes, outcome },
@@ -194,7 +194,7 @@ impl Tree {
         }
     }
 
-    /// The errors are looked for in the order of `PrepRequestProcessor`.
+    /// The result of one operation. Errors are checked in the same order as in `PrepRequestProcessor`.
     fn result_of(
         &self,
         op: &Op,
@@ -252,7 +252,7 @@ impl Tree {
         if version.is_none_or(|it| it == node.version) { Ok(node) } else { Err(Error::BadVersion) }
     }
 
-    /// Makes the changes of a transaction.
+    /// Applies the changes of a transaction.
     pub fn apply(&mut self, zxid: Zxid, changes: &[Change]) {
         self.zxid = zxid;
         for change in changes {
@@ -289,12 +289,12 @@ impl Tree {
     }
 }
 
-/// The path of a node's parent. The root is its own.
+/// The path of a znode's parent. The root is its own parent.
 pub fn parent_of(path: &str) -> &str {
     &path[..path.rfind('/').unwrap_or(0).max(1)]
 }
 
-/// The last name of a path.
+/// The last component of a path.
 pub fn name_of(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path)
 }

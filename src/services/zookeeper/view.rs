@@ -29,11 +29,11 @@ pub fn globals(ghost: &Ghost, nodes: &Nodes) -> Vec<(&'static str, Value)> {
     all
 }
 
-/// True if a client's recipe has nothing left to do, and believes what is so.
+/// True if a client's recipe has nothing left to do, and its belief is correct.
 fn is_settled(ghost: &Ghost, Client { program, .. }: &Client, handle: &Handle) -> bool {
     let tree = &ghost.tree;
     let is_own = |node: &Znode| node.owner == Some(handle.session);
-    // A node that its client has forgotten would hold up all behind it.
+    // A znode that its client has forgotten would block every client behind it.
     let own = program.belief.own.as_ref().map(|(path, _)| path);
     if tree.nodes.iter().any(|it| {
         is_own(it) && *it.data == handle.session.client.to_string() && Some(&it.path) != own
@@ -57,7 +57,7 @@ fn is_settled(ghost: &Ghost, Client { program, .. }: &Client, handle: &Handle) -
         }
 }
 
-/// True if what a program has read or registered is no longer so.
+/// True if what a program has read or registered is stale.
 pub fn is_outdated(Ghost { tree, .. }: &Ghost, program: &Program) -> bool {
     let has_read = program.step == Step::Wait || !program.knows.is_empty();
     program.recipe().is_some_and(|recipe| match recipe.kind {
@@ -72,7 +72,7 @@ pub fn is_outdated(Ghost { tree, .. }: &Ghost, program: &Program) -> bool {
     })
 }
 
-/// What the parts of the view are made of.
+/// The inputs from which the view is built.
 struct Viewer<'w> {
     ghost: &'w Ghost,
     nodes: &'w Nodes<'w>,
@@ -86,7 +86,8 @@ pub fn view(ghost: &Ghost, nodes: &Nodes) -> Payload {
         _ => None,
     });
     let viewer = Viewer { ghost, nodes, servers: servers.collect() };
-    // The ephemeral children of one node stand over their clients: those of the lock, or else the latest.
+    // The ephemeral children of one znode are drawn above their clients. That znode is the lock, or else the parent of the
+    // newest ephemeral znode.
     let latest = tree.nodes.iter().filter(|it| it.owner.is_some()).max_by_key(|it| it.czxid);
     let (parent, only) = match &ghost.locks.lock {
         Some(lock) if lock.kind.has_line() => (&*lock.path, None),
@@ -154,7 +155,7 @@ impl Viewer<'_> {
 
     fn column(&self, node: NodeId, own: Option<&Znode>) -> Option<Column> {
         let (ghost, witness) = (self.ghost, self.nodes.witness);
-        // Under a lock stands the token, which for a controller is the epoch.
+        // With a lock, the note is the token, which for a controller is the epoch.
         let note = |own: &Znode| match &ghost.locks.lock {
             Some(lock) if lock.kind == Kind::Controller => {
                 ghost.tree.get(&epoch_of(&lock.path)).map_or(0, |it| it.version).to_string()
@@ -210,7 +211,7 @@ impl Viewer<'_> {
     }
 }
 
-/// True if the leader has ended a client's session, and the client has not heard.
+/// True if the leader has ended a client's session, and the client does not know yet.
 pub fn is_unaware(ghost: &Ghost, handle: &Handle) -> bool {
     handle.has_session()
         && ghost.tree.timeout(handle.session).is_none()

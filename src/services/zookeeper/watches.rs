@@ -1,11 +1,11 @@
-//! Watches: each brings one event, and is gone. A client and its server both keep the list.
+//! Watches, each of which fires once and is then removed. A client and its server both keep a list of them.
 
 use super::command::{Error, Outcome, Path, Read, Request, brief};
 use super::tree::{Change, Tree, Zxid, parent_of};
 use crate::language::tr;
 use std::fmt;
 
-/// What has happened to a node. An event never says more.
+/// What has happened to a znode. An event carries no further detail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum EventType {
     Created,
@@ -18,7 +18,7 @@ pub enum EventType {
 pub struct Event(pub EventType, pub Path);
 
 impl Event {
-    /// The events of a change, for whoever watches.
+    /// The watch events that a change triggers.
     pub fn of(change: &Change) -> Vec<Event> {
         let (what, path) = match change {
             Change::Create(node, _) => (EventType::Created, &node.path),
@@ -34,7 +34,7 @@ impl Event {
     }
 }
 
-/// As a clause of a sentence.
+/// Formats the event as a clause of a sentence.
 impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let path = brief(&self.1);
@@ -47,7 +47,7 @@ impl fmt::Display for Event {
     }
 }
 
-/// What is watched of a node: that it comes, its data, or its children.
+/// What a watch observes about a znode: its creation, its data, or its children.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum WatchType {
     Exists,
@@ -65,7 +65,7 @@ impl Watch {
                 || (*what == EventType::Children) == (self.0 == WatchType::Children))
     }
 
-    /// The event that a client has missed which has seen this zxid. Of a node that came and went, the tree has no trace.
+    /// The event that a client has missed since the zxid `seen`. A znode that was created and then deleted leaves no trace.
     pub fn missed(&self, tree: &Tree, seen: Zxid) -> Option<Event> {
         let what = match (self.0, tree.get(&self.1)) {
             (WatchType::Exists, node) => node.map(|_| EventType::Created),
@@ -88,7 +88,7 @@ impl fmt::Display for Watch {
 pub struct Watches(pub Vec<Watch>);
 
 impl Watches {
-    /// Sets the watch that a read with this outcome leaves; true if that is a new one.
+    /// Sets the watch that a read with this outcome leaves behind, and returns true if the watch is new.
     pub fn set(&mut self, request: &Request, outcome: &Outcome) -> bool {
         let Request::Read { read, path, watch: true } = request else { return false };
         let what = match (read, outcome) {
@@ -103,7 +103,7 @@ impl Watches {
         is_new
     }
 
-    /// Removes those that an event fires; true if there were any.
+    /// Removes the watches that an event fires, and returns true if there were any.
     pub fn fire(&mut self, event: &Event) -> bool {
         let before = self.0.len();
         self.0.retain(|watch| !watch.is_fired_by(event));

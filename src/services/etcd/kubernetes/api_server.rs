@@ -1,4 +1,5 @@
-//! The API server: it makes a transaction of every write, answers when etcd has, and keeps nothing that lasts.
+//! The API server. It turns every write into an etcd transaction, replies once etcd has replied, and persists nothing
+//! itself.
 
 use super::api::{Change, Selector, Status, Verb};
 use super::object::{Object, ObjectWrite, Objects};
@@ -35,9 +36,9 @@ pub struct ApiServer {
 struct Task {
     call: Call,
     verb: Rc<Verb>,
-    /// What it has asked etcd to write.
+    /// The object that it has asked etcd to write.
     written: Option<Rc<Object>>,
-    /// It is a list that etcd answers, because there was no cache when it came.
+    /// True for a list that etcd serves, because there was no cache when the request arrived.
     bypasses_cache: bool,
 }
 
@@ -55,7 +56,7 @@ impl Process for ApiServer {
                 ) = answer.outcome
                     && from == self.calls.server
                 {
-                    // The watch moves along: only calls can show that a member has fallen silent.
+                    // Move the watch too, because only calls can detect that a member has stopped responding.
                     if self.feed != Some(number) && self.end_feed(out) {
                         self.on_feed(error.into(), out);
                     }
@@ -106,7 +107,7 @@ impl ApiServer {
         self.cache.as_ref().map(|cache| &cache.objects)
     }
 
-    /// The member that it asks.
+    /// The etcd member that it sends requests to.
     pub fn member(&self) -> NodeId {
         self.calls.server
     }
@@ -131,7 +132,8 @@ impl ApiServer {
                 let object = with_name(object, task.call);
                 self.write(task, object, out);
             }
-            // The cache is a guess that saves a read. Only etcd can say that a change is impossible, or not needed.
+            // The cached object is a guess that saves a read. Only etcd can confirm that a change is impossible or
+            // unnecessary.
             (Verb::Update(id, change, version), _) => {
                 match self.cached().and_then(|cache| cache.get(id)) {
                     Some(old)
@@ -167,7 +169,7 @@ impl ApiServer {
         self.tasks.push((number, task));
     }
 
-    /// Writes an object, if its key is still as it was when the object was read: absent, for a new one.
+    /// Writes an object if its key is unchanged since the object was read. For a new object, the key must be absent.
     fn write(&mut self, task: Task, new: Object, out: &mut Outbox) {
         let (key, value, version) = (new.id.key(), new.encode(), new.version.to_string());
         let op: &[&str] = if new.is_gone { &["delete", &key] } else { &["put", &key, &value] };
@@ -187,7 +189,8 @@ impl ApiServer {
         }
     }
 
-    /// It waits a little longer than a member does, so that it hears that member's own error.
+    /// Sends a command to etcd. The timeout is slightly longer than a member's, so that the member's own error arrives
+    /// first.
     fn ask(&mut self, words: &[&str], brief: Option<String>, out: &mut Outbox) -> u64 {
         let Ok(command) = parse::command(words, brief) else {
             unreachable!("an API server sends commands")
@@ -209,7 +212,7 @@ impl ApiServer {
                 self.on_answer(task, Answer { revision, outcome: read.remove(0) }, out)
             }
             (Outcome::Found(keys), _) => self.on_read(task, Objects::decode(revision, &keys), out),
-            // A read can be repeated at another member. A write cannot: it may have been carried out.
+            // A read can be retried at another member. A write cannot, because it may already have been applied.
             (Outcome::Error(Error::ConnectionLost), None) if self.calls.is_connected() => {
                 self.read(task, out)
             }
@@ -218,7 +221,7 @@ impl ApiServer {
         }
     }
 
-    /// etcd has said what is there now: after a read, or after a comparison that failed.
+    /// Handles the current objects that etcd returned from a read, or from a failed comparison.
     fn on_read(&mut self, task: Task, found: Objects, out: &mut Outbox) {
         let client = task.call.client;
         let response = match (&*task.verb.clone(), found.items.first()) {
@@ -253,7 +256,8 @@ impl ApiServer {
         respond(task.call, response.map(Objects::one), out);
     }
 
-    /// Reads all objects or, if it has them, watches on from there. It watches every key, so that it hears of every revision.
+    /// Lists all objects or, if they are cached, watches from the cache's revision. It watches every key in order to see
+    /// every revision.
     fn feed_cache(&mut self, out: &mut Outbox) {
         let member = self.calls.server;
         self.feed = Some(match self.cached().map(|cache| cache.revision + 1) {
@@ -300,7 +304,7 @@ impl ApiServer {
         self.calls.back_off(Timer::Retry, out);
     }
 
-    /// True if there was one.
+    /// Ends the call that feeds the cache, and returns true if there was one.
     fn end_feed(&mut self, out: &mut Outbox) -> bool {
         let Some(feed) = self.feed.take() else { return false };
         self.calls.on_reply(feed, false, out);
@@ -317,7 +321,7 @@ impl ApiServer {
     }
 }
 
-/// An object after a change, unless that is refused.
+/// The object after a change, unless the change is rejected.
 fn changed(
     old: &Object,
     change: &Change,
@@ -333,7 +337,7 @@ fn changed(
     Ok(change.of(old))
 }
 
-/// A new object with its whole name. Kubernetes draws five letters; here they follow from the call.
+/// A new object with its full name. Kubernetes appends five random characters, but here they are derived from the call.
 fn with_name(object: &Object, call: Call) -> Object {
     const LETTERS: &[u8] = b"bcdfghjklmnpqrstvwxz2456789";
     let mut name = object.id.name.to_string();

@@ -1,4 +1,5 @@
-//! What controller managers, schedulers and kubelets share: whatever has happened, each looks at its copy of the objects again.
+//! The reconciliation loop that controller managers, schedulers and kubelets share. After any event, each component
+//! examines its cached objects again.
 
 use super::api::Selector;
 use super::controllers::Controllers;
@@ -34,7 +35,7 @@ enum Role {
 }
 
 impl Component {
-    /// They begin one after the other, so that the first of a kind is the first to ask for its Lease.
+    /// Components start one after another, so that the first of each kind is the first to request its Lease.
     pub(crate) fn start(program: &Program, out: &mut Outbox) -> Component {
         let delay =
             Micros::from_millis(10 * (out.me.index() - out.cluster().founders().len()) as u64);
@@ -59,7 +60,7 @@ impl Component {
     fn reconcile(&mut self, out: &mut Outbox) {
         let informer = &mut self.informer;
         match &mut self.role {
-            // Who stands by forgets: it counts the silence of nodes from its next start.
+            // A standby discards its state, so it measures the nodes' silence from when it next becomes the leader.
             Role::Controllers(election, controllers) if !election.leads => {
                 *controllers = Controllers::default()
             }
@@ -73,17 +74,17 @@ impl Component {
         }
     }
 
-    /// Its copy of the objects, and which of them it is meant to have.
+    /// Its cached objects, and the selector for the objects that it should have.
     pub fn cached(&self) -> (&Objects, &Selector) {
         (&self.informer.cache, &self.informer.selector)
     }
 
-    /// The API server that it asks.
+    /// The API server that it sends requests to.
     pub fn server(&self) -> NodeId {
         self.informer.calls.server
     }
 
-    /// Whether it believes that it holds its Lease; none for a kubelet.
+    /// Whether it believes that it holds its Lease, or `None` for a kubelet.
     pub fn leads(&self) -> Option<bool> {
         match &self.role {
             Role::Controllers(election, _) | Role::Scheduler(election, _) => Some(election.leads),

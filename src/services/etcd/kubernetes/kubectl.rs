@@ -1,4 +1,4 @@
-//! kubectl: it asks an API server, and prints the answer.
+//! kubectl, which sends a request to an API server and prints the response.
 
 use super::api::{Change, Response, Selector, Status, Verb};
 use super::informer::patience;
@@ -36,7 +36,7 @@ enum Then {
     Print(&'static str),
     /// It prints the objects.
     List,
-    /// It makes the deployment that it has asked for want so many replicas.
+    /// It sets the Deployment that it has fetched to this many replicas.
     Apply(u64),
 }
 
@@ -47,7 +47,7 @@ pub struct Kubectl {
     open: Vec<(u64, (Instruction, Command))>,
     /// The last command, and when it was run.
     pub last: Option<(Instruction, Micros)>,
-    /// What that has printed.
+    /// The output of that command.
     pub printed: Option<Printed>,
 }
 

@@ -1,4 +1,5 @@
-//! The kubelet: the only one that knows what really runs. Containers never crash here, so it acts only on events from the API server.
+//! The kubelet, which is the only component that knows what is really running. Containers never crash here, so it acts only
+//! on events from the API server.
 
 use super::api::{Change, Response, Status, Verb};
 use super::election::renewal;
@@ -14,7 +15,7 @@ use std::rc::Rc;
 
 /// 10 s in Kubernetes.
 const RENEW_PERIOD: Micros = Micros::from_millis(1_000);
-/// The time in which a container starts.
+/// The time that a container takes to start.
 const START: Micros = Micros::from_millis(5);
 
 #[derive(Clone, Default)]
@@ -86,7 +87,7 @@ impl Kubelet {
     }
 }
 
-/// Registers its node, and contradicts whoever has given it up.
+/// Registers its node, or marks the node as ready again if it was marked as not ready.
 fn report_ready(informer: &mut Informer, out: &mut Outbox) {
     let id = Kind::Node.named(out.name());
     let verb = match informer.cache.get(&id) {

@@ -112,9 +112,10 @@ pub struct Object {
     pub id: Id,
     /// Its resourceVersion: the `mod` revision of its key.
     pub version: u64,
-    /// Its UID, which tells it from an earlier object of the same name. Here it is the `create` revision of its key.
+    /// Its UID, which distinguishes it from an earlier object of the same name. Here it is the `create` revision of its
+    /// key.
     pub uid: u64,
-    /// Deployments and replica sets: the pods that are wanted.
+    /// For a Deployment or a ReplicaSet, the desired number of pods.
     pub replicas: u64,
     /// The deployment of a replica set, the replica set of a pod, the holder of a Lease.
     pub owner: Rc<str>,
@@ -126,13 +127,13 @@ pub struct Object {
     pub is_ready: bool,
     /// Pods: its phase is `Running`. A pod on a lost node keeps that phase, but is not ready.
     pub is_running: bool,
-    /// Pods: it is to go when its kubelet has stopped it.
+    /// For a pod, true if it will be removed once its kubelet has stopped it.
     pub is_deleting: bool,
     /// Nodes: its pods are to be evicted.
     pub is_tainted: bool,
     /// Leases: the last renewal, on the holder's clock.
     pub renewed: Micros,
-    /// In an event: it is deleted, and this is what it was.
+    /// In an event, true if the object was deleted. The other fields then hold its last state.
     pub is_gone: bool,
 }
 
@@ -151,7 +152,7 @@ impl Object {
         self.owner == owner.id.name && [0, owner.uid].contains(&self.owner_uid)
     }
 
-    /// The object under a key of Kubernetes. Any client of etcd can write there: what makes no sense is left out.
+    /// Decodes the object under a Kubernetes key. Any etcd client can write there, so invalid content is ignored.
     pub fn decode(stored: &KeyValue) -> Option<Object> {
         let mut object = Object::new(Id::of_key(&stored.key)?);
         (object.version, object.is_gone) = (stored.modified, stored.version == 0);
@@ -229,7 +230,7 @@ impl Objects {
         self.items.iter().find(|object| object.id == *id)
     }
 
-    /// Those of which something is true.
+    /// The objects that match a predicate.
     pub fn select(&self, is_meant: &dyn Fn(&Object) -> bool) -> Objects {
         Objects {
             revision: self.revision,
@@ -237,12 +238,12 @@ impl Objects {
         }
     }
 
-    /// Those of a kind.
+    /// The objects of one kind.
     pub fn of(&self, kind: Kind) -> Vec<Rc<Object>> {
         self.select(&|it| it.id.kind == kind).items
     }
 
-    /// The pods that count, since they are not being deleted, and of which something is true.
+    /// The pods that match a predicate and are not being deleted.
     pub fn pods(&self, is_meant: &dyn Fn(&Object) -> bool) -> Vec<Rc<Object>> {
         self.select(&|it| it.id.kind == Kind::Pod && !it.is_deleting && is_meant(it)).items
     }
@@ -258,7 +259,7 @@ impl Objects {
         self.get(&owner).is_none_or(|it| !object.is_owned_by(it)).then_some(owner)
     }
 
-    /// A cache takes an event.
+    /// Applies a watch event to a cache.
     pub fn update(&mut self, event: &Objects) {
         self.revision = event.revision;
         for object in &event.items {
@@ -271,7 +272,7 @@ impl Objects {
         }
     }
 
-    /// As the inspector shows them.
+    /// The objects as the inspector shows them.
     pub fn value(&self) -> Value {
         let said =
             |it: &Object| Value::Word(if it.is_gone { "deleted".to_string() } else { it.encode() });

@@ -1,4 +1,4 @@
-//! Recipes of one ephemeral node: it belongs to the client whose create comes first, and all others watch it.
+//! Recipes with a single ephemeral znode. The first client to create it owns it, and all others watch it.
 
 use super::rules::*;
 use super::{Input, Run, Step};
@@ -13,7 +13,7 @@ use crate::services::zookeeper::tree::{Znode, parent_of};
 /// The node in which a controller writes what it has decided.
 pub const DECISION: &str = "/partition_leader";
 
-/// The reason for which a client does not wait for a node that is not ephemeral.
+/// The reason why a client does not wait for a persistent znode.
 const IS_LASTING: &str = msg!(
     "found a persistent znode at that path, so waiting would not help: delete the znode, or use a different path"
 );
@@ -133,7 +133,7 @@ impl Run<'_, '_, '_> {
                 self.begin();
             }
             (Step::Hold, Input::Release) => self.delete(path.clone()),
-            // A delete that is simply repeated could take the node of the next holder.
+            // Simply retrying the delete could remove the next holder's znode.
             (_, Input::Release) | (Step::Delete | Step::Find, Input::Lost(_)) => {
                 self.ask(Step::Sync, Request::Sync)
             }
@@ -146,7 +146,7 @@ impl Run<'_, '_, '_> {
         }
     }
 
-    /// The node is this client's. The token comes from that node, or for a controller from the epoch.
+    /// Records that this client owns the znode. The token comes from that znode or, for a controller, from the epoch.
     fn own(&mut self, Recipe { kind, path, .. }: &Recipe, source: &Znode) {
         let token = match kind {
             Kind::Controller => Token::Number(source.version),

@@ -1,4 +1,4 @@
-//! The lock of ZooKeeper's recipes: clients stand in line by the numbers of their nodes, and each watches the one ahead.
+//! ZooKeeper's lock recipe. Clients queue by the sequence numbers of their znodes, and each watches its predecessor.
 
 use super::rules::*;
 use super::{Input, Run, Step};
@@ -58,7 +58,7 @@ fn is_reader(path: &str) -> bool {
     brief(path).starts_with("read-")
 }
 
-/// The node that one has to wait for: of those below a number the highest, but no reader for a reader.
+/// The znode to wait for, which has the highest sequence number below `below`. A reader does not wait for other readers.
 pub fn ahead<'p>(own: &str, below: Option<u64>, all: &'p [Path]) -> Option<&'p Path> {
     let rivals = all.iter().filter(|it| !(is_reader(own) && is_reader(it)));
     rivals
@@ -82,7 +82,8 @@ impl Run<'_, '_, '_> {
                         .into();
                 self.join(path);
             }
-            // The create may be committed and not yet at the new server: without the sync the look would miss it.
+            // The create may be committed but not yet applied at the new server, so without the sync the lookup would miss
+            // it.
             (Step::Create | Step::Find, Input::Lost(_)) if self.out.enforces(&FIND_OWN_NODE) => {
                 self.out.cite(&FIND_OWN_NODE, facts![path]);
                 self.ask(Step::Sync, Request::Sync);
@@ -136,7 +137,7 @@ impl Run<'_, '_, '_> {
         self.ask(Step::Create, Request::Write(create).needing(lock));
     }
 
-    /// Who watches the whole line is one of the herd.
+    /// Lists the queue. Watching the whole list, instead of only the predecessor, causes the herd effect.
     fn list(&mut self, path: &Path) {
         let watch = !self.out.enforces(&WATCH_NEXT_LOWER);
         self.ask(Step::List, Request::Read { read: Read::Children, path: path.clone(), watch });

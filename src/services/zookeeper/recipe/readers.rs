@@ -33,7 +33,7 @@ pub fn listing(kind: Kind, step: Step) -> (&'static [&'static str], usize) {
 }
 
 impl Run<'_, '_, '_> {
-    /// The last list stands until the next is whole, also while there is no connection.
+    /// Service discovery. The client keeps its last list until the next one is complete, even while it is disconnected.
     pub(super) fn discover(&mut self, path: &Path, input: Input) {
         match (self.program.step, input) {
             (_, Input::Begin) => {
@@ -104,7 +104,7 @@ impl Run<'_, '_, '_> {
         self.finish();
     }
 
-    /// Takes one item of a queue. If the answer to the delete is lost, the item may be too.
+    /// Takes one item from a queue. If the reply to the delete is lost, the item may be lost too.
     pub(super) fn take(&mut self, path: &Path, input: Input) {
         match (self.program.step, input) {
             (_, Input::Begin) => self.ask(Step::List, Read::Children.watching(path).needing(path)),
@@ -121,7 +121,7 @@ impl Run<'_, '_, '_> {
                 self.delete(item.path.clone());
             }
             (Step::Get, Input::Answer(_)) => self.begin(),
-            // The item may be this client's already.
+            // This client may already have taken the item.
             (Step::Delete, Input::Release) => {}
             (Step::Delete, Input::Answer(Outcome::Error(_))) if self.program.is_leaving => {
                 self.finish()
