@@ -27,7 +27,7 @@ pub fn page(page: &Page, protocol: &str) -> Html {
 pub fn around(page: &Page, host: HostProp) -> HostProp {
     match page.embedding() {
         Some(Embedding { options, problems, .. }) => {
-            HostProp(Rc::new(EmbedHost::around(options.clone(), problems.clone(), Some(host))))
+            HostProp(Rc::new(EmbedHost::around(options.clone(), problems.clone(), host)))
         }
         None => host,
     }

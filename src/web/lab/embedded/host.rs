@@ -44,15 +44,21 @@ pub struct EmbedHost {
 impl EmbedHost {
     /// An embed around a lab.
     pub fn new(options: Options, problems: Vec<String>, fresh: LabState) -> EmbedHost {
-        EmbedHost { fresh: RefCell::new(Some(fresh)), ..EmbedHost::around(options, problems, None) }
+        EmbedHost { fresh: RefCell::new(Some(fresh)), ..EmbedHost::empty(options, problems) }
     }
 
-    /// An embed around another host, if there is one.
-    pub fn around(options: Options, problems: Vec<String>, within: Option<HostProp>) -> EmbedHost {
+    /// An embed around another host.
+    pub fn around(options: Options, problems: Vec<String>, within: HostProp) -> EmbedHost {
+        EmbedHost { within: Some(within), ..EmbedHost::empty(options, problems) }
+    }
+
+    // This must not take the inner host as an `Option`. A lesson would be the only value ever passed, so the optimizer would
+    // refer to the lesson's code from here and move it into the first download.
+    fn empty(options: Options, problems: Vec<String>) -> EmbedHost {
         EmbedHost {
             options,
             problems: RefCell::new(problems),
-            within,
+            within: None,
             fresh: RefCell::default(),
             told: Cell::default(),
             notice: RefCell::default(),
