@@ -12,6 +12,8 @@ use crate::web::player::address::text_of;
 #[derive(Clone, Default)]
 pub struct Wanted {
     pub text: String,
+    /// The built-in scenario that the run started from, as long as the reader has not acted on it.
+    pub preset: Option<String>,
     /// The time, if it is not the end of the text.
     pub at: Option<Micros>,
     pub range: Option<RangeId>,
@@ -42,8 +44,10 @@ pub async fn read(mut query: Query) -> (Wanted, Vec<String>) {
         }
         None => None,
     };
+    let text = text.unwrap_or_else(|| PRESETS[0].text.to_string());
     let wanted = Wanted {
-        text: text.unwrap_or_else(|| PRESETS[0].text.to_string()),
+        preset: PRESETS.iter().find(|it| it.text == text).map(|it| it.name.to_string()),
+        text,
         at: link.step.map(Micros),
         range,
         view: view.unwrap_or_default(),
@@ -59,8 +63,14 @@ impl Wanted {
         let mut own = Query::default();
         own.push("v", self.view.word());
         self.range.iter().for_each(|range| own.push("range", &range.to_string()));
-        let link =
-            Link { step: self.at.map(|at| at.0), fingerprint: self.fingerprint, ..Link::default() };
-        Snapshot { path: "#/multi-raft".to_string(), text: Some(self.text), link, own }
+        let text = self.preset.is_none().then_some(self.text);
+        let link = Link {
+            source: self.preset.map(Source::Named),
+            step: self.at.map(|at| at.0),
+            // The fingerprint is that of the end of the text, which a scenario's name does not determine.
+            fingerprint: self.fingerprint.filter(|_| text.is_some()),
+            ..Link::default()
+        };
+        Snapshot { path: "#/multi-raft".to_string(), text, link, own }
     }
 }

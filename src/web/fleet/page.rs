@@ -38,6 +38,8 @@ pub struct FleetPage {
     /// A run that is being simulated without being drawn. The current one stays on the screen until that is done.
     pub(super) loading: Option<(FleetSession, Purpose)>,
     pub(super) guide: Option<(Box<dyn Guide>, Enter)>,
+    /// The built-in scenario that is shown, as long as the reader has not acted on it.
+    pub(super) preset: Option<String>,
     pub(super) branches: Vec<Branch>,
     /// The index of the current branch.
     pub(super) branch: usize,
@@ -66,6 +68,7 @@ impl FleetPage {
             session: None,
             loading: None,
             guide: None,
+            preset: None,
             branches: Vec::new(),
             branch: 0,
             clock: Clock::default(),
@@ -132,7 +135,8 @@ impl FleetPage {
             Command::WholeRun => self.clock.shows_whole ^= true,
             Command::Switch(branch) => self.switch(branch),
             Command::Preset(name) => {
-                let wanted = Wanted { plays: true, ..Wanted::default() };
+                let wanted =
+                    Wanted { preset: Some(name.clone()), plays: true, ..Wanted::default() };
                 address::preset(&name)
                     .into_iter()
                     .for_each(|text| self.load(text, Purpose::Show(wanted.clone())));

@@ -95,7 +95,7 @@ impl FleetPage {
                 if let Err(error) = begin(&mut session, statements) {
                     return self.handle.notify(refusal(&error.message));
                 }
-                self.branch = self.branches.len();
+                (self.branch, self.preset) = (self.branches.len(), None);
                 self.branches.push(Branch { name, saved: Wanted::default() });
                 self.show(session);
                 self.clock.play_unasked();
@@ -125,10 +125,10 @@ impl FleetPage {
     fn show_at(
         &mut self,
         session: FleetSession,
-        Wanted { at, range, view, plays, opens_range, .. }: Wanted,
+        Wanted { preset, at, range, view, plays, opens_range, .. }: Wanted,
     ) {
         self.show(session);
-        (self.selected, self.view) = (range, view);
+        (self.preset, self.selected, self.view) = (preset, range, view);
         at.iter().zip(&self.session).for_each(|(at, session)| self.clock.seek(session, *at));
         if plays && self.handle.may_autoplay() {
             self.clock.play_unasked();
@@ -149,7 +149,8 @@ impl FleetPage {
         let session = self.session.as_ref()?;
         Some(Wanted {
             text: session.to_scenario(session.fleet().now()),
-            at: self.clock.past,
+            preset: self.preset.clone(),
+            at: self.clock.past.or(self.preset.as_ref().map(|_| session.fleet().now())),
             range: self.selected,
             view: self.view,
             fingerprint: Some(session.fingerprint()),
@@ -167,7 +168,9 @@ impl FleetPage {
             self.load(&text, Purpose::Branch(statements));
             return Ok(());
         }
-        begin(session, statements).map_err(|error| refusal(&error.message))?;
+        let begun = begin(session, statements);
+        self.preset = None;
+        begun.map_err(|error| refusal(&error.message))?;
         if !session.is_busy() {
             self.clock.play_unasked();
         }
