@@ -59,7 +59,7 @@ impl ComparePage {
                     min="0"
                     max={comparison.end.0.to_string()}
                     step={STEP.to_string()}
-                    value={self.playback.at.0.to_string()}
+                    ~value={self.playback.at.0.to_string()}
                     aria-label="Simulated time"
                     aria-valuetext={format!("{}{last}", milliseconds(self.playback.at))}
                     data-do="seek {}"

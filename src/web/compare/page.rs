@@ -158,6 +158,16 @@ impl ComparePage {
         Ok(())
     }
 
+    fn content(&self) -> Html {
+        match &self.comparison {
+            Some(comparison) => self.runs(comparison),
+            None if self.is_loading => {
+                html! { <p class="waiting" role="status">{ tr!("Loading the comparison…") }</p> }
+            }
+            None => list::list(self.has_failed),
+        }
+    }
+
     fn runs(&self, comparison: &Comparison) -> Html {
         let columns = self.columns.iter().enumerate();
         match self.view {
@@ -186,19 +196,14 @@ impl Playable for ComparePage {
                         <p>{ lookup(&comparison.about) }</p>
                     </div>
                 }
-                { self.figure() }
+                { self.content() }
             </>
         }
     }
 
     fn figure(&self) -> Html {
-        match &self.comparison {
-            Some(comparison) => self.runs(comparison),
-            None if self.is_loading => {
-                html! { <p class="waiting" role="status">{ tr!("Loading the comparison…") }</p> }
-            }
-            None => list::list(self.has_failed),
-        }
+        // The rows need a time axis, which is otherwise in the dock.
+        html! { <>{ self.content() }if self.view == View::SpaceTime { { self.timeline() } }</> }
     }
 
     fn toolbar(&self) -> Option<Toolbar> {
