@@ -30,7 +30,7 @@ pub enum Action {
     Wipe(NodeId),
     /// A process pauses: it loses nothing and handles nothing.
     Pause(NodeId),
-    /// A paused process goes on.
+    /// A paused process resumes.
     Resume(NodeId),
     /// Link directions are cut.
     Cut(Vec<(NodeId, NodeId)>),
@@ -51,7 +51,7 @@ pub enum Action {
         proposer: NodeId,
         /// The value.
         value: Operation,
-        /// The round of its number; if none, the node chooses it.
+        /// The round of its proposal number. If it is `None`, the node chooses the round.
         round: Option<u64>,
     },
     /// The oracle names the leader.
@@ -61,16 +61,16 @@ pub enum Action {
         /// The other nodes that the oracle tells.
         followers: Vec<NodeId>,
     },
-    /// An operator asks something of the leader.
+    /// An operator sends a request to the leader.
     Admin {
         /// The request.
         request: AdminRequest,
         /// The leader.
         to: NodeId,
-        /// The names of the servers that are started for it, the next ones in the order of the nodes.
+        /// The names of the servers that are started for the request. They become the next nodes in order.
         started: Vec<String>,
     },
-    /// A node replaces its log by a snapshot, as far as it has applied it.
+    /// A node replaces the applied part of its log with a snapshot.
     Snapshot(NodeId),
     /// A client sends its last command again to a node, with the same number.
     Retry {
@@ -79,24 +79,24 @@ pub enum Action {
         /// The node.
         to: NodeId,
     },
-    /// An option is set. No event.
+    /// An option is set. This is not an event.
     Set {
         /// The option's name.
         option: String,
         /// Its value, as text.
         value: String,
     },
-    /// Something is set for one link or one node. No event.
+    /// An option is set for one link or one node. This is not an event.
     SetLocal(Local),
-    /// A node's timers run at so many thousandths of the usual speed. No event.
+    /// A node's clock rate is set, in thousandths of normal speed. This is not an event.
     Clock(NodeId, u32),
-    /// A rule is switched on or off. No event.
+    /// A rule is switched on or off. This is not an event.
     Rule(&'static Rule, bool),
-    /// Timers fire only by hand, or by themselves. No event.
+    /// Timers are switched to manual or automatic. This is not an event.
     TimersManual(bool),
-    /// Messages arrive only by hand, or by themselves. No event.
+    /// Message delivery is switched to manual or automatic. This is not an event.
     NetworkManual(bool),
-    /// The clock moves on to an instant before the next event. No event.
+    /// The clock advances to an instant before the next event. This is not an event.
     Wait(Micros),
 }
 

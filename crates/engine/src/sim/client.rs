@@ -21,11 +21,11 @@ pub struct Client {
     pub sequence: u64,
     /// Its last command.
     pub operation: Operation,
-    /// The node to which it went, or to which the client was told to go.
+    /// The node that the command was sent to, or that the client was redirected to.
     pub target: NodeId,
-    /// The reply to its last command; none yet while it waits.
+    /// The reply to its last command, or `None` while it waits.
     pub heard: Option<Reply>,
-    /// The greatest number of applied commands that a node has given with a reply.
+    /// The highest number of applied commands that any node has reported in a reply.
     pub seen: u64,
     /// The time of the next retry, and the order in which it was scheduled.
     pub retry: Option<(Micros, u64)>,
@@ -47,7 +47,7 @@ pub enum CallEvent {
         /// The step.
         step: u64,
     },
-    /// A client hears the outcome.
+    /// A client receives the outcome.
     Heard {
         /// The client.
         client: ClientId,
@@ -74,8 +74,7 @@ impl Clients {
         self.clients.get(&client)
     }
 
-    /// The number of applied commands that a client has seen: a server that has applied fewer would show it an older
-    /// state.
+    /// The number of applied commands that a client has seen. A server that has applied fewer would show it a stale state.
     pub fn seen(&self, client: ClientId) -> u64 {
         self.get(client).map_or(0, |known| known.seen)
     }
@@ -85,7 +84,7 @@ impl Clients {
         self.clients.iter().map(|(id, client)| (*id, client))
     }
 
-    /// Records a new command, and returns its number, the client's next.
+    /// Records a new command, and returns its sequence number.
     pub fn ask(
         &mut self,
         client: ClientId,
@@ -118,8 +117,8 @@ impl Clients {
         }
     }
 
-    /// Records a reply from a node that has applied so many commands. "Not the leader" is no outcome: the client keeps
-    /// waiting, and knows where to ask.
+    /// Records a reply, with the number of commands that the node has applied. "Not the leader" is not an outcome: the
+    /// client keeps waiting, and learns where to retry.
     pub fn hear(
         &mut self,
         client: ClientId,
@@ -144,7 +143,7 @@ impl Clients {
         self.record.push(CallEvent::Heard { client, sequence, reply: reply.clone(), step });
     }
 
-    /// The outcomes that clients heard in the present step.
+    /// The outcomes that clients received in the current step.
     pub fn heard_in(&self, step: u64) -> Vec<(ClientId, &Reply)> {
         let last = self.record.iter().rev().take_while(|moment| moment.step() == step);
         let heard = last.filter_map(|moment| match moment {

@@ -9,7 +9,7 @@ use std::hash::Hash;
 /// One node's disk. At most one sync is in progress; later writes go into the next one.
 #[derive(Clone, Debug)]
 pub struct Disk {
-    /// The durable state: all that a crash leaves.
+    /// The durable state, which is all that survives a crash.
     pub durable: AnyStable,
     /// The last durable write.
     pub synced: WriteId,
@@ -55,7 +55,7 @@ impl Disk {
         Disk { durable, synced: WriteId(0), syncing: None, waiting: None, last_write: WriteId(0) }
     }
 
-    /// The last write that the node has asked for.
+    /// The last write that the node has issued.
     pub fn last_write(&self) -> WriteId {
         self.last_write
     }
@@ -65,13 +65,14 @@ impl Disk {
         self.synced == self.last_write
     }
 
-    /// Takes a node's write into the next sync, which `begin` starts.
+    /// Queues a node's write for the next sync, which `begin` starts.
     pub fn write(&mut self, write: WriteId, saved: AnyStable, step: u64) {
         self.last_write = write;
         self.waiting = Some((write, saved, step));
     }
 
-    /// Lets the writes so far join a sync that began in this very instant: a server takes all that has arrived, and syncs once.
+    /// Adds the writes so far to a sync that began at this same instant, because a server batches everything that has
+    /// arrived into one sync.
     pub fn join(&mut self, now: Micros) {
         if let Some(sync) = self.syncing.as_mut().filter(|sync| sync.began == now)
             && let Some(last) = self.waiting.take()

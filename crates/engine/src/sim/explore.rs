@@ -214,7 +214,8 @@ pub fn can_take(world: &World, actions: &[Action]) -> bool {
     actions.iter().all(is_step) && prepared(world.clone(), has_slow_disks(world)).1.is_empty()
 }
 
-/// A further thing to look for, given each world that a search reaches and the rules cited by the step that led there.
+/// An extra predicate to search for. It is given each world that the search reaches, and the rules that the last step
+/// cited.
 ///
 /// States that differ in other ways are merged, so it may depend only on the nodes, the committed commands and the names of the
 /// violated invariants.

@@ -1,8 +1,8 @@
 //! A world's history: actions, checkpoints, seeking by replay, and branches.
 //!
-//! A history stores no past worlds but a checkpoint every few hundred steps. Going back is replaying from the nearest
-//! one; the actions are recorded, and everything else follows from the seed. An action in the past opens a branch from
-//! there, and the old future stays.
+//! A history stores only a checkpoint every few hundred steps, and goes back by replaying from the nearest one. The actions
+//! are recorded, and everything else follows from the seed. An action in the past opens a new branch, and the old future is
+//! kept.
 
 mod branches;
 mod compare;
@@ -28,7 +28,7 @@ pub const MAIN: &str = "main";
 /// The default name of a branch that an action in the past opens.
 const WHAT_IF: &str = "what if";
 
-/// The greatest length of a branch's name, in bytes.
+/// The maximum length of a branch's name, in bytes.
 pub const NAME_MAX: usize = 120;
 
 /// The timeline's record of a step.
@@ -36,7 +36,7 @@ pub const NAME_MAX: usize = 120;
 pub struct Record {
     /// The time at which it happened.
     pub time: Micros,
-    /// The step that caused it; 0 for you and for the set-up.
+    /// The step that caused it, or 0 for a user action or the setup.
     pub cause: u32,
     /// The term, ballot or epoch of its node after it.
     pub epoch: u16,
@@ -48,15 +48,15 @@ pub struct Record {
     pub node: u8,
     /// The node that leads after it, or 255.
     pub leader: u8,
-    /// It was done by hand.
+    /// True if the user triggered it.
     pub by_hand: bool,
-    /// A variable of its node has another value after it.
+    /// True if it changed a variable of its node.
     pub changed: bool,
     /// Some node became leader in it.
     pub elected: bool,
     /// A command was committed in it.
     pub committed: bool,
-    /// It broke an invariant.
+    /// True if it violated an invariant.
     pub broke: bool,
 }
 
@@ -64,7 +64,7 @@ pub struct Record {
 pub const NOBODY: u8 = u8::MAX;
 
 impl Record {
-    /// True if somebody changed the course of things here: a crash, a cut, a drop, a request.
+    /// True if the user intervened here, for example with a crash, a cut, a drop or a request.
     pub fn is_intervention(&self) -> bool {
         self.by_hand && self.kind.is_intervention()
     }
@@ -74,7 +74,7 @@ impl Record {
             let status = node.and_then(|node| world.status(node));
             status.map_or(0, |status| u16::try_from(status.epoch.number).unwrap_or(u16::MAX))
         };
-        // The cause of a message that was delivered by hand is its sender too.
+        // Even if a message was delivered by hand, its cause is the step that sent it.
         let cause = match (&event.message, event.cause) {
             (Some(message), _) => message.sent_in,
             (None, Cause::Step(step)) => step,
@@ -108,11 +108,11 @@ pub struct History {
     deleted: Option<Deleted>,
 }
 
-/// The branches deleted last, for as long as they can be restored.
+/// The most recently deleted branches, kept for as long as they can be restored.
 #[derive(Clone, Debug)]
 struct Deleted {
     branches: Vec<(usize, Branch)>,
-    /// The branch and the step that were left because the current branch was among them.
+    /// The previous branch and step, if the current branch was among those deleted.
     left: Option<(usize, u64)>,
 }
 
@@ -124,7 +124,7 @@ impl History {
         Ok(History { setup, branches: Branches(vec![first]), current: 0, world, deleted: None })
     }
 
-    /// Its beginning.
+    /// The setup from which the history started.
     pub fn setup(&self) -> &Setup {
         &self.setup
     }
@@ -144,8 +144,8 @@ impl History {
         self.current
     }
 
-    /// The current branch and those that it came from, the first branch last, by their positions; each with the point up
-    /// to which it is shared.
+    /// The indexes of the current branch and its ancestors, ending with the first branch, each with the point up to which
+    /// it is shared.
     pub fn ancestry(&self) -> Vec<(usize, HistoryPoint)> {
         self.branches.ancestry(self.current)
     }
@@ -155,12 +155,12 @@ impl History {
         self.branches.0[self.current].last_step()
     }
 
-    /// True if the current branch goes on after the present step, so that an action opens a branch.
+    /// True if the current branch continues after the current step, so that an action would open a new branch.
     pub fn is_in_the_past(&self) -> bool {
         self.world.steps() < self.last_step()
     }
 
-    /// True if somebody changes the members, on any branch: what is about that can be shown from the start.
+    /// True if any branch has a membership change, so that the membership view can be shown from the start.
     pub fn changes_members(&self) -> bool {
         let is_change = |action: &Action| match action {
             Action::Admin { request, .. } => !matches!(request, AdminRequest::Transfer(_)),
@@ -175,12 +175,12 @@ impl History {
         self.branches.record(self.current, step)
     }
 
-    /// The records of the current branch, from its first step to its last, in the pieces in which they are stored.
+    /// The records of the current branch, from its first step to its last, in the chunks in which they are stored.
     pub fn records(&self) -> Vec<&[Record]> {
         self.branches.records(self.current)
     }
 
-    /// The members from each step of the current branch on at which they changed.
+    /// Each configuration on the current branch, with the step at which it took effect.
     pub fn members(&self) -> Vec<&(u64, Configuration)> {
         self.branches.members(self.current)
     }
@@ -195,12 +195,12 @@ impl History {
 
     /// Performs an action at the present step, and returns its event if it is one.
     ///
-    /// In the past it opens a branch, and the old future stays.
+    /// In the past this opens a new branch, and the old future is kept.
     pub fn perform(&mut self, action: Action) -> Result<Option<Event>, String> {
         self.perform_as(action, WHAT_IF)
     }
 
-    /// The same with a name for the branch that it may open; a number follows the name if it is taken.
+    /// Like [`History::perform`], with a name for the branch that it may open. A number is appended if the name is taken.
     pub fn perform_as(&mut self, action: Action, name: &str) -> Result<Option<Event>, String> {
         self.world.check(&action)?;
         if self.is_in_the_past() {
@@ -216,7 +216,7 @@ impl History {
         Ok(event)
     }
 
-    /// Adds an annotation at the present point. Also in the past: it changes nothing.
+    /// Adds an annotation at the current point. This opens no branch even in the past, because it changes no state.
     pub fn annotate(&mut self, kind: AnnotationKind, text: &str) {
         let at = HistoryPoint::of(&self.world);
         let owner = self.branches.owner_of(self.current, at);
@@ -232,13 +232,13 @@ impl History {
         all
     }
 
-    /// One step forward: into the recorded future if there is one, otherwise the next event.
-    /// None if nothing is left to happen.
+    /// Takes one step: the next recorded one if there is one, and otherwise the next event. Returns `None` if no event is
+    /// scheduled.
     pub fn step(&mut self) -> Option<Event> {
         self.go_on(false)
     }
 
-    /// The same while somebody looks: the event comes with its explanation.
+    /// Like [`History::step`], but the event includes its explanation.
     pub fn step_traced(&mut self) -> Option<Event> {
         self.go_on(true)
     }
@@ -277,8 +277,8 @@ impl History {
         Ok(())
     }
 
-    /// Opens a branch from this point of another one, with the settings that were made by then, and goes there. Returns its
-    /// name: a number follows it if it is taken.
+    /// Opens a branch at a point of another branch, including the settings made up to that point, and switches to it.
+    /// Returns its name, with a number appended if the name was taken.
     pub fn branch_from(
         &mut self,
         parent: &str,
@@ -304,7 +304,7 @@ impl History {
         Ok(())
     }
 
-    /// Renames a branch. Deleted branches cannot be restored after that: their names may be taken.
+    /// Renames a branch. Deleted branches cannot be restored afterward, because their names may be taken.
     pub fn rename(&mut self, name: &str, new: &str) -> Result<(), String> {
         let index = self.changeable(name, "renamed")?;
         if name != new {
@@ -315,8 +315,8 @@ impl History {
         Ok(())
     }
 
-    /// Deletes a branch and all that left it. If the current one is among them, goes to where the branch left its
-    /// parent.
+    /// Deletes a branch and its descendants. If the current branch is among them, this moves to the point where the deleted
+    /// branch forked.
     pub fn delete(&mut self, name: &str) -> Result<(), String> {
         let index = self.changeable(name, "deleted")?;
         let (root, here) = (&self.branches.0[index], (self.current, self.world.steps()));
@@ -334,8 +334,8 @@ impl History {
         Ok(())
     }
 
-    /// Restores the branches deleted last, unless an action was performed since; returns to the step that was left, if
-    /// it was on one.
+    /// Restores the most recently deleted branches, unless an action was performed since. If the deletion moved the current
+    /// position, this moves it back.
     pub fn undo_delete(&mut self) -> Result<(), String> {
         let Some(Deleted { branches, left }) = self.deleted.take() else {
             return Err(
@@ -366,7 +366,7 @@ impl History {
         })
     }
 
-    /// The position of any branch but the first, whose name scenarios rely on.
+    /// The index of a branch that may be changed. The first branch may not, because scenarios rely on its name.
     fn changeable(&self, name: &str, what: &str) -> Result<usize, String> {
         match self.index_of(name)? {
             0 => Err(format!("{MAIN} is the root branch and cannot be {what}")),
@@ -425,7 +425,7 @@ impl History {
         }
     }
 
-    /// At the end of a branch the actions that were no events are replayed too.
+    /// At the end of a branch, also replays the trailing actions that are not events.
     fn catch_up_at_the_end(&mut self) {
         if self.world.steps() == self.last_step() {
             self.branches.replay_moves(self.current, &mut self.world, false);

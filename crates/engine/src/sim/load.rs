@@ -1,7 +1,7 @@
-//! The load: clients that go on asking, and the meter of how fast all clients are answered.
+//! The load generator, whose clients keep sending writes, and the meter that measures all clients' latency and throughput.
 //!
-//! These clients sit beside whoever leads, and write running numbers to the key `w`. They are counted and not
-//! recorded: no list of calls has them. Those that wait ask again when a leader is elected, or after a long silence.
+//! Load clients are colocated with the current leader, and write increasing numbers to the key `w`. Their calls are counted
+//! but not recorded. Waiting clients retry when a leader is elected, or after a long timeout.
 
 use super::random::{Source, Streams};
 use crate::protocol::cluster::ClientId;
@@ -11,21 +11,21 @@ use crate::protocol::outbox::Request;
 use crate::protocol::profile::{Profile, Workload};
 use crate::protocol::time::Micros;
 
-/// A closed loop.
+/// The number of clients in a closed loop.
 pub static CLIENTS: OptionSpec = OptionSpec {
     name: "clients",
     kind: OptionKind::Count { least: 0, most: CLIENTS_MAX },
     default: "0",
     description: "The number of closed-loop clients. Each client sends its next write as soon as the previous one is acknowledged.",
 };
-/// An open loop.
+/// The write rate of an open loop.
 pub static RATE: OptionSpec = OptionSpec {
     name: "rate",
     kind: OptionKind::Rate,
     default: "0/s",
     description: "Open-loop load, in writes per second. New writes arrive at random times, whether or not earlier writes have been acknowledged. If you set a rate, the closed-loop clients are not used.",
 };
-/// The processor's share of a write.
+/// The CPU time that a write costs.
 pub static ENTRY_COST: OptionSpec = OptionSpec {
     name: "entry-cost",
     kind: OptionKind::Nanos,
@@ -36,52 +36,52 @@ pub static ENTRY_COST: OptionSpec = OptionSpec {
 /// The options of the load.
 pub static OPTIONS: &[&OptionSpec] = &[&CLIENTS, &RATE, &ENTRY_COST];
 
-/// The most writes under way; further ones of an open loop wait until there is room.
+/// The maximum number of writes in flight. Further writes of an open loop wait until there is room.
 const CLIENTS_MAX: u64 = 10_000;
 
-/// The key that they write.
+/// The key that load clients write.
 pub const KEY: &str = "w";
 
-/// The number of the first of these clients.
+/// The ID of the first load client.
 const FIRST: u16 = 10_001;
 
-/// The silence after which they ask again.
+/// The timeout after which load clients retry.
 const PATIENCE: Micros = Micros::from_millis(2_000);
 
-/// True if a protocol has a leader that takes commands of the map.
+/// True if a protocol has a leader that takes key-value commands.
 pub fn suits(profile: &Profile) -> bool {
     profile.workload == Workload::Requests && profile.roles.len() > 1 && profile.programs.is_empty()
 }
 
-/// The meter's reading when a client asked.
+/// The meter's reading when a client sent its command.
 #[derive(Clone, Copy, Debug)]
 pub struct Ticket {
     asked_at: Micros,
     answered: u64,
 }
 
-/// Counts commands and their first answers.
+/// Counts commands and their first replies.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Meter {
-    /// The answers so far.
+    /// The number of replies so far.
     pub answered: u64,
-    /// The sum of the waits for them.
+    /// The sum of their latencies.
     pub waited: Micros,
-    /// The command that was answered last, and when.
+    /// The ticket of the most recent reply, and the reply's time.
     last: Option<(Ticket, Micros)>,
-    /// The answers before that instant, and those in it after which a client has asked again.
+    /// The number of replies before that instant, plus those at that instant whose clients have sent another command.
     followed_up: u64,
 }
 
 impl Meter {
-    /// A client begins to wait. Clients that are answered together and ask again each count from their own answer.
+    /// Records a new command. Clients that get their replies together and send again each count from their own reply.
     pub fn ask(&mut self, asked_at: Micros) -> Ticket {
         let follows_up = self.answered_at() == Some(asked_at) && self.followed_up < self.answered;
         self.followed_up = if follows_up { self.followed_up + 1 } else { self.answered };
         Ticket { asked_at, answered: self.followed_up }
     }
 
-    /// It has its answer.
+    /// Records a reply.
     pub fn answer(&mut self, ticket: Ticket, now: Micros) {
         if self.answered_at() != Some(now) {
             self.followed_up = self.answered;
@@ -91,48 +91,48 @@ impl Meter {
         self.last = Some((ticket, now));
     }
 
-    /// The time of the last answer.
+    /// The time of the last reply.
     pub fn answered_at(&self) -> Option<Micros> {
         self.last.map(|(_, at)| at)
     }
 
-    /// The wait for the last answer.
+    /// The latency of the last reply.
     pub fn latency(&self) -> Option<Micros> {
         self.last.map(|(ticket, at)| at - ticket.asked_at)
     }
 
-    /// The answers a second during that wait.
+    /// The replies per second while the last command was waiting.
     pub fn throughput(&self) -> Option<u64> {
         let (answers, Micros(wait)) = (self.answered - self.last?.0.answered, self.latency()?);
         (answers * 1_000_000 + wait / 2).checked_div(wait)
     }
 }
 
-/// The clients that go on asking.
+/// The load generator.
 #[derive(Clone, Debug, Default)]
 pub struct Load {
     /// The clients of a closed loop.
     pub clients: u64,
-    /// The writes a second of an open loop.
+    /// The writes per second of an open loop.
     pub rate: u64,
-    /// The work on a command, in nanoseconds.
+    /// The CPU time per command, in nanoseconds.
     pub entry_cost: u64,
-    /// The writes that were sent, also again; a new one has this as its number.
+    /// The number of writes sent, including retries. A new write uses this as its number.
     pub sent: u64,
-    /// The step of the last answer or election.
+    /// The step of the last reply or election.
     pub cause: u64,
-    /// For each client the number of its write, and its ticket; none once it is answered.
+    /// For each client, the number of its write and its ticket, or `None` once the write is acknowledged.
     writes: Vec<Option<(u64, Ticket)>>,
     /// The indexes of the clients whose writes have been acknowledged.
     idle: Vec<usize>,
     /// The earliest time of the next write, in nanoseconds.
     next: u64,
-    /// The time at which those that wait ask again.
+    /// The time at which the waiting clients retry.
     retry_at: Micros,
 }
 
 impl Load {
-    /// Takes over the options as they are now.
+    /// Applies the current options.
     pub fn configure(&mut self, settings: &Settings, now: Micros) {
         let rate = settings.count(&RATE);
         if rate != self.rate {
@@ -142,22 +142,22 @@ impl Load {
         self.entry_cost = settings.count(&ENTRY_COST);
     }
 
-    /// True if clients go on asking.
+    /// True if there is a load.
     pub fn is_on(&self) -> bool {
         self.clients > 0 || self.rate > 0
     }
 
-    /// True if a client is one of these.
+    /// True if a client belongs to the load.
     pub fn has(&self, client: ClientId) -> bool {
         client.0 >= FIRST && usize::from(client.0 - FIRST) < self.writes.len()
     }
 
-    /// The number of clients that have ever asked.
+    /// The number of clients that have ever sent a write.
     pub fn size(&self) -> usize {
         self.writes.len()
     }
 
-    /// The number of writes without an answer.
+    /// The number of writes in flight.
     pub fn under_way(&self) -> u64 {
         (self.writes.len() - self.idle.len()) as u64
     }
@@ -167,17 +167,17 @@ impl Load {
         (self.under_way() < most).then(|| Micros(self.next.div_ceil(1_000)))
     }
 
-    /// The time from which on some client has something to send.
+    /// The earliest time at which a client has something to send.
     pub fn due(&self) -> Option<Micros> {
         self.next_write().into_iter().chain((self.under_way() > 0).then_some(self.retry_at)).min()
     }
 
-    /// A leader is elected, which will not answer for the one before.
+    /// Schedules an immediate retry after an election, because the new leader will not reply to writes sent to the old one.
     pub fn follow(&mut self, now: Micros, step: u64) {
         (self.retry_at, self.cause) = (now, step);
     }
 
-    /// The writes that are sent again now.
+    /// The writes to retry now.
     pub fn retries(&mut self, now: Micros) -> Vec<Request> {
         if now < self.retry_at {
             return Vec::new();
@@ -188,7 +188,7 @@ impl Load {
         waiting.filter_map(|(index, write)| Some(request(index, (*write)?.0))).collect()
     }
 
-    /// The writes that are new now.
+    /// The new writes to send now.
     pub fn ask(&mut self, now: Micros, meter: &mut Meter, streams: &mut Streams) -> Vec<Request> {
         if self.writes.is_empty() {
             self.next = now.0 * 1_000;
@@ -198,7 +198,7 @@ impl Load {
         }
         let mut requests = Vec::new();
         while let Some(came) = self.next_write().filter(|came| *came <= now) {
-            // A write of an open loop has waited since it came, also while nobody led.
+            // In an open loop, a write's latency counts from its arrival, including any time without a leader.
             let ticket = meter.ask(if self.rate > 0 { came } else { now });
             let index = self.idle.pop().unwrap_or(self.writes.len());
             self.writes.resize(self.writes.len().max(index + 1), None);
@@ -212,7 +212,7 @@ impl Load {
         requests
     }
 
-    /// One of these clients hears that a write is done; the ticket, unless it knew.
+    /// Acknowledges a load client's write, and returns its ticket unless the write was already acknowledged.
     pub fn hear(&mut self, client: ClientId, sequence: u64, now: Micros) -> Option<Ticket> {
         let index = usize::from(client.0 - FIRST);
         let (_, ticket) = self.writes[index].take_if(|(number, _)| *number == sequence)?;
@@ -221,7 +221,7 @@ impl Load {
             self.retry_at = now + PATIENCE;
         }
         if self.rate == 0 {
-            // Time has to pass also where a write takes none.
+            // Time must advance even if a write takes no time.
             self.next = now.0.max(ticket.asked_at.0 + 1) * 1_000;
         }
         Some(ticket)

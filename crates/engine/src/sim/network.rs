@@ -106,7 +106,7 @@ impl NetworkOptions {
     }
 }
 
-/// An end of a packet's way.
+/// The sender or the receiver of a packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Endpoint {
     /// A node.
@@ -144,7 +144,7 @@ pub enum Body {
         sequence: u64,
         /// The command.
         operation: Operation,
-        /// The number of commands that the node which last answered the client had applied.
+        /// The number of commands applied by the node that last replied to the client.
         seen: u64,
     },
     /// A reply to a client.
@@ -153,7 +153,7 @@ pub enum Body {
         sequence: u64,
         /// The reply.
         reply: Reply,
-        /// The number of commands that the answering node has applied.
+        /// The number of commands that the replying node has applied.
         seen: u64,
     },
 }
@@ -171,7 +171,7 @@ impl Body {
         }
     }
 
-    /// True if it answers another message.
+    /// True if it is a reply.
     pub fn is_reply(&self) -> bool {
         match self {
             Body::Protocol(letter) => letter.is_reply(),
@@ -194,7 +194,7 @@ impl Body {
 /// A message in flight.
 #[derive(Clone, Debug)]
 pub struct Packet {
-    /// Its number, from 1, in the order in which messages leave.
+    /// Its number, from 1, in the order in which messages are sent.
     pub number: u64,
     /// The sender.
     pub from: Endpoint,
@@ -202,17 +202,17 @@ pub struct Packet {
     pub to: Endpoint,
     /// The content.
     pub body: Body,
-    /// The time at which it left.
+    /// The time at which it was sent.
     pub sent: Micros,
     /// The time at which it arrives.
     pub due: Micros,
     /// The order in which it was scheduled, which breaks ties in time.
     pub order: u64,
-    /// The step in which its sender made it.
+    /// The step in which its sender created it.
     pub made_in: u64,
-    /// The step in which it left: a later one if it had to wait for the disk.
+    /// The step in which it was sent, which is later than `made_in` if it waited for an fsync.
     pub sent_in: u64,
-    /// The network will lose it on its way.
+    /// True if the network will lose it.
     pub doomed: bool,
 }
 
@@ -245,7 +245,7 @@ impl Links {
         self.cut.keys().copied()
     }
 
-    /// Cuts a direction; false if it was cut.
+    /// Cuts a direction, and returns false if it was already cut.
     pub fn cut(&mut self, from: NodeId, to: NodeId) -> bool {
         self.cut.insert((from, to), ()).is_none()
     }
@@ -255,7 +255,7 @@ impl Links {
         self.cut.remove(&(from, to)).is_some()
     }
 
-    /// True if the connection of these two is broken and not yet opened anew.
+    /// True if the connection between these nodes is broken and has not been reopened.
     pub fn is_broken(&self, a: NodeId, b: NodeId) -> bool {
         self.broken.contains_key(&pair(a, b))
     }
@@ -265,7 +265,7 @@ impl Links {
         self.broken.insert(pair(a, b), ());
     }
 
-    /// `me` notices that its connection to `peer` is gone; false if it knew.
+    /// Records that `me` has noticed the loss of its connection to `peer`. Returns false if it already knew.
     pub fn notice(&mut self, me: NodeId, peer: NodeId) -> bool {
         self.break_connection(me, peer);
         self.noticed.insert((me, peer), ()).is_none()
@@ -276,7 +276,8 @@ impl Links {
         self.noticed.remove(&(me, peer));
     }
 
-    /// The ends of broken connections that have not noticed, although their link is whole; each with its peer.
+    /// The endpoints that have not noticed that their connection is broken, although their link is not cut. Each comes with
+    /// its peer.
     pub fn unaware(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         let ends = self.broken.keys().flat_map(|(a, b)| [(*a, *b), (*b, *a)]);
         ends.filter(|(me, peer)| {
@@ -294,7 +295,7 @@ impl Links {
         !self.is_cut(a, b) && !self.is_cut(b, a)
     }
 
-    /// Opens the broken connections that both ends have noticed and whose link is whole, and names them.
+    /// Reopens and returns the broken connections that both ends have noticed and whose link is not cut.
     pub fn reopen(&mut self, is_up: impl Fn(NodeId) -> bool) -> Vec<(NodeId, NodeId)> {
         let ready = |(a, b): &(NodeId, NodeId)| {
             let noticed =

@@ -1,8 +1,8 @@
 //! The observer's record of any protocol: broadcasts, deliveries, and the properties that follow from them.
 //!
-//! The properties are those of Junqueira, Reed and Serafini, "Zab: High-performance broadcast for primary-backup
-//! systems" (DSN 2011), §3, checked for every protocol alike. They are properties of a history and no invariants: Raft
-//! does not promise Primary Integrity, and is not wrong for that.
+//! The properties are those of Junqueira, Reed and Serafini, "Zab: High-performance broadcast for primary-backup systems"
+//! (DSN 2011), §3, and are checked in the same way for every protocol. They are properties of a history, not invariants:
+//! Raft does not guarantee Primary Integrity, and is still correct.
 
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::{Command, Origin};
@@ -30,15 +30,15 @@ pub struct Observer {
     committed: SharedVec<(Origin, Command)>,
     /// For each epoch, the commands that its primary had delivered when it first broadcast.
     begun: LiteMap<u64, SharedVec<Origin>>,
-    /// A node delivered another command than it, or another node, had delivered at the same position.
+    /// True if a node delivered a different command than it or another node had delivered at the same position.
     disagreed: bool,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Deliveries {
-    /// The commands that the node has delivered in all its lives; a restarted node delivers from the start again.
+    /// The commands that the node has delivered across all restarts. A restarted node delivers from the beginning again.
     all: SharedVec<Origin>,
-    /// The number of these that this life has delivered.
+    /// The number of these that the node has delivered since it last started.
     position: usize,
 }
 
@@ -65,12 +65,12 @@ impl Observer {
         }
     }
 
-    /// The number of commands that a node has delivered in this life.
+    /// The number of commands that a node has delivered since it last started.
     pub fn position(&self, node: NodeId) -> u64 {
         self.delivered.get(&node).map_or(0, |own| own.position as u64)
     }
 
-    /// A node's copy of the machine gets the state after so many commands.
+    /// Records that a node restored its state machine to the state after `applied` commands.
     pub fn restore(&mut self, node: NodeId, applied: u64) {
         let own = self.delivered.entry(node).or_default();
         own.position = applied as usize;
@@ -79,7 +79,7 @@ impl Observer {
         missed.for_each(|(origin, _)| own.all.push(*origin));
     }
 
-    /// A node loses its copy of the machine and will deliver from the start again.
+    /// Records that a node lost its state machine, and will deliver from the beginning again.
     pub fn crash(&mut self, node: NodeId) {
         if let Some(own) = self.delivered.get_mut(&node) {
             own.position = 0;
@@ -91,7 +91,7 @@ impl Observer {
         self.committed.iter().map(|(_, command)| command)
     }
 
-    /// The command that was committed after so many others.
+    /// The committed command at a zero-based position.
     pub fn committed_at(&self, position: usize) -> Option<&(Origin, Command)> {
         self.committed.get(position)
     }
@@ -101,7 +101,7 @@ impl Observer {
         self.committed.len()
     }
 
-    /// True if a property has held so far; `None` if there is no property of this name here.
+    /// Whether a property has held so far, or `None` if this module does not define it.
     pub fn holds(&self, property: &str) -> Option<bool> {
         Some(match property {
             "Agreement" | "Total Order" => !self.disagreed,
@@ -137,8 +137,8 @@ impl Observer {
         })
     }
 
-    /// When the primary of an epoch first broadcast, it had delivered everything of smaller epochs that anyone ever
-    /// delivers.
+    /// Checks that when the primary of an epoch first broadcast, it had delivered every command of an earlier epoch that
+    /// any node ever delivers.
     fn primary_integrity_holds(&self) -> bool {
         self.begun.iter().all(|(epoch, had)| {
             let mut known: LiteMap<Origin, ()> = LiteMap::new();
@@ -152,7 +152,7 @@ impl Observer {
     }
 }
 
-/// The epochs of what a node delivers never fall.
+/// Checks that the epochs of a node's deliveries never decrease.
 fn global_order_holds(delivered: &SharedVec<Origin>) -> bool {
     delivered.iter().map(|origin| origin.epoch).is_sorted()
 }

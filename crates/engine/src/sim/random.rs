@@ -8,7 +8,7 @@ use rand_chacha::ChaCha8Rng;
 use std::hash::Hash;
 use std::ops::RangeInclusive;
 
-/// A purpose of random numbers. Each has a stream of its own, so that dropping one message, or moving one slider, does
+/// What random numbers are used for. Each use has its own stream, so that dropping one message or moving one slider does
 /// not change the numbers drawn for anything else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Source {
@@ -16,7 +16,7 @@ pub enum Source {
     Latency(u16, u16),
     /// The loss of a message on a link.
     Loss(u16, u16),
-    /// The doubling of a message on a link, and the copy's delay.
+    /// The duplication of a message on a link, and the copy's delay.
     Duplicate(u16, u16),
     /// The lengths of a node's timers.
     Timer(u16),
@@ -52,7 +52,7 @@ pub struct Streams {
 #[derive(Debug, Default)]
 struct Stream {
     drawn: u64,
-    /// The block of words that holds the next one. It follows from seed and counter, so copies leave it behind.
+    /// The block of words that holds the next one. The seed and the counter determine it, so clones omit it.
     block: Option<Box<[u32; BUFFER]>>,
 }
 
@@ -63,27 +63,27 @@ impl Clone for Stream {
 }
 
 impl Streams {
-    /// The streams of a seed, none of them begun.
+    /// Creates the streams of a seed.
     pub fn new(seed: u32) -> Self {
         Streams { seed, streams: LiteMap::new() }
     }
 
     /// A whole number from 0 to `bound` - 1.
     ///
-    /// It is our own, by multiplication and shift, so that no update of a library can change what an old link shows.
-    /// Its bias is at most `bound` / 2^32, which nobody sees in delays of microseconds.
+    /// We implement the multiply-and-shift ourselves, so that a library update cannot change what an old link shows. The
+    /// bias is at most `bound` / 2^32, which is negligible for delays in microseconds.
     pub fn below(&mut self, source: Source, bound: u32) -> u32 {
         let word = self.word(source);
         ((u64::from(word) * u64::from(bound)) >> 32) as u32
     }
 
-    /// A length within the range, ends included.
+    /// A duration within the inclusive range.
     pub fn length(&mut self, source: Source, range: &RangeInclusive<Micros>) -> Micros {
         let span = (*range.end() - *range.start()).0;
         if span == 0 {
             return *range.start();
         }
-        // Longer than an hour, a draw is made in milliseconds: a word has 32 bits.
+        // A span longer than about an hour is drawn in milliseconds, because a word has 32 bits.
         match u32::try_from(span + 1) {
             Ok(bound) => *range.start() + Micros(u64::from(self.below(source, bound))),
             Err(_) => {
@@ -95,8 +95,9 @@ impl Streams {
 
     /// A number from the exponential distribution with this mean, of at most 32 bits.
     ///
-    /// A logarithm is not the same on all machines; von Neumann's method (1951) only compares. A falling run that begins
-    /// with x has an odd length with the chance e^-x, and each run of even length adds a whole mean.
+    /// Logarithms differ between machines, so this uses von Neumann's method (1951), which needs only comparisons. A
+    /// decreasing run that starts with x has odd length with probability e^-x, and each run of even length adds one whole
+    /// mean.
     pub fn exponential(&mut self, source: Source, mean: u64) -> u64 {
         let mut whole = 0;
         loop {
@@ -114,7 +115,7 @@ impl Streams {
         }
     }
 
-    /// True in `share` tenths of a percent of all cases. Nothing is drawn where it is never true.
+    /// True with a probability of `share` thousandths. No number is drawn if `share` is 0.
     pub fn happens(&mut self, source: Source, share: u16) -> bool {
         share > 0 && self.below(source, 1000) < u32::from(share)
     }

@@ -28,7 +28,7 @@ pub struct Sentence {
     pub what: String,
     /// The reason, with the numbers compared.
     pub why: String,
-    /// The rule that was carried out; none if it tells what the simulation did.
+    /// The rule that was applied, or `None` if the sentence describes what the simulation did.
     pub rule: Option<&'static Rule>,
 }
 
@@ -39,11 +39,11 @@ impl Sentence {
     }
 }
 
-/// The section of a step that carries out no rule of a paper.
+/// The section of a step that applies no rule from a paper.
 pub const SIMULATION: &str = msg!("Simulation");
 
 impl TraceLine {
-    /// Explains an event that was handled while somebody looked.
+    /// Explains an event that was handled with tracing on.
     pub fn new(event: Event, cluster: &Cluster) -> Self {
         let mut sentences = Vec::new();
         for citation in &event.citations {
@@ -53,10 +53,10 @@ impl TraceLine {
         let remark = event.remark.as_str();
         if !remark.is_empty() {
             if is_a_move(event.kind) || !is_said {
-                // Rules that are cited without values leave it to the simulation to say what happened.
+                // If the rules were cited without values, the simulation's remark says what happened.
                 sentences.insert(0, Sentence::what(remark));
             } else if event.by_hand && event.kind == EventKind::Timer {
-                // The first reason is that somebody fired the timer.
+                // The first reason is that the user fired the timer.
                 let first = &mut sentences[0].why;
                 *first = format!("{remark} {first}").trim_end().to_string();
             } else {
@@ -79,8 +79,8 @@ impl TraceLine {
         TraceLine { event, sentences, says, why, section }
     }
 
-    /// The step in one sentence, with the number that decided, and the section: what was decided by counting, otherwise
-    /// what was done last for a reason, and not only along with the rest.
+    /// The step's main sentence, its reason and its section. It prefers a quorum decision, and otherwise the last sentence
+    /// that has a reason and is not incidental.
     pub fn brief(&self) -> (&str, &str, &str) {
         let said = |it: &&Sentence| !it.what.is_empty();
         let decides =
@@ -119,7 +119,7 @@ fn joined<'a>(parts: impl Iterator<Item = &'a String>) -> String {
     parts.join(" ")
 }
 
-/// The event alone, for steps about which neither a rule nor the simulation has anything to say.
+/// Describes the bare event, for a step that has no sentence from a rule or from the simulation.
 fn plainly(event: &Event, cluster: &Cluster) -> String {
     let name = event.node.map_or(tr!("The cluster"), |node| cluster.name(node));
     match (&event.message, event.timer) {

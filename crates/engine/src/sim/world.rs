@@ -1,4 +1,4 @@
-//! The world as one value: it can be cloned, compared and stored, and no state lies anywhere else.
+//! The world as a single value that holds all state, so it can be cloned, compared and stored.
 
 mod actions;
 mod after_event;
@@ -42,14 +42,14 @@ use litemap::LiteMap;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The beginning of a world.
+/// The initial configuration of a world.
 #[derive(Clone, Debug)]
 pub struct Setup {
     /// The protocol.
     pub protocol: &'static dyn AnyProtocol,
     /// The members.
     pub cluster: Cluster,
-    /// The components of Kubernetes, each with their number.
+    /// The components of Kubernetes, each with its count.
     pub components: Vec<(&'static Program, u8)>,
     /// The seed of all randomness.
     pub seed: u32,
@@ -92,7 +92,7 @@ impl Setup {
         }
     }
 
-    /// The options that begin with another value than their own default.
+    /// The options whose initial value differs from their own default.
     pub fn defaults(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         let travels = (!self.components.is_empty()).then_some((network::CLIENT_NETWORK.name, "on"));
         self.protocol.profile().runs_with.iter().copied().chain(travels)
@@ -114,7 +114,7 @@ impl Setup {
 pub struct Breach {
     /// The invariant's name.
     pub invariant: &'static str,
-    /// The step in which it broke.
+    /// The step in which it was violated.
     pub step: u64,
     /// The observation, as a sentence.
     pub because: String,
@@ -134,16 +134,16 @@ struct UnsentMessage {
 #[derive(Clone, Debug)]
 struct QueuedRequest {
     request: Request,
-    /// The time at which the work on it ends, in nanoseconds.
+    /// The time at which its processing ends, in nanoseconds.
     done: u64,
     /// The step in which it arrived.
     came_in: u64,
 }
 
-/// A node's computer: the process, and what surrounds it.
+/// A node's machine: the process and its environment.
 #[derive(Clone, Debug)]
 pub struct Host {
-    /// The running node; none while it is crashed.
+    /// The running node, or `None` while it is down.
     pub process: Option<Box<dyn AnyNode>>,
     /// True if the process is paused.
     pub paused: bool,
@@ -155,17 +155,17 @@ pub struct Host {
     pub disk: Disk,
     /// Its timers, by position.
     pub timers: Vec<Option<PendingTimer>>,
-    /// The timer that fires next: its time and order, and its position. Every event asks for it.
+    /// The timer that fires next: its time, its order and its index. It is cached because every event needs it.
     next_timer: Option<((Micros, u64), usize)>,
-    /// Its copy of the replicated machine.
+    /// Its replica of the state machine.
     pub machine: KeyValue,
     /// The speed of its timers, in thousandths.
     pub clock: u32,
-    /// The instant at which its clock got that speed, and what it showed then.
+    /// The instant at which its clock was set to that speed, and the clock's reading then.
     clock_set: (Micros, Micros),
     held: Vec<UnsentMessage>,
     queue: VecDeque<QueuedRequest>,
-    /// The status of its process after the last event; none while it is down.
+    /// The status of its process after the last event, or `None` while it is down.
     status: Option<NodeStatus>,
     /// For each variable, in the order of inspection: its digest, and the step that last wrote it.
     variables: Vec<(u64, u64)>,
@@ -192,9 +192,9 @@ pub struct World {
     steps: u64,
     /// The number of actions so far, events or not.
     actions: u64,
-    /// A counter of all that is scheduled: ties in time go by it.
+    /// A counter of everything that has been scheduled, which breaks ties in time.
     scheduled: u64,
-    /// The number of messages that have left.
+    /// The number of messages that have been sent.
     messages: u64,
     hosts: Vec<Host>,
     in_flight: Vec<Packet>,
@@ -202,12 +202,12 @@ pub struct World {
     clients: Clients,
     load: Load,
     meter: Meter,
-    /// The last commands of the clients outside the load, until they are answered.
+    /// The last commands of the clients outside the load, until they get their replies.
     tickets: LiteMap<ClientId, Ticket>,
     streams: Streams,
     ghost: AnyGhost,
     observer: Observer,
-    /// A leader has taken up a change of the members.
+    /// True if a leader has started a membership change.
     has_changed_members: bool,
     counts: Counts,
     breaches: Vec<Breach>,
@@ -224,11 +224,11 @@ struct Scratch {
     inputs: VecDeque<(NodeId, Input)>,
     changed: Vec<NodeId>,
     committed_before: usize,
-    /// The clients of the load that were answered.
+    /// The number of load clients that got a reply.
     answered: usize,
-    /// What an operator asked for was refused.
+    /// True if an operator's request was rejected.
     is_refused: bool,
-    /// Messages lost while leaving; gathered only while somebody looks.
+    /// The messages that were lost as they were sent. They are collected only if tracing is on.
     stopped: Vec<MessageLabel>,
 }
 
@@ -299,7 +299,7 @@ impl World {
             world.start(node);
         }
         world.settle_step();
-        // The nodes' citations at their start belong to no step.
+        // Citations made while the nodes start belong to no step.
         world.scratch = Scratch::default();
         Ok(world)
     }
@@ -311,7 +311,7 @@ impl Host {
         Clock { now, rate: self.clock, timers: &self.timers }
     }
 
-    /// What that clock shows.
+    /// The reading of the node's clock.
     fn time_at(&self, now: Micros) -> Micros {
         let (since, showed) = self.clock_set;
         showed + Micros((now - since).0.saturating_mul(u64::from(self.clock)) / 1000)
@@ -336,7 +336,7 @@ impl Host {
         }
     }
 
-    /// The time at which the processor is through with the next command.
+    /// The time at which the processor finishes the next command.
     fn work_due(&self) -> Option<Micros> {
         self.queue.front().map(|next| Micros(next.done.div_ceil(1_000)))
     }

@@ -1,4 +1,4 @@
-//! Ordered writes and local reads: the guarantees of a protocol in which any node may answer a read from its own copy.
+//! Ordered writes and local reads: the guarantees of a protocol in which any node may serve a read from its own replica.
 //!
 //! Source: Hunt, Konar, Junqueira and Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems" (USENIX ATC
 //! 2010), §2.3, whose two guarantees are "linearizable writes" and "FIFO client order"; for a client that goes from
@@ -15,14 +15,14 @@ pub const LINEARIZABLE_WRITES: &str = "Linearizable Writes";
 /// No client ever sees an older view than it has seen before.
 pub const SINGLE_SYSTEM_IMAGE: &str = "Single System Image";
 
-/// The two properties, each with its check: an error is a sentence that names the first thing that does not hold.
+/// The two properties, each with its check. An error is a sentence that describes the first violation.
 type Check = fn(&Committed, &[CallRecord]) -> Result<(), String>;
 const CHECKS: [(&str, Check); 2] = [
     (LINEARIZABLE_WRITES, Committed::orders_writes),
     (SINGLE_SYSTEM_IMAGE, Committed::never_goes_back),
 ];
 
-/// True if the property of this name holds; none if there is none here.
+/// Whether the named property holds, or `None` if this module does not define it.
 pub fn holds<'c>(
     property: &str,
     calls: &[CallRecord],
@@ -32,7 +32,7 @@ pub fn holds<'c>(
     Some(check(&Committed::new(committed), calls).is_ok())
 }
 
-/// The first of the two properties that does not hold, and what was seen.
+/// The first of the two properties that is violated, and what was observed.
 pub fn broken<'c>(
     calls: &[CallRecord],
     committed: impl Iterator<Item = &'c Command>,
@@ -44,7 +44,7 @@ pub fn broken<'c>(
 /// The committed sequence: positions count from 1, and position 0 is before all of it.
 struct Committed {
     commands: Vec<Command>,
-    /// The written values: the position from which on a key has a value, the key, and the value.
+    /// The written values, each as the position from which it applies, the key, and the value.
     values: Vec<(usize, String, String)>,
 }
 
@@ -63,7 +63,7 @@ impl Committed {
         committed
     }
 
-    /// The first position of a call; a retried one may have two, and the second changes nothing.
+    /// The first position of a call. A retried call may appear twice, but the second occurrence has no effect.
     fn position_of(&self, record: &CallRecord) -> Option<usize> {
         let call = Some(CallId { client: record.client, sequence: record.sequence });
         self.commands.iter().position(|command| command.call() == call).map(|index| index + 1)
@@ -81,7 +81,8 @@ impl Committed {
         (present == value).then_some(since.max(least))
     }
 
-    /// Every answered write is in the sequence, and one that was answered before another was sent comes before it.
+    /// Checks that every acknowledged write is in the sequence, and precedes every write that was sent after its
+    /// acknowledgment.
     fn orders_writes(&self, calls: &[CallRecord]) -> Result<(), String> {
         let writes = calls.iter().filter(|record| written_key(&record.operation).is_some());
         let writes: Vec<_> = writes.map(|record| (record, self.position_of(record))).collect();
@@ -112,9 +113,9 @@ impl Committed {
         Ok(())
     }
 
-    /// For each client there are positions in the sequence that never fall and explain its replies. The smallest position
-    /// that explains a reply leaves most room for the next one, so no other needs to be tried. Where a client gave up
-    /// waiting for one reply and sent something else, neither has to be the later one.
+    /// Checks that each client's replies can be explained by non-decreasing positions in the sequence. The smallest
+    /// position that explains a reply leaves the most room for the next one, so no other needs to be tried. If a client
+    /// gave up on one call and sent another, the two may take effect in either order.
     fn never_goes_back(&self, calls: &[CallRecord]) -> Result<(), String> {
         let mut views = Vec::new();
         for record in calls {

@@ -104,7 +104,7 @@ impl Run<'_, '_, '_> {
                 Step::Create,
                 Input::Answer(Outcome::Error(Error::NodeExists | Error::BadVersion)),
             ) => self.ask(Step::Watch, Read::Exists.watching(path)),
-            // After a lost answer, the node that is in the way is one's own.
+            // After a lost reply, the existing znode may be this client's own.
             (Step::Watch, Input::Answer(Outcome::Exists(node))) if node.owner == session => {
                 match is_controller {
                     true => self.ask(Step::Token, Read::Get.of(&epoch)),

@@ -63,7 +63,7 @@ pub struct Letter {
 
 pub struct Memory {
     twins: Vec<AnyGhost>,
-    /// The writes whose clients were answered, if that matters.
+    /// The writes that were acknowledged to their clients, if the search needs them.
     answered: Vec<Operation>,
     pub digests: Digests,
 }
@@ -101,7 +101,7 @@ pub struct Parts {
     theory: Theory,
     /// Each failure, and the index of the invariant that it violates.
     failures: Vec<(Failure, usize)>,
-    /// For each renaming the new name of each node; the first changes nothing.
+    /// For each renaming, the new name of each node. The first renaming is the identity.
     pub renamings: Vec<Vec<NodeId>>,
     pub locals: Vec<Local>,
     pub letters: Vec<Letter>,
@@ -127,7 +127,8 @@ fn number<T>(numbers: &mut Table<u32>, list: &mut Vec<T>, digest: u64, part: T) 
     })
 }
 
-/// Only nodes to which nothing has happened are known to be alike. Of more than three, the first three are renamed.
+/// The renamings for symmetry reduction. Only nodes in their initial state are known to be interchangeable, and at most the
+/// first three are renamed.
 fn renamings(world: &World, theory: &Theory) -> Vec<Vec<NodeId>> {
     let is_new = |node: NodeId| {
         let digest = |disk: &AnyStable| {
@@ -501,7 +502,7 @@ impl Node {
     }
 }
 
-/// The nodes as an invariant sees them. It notes whether any other than the one that changed was looked at.
+/// The nodes as an invariant sees them. It records whether the invariant read any node other than the one that changed.
 struct Seen<'a> {
     cluster: &'a Cluster,
     all: &'a [&'a Node],

@@ -12,10 +12,10 @@ use crate::sim::swarm::Failure;
 use crate::sim::world::World;
 use std::collections::VecDeque;
 
-/// The words of a row before its parts: its length, its memory, and two for what is spent.
+/// The number of words before a row's parts: its length, its memory, and two words for the bounds used so far.
 const HEAD: usize = 4;
 
-/// The numbers of steps from here on mean a copy of a message, and from twice this a message with its answer.
+/// Step numbers from this value on duplicate a message. From twice this value on, they deliver a message and its reply.
 const KIND: u32 = 1 << 30;
 
 #[derive(Default)]
@@ -49,7 +49,7 @@ pub struct Rows {
     size: usize,
     first_request: u8,
     timers: Vec<Bounded>,
-    /// For each node, whether it is asked while it does not lead and while it does.
+    /// For each node, whether it receives requests when it is not the leader, and when it is.
     is_asked: Vec<[bool; 2]>,
     /// The queued rows, stored in chunks so that those already read can be freed.
     queue: VecDeque<Vec<u32>>,
@@ -60,7 +60,7 @@ pub struct Rows {
     rows: (Row, Row),
 }
 
-/// The words in a piece of the queue.
+/// The number of words in a chunk of the queue.
 const PIECE: usize = 1 << 16;
 
 impl Rows {
@@ -107,7 +107,7 @@ impl Rows {
     /// Queues a row if it is new.
     fn offer(&mut self, row: &Row, parent: u32, step: u32, trail: &mut Trail) {
         let least = row.sums.iter().fold(u64::MAX, |least, sum| least.min(*sum));
-        // The least of several sums is small more often than not, so it is mixed once more.
+        // The minimum of several sums is biased toward small values, so it is mixed again.
         let digest =
             (least ^ least >> 32).wrapping_add(row.spent.0).wrapping_mul(0x9E37_79B9_7F4A_7C15);
         if !trail.add(digest, parent, step) {
@@ -176,7 +176,7 @@ impl Rows {
         self.apply(row, letter.to, transition)
     }
 
-    /// The successors in which a message arrives, or is copied.
+    /// The successors in which a message is delivered or duplicated.
     fn messages(
         &mut self,
         now: &Row,
@@ -233,7 +233,7 @@ impl Rows {
         2 * KIND + numbers.get(key(pair[0], pair[1])).unwrap_or_default()
     }
 
-    /// The successors in which a node is asked, crashes or restarts, or one of its timers fires.
+    /// The successors in which a node receives a request, crashes or restarts, or one of its timers fires.
     fn nodes(
         &mut self,
         now: &Row,

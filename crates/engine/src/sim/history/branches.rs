@@ -25,13 +25,13 @@ impl HistoryPoint {
 /// What an annotation is for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AnnotationKind {
-    /// It names the story from here on.
+    /// The title of the scenario from this point on.
     Title,
-    /// It is a caption, and a stop while presenting.
+    /// A caption, which is also a stop in presenter mode.
     Note,
-    /// Only the lecturer sees it.
+    /// A note that only the lecturer sees.
     Aside,
-    /// It names the part of a lesson that the moves after it solve.
+    /// Names the lesson part that the following actions solve.
     Lesson,
 }
 
@@ -45,7 +45,7 @@ impl AnnotationKind {
     }
 }
 
-/// Words between actions. They change nothing, so they are no action and may be put into the past.
+/// A text between actions. It changes no state, so it is not an action and may be added in the past.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Annotation {
     /// Its point.
@@ -56,19 +56,19 @@ pub struct Annotation {
     pub text: String,
 }
 
-/// A branch of a history. It shares the past of the branch that it left.
+/// A branch of a history. It shares its past with its parent.
 #[derive(Clone, Debug)]
 pub struct Branch {
     /// Its name.
     pub name: String,
-    /// The position of the branch that it left; none for the first.
+    /// The index of the parent branch, or `None` for the first branch.
     pub parent: Option<usize>,
-    /// The world at which it left its parent, and every few hundred steps from there.
+    /// The world at the fork, and after every few hundred steps from there.
     pub(super) checkpoints: Vec<World>,
-    /// Actions on this branch after it left its parent, each with the number of steps before it.
+    /// The actions on this branch since the fork, each with the number of steps before it.
     pub(super) actions: Vec<(u64, Action)>,
     pub(super) records: Vec<Record>,
-    /// The members from each step on at which they changed.
+    /// Each configuration, with the step at which it took effect.
     members: Vec<(u64, Configuration)>,
     /// Its own annotations, in the order of their points.
     remarks: Vec<Annotation>,
@@ -81,7 +81,7 @@ impl Branch {
         Branch { name, parent, checkpoints: vec![world], actions, records, members, remarks }
     }
 
-    /// The step at which it left its parent; its own records begin after it.
+    /// The step at which it forked from its parent. Its own records begin after that step.
     pub fn start(&self) -> u64 {
         self.first_world().steps()
     }
@@ -91,17 +91,17 @@ impl Branch {
         self.start() + self.records.len() as u64
     }
 
-    /// The world at which it left its parent.
+    /// The world at which it forked from its parent.
     pub fn first_world(&self) -> &World {
         &self.checkpoints[0]
     }
 
-    /// The point at which it left its parent.
+    /// The point at which it forked from its parent.
     pub fn begins(&self) -> HistoryPoint {
         HistoryPoint::of(self.first_world())
     }
 
-    /// The point after all that was done on it.
+    /// The point after its last step and action.
     pub fn ends(&self) -> HistoryPoint {
         let actions = self.begins().actions + self.actions.len() as u64;
         HistoryPoint { step: self.last_step(), actions }
@@ -123,7 +123,7 @@ impl Branch {
         self.records.get(usize::try_from(position).ok()?)
     }
 
-    /// Notes the members after a step, if they are others than before it.
+    /// Records the configuration after a step, if it has changed.
     pub(super) fn note_members(&mut self, world: &World) {
         let before = match self.members.last() {
             Some((_, members)) => Some(members),
@@ -140,17 +140,18 @@ impl Branch {
     }
 }
 
-/// All branches, in the order in which they were opened. None is the current one here: each method is given its branch.
+/// All branches, in the order in which they were opened. There is no current branch here, so each method takes a branch
+/// index.
 #[derive(Clone, Debug)]
 pub(super) struct Branches(pub Vec<Branch>);
 
 impl Branches {
-    /// A branch and those that it came from, the first branch last; each with the point up to which it is shared.
+    /// A branch and its ancestors, ending with the first branch, each with the point up to which it is shared.
     pub fn ancestry(&self, index: usize) -> Vec<(usize, HistoryPoint)> {
         let (mut branch, mut shared) = (&self.0[index], self.0[index].ends());
         let mut all = vec![(index, shared)];
         while let Some(parent) = branch.parent {
-            // A branch may have left its parent among the settings with which the parent itself began.
+            // A branch may have forked in the middle of the settings with which its parent began.
             shared = shared.min(branch.begins());
             all.push((parent, shared));
             branch = &self.0[parent];
@@ -158,7 +159,7 @@ impl Branches {
         all
     }
 
-    /// The branch on which something lies, seen from this one: the nearest that had not begun after it.
+    /// The branch that owns a position: the nearest ancestor, including this branch, that did not begin after it.
     fn owner(&self, mut index: usize, began_after: impl Fn(&Branch) -> bool) -> usize {
         while let Some(parent) = self.0[index].parent
             && began_after(&self.0[index])
@@ -173,7 +174,7 @@ impl Branches {
         self.owner(index, |branch| position < branch.begins())
     }
 
-    /// The branch that is left by one opened at this step: one that had begun by then.
+    /// The parent for a branch that is opened at this step, which is the nearest ancestor that had begun by then.
     pub fn left_at(&self, index: usize, step: u64) -> usize {
         self.owner(index, |branch| step < branch.start())
     }
@@ -183,7 +184,7 @@ impl Branches {
         self.0[self.owner(index, |branch| step <= branch.start())].record(step)
     }
 
-    /// The records of a branch, from its first step to its last, in the pieces in which they are stored.
+    /// The records of a branch, from its first step to its last, in the chunks in which they are stored.
     pub fn records(&self, index: usize) -> Vec<&[Record]> {
         let mut branch = &self.0[index];
         let mut until = branch.last_step();
@@ -199,7 +200,8 @@ impl Branches {
         pieces
     }
 
-    /// The members from each step on at which they changed, on a branch and on what it shares with its parents.
+    /// Each configuration with the step at which it took effect, including the past that the branch shares with its
+    /// ancestors.
     pub fn members(&self, index: usize) -> Vec<&(u64, Configuration)> {
         let (mut branch, mut until) = (&self.0[index], u64::MAX);
         let mut all = Vec::new();
@@ -221,8 +223,8 @@ impl Branches {
 
     /// The nearest stored world at or before a step.
     ///
-    /// At a step where a branch begins, settings may have been made between the step and the branch. The first world of
-    /// the branch has them and the step does not, so that step is looked for on the branch on which it happened.
+    /// At a step where a branch begins, settings may have changed between the step and the fork. The branch's first world
+    /// includes them and the step does not, so that step is looked up on the branch where it happened.
     pub fn checkpoint_before(&self, index: usize, step: u64) -> &World {
         let branch = &self.0[self.owner(index, |branch| step <= branch.start())];
         let checkpoints = &branch.checkpoints;
@@ -236,7 +238,7 @@ impl Branches {
         world
     }
 
-    /// The world at a point of a branch. It differs from that at its step by settings alone.
+    /// The world at a point of a branch. It differs from the world at that step only in its settings.
     pub fn world_at_point(&self, index: usize, at: HistoryPoint) -> World {
         let mut world = self.world_at(index, at.step);
         while world.actions() < at.actions
@@ -265,7 +267,7 @@ impl Branches {
         None
     }
 
-    /// Removes a branch and all that left it, and returns each with its position. A branch always comes after its parent.
+    /// Removes a branch and its descendants, and returns each with its index. A branch always comes after its parent.
     pub fn take_out(&mut self, index: usize) -> Vec<(usize, Branch)> {
         let mut new_positions: Vec<Option<usize>> = Vec::new();
         let (mut kept, mut taken) = (Vec::new(), Vec::new());
@@ -284,7 +286,8 @@ impl Branches {
         taken
     }
 
-    /// Restores the branches removed last, while none was added since. Returns the new positions of the others.
+    /// Restores the most recently removed branches, provided that none was added since. Returns the new indexes of the
+    /// others.
     pub fn put_back(&mut self, taken: Vec<(usize, Branch)>) -> Vec<usize> {
         let all = 0..self.0.len() + taken.len();
         let positions: Vec<usize> =

@@ -1,4 +1,4 @@
-//! The comparison of two branches: the step at which they part, and the first step that differs.
+//! Compares two branches: the step at which they fork, and the first step that differs.
 
 use super::History;
 use super::branches::HistoryPoint;
@@ -9,13 +9,13 @@ use crate::sim::trace::TraceLine;
 pub struct Comparison {
     /// The last step of their common past.
     pub split: u64,
-    /// For each step after it, as far as both branches go: true if the states are the same.
+    /// For each later step that both branches have, true if the states are the same.
     pub same: Vec<bool>,
-    /// The first step that differs; none if the branches are alike as far as both go.
+    /// The first step that differs, or `None` if all steps that both branches have are the same.
     pub differs: Option<Difference>,
 }
 
-/// A step that differs between two branches: another event, or another state after the same event.
+/// A step that differs between two branches, either in its event or in the resulting state.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Difference {
     /// The step.
@@ -36,7 +36,7 @@ impl History {
         let mut comparison = Comparison { split, same: Vec::new(), differs: None };
         let last = branches.0[one].last_step().min(branches.0[other].last_step());
         for step in split + 1..=last {
-            // Explaining costs more than stepping, so it ends with the first difference.
+            // Explaining costs more than stepping, so it stops at the first difference.
             let explain = comparison.differs.is_none();
             let events = (
                 branches.replay_step(one, &mut worlds.0, explain),
@@ -56,7 +56,7 @@ impl History {
         Ok(comparison)
     }
 
-    /// The point at which two branches part, on the nearest branch that both came from.
+    /// The point at which two branches fork, on their nearest common ancestor.
     fn split(&self, one: usize, other: usize) -> HistoryPoint {
         let others = self.branches.ancestry(other);
         let shared = |(index, left): (usize, HistoryPoint)| {

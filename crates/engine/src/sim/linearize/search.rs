@@ -11,7 +11,7 @@ use crate::protocol::sort::sort_by_number;
 use litemap::LiteMap;
 use std::collections::BTreeSet;
 
-/// The next call to take effect: an answered one by its number, or the first write without answer of a value.
+/// The next call to take effect: a completed call by its number, or the first pending write of a value.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Move {
     Call(usize),
@@ -23,21 +23,21 @@ enum Move {
 struct Ahead {
     reads: isize,
     writes: isize,
-    /// The invocations of its writes without answer, and the number of these that have taken effect.
+    /// The invocation times of the value's pending writes, and the number of those that have taken effect.
     spares: Vec<u64>,
     spent: usize,
 }
 
-/// The state on which a configuration's rest depends: the value, if it is yet to be read; the set of calls, as the
-/// number of its full first words and those up to its last that is not empty; and the number of spares spent of values
-/// yet to be read.
+/// The state that determines how a configuration can continue. It has the value, if that is still to be read; the set of
+/// calls, as the number of leading full words followed by the words up to the last nonempty one; and the number of spares
+/// used for each value that is still to be read.
 type Configuration = (Option<Value>, usize, Vec<u64>, Vec<(Value, usize)>);
 
 pub(super) struct Search {
-    /// In the order of their answers, so that the set of those that have taken effect is mostly a full beginning.
+    /// The calls in order of their replies, so that the calls that have taken effect mostly form a prefix.
     calls: Vec<Call>,
-    /// The calls that have yet to take effect, in the order of their invocations: each one's neighbours before and
-    /// after it, in a ring that begins and ends at one more entry.
+    /// A circular doubly linked list of the calls that have yet to take effect, in order of invocation. One extra entry is
+    /// the sentinel.
     ring: Vec<[usize; 2]>,
     done: Vec<u64>,
     ahead: Vec<Ahead>,
@@ -76,11 +76,12 @@ impl Search {
         Search { calls, ring, done, ahead, unread, value: UNSET, trail, built: 0 }
     }
 
-    /// True if there is such an order; none if the budget runs out first.
+    /// Whether such an order exists, or `None` if the budget runs out first.
     ///
-    /// It is found once every read is explained: the writes that are left can follow in any order that time allows.
+    /// The search succeeds once every read is explained, because the remaining writes can follow in any real-time order.
     pub(super) fn run(mut self, budget: u64) -> Option<bool> {
-        // A tree, not a sorted vector: there may be as many as the budget allows, in no order.
+        // A tree is used instead of a sorted vector, because as many entries as the budget allows may be inserted in any
+        // order.
         let mut seen = BTreeSet::new();
         let mut forks: Vec<(usize, Value, Vec<Move>)> = Vec::new();
         self.take_reads();
@@ -113,14 +114,15 @@ impl Search {
         self.ahead[value].reads > 0 && self.ahead[value].writes == 0
     }
 
-    /// The first answer to a call that has yet to take effect.
+    /// The time of the earliest reply to a call that has yet to take effect.
     fn first_answer(&self) -> u64 {
         let word = self.done.iter().position(|word| *word != u64::MAX).unwrap_or(self.done.len());
         let first = word * 64 + self.done.get(word).map_or(0, |word| word.trailing_ones() as usize);
         self.calls.get(first).map_or(u64::MAX, |call| call.answered)
     }
 
-    /// The ready call after this position in the ring. A call made at the event of an answer need not come after it.
+    /// The ready call after this position in the ring. A call invoked in the same event as a reply may be ordered before
+    /// it.
     fn ready(&self, position: usize) -> Option<(usize, Call)> {
         let number = self.ring[position][1];
         let call = *self.calls.get(number)?;
@@ -154,7 +156,7 @@ impl Search {
                 choices.push(writer);
             }
         }
-        // The most urgent by their answers are tried first, those without answer last.
+        // Writes with the earliest replies are tried first, and pending writes last.
         sort_by_number(&mut choices, |writer| match writer {
             Move::Spare(value) => u64::MAX / 2 - *value as u64,
             Move::Call(number) => u64::MAX - *number as u64,
@@ -162,8 +164,9 @@ impl Search {
         choices
     }
 
-    /// For every value the one write to try: of two that are ready, what is answered later can always change places
-    /// with the other, and what is never answered with any. The latter is idle unless a read of it can follow at once.
+    /// The one write to try for each value. Of two ready writes, the one with the later reply can always swap places with
+    /// the other, and a pending write can swap with any. A pending write is useless unless a read of it can follow
+    /// immediately.
     fn writers(&self) -> LiteMap<Value, Move> {
         let mut writers: LiteMap<Value, Move> = LiteMap::new();
         let mut wanted = Vec::new();
@@ -205,7 +208,7 @@ impl Search {
         }
     }
 
-    /// Undoes all but the first moves of the trail.
+    /// Undoes moves until the trail has length `trail`.
     fn undo(&mut self, trail: usize, value: Value) {
         for step in self.trail.split_off(trail).into_iter().rev() {
             self.apply(step, false);
@@ -213,7 +216,7 @@ impl Search {
         self.value = value;
     }
 
-    /// Makes one move, or undoes it. Moves are undone last first, so that the ring closes as it opened.
+    /// Makes one move, or undoes it. Moves are undone in reverse order, so that the ring's links are restored correctly.
     fn apply(&mut self, step: Move, forward: bool) {
         let by = if forward { -1 } else { 1 };
         match step {

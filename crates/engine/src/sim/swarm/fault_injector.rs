@@ -1,4 +1,4 @@
-//! The fault injector: makes an action of a fault on the menu, and chooses its node, link or message.
+//! The fault injector, which turns a fault from the menu into an action by choosing its node, link or message.
 
 use super::run_config::{Fault, RunConfig};
 use crate::protocol::cluster::{ClientId, MemberRole, NodeId, NodeSet};
@@ -20,12 +20,12 @@ type Link = (NodeId, NodeId);
 pub struct FaultInjector {
     config: RunConfig,
     rng: ChaCha8Rng,
-    /// Every put writes a value of its own, so that a read says which put it saw.
+    /// Every put writes a unique value, so that a read shows which put it saw.
     written: u32,
 }
 
 impl FaultInjector {
-    /// An injector for a run config, with the random numbers that drew it.
+    /// Creates an injector for a run config, with the random generator that produced the config.
     pub fn new(config: RunConfig, rng: ChaCha8Rng) -> Self {
         FaultInjector { config, rng, written: 0 }
     }
@@ -35,12 +35,12 @@ impl FaultInjector {
         self.config.to_string()
     }
 
-    /// True if it is the swarm's turn, and not the world's.
+    /// Decides at random whether the injector acts next, instead of the world.
     pub fn has_the_turn(&mut self) -> bool {
         self.rng.random_ratio(self.config.pace, 1000)
     }
 
-    /// The next actions on the world; none if the fault that was drawn is not possible.
+    /// The next actions on the world. The list is empty if the chosen fault is not possible.
     pub fn choose(&mut self, world: &World) -> Vec<Action> {
         let drawn = self.config.menu.choose_weighted(&mut self.rng, |(_, weight)| *weight);
         let fault = drawn.map_or(Fault::Ask, |(fault, _)| *fault);
@@ -95,7 +95,7 @@ impl FaultInjector {
                 Action::Delay(number, Micros(u64::from(rng.random_range(1_000..=longest))))
             }
             Fault::Hurry => Action::Deliver(message(rng, world)?),
-            // A lease relies on clocks that differ little.
+            // A lease relies on bounded clock drift.
             Fault::Timeout if has_leases(world) => return None,
             Fault::Timeout => {
                 let node = nodes(&|node| up(node) && !paused(node)).choose(rng).copied()?;
@@ -122,7 +122,7 @@ impl FaultInjector {
         })
     }
 
-    /// An operator wants other members, or another leader.
+    /// Picks an operator's request for a membership change or a leadership transfer.
     fn administer(&mut self, world: &World) -> Option<Action> {
         let (rng, to) = (&mut self.rng, world.leader()?);
         let nodes = world.cluster().running(None);
@@ -132,7 +132,7 @@ impl FaultInjector {
         let joins = [JoinAs::Member, JoinAs::Learner, JoinAs::Voter].choose(rng).copied()?;
         let mut started = Vec::new();
         let request = match rng.random_range(0..10) {
-            // Nobody has more than seven servers, running or not.
+            // A cluster has at most seven servers, running or not.
             0..3 if nodes.len() < 7 => {
                 let next = NodeId(world.cluster().size() as u8);
                 started.push(char::from(b'A' + nodes.len() as u8).to_string());
@@ -149,7 +149,7 @@ impl FaultInjector {
         Some(Action::Admin { request, to, started })
     }
 
-    /// A running node leads, and so many others follow that they are most of the running nodes.
+    /// Picks a running node as the leader, and enough followers to make a majority of the running nodes.
     fn elect(&mut self, world: &World) -> Option<Action> {
         let rng = &mut self.rng;
         if world.leader().is_some() && !rng.random_ratio(1, 4) {
@@ -167,7 +167,8 @@ impl FaultInjector {
         Some(Action::Elect { leader, followers: others })
     }
 
-    /// A client that has its reply sends a new command; one that waits retries, or seldom gives up.
+    /// Picks a client's request. A client that has its reply sends a new command, and a waiting client retries or
+    /// occasionally gives up.
     fn ask(&mut self, world: &World) -> Option<Action> {
         let rng = &mut self.rng;
         let client = ClientId(rng.random_range(1..=u32::from(self.config.clients)) as u16);
@@ -189,7 +190,7 @@ impl FaultInjector {
         Some(Action::Request { client, operation, to })
     }
 
-    /// A client of a service sends one of its commands to its own server or to any, or seldom the last one again.
+    /// Makes a service's client send a command to its own server or a random one, or occasionally repeat its last command.
     fn instruct(&mut self, world: &World) -> Option<Action> {
         let (rng, cluster) = (&mut self.rng, world.cluster());
         let client = match cluster.client(ClientId::KUBECTL) {
@@ -222,7 +223,7 @@ impl FaultInjector {
         Some(Action::Request { client, operation, to })
     }
 
-    /// One of the proposers proposes a value that nobody has proposed before.
+    /// Makes one of the proposers propose a new value.
     fn propose(&mut self, role: &'static MemberRole, world: &World) -> Option<Action> {
         let proposers: Vec<NodeId> = world.cluster().with_role(role).collect();
         let proposer = *proposers.choose(&mut self.rng)?;
@@ -231,7 +232,7 @@ impl FaultInjector {
         Some(Action::Propose { proposer, value, round: None })
     }
 
-    /// Heals all cuts but these, and makes these.
+    /// Replaces the current cuts with these.
     fn new_cuts(
         &mut self,
         world: &World,
@@ -245,7 +246,7 @@ impl FaultInjector {
         if !healed.is_empty() {
             actions.push(Action::Heal(healed));
         }
-        // Two groups of which one is empty are no partition.
+        // A split with one empty side is not a partition.
         if !cut.is_empty() {
             actions.push(Action::Cut(cut));
         }

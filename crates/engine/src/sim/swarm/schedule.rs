@@ -1,5 +1,5 @@
-//! A run as a list of lines, in which every message is named by its cause: so a line can be left out, and the others
-//! still mean the same.
+//! A run as a list of lines. Every message is named by its cause, so removing one line does not change the meaning of the
+//! others.
 
 use super::trial::Change;
 use crate::protocol::cluster::ClientId;
@@ -12,7 +12,7 @@ use crate::sim::world::{Setup, World};
 use std::collections::BTreeMap;
 use std::hash::Hasher;
 
-/// A message, by its origin: the line whose step made it, its ends, its kind, and its position among its equals.
+/// Identifies a message by the line that created it, its endpoints, its kind, and its index among otherwise equal messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct MessageName {
     made_in: usize,
@@ -29,7 +29,7 @@ pub enum RecordedAction {
     Deliver(MessageName),
     /// A message was lost.
     Lose(MessageName),
-    /// A message was in flight twice.
+    /// A message was duplicated.
     Duplicate(MessageName),
     /// A client sent its last command again.
     AskAgain(ClientId),
@@ -37,13 +37,13 @@ pub enum RecordedAction {
     Move(Action),
 }
 
-/// A line of a schedule: its number, which stays when other lines are left out, and its action.
+/// A line of a schedule: its number, which is stable when other lines are removed, and its action.
 pub type Line = (usize, RecordedAction);
 
-/// The beginning of a run, and its lines.
+/// The setup of a run, and its lines.
 #[derive(Clone, Debug)]
 pub struct Schedule {
-    /// The beginning.
+    /// The setup.
     pub setup: Setup,
     /// The lines, in order, numbered from 1.
     pub lines: Vec<Line>,
@@ -54,7 +54,7 @@ pub struct Schedule {
 struct Names {
     /// The line of each step, from step 1; the set-up before it counts as line 0.
     steps: Vec<usize>,
-    /// By number; none for one that was lost as it left.
+    /// The names by message number, with `None` for a message that was lost as it was sent.
     messages: Vec<Option<MessageName>>,
     equals: BTreeMap<MessageName, u32>,
 }
@@ -140,8 +140,8 @@ impl Recorder {
         self.schedule.lines.push((line, happening));
     }
 
-    /// A connection breaks with the message that is lost on it, and its ends do not notice; they would if one was
-    /// dropped by hand.
+    /// Records that a connection broke when a message on it was lost. Its endpoints do not notice, although they would if
+    /// the message were dropped by hand.
     fn note_break(&mut self, lost: &MessageName) {
         if let Some(ends) = lost.from.node().zip(lost.to.node()) {
             self.write(RecordedAction::Move(Action::Cut(vec![ends])));
@@ -149,7 +149,7 @@ impl Recorder {
         }
     }
 
-    /// A message that the network doubles by itself gets a line of its own.
+    /// A message that the network duplicates by itself gets its own line.
     fn note_copies(&mut self, world: &World, after: u64) {
         let flight = world.in_flight();
         let content = |packet: &Packet| {
@@ -166,7 +166,8 @@ impl Recorder {
         }
     }
 
-    /// None if only the clock matters: a schedule has its order instead.
+    /// The recorded form of an action, or `None` if it affects only the clock, because a schedule has an order instead of
+    /// times.
     fn of_move(&self, action: &Action) -> Option<RecordedAction> {
         match action {
             Action::Deliver(number) => self.names.name(*number).map(RecordedAction::Deliver),
@@ -200,7 +201,8 @@ impl Recorder {
     }
 }
 
-/// The lines without one that copies a message, and with the message itself in the place of its copy; none for another line.
+/// Removes the line that duplicates a message, and uses the original in place of the copy. Returns `None` if the line at
+/// `index` is not a duplication.
 pub fn without_copy(lines: &[Line], index: usize) -> Option<Vec<Line>> {
     let (number, RecordedAction::Duplicate(first)) = *lines.get(index)? else { return None };
     let is_copy = |it: &MessageName| {
@@ -222,7 +224,7 @@ pub struct Replay {
     pub world: World,
     /// The lines that were possible, up to the end.
     pub lines: Vec<Line>,
-    /// The same as actions.
+    /// The same lines as actions.
     pub acts: Vec<Action>,
 }
 

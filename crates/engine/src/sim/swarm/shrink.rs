@@ -1,8 +1,8 @@
 //! Shrinking: the run of a seed, cut down to what the failure needs.
 //!
-//! A run of hundreds of steps is replayed again and again with a part of it left out, first halves and in the end
-//! single lines, as long as the same thing fails: Zeller and Hildebrandt, "Simplifying and isolating failure-inducing
-//! input" (2002). No line of the result can be left out, unless that would have taken too long to see.
+//! A run of hundreds of steps is replayed repeatedly with parts removed, from halves down to single lines, as long as the
+//! same failure occurs: Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input" (2002). No line can be
+//! removed from the result, unless the shrinker ran out of its work budget first.
 
 use super::recovery::{Recovery, recover};
 use super::schedule::{Line, Replay, Schedule, replay, without_copy};
@@ -12,7 +12,7 @@ use crate::protocol::erased::AnyProtocol;
 use crate::sim::action::Action;
 use crate::sim::world::{Setup, World};
 
-/// The seeds with which a schedule is tried that may lead to a cluster which does not recover.
+/// The number of seeds to try for a schedule that may leave the cluster unable to recover.
 const SEEDS: u32 = 8;
 
 /// The number of seeds after the first that are tried, and the number of failures that are enough to choose from.
@@ -22,12 +22,12 @@ const ENOUGH: usize = 8;
 /// The number of events that may be replayed for one seed. After that the run is reported as it is.
 const WORK_MAX: u64 = 3_000_000;
 
-/// Copies of messages are tried one by one among so many lines.
+/// Duplications are removed one by one only within this many lines.
 const SHORT: usize = 100;
 
 /// The shortest run to a failure that was found.
 pub struct ShrunkRun {
-    /// Its beginning: timers fire and messages arrive only by hand.
+    /// Its setup, in which timers fire and messages arrive only by hand.
     pub setup: Setup,
     /// Its actions.
     pub acts: Vec<Action>,
@@ -35,8 +35,8 @@ pub struct ShrunkRun {
     pub recovery: Option<Recovery>,
 }
 
-/// The shortest run to a failure of the same kind among this seed and some after it: seeds differ more than shrinking
-/// can make good. None if no schedule leads there: then the failure depends on instants.
+/// The shortest run with the same kind of failure, among this seed and some later ones, because trying more seeds helps
+/// more than further shrinking. Returns `None` if no schedule reproduces the failure, which then depends on timing.
 pub fn shortest(
     protocol: &'static dyn AnyProtocol,
     seed: u32,
@@ -52,7 +52,7 @@ pub fn shortest(
     ways.min_by_key(|short| short.acts.len())
 }
 
-/// Removes all that a failure does not need. None if the schedule does not lead to it.
+/// Removes everything that a failure does not need. Returns `None` if the schedule does not reproduce the failure.
 fn shrink(schedule: &Schedule, failure: Failure) -> Option<ShrunkRun> {
     let mut shrinker = Shrinker::new(schedule, failure)?;
     while shrinker.step() {}
@@ -74,7 +74,7 @@ pub struct Shrinker {
 }
 
 impl Shrinker {
-    /// None if the schedule does not lead to the failure.
+    /// Creates a shrinker, or returns `None` if the schedule does not reproduce the failure.
     pub fn new(schedule: &Schedule, failure: Failure) -> Option<Shrinker> {
         let setup = Setup { timers_manual: true, network_manual: true, ..schedule.setup.clone() };
         let mut shrinker = Shrinker {
@@ -98,8 +98,8 @@ impl Shrinker {
         self.work
     }
 
-    /// Tries to leave out one more block: from the end to the start, half of all lines first, and single lines in the end. False
-    /// once a whole round has left nothing out.
+    /// Tries to remove one more block, working from the end to the start. Blocks shrink from half of all lines to single
+    /// lines. Returns false once a whole round has removed nothing.
     pub fn step(&mut self) -> bool {
         match self.block {
             (0, _) => {
@@ -118,7 +118,7 @@ impl Shrinker {
                     self.setup.clone(),
                     &[&self.lines[..start], &self.lines[end..]].concat(),
                 );
-                // Lines that were no longer possible have gone too.
+                // Lines that were no longer possible have been removed too.
                 self.block.1 = start.min(self.lines.len());
             }
         }
@@ -133,9 +133,10 @@ impl Shrinker {
         Some(ShrunkRun { setup: self.setup.clone(), acts: replay.acts, recovery })
     }
 
-    /// Takes a schedule over if it still ends in the failure.
+    /// Adopts a schedule if it still ends in the failure.
     fn try_out(&mut self, setup: Setup, lines: &[Line]) -> bool {
-        // Until all is healed nothing depends on the seed; the recovery may, and any seed will do.
+        // Nothing depends on the seed until all faults are healed. The recovery may, and any seed that fails is good
+        // enough.
         let others = if matches!(self.failure, Failure::Recovery(_)) { SEEDS } else { 0 };
         let mut seeds = (1..=others).chain([setup.seed]).rev();
         seeds.any(|seed| self.try_seed(Setup { seed, ..setup.clone() }, lines))
@@ -155,7 +156,8 @@ impl Shrinker {
         fails
     }
 
-    /// A copy that arrives where its message does not is one line too many, which no block would leave out.
+    /// Removes needless duplications. If only the copy arrives, the original could arrive instead, and removing blocks
+    /// would not find that.
     fn leave_out_copies(&mut self) {
         for index in (0..self.lines.len().min(SHORT)).rev() {
             if let Some(lines) = without_copy(&self.lines, index) {
@@ -164,7 +166,7 @@ impl Shrinker {
         }
     }
 
-    /// Leaves out options: one at its default is one line less, and often several syncs.
+    /// Removes options. Each option left at its default saves one line, and often several fsyncs.
     fn leave_out_options(&mut self) {
         let lines = self.lines.clone();
         self.try_seed(Setup { seed: 1, ..self.setup.clone() }, &lines);
@@ -177,7 +179,7 @@ impl Shrinker {
     }
 }
 
-/// True if the run ends in this failure; and the number of events that it took to see that.
+/// Whether the run ends in this failure, and the number of events that it took to find out.
 fn fails(world: World, failure: Failure) -> (bool, u64) {
     let steps = world.steps();
     match failure {
@@ -189,7 +191,7 @@ fn fails(world: World, failure: Failure) -> (bool, u64) {
     }
 }
 
-/// The recovery of a cluster from here, and the number of its events by then.
+/// Runs the cluster's recovery from here, and returns the outcome and the number of events by then.
 fn recovered(world: World) -> (Recovery, u64) {
     let witness = &mut |_: &World, _: Change<'_>| {};
     let mut trial = Trial::new(world, witness);

@@ -1,4 +1,4 @@
-//! Actions on the world. One that is impossible returns the reason and changes nothing.
+//! Performs actions on the world. An impossible action returns the reason and changes nothing.
 
 use super::effects::at_rate;
 use super::scheduler::{label, nodes_of};
@@ -121,7 +121,7 @@ impl World {
         let (label, to, due) = (label(packet), packet.to.node(), packet.due);
         let (ways, number) = ((packet.from, packet.to), packet.number);
         if self.is_fifo(&self.in_flight[place]) {
-            // In first-in first-out order the messages behind it wait for it.
+            // With FIFO delivery, later messages on the same link wait for this one.
             for behind in &mut self.in_flight[place + 1..] {
                 if (behind.from, behind.to) == ways && behind.number > number {
                     self.scheduled += 1;
@@ -151,7 +151,7 @@ impl World {
         self.finish(event)
     }
 
-    /// The process ends; the disk keeps all that was synced.
+    /// Stops the process. The disk keeps everything that was fsynced.
     pub(super) fn stop(&mut self, node: NodeId) {
         let host = &mut self.hosts[node.index()];
         host.process = None;
@@ -194,7 +194,7 @@ impl World {
         if self.hosts[node.index()].process.is_some() {
             self.stop(node);
         }
-        // The new node in the old one's place is not bound by what that one did.
+        // The replacement node is not bound by what the old node did.
         self.protocol.forget(&mut self.ghost, node);
         let empty = self.protocol.empty_disk(node, &self.environment.cluster);
         self.hosts[node.index()].disk = Disk::new(empty);
@@ -307,7 +307,7 @@ impl World {
         self.finish(event)
     }
 
-    /// The leader hears what an operator asks for. Servers that are to join are started unless it refuses.
+    /// Passes an operator's request to the leader. Joining servers are started unless the leader rejects the request.
     fn admin_event(&mut self, request: AdminRequest, to: NodeId, started: &[String]) -> Event {
         let kind = match request {
             AdminRequest::Transfer(_) => EventKind::Transfer,
@@ -345,7 +345,7 @@ impl World {
         self.finish(event)
     }
 
-    /// Another server, with an empty disk, which does not run yet.
+    /// Adds a server with an empty disk, without starting it.
     fn join(&mut self, name: &str) {
         let environment = Rc::make_mut(&mut self.environment);
         environment.cluster.join(name.to_string());
@@ -362,7 +362,7 @@ impl World {
         self.finish(event)
     }
 
-    /// The rest of a timer that is set runs at the new rate too.
+    /// Sets a node's clock rate. The remaining time of its pending timers also runs at the new rate.
     fn set_clock(&mut self, node: NodeId, thousandths: u32) {
         let now = self.now;
         let host = &mut self.hosts[node.index()];

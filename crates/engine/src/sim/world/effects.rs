@@ -1,4 +1,4 @@
-//! Handing inputs to nodes, and carrying out their effects.
+//! Passes inputs to nodes, and performs their effects.
 
 use super::*;
 use crate::protocol::snapshot::SavedState;
@@ -27,8 +27,8 @@ impl World {
         self.run_inputs();
     }
 
-    /// Hands all waiting inputs to their nodes, and the inputs that these cause within this step, until there is none.
-    /// Connections open last: a message that a node sends before it has heard that one is open does not go over it.
+    /// Passes all pending inputs to their nodes, including those that arise within this step. Connections open last, so a
+    /// message that a node sends before it learns of a new connection does not use that connection.
     pub(super) fn run_inputs(&mut self) {
         while let Some((node, input)) = self.next_input() {
             let environment = Rc::clone(&self.environment);
@@ -69,7 +69,8 @@ impl World {
 
     fn apply_effects(&mut self, node: NodeId) {
         let mut effects = std::mem::take(&mut self.scratch.effects);
-        // A message waits for every durable change of its step, also for one declared after it: writes come first.
+        // Writes are handled first, because a message waits for every durable change in its step, even one declared after
+        // it.
         for effect in &effects {
             if let Effect::Write { write, saved } = effect {
                 self.hosts[node.index()].disk.write(*write, saved.clone(), self.steps);
@@ -130,15 +131,15 @@ impl World {
         }
     }
 
-    /// Hands a node the state of its machine, before it can change again.
+    /// Gives a node the state of its state machine, before that state can change again.
     pub(super) fn save_state(&mut self, node: NodeId) {
         let records = self.hosts[node.index()].machine.save();
         let state = SavedState { records, applied: self.observer.position(node) };
         self.scratch.inputs.push_front((node, Input::Snapshot(state)));
     }
 
-    /// When an answer from the machine leaves. What a leader has committed is on a majority's disks, and does not wait for
-    /// later writes; where nobody leads, a node applies first and syncs afterwards.
+    /// When a reply from the state machine is sent. An entry that a leader has committed is already on a majority of disks,
+    /// so the reply does not wait for later writes. In a leaderless protocol, a node applies first and fsyncs afterward.
     fn when_applied(&self) -> When {
         if self.protocol.profile().roles.len() > 1 { When::Now } else { When::AfterWrite }
     }
@@ -160,12 +161,12 @@ impl World {
         }
     }
 
-    /// Starts a sync of the writes so far, if none is in progress; one that takes no time is complete at once.
+    /// Starts an fsync of the writes so far, if none is in progress. An fsync that takes no time completes immediately.
     pub(super) fn begin_sync(&mut self, node: NodeId) {
         let order = self.scheduled + 1;
         let length = self.sync_time(node);
         let disk = &mut self.hosts[node.index()].disk;
-        // Where messages wait to be told the clock stands still, and does not say what came together.
+        // With a manual network the clock does not advance, so equal times do not mean that writes arrived together.
         if !self.network_manual {
             disk.join(self.now);
         }
@@ -177,7 +178,8 @@ impl World {
         }
     }
 
-    /// Completes the sync in progress: the messages that waited for it leave, and the node will hear.
+    /// Completes the fsync in progress. The messages that waited for it are sent, and a notification is queued for the
+    /// node.
     pub(super) fn disk_completes(&mut self, node: NodeId) {
         let host = &mut self.hosts[node.index()];
         let Some(write) = host.disk.complete() else { return };
@@ -205,7 +207,7 @@ impl World {
         host.put_timer(timer, Some(pending));
     }
 
-    /// The node that a request happens to: the client, if it is a program whose messages travel.
+    /// The node at which a request's event happens. This is the client if it is a program whose messages use the network.
     pub(super) fn first_to_act(&self, client: ClientId, to: NodeId) -> NodeId {
         self.options.client_network.then(|| self.cluster().client(client)).flatten().unwrap_or(to)
     }
@@ -311,7 +313,7 @@ impl World {
         self.schedule(Packet { number, sent, due, doomed: false, ..packet });
     }
 
-    /// Schedules a packet; in first-in first-out order it does not overtake.
+    /// Schedules a packet. With FIFO delivery, it does not overtake earlier packets.
     fn schedule(&mut self, mut packet: Packet) {
         self.scheduled += 1;
         packet.order = self.scheduled;
@@ -341,7 +343,7 @@ impl World {
         self.counts.sent.iter().take(self.protocol.messages().len()).sum()
     }
 
-    /// Adds the simulation's own sentence about this step; it is made only when somebody looks.
+    /// Adds the simulation's own sentence about this step. The sentence is built only if tracing is on.
     pub(super) fn remark(&mut self, words: impl FnOnce(&Cluster) -> String) {
         if self.scratch.telling {
             self.scratch.remarks.push(words(&self.environment.cluster));
@@ -349,8 +351,8 @@ impl World {
     }
 }
 
-/// A length on a clock that runs at so many thousandths of the usual speed. However fast it runs, some length is left:
-/// a timer that is set again when it fires must let time pass.
+/// Converts a duration for a clock that runs at `thousandths` of normal speed. A nonzero duration never rounds to zero,
+/// because a timer that is reset whenever it fires must let time pass.
 pub(super) fn at_rate(length: Micros, thousandths: u32) -> Micros {
     if thousandths == 1000 {
         length

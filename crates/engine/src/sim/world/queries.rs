@@ -13,7 +13,7 @@ use std::ops::RangeInclusive;
 /// A variable of a node, as the inspector shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeVariable {
-    /// The heading of the paper under which it stands.
+    /// The paper's heading under which it is listed.
     pub group: &'static str,
     /// Its name in the paper.
     pub name: &'static str,
@@ -26,7 +26,7 @@ pub struct NodeVariable {
 /// The variables of every node, whatever its protocol, without those of timers.
 const SURROUNDINGS: &[&str] = &["up", "role", "disk", "state"];
 
-/// Their heading.
+/// The heading of those variables.
 const ANY_PROTOCOL: &str = msg!("On every node");
 
 impl World {
@@ -50,7 +50,7 @@ impl World {
         &self.locals
     }
 
-    /// The delays from which that of a message is drawn.
+    /// The range from which a message's delay is drawn.
     pub fn latency(&self, from: Endpoint, to: Endpoint) -> RangeInclusive<Micros> {
         let local = from.node().zip(to.node()).and_then(|(from, to)| self.locals.latency(from, to));
         local.unwrap_or_else(|| self.options.latency.clone())
@@ -111,7 +111,7 @@ impl World {
         &self.clients
     }
 
-    /// The invariants that broke, in order.
+    /// The invariant violations, in order.
     pub fn breaches(&self) -> &[Breach] {
         &self.breaches
     }
@@ -133,34 +133,34 @@ impl World {
             .map(|(_, node)| node)
     }
 
-    /// The members whose majority decides, as far as that is decided itself.
+    /// The voting members, according to the committed configuration.
     pub fn voters(&self) -> NodeSet {
         self.protocol.voters(&self.ghost, self.cluster())
     }
 
-    /// The members as the latest leader counts them; none as long as they are the first ones.
+    /// The configuration that the latest leader uses, or `None` while it is the initial one.
     pub fn members(&self) -> Option<&Configuration> {
         self.protocol.members(&self.ghost)
     }
 
-    /// True if a leader has taken up a change of the members.
+    /// True if a leader has started a membership change.
     pub fn has_changed_members(&self) -> bool {
         self.has_changed_members
     }
 
-    /// The node to which a client sends a retry: the present leader, or, while nobody leads, the one that it asked last
-    /// or was told to ask.
+    /// The node to which a client sends a retry: the current leader or, if there is none, the node that the client last
+    /// tried or was redirected to.
     pub fn retry_target(&self, client: ClientId) -> NodeId {
         let target = self.clients.get(client).map(|known| known.target);
         self.usual_server(client).or(target).unwrap_or_default()
     }
 
-    /// The nodes that a client can ask.
+    /// The nodes that a client can send requests to.
     pub fn servers(&self, client: ClientId) -> NodeSet {
         self.cluster().servers(self.cluster().client(client).unwrap_or_default())
     }
 
-    /// The node that a client asks unless it is told: the leader. Of a service any server will do, at best one within reach.
+    /// A client's default target, which is the leader. With a service it may be any server, preferably a reachable one.
     pub fn usual_server(&self, client: ClientId) -> Option<NodeId> {
         if !self.cluster().has_programs() {
             return self.leader();
@@ -170,7 +170,7 @@ impl World {
         self.own_server(client).or_else(|| self.servers(client).iter().min_by_key(rank))
     }
 
-    /// The server that a client of a service stays with, if it does.
+    /// The server that a service's client stays connected to, if any.
     pub fn own_server(&self, client: ClientId) -> Option<NodeId> {
         let process = self.host(self.cluster().client(client)?).process.as_deref()?;
         self.protocol.service()?.server_of(process)
@@ -189,7 +189,7 @@ impl World {
         }
     }
 
-    /// All variables of a node, in the order of the inspector. Those that a crash took are `none`.
+    /// All variables of a node, in the order of the inspector. Variables that were lost in a crash are `none`.
     pub fn variables(&self, node: NodeId) -> Vec<NodeVariable> {
         let host = self.host(node);
         let mut shown = self.surroundings(node);
@@ -213,7 +213,8 @@ impl World {
         shown
     }
 
-    /// One variable of a node, for conditions: no other becomes text. `None` if the node has no such variable.
+    /// One variable of a node, for conditions, without formatting the others. Returns `None` if the node has no such
+    /// variable.
     pub fn variable(&self, node: NodeId, name: &str) -> Option<Value> {
         let host = self.host(node);
         if let Some(value) = self.surrounding(node, name) {
@@ -236,7 +237,7 @@ impl World {
         finder.found
     }
 
-    /// Shows what a crashed member has kept.
+    /// Shows a crashed member's durable state.
     fn inspect_disk(&self, node: NodeId, see: &mut dyn Inspect) {
         if self.cluster().program(node).is_none() {
             self.host(node).disk.durable.inspect(see);
@@ -262,7 +263,7 @@ impl World {
         pending.min().map(|(_, node)| Action::Sync(node))
     }
 
-    /// A node that has just started, for the names of volatile variables where no process runs.
+    /// A freshly started node, which supplies the names of the volatile variables when no process is running.
     fn stand_in(&self, node: NodeId) -> Box<dyn AnyNode> {
         self.started(node, &self.protocol.empty_disk(node, self.cluster()))
     }

@@ -1,20 +1,20 @@
-//! Commands between a client and the protocol: those of the load, a node's work on each, and the meter.
+//! Commands on their way between clients and the protocol: the load's commands, each node's processing, and the meter.
 
 use super::*;
 use crate::protocol::headline::Claim;
 use crate::protocol::value::{Value, grouped};
 use crate::translation::{msg, tr};
 
-/// The longest time for which an answer says how fast the cluster is.
+/// How long a reply remains a valid measure of the cluster's speed.
 const FRESH: Micros = Micros::from_millis(300);
 
 impl World {
-    /// The clients that go on asking.
+    /// The load generator.
     pub fn load(&self) -> &Load {
         &self.load
     }
 
-    /// The clients of the load and the commands that wait for a processor: each copy of the world has them all.
+    /// The number of load clients and queued commands, all of which are copied with each copy of the world.
     pub fn load_size(&self) -> usize {
         self.load.size() + self.hosts.iter().map(|host| host.queue.len()).sum::<usize>()
     }
@@ -30,7 +30,7 @@ impl World {
         }
     }
 
-    /// The clients of the load that have something to send do so, all in one event.
+    /// Sends the pending commands of all load clients in one event.
     pub(super) fn send_load(&mut self, leader: NodeId) -> Event {
         let mut requests = self.load.retries(self.now);
         let kind = if requests.is_empty() {
@@ -57,7 +57,7 @@ impl World {
         self.finish(event)
     }
 
-    /// Commands reach a node. Its protocol gets them together, or each when the work on it is done.
+    /// Receives commands at a node. The protocol gets them as one batch or, if processing takes time, one by one.
     pub(super) fn receive(&mut self, node: NodeId, requests: Vec<Request>) {
         if self.load.entry_cost == 0 {
             return self.scratch.inputs.push_back((node, Input::Requests(requests)));
@@ -70,7 +70,7 @@ impl World {
         }
     }
 
-    /// The work on a node's next command is done.
+    /// Finishes processing a node's next command.
     pub(super) fn finish_work(&mut self, node: NodeId) -> Option<Event> {
         let QueuedRequest { request, came_in, .. } = self.hosts[node.index()].queue.pop_front()?;
         let event = self.begin(EventKind::Request, Some(node), Cause::Step(came_in), false);
@@ -98,7 +98,7 @@ impl World {
         }
     }
 
-    /// At the end of an event the load has heard of its answers, and of a new leader.
+    /// Informs the load of its replies and of a new leader, at the end of an event.
     pub(super) fn inform_load(&mut self, event: &Event) {
         if event.elected {
             self.load.follow(self.now, event.step);
@@ -112,7 +112,7 @@ impl World {
         }
     }
 
-    /// The headline under a load, for as long as answers keep coming.
+    /// The headline under a load, as long as replies keep arriving.
     pub fn speed_headline(&self) -> Option<(&'static str, Claim)> {
         self.leader().filter(|_| self.load.is_on())?;
         let latency = self.meter.latency()?;

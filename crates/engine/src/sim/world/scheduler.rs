@@ -1,4 +1,4 @@
-//! The next event, and its handling.
+//! Picks the next event and handles it.
 
 use super::*;
 use crate::translation::{lookup, tr};
@@ -14,19 +14,20 @@ pub(super) enum Due {
     Load(NodeId),
 }
 
-/// Commands come after all else of their instant, so that clients which are answered in it ask together.
+/// Commands come last within their instant, so that clients that get replies in that instant send their next commands
+/// together.
 const LAST: u64 = u64::MAX;
 
-/// The most events that are looked at ahead of time.
+/// The maximum number of events to look ahead.
 const LOOK_AHEAD: usize = 64;
 
 impl World {
-    /// The time of the next event that happens by itself; none if there is none.
+    /// The time of the next scheduled event, or `None` if there is none.
     pub fn next_due(&self) -> Option<Micros> {
         self.next().map(|((due, _), _)| due.max(self.now))
     }
 
-    /// Runs the next event. None if nothing is left to happen by itself.
+    /// Runs the next event, or returns `None` if no event is scheduled.
     pub fn advance(&mut self, explain: bool) -> Option<Event> {
         let ((at, _), due) = self.next()?;
         self.now = self.now.max(at);
@@ -41,8 +42,8 @@ impl World {
         })
     }
 
-    /// The times of the flights that will change something, of all messages on their way now, and the shortest that the
-    /// network can draw. The run is deterministic, so a copy of it knows them.
+    /// The send and arrival times of the in-flight messages that will have an effect, and the network's minimum latency.
+    /// The run is deterministic, so these are found by running a copy of the world ahead.
     pub fn telling_flights(&self) -> (Vec<(Micros, Micros)>, Micros) {
         let last = self.in_flight.iter().map(|packet| packet.due).max().unwrap_or_default();
         let (mut ahead, mut flights) = (self.clone(), Vec::new());
@@ -59,7 +60,7 @@ impl World {
                     .map(|packet| (packet.sent, packet.due)),
             );
         }
-        // A sync that takes time is watched like a flight, except below a service.
+        // An fsync that takes time is treated like a message in flight, except under a service.
         let hosts =
             self.hosts.iter().filter(|it| it.is_awake() && self.protocol.service().is_none());
         for sync in hosts.filter_map(|it| it.disk.syncing.as_ref()) {
@@ -68,7 +69,7 @@ impl World {
         (flights, *self.options.latency.start())
     }
 
-    /// True if a message that has just arrived is not worth a look, although it changed something. An election always is.
+    /// True if a message that has just arrived is routine, even though it changed something. An election is never routine.
     fn is_upkeep(&self, packet: &Packet) -> bool {
         let (Some(service), Body::Protocol(message)) = (self.protocol.service(), &packet.body)
         else {
@@ -162,7 +163,7 @@ impl World {
         self.finish(event)
     }
 
-    /// A message becomes an input of its receiver.
+    /// Turns a message into an input of its receiver.
     pub(super) fn hand_over(&mut self, from: Endpoint, to: Endpoint, body: Body) {
         match (to, from, body) {
             (Endpoint::Node(node), Endpoint::Node(from), Body::Protocol(letter)) => {
@@ -184,7 +185,7 @@ impl World {
         }
     }
 
-    /// A client hears from a node that has applied so many commands.
+    /// Delivers a reply to a client, from a node that has applied `applied` commands.
     pub(super) fn hear(&mut self, client: ClientId, sequence: u64, reply: &Reply, applied: u64) {
         self.meter_reply(client, sequence, reply);
         if self.load.has(client) {
@@ -246,7 +247,7 @@ impl World {
         self.finish(event)
     }
 
-    /// The disk has all that it was given: unsent messages leave, and the node hears of it.
+    /// Completes an fsync: the messages that waited for it are sent, and the node is notified.
     pub(super) fn complete_sync(&mut self, node: NodeId, by_hand: bool) -> Event {
         let syncing = self.hosts[node.index()].disk.syncing.as_ref();
         let cause = Cause::Step(syncing.map_or(0, |sync| sync.written_in));
@@ -258,13 +259,13 @@ impl World {
         self.finish(event)
     }
 
-    /// A client sends its last command again, to `to` or else to the node that it was told to ask.
+    /// Retries a client's last command at `to`, or else at the node that the client was redirected to.
     pub(super) fn retry(&mut self, client: ClientId, to: Option<NodeId>) -> Event {
         let known = self.clients.get(client).map(|state| (state.target, state.sent_in));
         let (target, sent_in) = known.unwrap_or((NodeId(0), 0));
         let target = match to {
             Some(node) => node,
-            // The node that it was told to ask is down: it asks the next in turn.
+            // The target is down, so the client tries the next server.
             None if self.hosts[target.index()].process.is_none() => {
                 self.servers(client).after(target)
             }
@@ -326,7 +327,7 @@ impl World {
         }
     }
 
-    /// Closes an event: checks the invariants, updates the ghosts, and puts the step's lists into it.
+    /// Closes an event: checks the invariants, updates the ghost state, and moves the step's lists into the event.
     pub(super) fn finish(&mut self, mut event: Event) -> Event {
         event.elected = self.settle_step();
         self.inform_load(&event);
