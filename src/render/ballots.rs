@@ -103,13 +103,17 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let fit = room / needed;
     let shown = scene.ballots.len().min(usize::try_from(fit).unwrap_or_default().max(1));
     let width = (room / count(shown.max(1))).min(COLUMN);
-    let columns = (0..).zip(scene.ballots[..shown].iter().rev());
-    let mut all: Vec<Shape> = columns
-        .map(|(place, ballot)| {
-            let at = (left + width * place, width - GAP);
-            column((ballot, seen.before), layout, at, has_words)
+    // A ballot number that is wider than its column moves to the left, so that the next number does not cover it.
+    let mut next_label = i32::MAX;
+    let latest_first = (0..count(shown)).rev().zip(&scene.ballots);
+    let mut all: Vec<Shape> = latest_first
+        .map(|(index, ballot)| {
+            let x = left + width * index;
+            next_label = x.min(next_label - 2 * half_label(ballot));
+            column((ballot, seen.before), layout, (x, next_label, width - GAP), has_words)
         })
         .collect();
+    all.reverse();
     if let Some(counted) = &scene.count
         && layout.frame.width >= WIDE
     {
@@ -124,16 +128,21 @@ fn foot(layout: &Layout) -> i32 {
     tenths(layout.frame.height) - 230
 }
 
+/// Half the width of the label with a ballot's number.
+fn half_label(ballot: &BallotRow) -> i32 {
+    count(ballot.number.chars().count()) * 38 + 80
+}
+
 /// A ballot: its number and its value, the outcome at each acceptor, and their count.
 fn column(
     (ballot, before): (&BallotRow, Option<&Scene>),
     layout: &Layout,
-    (x, width): (i32, i32),
+    (x, label_x, width): (i32, i32, i32),
     has_words: bool,
 ) -> Shape {
     let rows = layout.rows;
     let top = rows.first - rows.cell() / 2 - 150;
-    let half = count(ballot.number.chars().count()) * 38 + 80;
+    let half = half_label(ballot);
     let pill = Form::Rect { width: Length(2 * half), height: Length(230), corner: Length(115) };
     let chip = vec![
         Shape::new("back", "c", Point::new(0, -170), pill),
@@ -141,7 +150,7 @@ fn column(
     ];
     let class = format!("cell ok {}", hue(ballot.epoch));
     let mut parts =
-        vec![Shape::new("chip", class, Point::new(x, top), Form::Group { parts: chip })];
+        vec![Shape::new("chip", class, Point::new(label_x, top), Form::Group { parts: chip })];
     let letters = usize::try_from((width - 2 * half - 80) / 80).unwrap_or_default();
     let value = ballot.value.as_deref().filter(|_| letters >= 3);
     parts.extend(value.map(|value| {
