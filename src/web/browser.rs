@@ -211,3 +211,8 @@ pub fn toggle_fullscreen() {
 fn media(query: &str) -> Option<MediaQueryList> {
     window().match_media(query).ok().flatten()
 }
+
+/// The time in milliseconds on the clock that animation frames use.
+pub fn now() -> f64 {
+    gloo_utils::window().performance().map_or(0.0, |it| it.now())
+}

@@ -255,7 +255,6 @@ impl Playable for ComparePage {
             at: at.0,
             start: 0,
             end: self.comparison.as_ref()?.end.0,
-            can_continue: false,
             time: Some(at),
             clock: milliseconds(at),
             is_playing,

@@ -218,7 +218,6 @@ impl Playable for Adversary {
             at: self.step as u64,
             start: Undecided::FIRST as u64,
             end: self.run.moments.len() as u64,
-            can_continue: self.run.hand == Hand::Adversary,
             time: None,
             clock: tr!("Step {step}", step = self.step),
             is_playing: self.is_playing,

@@ -217,7 +217,8 @@ impl Playable for AllRules {
         Ok(())
     }
 
+    /// A reader watches the search, which can take minutes, but a picture for the studio has to wait for its result.
     fn is_busy(&self) -> bool {
-        self.searching.is_running()
+        self.handle.is_for_still() && self.searching.is_running()
     }
 }

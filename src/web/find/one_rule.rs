@@ -305,16 +305,7 @@ impl Playable for OneRule {
         let (at, end) = (self.step, self.last());
         let clock = tr!("Step {step} of {last}", step = at, last = end);
         let speeds = Speeds::usual(self.pace.speed);
-        Some(Playhead {
-            at,
-            start: 1,
-            end,
-            can_continue: false,
-            time: None,
-            clock,
-            is_playing: self.is_playing,
-            speeds,
-        })
+        Some(Playhead { at, start: 1, end, time: None, clock, is_playing: self.is_playing, speeds })
     }
 
     fn controls(&self) -> Html {

@@ -67,10 +67,6 @@ impl Default for Clock {
     }
 }
 
-fn real_time() -> f64 {
-    gloo_utils::window().performance().map_or(0.0, |it| it.now())
-}
-
 impl Clock {
     /// Moves to the end of another run. The timeline starts at the last fault of a store, if that is recent.
     pub fn begin(&mut self, session: &FleetSession) {
@@ -193,13 +189,13 @@ impl Clock {
 
     /// Lets a session work on its statements for this many milliseconds.
     pub fn work(&mut self, session: &mut FleetSession, budget: f64) -> Result<(), Diagnostic> {
-        let (began, before) = (real_time(), session.fleet().counts().steps);
-        while session.is_busy() && real_time() < began + budget {
+        let (began, before) = (browser::now(), session.fleet().counts().steps);
+        while session.is_busy() && browser::now() < began + budget {
             session.proceed(SLICE)?;
         }
         let steps = session.fleet().counts().steps - before;
         if steps >= 500 {
-            self.work = (self.work.0 + steps as f64, self.work.1 + real_time() - began);
+            self.work = (self.work.0 + steps as f64, self.work.1 + browser::now() - began);
         }
         Ok(())
     }

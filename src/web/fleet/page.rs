@@ -144,6 +144,7 @@ impl FleetPage {
             Command::Stop => match &mut self.loading {
                 Some((session, Purpose::Show(wanted))) => {
                     session.stop();
+                    wanted.preset = None;
                     wanted.at.take_if(|at| *at > session.fleet().now());
                 }
                 _ => self.loading = None,
@@ -222,7 +223,6 @@ impl Playable for FleetPage {
             at: at.0,
             start: fleet.history().begins.0.min(at.0),
             end: fleet.now().0,
-            can_continue: true,
             time: Some(at),
             clock: seconds(at),
             is_playing: self.clock.is_running() || session.is_busy(),
@@ -348,8 +348,11 @@ impl Playable for FleetPage {
         self.drawn = drawn;
     }
 
-    fn measure(&mut self) -> bool {
+    fn after_render(&self) {
         self.guide().into_iter().for_each(Guide::after_render);
+    }
+
+    fn measure(&mut self) -> bool {
         let is_dark = browser::is_dark();
         let has_changed = self.curve.measure()
             | self.floor.measure()

@@ -109,17 +109,13 @@ impl FleetPage {
                     self.handle.notify(tr!("This state differs from the one that was shared. Either the run was stopped early, or this version of Quorarium simulates the run differently."));
                     self.handle.notify(tr!("Older links may replay differently because PreVote, CheckQuorum, failover and leadership transfers now work as they do in CockroachDB and TiKV."));
                 }
-                if replaced.is_some() && self.handle.page.mode == Mode::Alone {
-                    self.handle.notify(tr!(
-                        "Use the browser's Back button to return to the previous run."
-                    ));
-                }
                 (self.branches, self.branch) =
                     (vec![Branch { name: "main".to_string(), saved: Wanted::default() }], 0);
                 self.show_at(session, wanted);
+                replaced.into_iter().for_each(|replaced| self.handle.keep(replaced.snapshot()));
             }
         }
-        replaced.into_iter().for_each(|replaced| self.handle.keep(replaced.snapshot()));
+        self.handle.changed();
     }
 
     fn show_at(
@@ -213,7 +209,10 @@ impl FleetPage {
             match in_lab(lab.protocol(), &lab.to_whole_scenario(), lab.position(), from.clone()).await {
                 Some(address) if opens_beside => {
                     location::open_beside(&address);
-                    handle.notify(tr!("Opening the lab in a new tab."));
+                    // An embed would report a notice to its parent as an error.
+                    if handle.page.embedding().is_none() {
+                        handle.notify(tr!("Opening the lab in a new tab."));
+                    }
                 }
                 Some(address) => go(&address),
                 None if opens_beside => handle.notify(tr!("This range's history is too long to fit in a link. Click the Open full page button, and then open the range from that page.")),

@@ -81,11 +81,12 @@ impl AddressBar {
         });
     }
 
-    /// Shows an address that has been made.
-    pub fn show(&mut self, ctx: &Context<Player>, made: Made, is_presenting: bool) {
+    /// Shows an address that has been made. Returns true if a replaced run was kept in the browser's history.
+    pub fn show(&mut self, ctx: &Context<Player>, made: Made, is_presenting: bool) -> bool {
         let Made { revision, address, replaced, then } = made;
         let is_latest = revision == self.revision;
         let is_here = ctx.props().page.mode == Mode::Alone && location::fragment() == self.fragment;
+        let is_kept = is_here && address.is_ok() && replaced.is_some();
         if let Some(address) =
             address.as_ref().ok().filter(|_| is_here && (is_latest || replaced.is_some()))
         {
@@ -103,5 +104,6 @@ impl AddressBar {
         if is_latest {
             self.current = Some(address);
         }
+        is_kept
     }
 }

@@ -15,7 +15,7 @@ use crate::web::embed::options::Theme;
 use crate::web::widgets::sheet::follow_sheet;
 use crate::web::{dom_events, keys};
 use gloo_events::EventListener;
-use gloo_render::AnimationFrame;
+use gloo_timers::callback::Timeout;
 use std::any::Any;
 use std::rc::Rc;
 use web_sys::File;
@@ -85,7 +85,8 @@ pub(super) struct Player {
     is_presenting: bool,
     sheet_opener: Option<String>,
     needs_measuring: bool,
-    next_frame: Option<AnimationFrame>,
+    /// The request for the next frame, which is canceled when it is dropped.
+    next_frame: Option<Box<dyn Any>>,
     _listeners: Vec<EventListener>,
 }
 
@@ -145,6 +146,9 @@ impl Component for Player {
                 let was_busy = self.page.is_busy();
                 self.page.tick(at);
                 self.needs_measuring |= was_busy;
+                if was_busy && !self.page.is_busy() {
+                    self.hold_still(ctx);
+                }
                 if !self.page.is_moving() && !was_busy {
                     self.address.changed(ctx);
                 }
@@ -171,7 +175,13 @@ impl Component for Player {
                 self.address.update(ctx, self.page.snapshot(), Some(replaced), None)
             }
             Message::WithAddress(then) => self.update_address(ctx, Some(then)),
-            Message::Addressed(made) => self.address.show(ctx, made, self.is_presenting),
+            Message::Addressed(made) => {
+                if self.address.show(ctx, made, self.is_presenting) {
+                    let notice =
+                        tr!("Use the browser's Back button to return to the previous run.");
+                    ctx.link().send_message(Message::Notice(notice.to_string()));
+                }
+            }
         }
         self.settle(ctx);
         true
@@ -186,9 +196,12 @@ impl Component for Player {
             ctx.link().send_message(Message::Measure);
         }
         self.sheet_opener = follow_sheet(self.sheet, self.sheet_opener.take());
+        self.page.after_render();
         if is_first {
             self.attend(ctx);
         }
+        // By now the player has received any notice that the last command caused.
+        self.report(ctx);
     }
 }
 
@@ -289,8 +302,12 @@ impl Player {
     fn show(&mut self, ctx: &Context<Self>, sheet: Option<Sheet>) {
         self.sheet = sheet;
         self.search.clear();
-        // These sheets refer to one position, so the run must not move on behind them.
-        if sheet.is_some_and(|sheet| sheet.needs_address() || sheet == Sheet::Editor) {
+        self.hold_still(ctx);
+    }
+
+    /// Pauses if the open sheet refers to one position, so that the run does not move on behind it.
+    fn hold_still(&mut self, ctx: &Context<Self>) {
+        if self.sheet.is_some_and(|sheet| sheet.needs_address() || sheet == Sheet::Editor) {
             if self.page.playhead().is_some_and(|playhead| playhead.is_playing) {
                 self.notice = self.page.apply(UiAction::TogglePlay).err().unwrap_or_default();
             }
@@ -334,13 +351,22 @@ impl Player {
         }
     }
 
-    /// Starts what follows from a change: frames, downloads, presenter mode and reports.
+    fn request_frame(&self, ctx: &Context<Self>) -> Box<dyn Any> {
+        if ctx.props().page.embedding().is_none() || self.reported.is_ready() {
+            return Box::new(browser::next_frame(ctx, Message::Frame));
+        }
+        // Browsers give no animation frames to an embed that is off screen, but its parent is waiting for it to be ready.
+        let link = ctx.link().clone();
+        Box::new(Timeout::new(0, move || link.send_message(Message::Frame(browser::now()))))
+    }
+
+    /// Starts what follows from a change: frames, downloads and presenter mode.
     fn settle(&mut self, ctx: &Context<Self>) {
         self.page.refresh();
         if !self.page.is_moving() {
             self.next_frame = None;
         } else if self.next_frame.is_none() {
-            self.next_frame = Some(browser::next_frame(ctx, Message::Frame));
+            self.next_frame = Some(self.request_frame(ctx));
         }
         let is_presenting =
             self.is_presenting && (self.page.is_busy() || self.page.caption().is_some());
@@ -360,6 +386,5 @@ impl Player {
         if let Some(slides) = &mut self.slides {
             slides.update(&*self.page, self.address.text());
         }
-        self.report(ctx);
     }
 }

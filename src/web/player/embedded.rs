@@ -24,6 +24,12 @@ pub(super) struct Reported {
     is_leaving: bool,
 }
 
+impl Reported {
+    pub fn is_ready(&self) -> bool {
+        self.position.is_some()
+    }
+}
+
 impl Player {
     /// Starts to take the parent's commands.
     pub fn attend(&mut self, ctx: &Context<Self>) {
@@ -53,9 +59,7 @@ impl Player {
         let is_idle = match key.name {
             "Escape" => true,
             "ArrowLeft" | "PageUp" => playhead.is_none_or(|it| it.at <= it.start),
-            "ArrowRight" | "PageDown" => {
-                playhead.is_none_or(|it| it.at >= it.end && !it.can_continue)
-            }
+            "ArrowRight" | "PageDown" => playhead.is_none_or(|it| it.at >= it.end),
             _ => false,
         };
         is_idle.then(|| FrameCommand::HandBack(key.name.to_string()).into())
@@ -66,10 +70,10 @@ impl Player {
             FrameCommand::HandBack(key) => parent::hand_back(&key),
             FrameCommand::FullScreen => browser::toggle_fullscreen(),
             // A command that arrives early waits until the embed is ready.
-            FrameCommand::Wake if self.reported.position.is_none() => {}
+            FrameCommand::Wake if !self.reported.is_ready() => {}
             FrameCommand::Wake => {
-                let result = mailbox::next().map_or(Ok(()), |command| self.obey(ctx, command));
-                self.reported.refusal = result.err().unwrap_or_default();
+                let Some(command) = mailbox::next() else { return };
+                self.reported.refusal = self.obey(ctx, command).err().unwrap_or_default();
                 self.address.changed(ctx);
             }
         }
@@ -143,8 +147,7 @@ impl Player {
             playing,
         };
         let reported = &mut self.reported;
-        let is_first = reported.position.is_none();
-        if is_first {
+        if !reported.is_ready() {
             report.post_ready();
             ctx.link().send_message(Message::Do(FrameCommand::Wake.into()));
         }

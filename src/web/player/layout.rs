@@ -25,7 +25,10 @@ impl Player {
                 let options = &embedding.options;
                 (format!("app lab {}", options.class()), self.embed(options))
             }
-            (None, None) => (self.page.class(), self.whole()),
+            (None, None) => {
+                let is_tame = ctx.props().page.embedding().is_some_and(|it| !it.options.has_faults);
+                (self.page.class() + if is_tame { " tame" } else { "" }, self.whole())
+            }
         };
         let root = Root {
             class: format!("player {class}"),

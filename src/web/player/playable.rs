@@ -114,6 +114,9 @@ pub trait Playable: Any {
     /// Brings derived state up to date. It is called after every change.
     fn refresh(&mut self) {}
 
+    /// Called each time the page has been drawn.
+    fn after_render(&self) {}
+
     /// Measures what has been drawn. Returns true if the page has to be drawn again.
     fn measure(&mut self) -> bool {
         false
@@ -147,8 +150,6 @@ pub struct Playhead {
     pub at: u64,
     pub start: u64,
     pub end: u64,
-    /// Whether stepping past the end extends the run.
-    pub can_continue: bool,
     /// The simulated time, if positions are measured in it.
     pub time: Option<Micros>,
     /// The position in words.

@@ -6,14 +6,14 @@ use crate::experiment::measurement::{Point, Results};
 use crate::experiment::plot::Plot;
 use crate::experiment::strip::Strip;
 use crate::experiment::{Experiment, claim, figure};
-use crate::link::{LINK_MAX, Link};
 use crate::protocol::headline::capitalised;
 use crate::render::Frame;
 use crate::web::browser::worker::Running;
 use crate::web::browser::{files, is_low, listen, location};
 use crate::web::dom_events;
 use crate::web::language::translated;
-use crate::web::player::address::{in_lab, packed};
+use crate::web::player::Snapshot;
+use crate::web::player::address::in_lab;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
 use gloo_events::EventListener;
@@ -179,17 +179,7 @@ impl Component for Figure {
             Message::Stop => {
                 self.state = State::Halted(format!("Stopped after {}.", self.progress()))
             }
-            Message::Resized => {
-                let widths = self
-                    .boxes
-                    .each_ref()
-                    .map(|it| it.cast::<Element>().map_or(0, |it| it.client_width() as u32));
-                let height =
-                    self.boxes[0].cast::<Element>().map_or(0, |it| it.client_height() as u32);
-                let has_new_height = ctx.props().room == Room::Fitted
-                    && std::mem::replace(&mut self.height, height) != height;
-                return std::mem::replace(&mut self.widths, widths) != widths || has_new_height;
-            }
+            Message::Resized => return self.measure(ctx.props().room),
             Message::Choose(run) => self.choose(ctx, run),
             Message::Turn(value) => self.turn(ctx, value),
             Message::Point(run) => {
@@ -259,6 +249,18 @@ impl Component for Figure {
 }
 
 impl Figure {
+    /// Measures the space for the plot. Returns true if it has changed.
+    fn measure(&mut self, room: Room) -> bool {
+        let widths = self
+            .boxes
+            .each_ref()
+            .map(|it| it.cast::<Element>().map_or(0, |it| it.client_width() as u32));
+        let height = self.boxes[0].cast::<Element>().map_or(0, |it| it.client_height() as u32);
+        let has_new_height =
+            room == Room::Fitted && std::mem::replace(&mut self.height, height) != height;
+        std::mem::replace(&mut self.widths, widths) != widths || has_new_height
+    }
+
     fn in_english(&self, ctx: &Context<Self>) -> Html {
         let Props { text, room, .. } = ctx.props();
         let has_claim = !matches!(room, Room::Page | Room::Fitted);
@@ -574,6 +576,8 @@ async fn address(name: &str, text: &str) -> Option<String> {
     if !name.is_empty() {
         return Some(format!("#/speed/{name}"));
     }
-    let address = packed(text, Link::default()).await.ok()?.query().address("#/speed");
-    Some(address).filter(|address| address.len() <= LINK_MAX)
+    Snapshot { path: "#/speed".to_string(), text: Some(text.to_string()), ..Snapshot::default() }
+        .address()
+        .await
+        .ok()
 }

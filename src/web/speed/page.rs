@@ -53,7 +53,7 @@ impl Experiments {
             (page.listed, page.is_loading) = (listed, false);
             match text {
                 Ok(text) => text.into_iter().for_each(|text| page.run(text)),
-                Err(problem) => page.handle.notify(problem),
+                Err(problem) => page.fail(problem),
             }
         });
         let on_outcome = handle.callback(|page, outcome| page.outcome = Some(outcome));
@@ -69,6 +69,14 @@ impl Experiments {
         }
     }
 
+    /// Reports a problem. An embed with nothing to show stays empty, instead of showing a different experiment.
+    fn fail(&mut self, problem: String) {
+        self.handle.notify(problem);
+        if self.handle.page.mode != Mode::Alone {
+            self.text.get_or_insert_default();
+        }
+    }
+
     /// Runs a text. If it has an error, the previous plot stays.
     fn run(&mut self, text: String) {
         self.is_loading = true;
@@ -78,14 +86,14 @@ impl Experiments {
                 page.is_loading = false;
                 let text = match loaded {
                     Ok(text) => text,
-                    Err(problem) => return page.handle.notify(problem),
+                    Err(problem) => return page.fail(problem),
                 };
                 page.rejected = Experiment::open(&text)
                     .err()
                     .map(|error| Rejected::new(text.clone(), &[error]));
                 match &page.rejected {
                     Some(rejected) if page.handle.page.mode != Mode::Alone => {
-                        page.handle.notify(rejected.messages.join(" "))
+                        page.fail(rejected.messages.join(" "))
                     }
                     Some(_) => drop(page.text.get_or_insert_default()),
                     None => {

@@ -49,8 +49,12 @@ impl Component for Editor {
         Editor { draft: ctx.props().initial() }
     }
 
-    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
-        self.draft = ctx.props().initial();
+    /// The draft follows the text of the run, unless the reader has typed something else.
+    fn changed(&mut self, ctx: &Context<Self>, previous: &Props) -> bool {
+        let is_edited = self.draft.trim_end() != previous.initial().trim_end();
+        if !is_edited || ctx.props().rejected != previous.rejected {
+            self.draft = ctx.props().initial();
+        }
         true
     }
 
