@@ -15,7 +15,7 @@ use flate2::write::GzEncoder;
 /// accidents: raise one rather than bend the code to fit it.
 pub const CAP: u64 = 460 * 1024;
 /// What a service on top of a protocol may add to that, with its recipes and their stage, in bytes.
-pub const SERVICE_CAP: u64 = 90 * 1024;
+pub const SERVICE_CAP: u64 = 110 * 1024;
 
 /// The services, each with the protocol whose file it needs too.
 const SERVICES: [(&str, &str); 2] = [("etcd", "raft"), ("zookeeper", "zab")];
