@@ -37,11 +37,11 @@ use thirtyfour::prelude::*;
 /// How long it plays for one figure.
 const PLAYED: Duration = Duration::from_secs(4);
 
-/// Does a deed as a button of the page would, and waits until it is done.
-async fn does(page: &Page, deed: &str) -> WebDriverResult<()> {
+/// Does an action as a button of the page would, and waits until it is done.
+async fn does(page: &Page, action: &str) -> WebDriverResult<()> {
     let script = format!(
         "const done = arguments[0], button = document.createElement('button');
-        button.dataset.do = {deed:?};
+        button.dataset.do = {action:?};
         document.querySelector('main').append(button);
         button.click();
         button.remove();
@@ -223,7 +223,7 @@ async fn fleet(page: &Page) -> WebDriverResult<()> {
     let without = number("memory.buffer.byteLength").await?;
     page.open("#/multi-raft?scenario=ten-thousand").await?;
     println!("from navigation until 10,000 ranges lead, ms  {:.0}", number("leads_at").await?);
-    for (name, deeds) in [
+    for (name, actions) in [
         ("asleep", &["do run until asleep = ranges"][..]),
         ("electing after a store died", &["do crash s4", "do run 2s"]),
         ("after it returned", &["do run 12s", "do restart s4"]),
@@ -231,8 +231,8 @@ async fn fleet(page: &Page) -> WebDriverResult<()> {
         ("a heartbeat each", &["do set keepalive range"]),
         ("a heartbeat each, every 50 ms", &["do set heartbeat 50ms"]),
     ] {
-        for deed in deeds {
-            page.act(deed).await?;
+        for action in actions {
+            page.act(action).await?;
         }
         watch_frames(page, &format!("10,000 ranges, {name}")).await?;
         println!(

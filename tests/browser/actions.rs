@@ -44,7 +44,7 @@ impl Page {
         self.when_drawn("true").await.map(drop)
     }
 
-    /// The value of an expression when all is drawn. It is one call, since a call costs more than most deeds do.
+    /// The value of an expression when all is drawn. It is one call, since a call costs more than most actions do.
     async fn when_drawn(&self, value: &str) -> WebDriverResult<ScriptRet> {
         self.evaluate(&format!("return {DRAWN}.then(() => {value})")).await
     }
@@ -52,10 +52,10 @@ impl Page {
     /// Sends an action to the lab directly, to set a test up. It does not show that any control works: use
     /// [`Page::press`] for that.
     pub async fn act(&self, action: &str) -> WebDriverResult<()> {
-        let script = "const [deed] = arguments;
+        let script = "const [action] = arguments;
             const button = document.createElement('button');
-            button.dataset.do = deed;
-            document.querySelector('[data-fingerprint]').append(button);
+            button.dataset.do = action;
+            (document.querySelector('[data-fingerprint]') ?? document.querySelector('main')).append(button);
             button.click();
             button.remove()";
         self.execute(format!("{script}; return {DRAWN}"), vec![json!(action)]).await.map(drop)

@@ -54,12 +54,16 @@ const GEOMETRY: &str = "
     return found;";
 
 impl Page {
+    /// Opens a comparison at the time in the address, or at its end.
     async fn compare(&self, rest: &str) -> WebDriverResult<()> {
         let more = if rest.contains('?') { "&" } else { "?" };
         let view = if rest.contains("v=") { String::new() } else { format!("{more}v=stage") };
         self.open(&format!("#/compare/{rest}{view}")).await?;
         self.until("the columns", "document.querySelector('.col .node, .run text, .numbers td')")
             .await?;
+        if !rest.contains("k=") {
+            self.keys(Key::End).await?;
+        }
         self.settle().await
     }
 
@@ -82,11 +86,12 @@ impl Page {
 
     /// Writes a script into the sheet, and runs it.
     async fn run_script(&self, text: &str) -> WebDriverResult<()> {
-        let script = "const field = document.querySelector('.script-text textarea');
+        self.reach_control("form.editor textarea", "").await?;
+        let script = "const field = document.querySelector('form.editor textarea');
             field.value = arguments[0];
             field.dispatchEvent(new Event('input', { bubbles: true }))";
         self.execute(script, vec![json!(text)]).await?;
-        self.press(".script-text button[type=submit]").await?;
+        self.press("form.editor button[type=submit]").await?;
         self.settle().await
     }
 }
@@ -97,14 +102,21 @@ fn a_comparison_opens_and_its_question_is_answered() {
     browser.run(async |page| {
         page.viewport(1440, 900).await?;
         page.open("").await?;
-        page.find(By::Css("a[href='#/compare']")).await?.click().await?;
+        page.press("a[href='#/compare']").await?;
         page.until("the list", "document.querySelectorAll('.all .card').length === 6").await?;
         page.find(By::Css("a[href='#/compare/half-finished-write']")).await?.click().await?;
+        page.sees("h1", "When is z←3 committed?").await?;
+        assert_eq!(page.texts(".verdict").await?, ["z←3 is not committed yet"; 3]);
+        page.press_button("Go to the last step").await?;
         page.until("the rows", "document.querySelectorAll('.run .value').length > 5").await?;
-        assert_eq!(page.text("h1").await?, "When is z←3 committed?");
         let verdicts = page.texts(".verdict b").await?;
         assert_eq!(verdicts, ["582 ms", "393 ms", "399 ms"]);
         page.screenshot("compare-clock").await?;
+        page.viewport(1366, 650).await?;
+        let fits = "document.querySelector('.run:last-child').getBoundingClientRect().bottom
+            <= document.querySelector('.dock').getBoundingClientRect().top";
+        page.until("all three rows on a laptop's screen", fits).await?;
+        page.viewport(1440, 900).await?;
         page.find(By::Css("[data-do='view stage']")).await?.click().await?;
         page.until("the columns", "document.querySelectorAll('.col .stage .node').length === 15").await?;
         let answers = page.texts(".answer").await?;
@@ -134,10 +146,10 @@ fn one_clock_moves_all_columns() {
         page.compare("half-finished-write?k=0").await?;
         assert_eq!(page.texts(".col header .dim").await?, ["4 messages"; 3]);
         assert_eq!(page.texts(".answer b").await?, ["z←3 is not in any log."; 3]);
-        let mut seen = vec![page.text(".clock b").await?];
+        let mut seen = vec![page.text(".clock").await?];
         for _ in 0..6 {
             page.keys(".").await?;
-            seen.push(page.text(".clock b").await?);
+            seen.push(page.text(".clock").await?);
         }
         let number = |text: &String| text.trim_end_matches(" ms").parse::<u64>().expect("a number");
         let times: Vec<u64> = seen.iter().map(number).collect();
@@ -145,11 +157,11 @@ fn one_clock_moves_all_columns() {
         let sent = page.texts(".col header .dim").await?;
         assert!(sent.iter().all(|count| count != "4 messages"), "{sent:?}");
         page.keys(",").await?;
-        assert_eq!(page.text(".clock b").await?, seen[5]);
+        assert_eq!(page.text(".clock").await?, seen[5]);
         page.keys(Key::End).await?;
-        assert_eq!(page.text(".clock b").await?, "670 ms");
+        assert_eq!(page.text(".clock").await?, "670 ms");
         page.keys(Key::Home).await?;
-        assert_eq!(page.text(".clock b").await?, "0 ms");
+        assert_eq!(page.text(".clock").await?, "0 ms");
         // The slider seeks, and names the instant.
         page.evaluate(
             "const slider = document.querySelector('.scrub');
@@ -183,8 +195,7 @@ fn playing_moves_the_clock_to_the_end() {
     browser.run(async |page| {
         page.compare("one-command?k=225000").await?;
         page.keys(" ").await?;
-        page.until("the end", "document.querySelector('.clock b').textContent === '240 ms'")
-            .await?;
+        page.until("the end", "document.querySelector('.clock').textContent === '240 ms'").await?;
         page.until("a pause", "document.querySelector('.play[aria-label^=Play]')").await?;
         page.assert_no_console_errors().await
     });
@@ -215,17 +226,17 @@ fn a_bad_line_keeps_the_text_and_a_good_one_runs() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.compare("one-command").await?;
-        page.find(By::Css(".edits")).await?.click().await?;
-        page.until("the keyboard in it", "document.activeElement.matches('.script-text textarea')").await?;
+        page.press_button("Edit script").await?;
+        page.until("the keyboard in it", "document.activeElement.matches('form.editor textarea')").await?;
         let bad = "title Mine?\ncompare raft 3\ncompare multi-paxos 3\ncrsh A\n";
         page.run_script(bad).await?;
-        let errors = page.texts(".script-text .wrong p").await?;
+        let errors = page.texts("form.editor .wrong p").await?;
         assert_eq!(errors, ["Line 4: unknown statement \"crsh\", did you mean \"crash\"?"]);
         let kept: String = page
-            .evaluate("return document.querySelector('.script-text textarea').value")
+            .evaluate("return document.querySelector('form.editor textarea').value")
             .await?
             .convert()?;
-        assert_eq!(kept, bad);
+        assert_eq!(kept, bad.trim_end());
         assert_eq!(page.text("h1").await?, "What does a command cost?", "what was shown stays");
         let good = "title Mine?\nnote Three nodes.\ncompare raft 3\ncompare multi-paxos 3\nwatch x=1\ntimeout A\nrun 30ms\nrequest x=1\nrun 30ms\n";
         page.run_script(good).await?;
@@ -239,10 +250,12 @@ fn a_bad_line_keeps_the_text_and_a_good_one_runs() {
         page.open(&hash).await?;
         page.until("the same script", "document.querySelector('h1')?.textContent === 'Mine?'").await?;
         // A column's name leads to its lab, at the same moment.
-        page.until("the way to the lab", "document.querySelector('.col h2 a')").await?;
-        page.find(By::Css(".col h2 a")).await?.click().await?;
+        page.press(".col h2 button").await?;
         page.until("the lab", "document.querySelector('.crumb .heading')?.textContent === 'Mine?'").await?;
         assert!(page.text(".crumb b").await?.starts_with("Raft, 3 nodes"));
+        page.refresh().await?;
+        page.press_button("Back to the comparison").await?;
+        page.until("the comparison", "document.querySelector('.question h1')?.textContent === 'Mine?'").await?;
         page.assert_no_console_errors().await
     });
 }
@@ -260,20 +273,21 @@ fn another_seed_runs_again_and_a_wrong_address_leads_to_the_list() {
         page.settle().await?;
         assert_ne!(page.texts(".answer b").await?, before);
         page.execute(seed, vec![json!("-1")]).await?;
-        page.until("what is wrong", "document.querySelector('.note[role=alert]')").await?;
+        page.until(
+            "what is wrong",
+            "document.querySelector('.notice')?.textContent.includes('not a valid seed')",
+        )
+        .await?;
         for (address, says) in [
             (
                 "#/compare/nothing",
                 "There is no comparison named \"nothing\". Choose one of these: ",
             ),
-            (
-                "#/compare/one-command?s=1AAAA",
-                "Couldn't read the scenario in this link. The link is damaged",
-            ),
+            ("#/compare/one-command?s=1AAAA", "This link is damaged or incomplete."),
         ] {
             page.open(address).await?;
             page.until("the list", "document.querySelectorAll('.all .card').length === 6").await?;
-            assert!(page.text(".all [role=alert]").await?.starts_with(says), "{address}");
+            page.sees(".notice", says).await?;
         }
         page.assert_no_console_errors().await
     });
@@ -294,11 +308,7 @@ fn code_that_does_not_come_can_be_asked_for_again() {
         page.until("the list", "document.querySelectorAll('.all .card').length === 6").await?;
         // The list has come; of the protocols only the one of the start page.
         page.evaluate(&format!("{cut_off} location.hash = '#/compare/one-command'")).await?;
-        page.until("a word about it", "document.querySelector('.all [role=alert]')").await?;
-        assert_eq!(
-            page.text(".all [role=alert]").await?,
-            "Couldn't load one of the protocols. Try again, or reload the page."
-        );
+        page.sees(".notice", "Couldn't load Multi-Paxos.").await?;
         page.evaluate("window.fetch = window.fetched").await?;
         page.find(By::Css(".all button")).await?.click().await?;
         page.until("the columns", "document.querySelectorAll('.run').length === 3").await?;
@@ -353,7 +363,7 @@ fn an_automatic_check_finds_nothing_in_the_comparisons() {
                     .await?;
                 page.until("something", "document.querySelector('h1')").await?;
                 if place == "edit" {
-                    page.find(By::Css(".edits")).await?.click().await?;
+                    page.press_button("Edit script").await?;
                     page.run_script("crsh A").await?;
                 }
                 for (width, height) in [SIZES[0], SIZES[3]] {
@@ -381,7 +391,6 @@ fn a_thumb_reaches_everything() {
         let size = json!({ "width": 390, "height": 844, "deviceScaleFactor": 1, "mobile": true });
         page.devtools("Emulation.setDeviceMetricsOverride", size).await?;
         page.compare("half-finished-write").await?;
-        page.until("the way to the lab", "document.querySelector('.col h2 a')").await?;
         let small: Vec<String> = page
             .evaluate(
                 "return [...document.querySelectorAll('.compare :is(button, a, input, .btn)')]

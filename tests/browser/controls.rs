@@ -89,14 +89,23 @@ pub struct Downloads(PathBuf);
 impl Downloads {
     /// Waits until a download is complete, and returns its path.
     pub async fn file(&self, name: &str) -> PathBuf {
-        let path = self.0.join(name);
+        self.find(name, |path| path.ends_with(name)).await
+    }
+
+    /// The same for a file of which only the extension is known.
+    pub async fn with_extension(&self, extension: &str) -> PathBuf {
+        self.find(extension, |path| path.extension().is_some_and(|it| it == extension)).await
+    }
+
+    async fn find(&self, what: &str, is_wanted: impl Fn(&Path) -> bool) -> PathBuf {
+        let saved = || fs::read_dir(&self.0).into_iter().flatten().flatten().map(|it| it.path());
+        let is_written = |path: &Path| fs::metadata(path).is_ok_and(|file| file.len() > 0);
         for _ in 0..PATIENCE.as_millis() / PAUSE.as_millis() {
-            if fs::metadata(&path).is_ok_and(|file| file.len() > 0) {
+            if let Some(path) = saved().find(|path| is_wanted(path) && is_written(path)) {
                 return path;
             }
             tokio::time::sleep(PAUSE).await;
         }
-        let saved: Vec<_> = fs::read_dir(&self.0).into_iter().flatten().flatten().collect();
-        panic!("{name} was not downloaded; the folder has {saved:?}")
+        panic!("{what} was not downloaded; the folder has {:?}", saved().collect::<Vec<_>>())
     }
 }

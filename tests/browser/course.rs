@@ -67,7 +67,7 @@ pub fn lesson(id: &str) -> Rc<Lesson> {
     course().into_iter().find(|lesson| lesson.id == id).expect("a lesson of the course")
 }
 
-/// A deed that reaches a goal, or helps to.
+/// an action that reaches a goal, or helps to.
 struct Deed {
     /// The key of the thing that is pressed.
     thing: String,
@@ -80,7 +80,7 @@ struct Deed {
 }
 
 impl Deed {
-    /// The deed for a line of a solution; none if the picture has nothing to press for it.
+    /// The action for a line of a solution; none if the picture has nothing to press for it.
     fn of(line: &str, scene: &Scene) -> Option<Deed> {
         let place = |name: &str| scene.nodes.iter().position(|node| node.name == name);
         let on = |name: &str, button: String| {
@@ -104,12 +104,12 @@ impl Deed {
                 })
             }
             ["propose", name, value] => {
-                let deed = on(name, format!("ask {}", place(name)?))?;
-                Some(Deed { typed: Some(value.to_owned()), ..deed })
+                let action = on(name, format!("ask {}", place(name)?))?;
+                Some(Deed { typed: Some(value.to_owned()), ..action })
             }
             ["request", command, "to", name] => {
-                let deed = on(name, format!("ask {}", place(name)?))?;
-                Some(Deed { typed: Some(command.to_owned()), ..deed })
+                let action = on(name, format!("ask {}", place(name)?))?;
+                Some(Deed { typed: Some(command.to_owned()), ..action })
             }
             ["deliver", way, kind] => {
                 let (from, to) = way.split_once("->")?;
@@ -329,7 +329,7 @@ impl Learner {
                 Learner::Tapping => page.tap(&button, 1).await?,
             }
             for line in lines.drain(..buttons[place].len()) {
-                perform(session, line).expect("a deed");
+                perform(session, line).expect("an action");
             }
         }
         Ok(lines)
@@ -352,23 +352,23 @@ impl Learner {
             }
             return Ok(true);
         }
-        let Some(deed) = Deed::of(line, &session.scene()) else { return Ok(false) };
-        let thing = format!(".stage [data-key={}]", deed.thing);
+        let Some(action) = Deed::of(line, &session.scene()) else { return Ok(false) };
+        let thing = format!(".stage [data-key={}]", action.thing);
         if page.count(&thing).await? == 0 {
             return Ok(false);
         }
-        let button = format!(".target [data-do^=\"{}\"]", deed.button);
-        let is_done = delivers && deed.thing.starts_with("message-");
+        let button = format!(".target [data-do^=\"{}\"]", action.button);
+        let is_done = delivers && action.thing.starts_with("message-");
         match self {
             Learner::Typing if is_done => {
-                page.go_to(&deed.thing).await?;
+                page.go_to(&action.thing).await?;
                 page.keys(Key::Enter + "").await?;
             }
             Learner::Tapping if is_done => {
                 page.tap(&format!("{thing} :is(.body,.bx,.hit)"), 1).await?;
             }
             Learner::Typing => {
-                page.go_to(&deed.thing).await?;
+                page.go_to(&action.thing).await?;
                 page.keys(Key::Enter + "").await?;
                 page.until("the panel", "document.activeElement.closest('.panel')").await?;
                 page.tab_to(&button).await?;
@@ -380,7 +380,7 @@ impl Learner {
                 page.tap(&button, 1).await?;
             }
         }
-        if let Some(text) = &deed.typed {
+        if let Some(text) = &action.typed {
             page.until("a field", "document.activeElement.matches('.sheet input')").await?;
             let erase = String::from(Key::Backspace.value()).repeat(OFFERED_MAX);
             page.keys(Key::End + erase.as_str()).await?;
@@ -398,7 +398,9 @@ impl Learner {
                 Learner::Tapping => page.tap(&close, 1).await?,
             }
         }
-        session.perform(&parse_statement(&deed.statement).expect("a statement")).expect("a deed");
+        session
+            .perform(&parse_statement(&action.statement).expect("a statement"))
+            .expect("an action");
         Ok(true)
     }
 

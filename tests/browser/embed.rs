@@ -41,11 +41,11 @@ impl Page {
     async fn inside<T>(
         &self,
         id: &str,
-        deed: impl AsyncFnOnce(&Page) -> WebDriverResult<T>,
+        action: impl AsyncFnOnce(&Page) -> WebDriverResult<T>,
     ) -> WebDriverResult<T> {
         let root = self.find(By::Id(id)).await?.get_shadow_root().await?;
         root.find(By::Css("iframe")).await?.enter_frame().await?;
-        let outcome = deed(self).await;
+        let outcome = action(self).await;
         self.enter_default_frame().await?;
         outcome
     }
@@ -395,5 +395,33 @@ fn a_plain_frame_needs_no_script_and_says_what_is_wrong_with_its_address() {
             page.enter_default_frame().await?;
         }
         page.screenshot("embed-plain").await
+    });
+}
+
+#[test]
+fn the_other_pages_answer_commands_and_reject_bad_ones() {
+    in_browser(async |page| {
+        page.notes(&["figure"]).await?;
+        for (scenario, protocol, position) in [
+            ("compare/lost-leader", "compare", 100_000),
+            ("multi-raft?scenario=losing-a-store", "multi-raft", 11_000_000),
+            ("find/adversary", "paxos", 30),
+        ] {
+            let state = page.asked(&format!("figure.load({{ scenario: '{scenario}' }})")).await?;
+            assert_eq!(state["protocol"], protocol, "{state}");
+            page.asked(&format!("figure.seek({position})")).await?;
+            let before = page.stands("figure").await?;
+            assert_eq!(before.0, position, "{scenario}");
+            let refusal = page.asked("figure.load({ text: 'nonsense' })").await?;
+            assert!(
+                refusal.as_str().is_some_and(|it| it.starts_with("refused: ")),
+                "{scenario}: {refusal}"
+            );
+            assert_eq!(page.stands("figure").await?, before, "{scenario}");
+        }
+        let refusal = page.asked("figure.load({ scenario: 'speed/typo' })").await?;
+        assert_eq!(refusal, "refused: There is no experiment named \"typo\".");
+        assert_eq!(page.inside("figure", async |page| page.count(".plot").await).await?, 0);
+        Ok(())
     });
 }

@@ -6,7 +6,7 @@ pub struct Fault {
     /// The actions before it.
     pub before: &'static [&'static str],
     /// The action of its button.
-    pub deed: &'static str,
+    pub action: &'static str,
     pub letter: Option<&'static str>,
     /// A condition that holds after it and did not before.
     pub shows: &'static str,
@@ -70,7 +70,7 @@ pub const OF_NODES: &[Fault] = &[
     Fault {
         on: On::Node,
         before: &[],
-        deed: "do crash {F}",
+        action: "do crash {F}",
         letter: Some("k"),
         shows: "{node}.classList.contains('down')",
         says: "{F} crashes",
@@ -78,7 +78,7 @@ pub const OF_NODES: &[Fault] = &[
     Fault {
         on: On::Node,
         before: &["do crash {F}"],
-        deed: "do restart {F}",
+        action: "do restart {F}",
         letter: Some("k"),
         shows: "!{node}.classList.contains('down')",
         says: "{F} restarts from its disk",
@@ -86,7 +86,7 @@ pub const OF_NODES: &[Fault] = &[
     Fault {
         on: On::Node,
         before: &[],
-        deed: "do isolate {F}",
+        action: "do isolate {F}",
         letter: Some("i"),
         shows: "{cuts} === {links}",
         says: "The network is cut at ",
@@ -94,7 +94,7 @@ pub const OF_NODES: &[Fault] = &[
     Fault {
         on: On::Node,
         before: &["do isolate {F}"],
-        deed: "do heal {F}-*",
+        action: "do heal {F}-*",
         letter: Some("i"),
         shows: "{cuts} === 0",
         says: "Healed: ",
@@ -102,7 +102,7 @@ pub const OF_NODES: &[Fault] = &[
     Fault {
         on: On::Node,
         before: &[],
-        deed: "do pause {F}",
+        action: "do pause {F}",
         letter: None,
         shows: "{node}.classList.contains('paused')",
         says: "{F} pauses",
@@ -110,7 +110,7 @@ pub const OF_NODES: &[Fault] = &[
     Fault {
         on: On::Node,
         before: &["do pause {F}"],
-        deed: "do resume {F}",
+        action: "do resume {F}",
         letter: None,
         shows: "!{node}.classList.contains('paused')",
         says: "{F} resumes",
@@ -121,7 +121,7 @@ pub const OF_MESSAGES: &[Fault] = &[
     Fault {
         on: On::Message,
         before: &["do {ask}"],
-        deed: "do deliver #{m}",
+        action: "do deliver #{m}",
         letter: Some("d"),
         shows: "!{message}",
         says: "",
@@ -129,7 +129,7 @@ pub const OF_MESSAGES: &[Fault] = &[
     Fault {
         on: On::Message,
         before: &["do {ask}"],
-        deed: "do drop #{m}",
+        action: "do drop #{m}",
         letter: Some("x"),
         shows: "!{message}",
         says: "is dropped",
@@ -137,7 +137,7 @@ pub const OF_MESSAGES: &[Fault] = &[
     Fault {
         on: On::Message,
         before: &["do {ask}"],
-        deed: "do delay #{m} by 20ms",
+        action: "do delay #{m} by 20ms",
         letter: Some("l"),
         shows: "{message}",
         says: "is delayed by 20ms",
@@ -145,7 +145,7 @@ pub const OF_MESSAGES: &[Fault] = &[
     Fault {
         on: On::Message,
         before: &["do {ask}"],
-        deed: "do duplicate #{m}",
+        action: "do duplicate #{m}",
         letter: Some("u"),
         // The copy may be the first to arrive, and gives its number to the capsule of both.
         shows: "[...document.querySelectorAll('.stage .cap')]
@@ -161,7 +161,7 @@ pub const OF_LINKS: &[Fault] = &[
     Fault {
         on: On::Link,
         before: &[],
-        deed: "do cut {from}-{to}",
+        action: "do cut {from}-{to}",
         letter: None,
         shows: "{cuts} === 1",
         says: "The network is cut at {from}-{to}",
@@ -169,7 +169,7 @@ pub const OF_LINKS: &[Fault] = &[
     Fault {
         on: On::Link,
         before: &[],
-        deed: "do cut {from}->{to}",
+        action: "do cut {from}->{to}",
         letter: None,
         shows: "{link}.ariaLabel === 'link from {from} to {to} is cut'",
         says: "The network is cut at {from}->{to}",
@@ -177,7 +177,7 @@ pub const OF_LINKS: &[Fault] = &[
     Fault {
         on: On::Link,
         before: &[],
-        deed: "do cut {to}->{from}",
+        action: "do cut {to}->{from}",
         letter: None,
         shows: "{link}.ariaLabel === 'link from {to} to {from} is cut'",
         says: "The network is cut at {to}->{from}",
@@ -185,7 +185,7 @@ pub const OF_LINKS: &[Fault] = &[
     Fault {
         on: On::Link,
         before: &["do cut {from}-{to}"],
-        deed: "do heal {from}-{to}",
+        action: "do heal {from}-{to}",
         letter: None,
         shows: "{cuts} === 0",
         says: "Healed: {from}-{to}",
@@ -193,7 +193,7 @@ pub const OF_LINKS: &[Fault] = &[
     Fault {
         on: On::Link,
         before: &["do cut {from}-{to}"],
-        deed: "do heal {to}->{from}",
+        action: "do heal {to}->{from}",
         letter: None,
         shows: "{link}.ariaLabel === 'link from {from} to {to} is cut'",
         says: "Healed: {to}->{from}",
@@ -203,7 +203,7 @@ pub const OF_LINKS: &[Fault] = &[
 const WIPED_LOG: Fault = Fault {
     on: On::Node,
     before: &["do {ask}", "do run 30ms"],
-    deed: "do wipe {F}",
+    action: "do wipe {F}",
     letter: None,
     shows: "!document.querySelector('[data-key=\"cell-{f}-1\"]')",
     says: "{F} restarts with an empty disk",
@@ -213,7 +213,7 @@ const WIPED_LOG: Fault = Fault {
 const SYNCED: Fault = Fault {
     on: On::Node,
     before: &["do set disk 20ms", "do timeout {F} election"],
-    deed: "do sync {F}",
+    action: "do sync {F}",
     letter: None,
     shows: "!{node}.ariaLabel.includes('writing to disk')",
     says: "",
@@ -225,7 +225,7 @@ pub const OF_FOLLOWERS: &[Fault] = &[
     Fault {
         on: On::Node,
         before: &[],
-        deed: "do timeout {F} election",
+        action: "do timeout {F} election",
         letter: Some("t"),
         shows: "{node}.classList.contains('cand')",
         says: "{stands}",
@@ -240,7 +240,7 @@ pub const OF_ZAB: &[Fault] = &[
     Fault {
         on: On::Node,
         before: &[],
-        deed: "do timeout {F} connection",
+        action: "do timeout {F} connection",
         letter: Some("t"),
         shows: "{node}.ariaLabel.includes('looking')",
         says: "{stands}",
@@ -259,7 +259,7 @@ pub const OF_PAXOS: &[Fault] = &[
     Fault {
         on: On::Role("proposer"),
         before: &["do propose {F} red"],
-        deed: "do timeout {F} retry",
+        action: "do timeout {F} retry",
         letter: Some("t"),
         shows: "{node}.ariaLabel.includes('2.{F}')",
         says: "{F} retries",

@@ -74,11 +74,11 @@ impl Page {
             On::Link => "{l}",
             On::Node | On::Role(_) => "node-{f}",
         });
-        let (action, shows) = (scene.fill(fault.deed), scene.fill(fault.shows));
+        let (action, shows) = (scene.fill(fault.action), scene.fill(fault.shows));
         let before = self.fingerprint().await?;
         if fault.on != On::Message || way == Way::Pointer {
             let is_so: bool = self.is_true(&shows).await?;
-            assert!(!is_so || fault.deed.contains("delay"), "{action}: it shows before");
+            assert!(!is_so || fault.action.contains("delay"), "{action}: it shows before");
         }
         match way {
             Way::Pointer => self.point_and_click(fault, &key, &action).await?,
@@ -144,9 +144,9 @@ impl Page {
         self.lab_of(lab.name, "").await?;
         for fault in faults {
             let state = self.suffer(lab, fault, Way::Pointer).await?;
-            assert_eq!(self.suffer(lab, fault, Way::Keyboard).await?, state, "{}", fault.deed);
+            assert_eq!(self.suffer(lab, fault, Way::Keyboard).await?, state, "{}", fault.action);
             if fault.letter.is_some() {
-                assert_eq!(self.suffer(lab, fault, Way::Letter).await?, state, "{}", fault.deed);
+                assert_eq!(self.suffer(lab, fault, Way::Letter).await?, state, "{}", fault.action);
             }
         }
         Ok(())

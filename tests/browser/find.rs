@@ -31,7 +31,7 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("#/find/raft?rule=raft.no-such").await?;
-        page.sees("[role=alert]", "Raft has no safety rule").await?;
+        page.sees(".notice", "Raft has no safety rule").await?;
         fits(page, "find-rules").await?;
         page.press_button("Vote only for up-to-date logs").await?;
         page.sees("h2", "What can go wrong without this rule?").await?;
@@ -47,6 +47,10 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
             page.sees(place, says).await?;
         }
         fits(page, "find-road").await?;
+        page.viewport(1366, 650).await?;
+        let is_whole = "document.querySelector('.on .end').getBoundingClientRect().bottom
+            <= document.querySelector('.dock').getBoundingClientRect().top";
+        page.until("both endings on a laptop's screen", is_whole).await?;
         page.press_button("Side by side").await?;
         page.sees(".stages .off", "grants its vote").await?;
         page.keys(".").await?;
@@ -54,8 +58,8 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         fits(page, "find-stages").await?;
         page.press_button("Open in lab").await?;
         page.sees(".inv", "Leader Completeness violated at step 11").await?;
-        page.evaluate("history.back()").await?;
-        page.sees(".fate", "From step 9").await?;
+        page.press_button("Back to Find a bug").await?;
+        page.sees(".stages .off", "becomes the leader").await?;
 
         page.open("#/find/raft?rule=raft.lease-outlives-restart").await?;
         page.press_button("A client gets a stale result").await?;
@@ -75,10 +79,13 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         fits(page, "find-all-on").await?;
 
         page.open("#/find/adversary").await?;
-        page.press_button("Fast").await?;
+        page.keys("++++").await?;
         let proposals = r"/(\d+) proposals/.exec(document.querySelector('h1').textContent)?.[1]";
         page.until("ten proposals", &format!("{proposals} >= 10")).await?;
         page.press_button("coffee in").await?;
+        page.sees("h1", "coffee is chosen").await?;
+        page.until("the choice in the address", "location.hash.includes('moves=')").await?;
+        page.refresh().await?;
         page.sees("h1", "coffee is chosen").await?;
         page.press_button("Rewind to the adversary").await?;
         page.sees("h1", "No value chosen").await?;

@@ -19,7 +19,8 @@ async fn press(page: &Page, selector: &str) -> WebDriverResult<()> {
 
 /// What the page says that it has run, run natively: both must have had the same events.
 async fn same_natively(page: &Page, watched: Option<RangeId>) -> WebDriverResult<FleetSession> {
-    page.act("sheet presets").await?;
+    page.press_button("Edit script").await?;
+    page.reach_control("textarea", "").await?;
     let text = page.find(By::Css("textarea")).await?.value().await?.expect("a text");
     page.act("close").await?;
     let session = FleetSession::run(&text, watched).expect(&text);
@@ -58,19 +59,20 @@ fn a_store_dies_its_leaders_return_and_a_square_opens_as_a_lab() {
     browser.run(async |page| {
         let end = page.fingerprint().await?;
         page.act("do split r1 at zz").await?;
-        page.sees(".toast", "choose a key inside").await?;
-        page.act("task run cluster multi-raft ranges=1000000").await?;
-        page.sees(".toast", "write ranges=20000").await?;
+        page.sees(".notice", "choose a key inside").await?;
+        page.act("text cluster multi-raft ranges=1000000").await?;
+        page.sees(".wrong", "write ranges=20000").await?;
         page.act("close").await?;
         assert_eq!(page.fingerprint().await?, end);
 
-        // A deed in the past begins another run, and the browser keeps the first.
+        // An action in the past starts a branch, and the first run is kept.
         page.act("seek 13000000").await?;
         assert!(page.is_true(&format!("{YELLOW} === 5")).await?);
         press(page, "[aria-label='Restart s4']").await?;
-        page.sees(".toast", "Back button").await?;
+        page.sees(".top .branch", "2 of 2").await?;
         assert_eq!(same_natively(page, None).await?.fleet().now().0, 13_000_000);
-        page.back().await?;
+        page.press(".top .branch").await?;
+        page.press_labeled(".sheet button", "main").await?;
         page.until(
             "the first run",
             &format!("document.querySelector('main').dataset.fingerprint === {}", json!(end)),
@@ -85,6 +87,12 @@ fn a_store_dies_its_leaders_return_and_a_square_opens_as_a_lab() {
         press(page, "[data-do='task open']").await?;
         page.sees(".top", &format!("Range {} at 27.81 s", range.expect("a range"))).await?;
         assert_eq!(page.fingerprint().await?, format!("{:016x}", lab.fingerprint()));
+        page.refresh().await?;
+        page.sees(".top", "Range r").await?;
+        assert_eq!(page.fingerprint().await?, format!("{:016x}", lab.fingerprint()));
+        page.press_button("Back to Multi-Raft").await?;
+        page.sees(".range h2", &format!("Range {}", range.expect("a range"))).await?;
+        assert_eq!(page.fingerprint().await?, end);
         page.assert_no_console_errors().await
     });
 }
@@ -96,7 +104,7 @@ fn ten_thousand_ranges_skip_nothing_and_their_link_opens_on_a_phone() {
         page.viewport(1440, 900).await?;
         page.open("#/multi-raft?scenario=ten-thousand&range=r7001").await?;
         // Faster than any machine is, so that frames cut the storm wherever their time is up.
-        page.act("task speed 1000000").await?;
+        page.act("speed 1000000").await?;
         press(page, "[aria-label='Crash s4']").await?;
         page.sees("h1", "s4 is offline; no range is leaderless.").await?;
         page.act("play").await?;

@@ -18,7 +18,7 @@ pub const GEOMETRY: &str = include_str!("geometry.js");
 
 /// The problems after every step: in the layout, and with places that moved.
 const STEPS: &str = "
-    const [deed, steps, done] = arguments;
+    const [action, steps, done] = arguments;
     (async () => {
         const found = new Set();
         const note = list => list.forEach(it => found.add(it));
@@ -27,7 +27,7 @@ const STEPS: &str = "
         let before = geometry.places();
         if (Object.keys(before).length < 20) found.add('hardly anything was measured');
         for (let step = 0; step < steps; step += 1) {
-            await geometry.press(deed);
+            await geometry.press(action);
             note(geometry.audit());
             const now = geometry.places();
             note(geometry.moved(before, now));

@@ -25,6 +25,7 @@ mod drawn;
 mod element;
 mod embed;
 mod etcd;
+mod every_page;
 mod fault_table;
 mod faults;
 mod find;

@@ -18,7 +18,7 @@ const PRESSES: u32 = 120;
 /// buttons are as likely as the many shapes on the stage. Controls that leave the run or the lab are left out.
 const PRESS_AT_RANDOM: &str = "let [seed, presses, done] = arguments;
     const pick = list => list[(seed = (seed * 48271) % 2147483647) % list.length];
-    const leaves = /^(play|reset|set-up|theme|present|keys|view|task (copy|save|file|open|run|preset)|sheet (share|presets|keys|about|search))/;
+    const leaves = /^(play|reset|set-up|theme|present|keys|view|task (copy|save|file|open|run|preset)|text|sheet (share|presets|keys|about|search|editor|cluster|labs|language|menu))/;
     const parts = ['.stage', '.stage', '.panel', '.panel', '.panel', '.sheet', '.sheet', '.dock', '.acts-now', '.top', '.floor'];
     const action = it => it.dataset.do ?? 'press ' + it.dataset.key;
     const pressed = [];
@@ -46,14 +46,23 @@ async fn moment(page: &Page) -> WebDriverResult<[String; 4]> {
     let slider =
         "return [...document.querySelectorAll('input[type=range][aria-valuetext]')].at(-1).value";
     let position = page.evaluate(slider).await?.convert()?;
-    Ok([position, page.text(".top .branch").await?, fingerprint, page.text(".notice").await?])
+    // A link to Multi-Raft contains only the current branch.
+    Ok([
+        position,
+        page.text("main:not(.fleet) .top .branch").await?,
+        fingerprint,
+        page.text(".notice").await?,
+    ])
 }
 
-/// Makes random presses at an address for each seed. `share` returns the link to the result.
-fn assert_links_replay(
-    addresses: &[String],
-    share: impl AsyncFn(&Page) -> WebDriverResult<String>,
-) {
+async fn link(page: &Page) -> WebDriverResult<String> {
+    page.act("sheet share").await?;
+    page.until("a link", "document.querySelector('.linkrow input')?.value").await?;
+    Ok(page.find(By::Css(".linkrow input")).await?.value().await?.unwrap_or_default())
+}
+
+/// Makes random presses at an address for each seed, and checks that the link leads to the same result.
+fn assert_links_replay(addresses: &[String]) {
     let Some(browser) = Browser::open() else { return };
     let seeds = std::env::var("REPLAY_SEEDS").map_or(SEEDS, |it| it.parse().unwrap());
     for (address, seed) in addresses.iter().flat_map(|it| (1..=seeds).map(move |seed| (it, seed))) {
@@ -67,12 +76,12 @@ fn assert_links_replay(
             let context = format!("{address}, seed {seed}: {pressed:?}");
             assert_eq!(pressed.len(), PRESSES as usize, "{context}");
             page.act("end").await?;
-            let link = share(page).await?;
+            let link = link(page).await?;
             let shared = moment(page).await?;
             assert_ne!(shared[2], start, "the presses changed nothing: {context}");
             page.open(link.strip_prefix(page.base()).expect(&link)).await?;
             assert_eq!(moment(page).await?, shared, "{link}\n{context}");
-            assert_eq!(page.text(".toast").await?, "", "{link}\n{context}");
+            assert_eq!(page.text(".notice").await?, "", "{link}\n{context}");
             page.assert_no_console_errors().await
         });
     }
@@ -82,19 +91,11 @@ fn assert_links_replay(
 fn links_replay_random_presses_in_every_lab() {
     let labs = catalog::entries().map(|entry| format!("#/lab/{}", entry.name));
     let kubernetes = "#/lab/etcd?scenario=kubectl-apply&k=150".to_string();
-    assert_links_replay(&labs.chain([kubernetes]).collect::<Vec<_>>(), async |page| {
-        page.act("sheet share").await?;
-        page.until("a link", "document.querySelector('.linkrow input')?.value").await?;
-        Ok(page.find(By::Css(".linkrow input")).await?.value().await?.unwrap_or_default())
-    });
+    assert_links_replay(&labs.chain([kubernetes]).collect::<Vec<_>>());
 }
 
 #[test]
 fn links_replay_random_presses_in_multi_raft() {
     let small = Link::packed("cluster multi-raft ranges=24\nrun 5s\n").print();
-    assert_links_replay(&[format!("#/multi-raft?{small}")], async |page| {
-        page.act("sheet share").await?;
-        page.sees(".toast", "this point in the run").await?;
-        Ok(page.current_url().await?.to_string())
-    });
+    assert_links_replay(&[format!("#/multi-raft?{small}")]);
 }

@@ -120,10 +120,17 @@ fn a_worker_gives_the_native_numbers_and_an_outlier_opens() {
     });
     browser.run(async |page| {
         page.open("#/speed/slow-follower").await?;
+        page.press(".source input").await?;
+        page.keys(Key::Home + "1" + Key::Enter).await?;
+        page.sees("h1", "Changed from \"One slow follower adds no latency\"").await?;
+        page.press_button("Restore the original").await?;
+        page.sees("h1", "One slow follower adds no latency.").await?;
         let wrong = FOURTH.replace("rtt", "rt");
         page.run_experiment(&wrong).await?;
-        page.sees("[role=alert]", "Line 6, column 16: unknown name").await?;
+        page.sees(".wrong", "Line 6, column 16: unknown name").await?;
         assert_eq!(page.find(By::Css("textarea")).await?.value().await?, Some(wrong));
+        assert_eq!(page.text(".gutter .bad").await?, "6");
+        assert!(page.count(".plot").await? > 0, "the previous plot stays");
         // Thousands of millions of events, which no machine does in a minute.
         page.run_experiment(
             "cluster raft 5\nset clients 4\nvary seed 1..1000000\nmeasure throughput",

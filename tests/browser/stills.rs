@@ -51,8 +51,8 @@ fn a_still_is_saved_and_copied_as_a_png() {
         page.sees(".still-buttons", "Image copied.").await?;
 
         page.open("#/multi-raft?theme=light").await?;
-        page.press("[data-do='sheet presets']").await?;
-        assert_eq!(save_png(page, "multi-raft", "multi-raft.png").await?, (2_360, 0xFF));
+        page.press_button("Share").await?;
+        assert_eq!(save_png(page, "multi-raft", "multi-raft.png").await?, (1_440, 0xFF));
         page.assert_no_console_errors().await
     });
 }

@@ -82,7 +82,7 @@ fn a_lecturer_presents_a_story_and_answers_a_question_on_a_detour() {
         page.press("[data-do='sheet presets']").await?;
         page.press(".presets a[href$=isolated-leader]").await?;
         page.sees(".crumb", "isolated leader").await?;
-        page.press_button("Present (P)").await?;
+        page.press_button("Present").await?;
         page.query(By::Css(".presenting .big")).first().await?;
         page.keys(Key::PageDown).await?;
         page.sees("h1.big", "A is the leader of term 1").await?;
