@@ -111,13 +111,14 @@ impl Slides for PageSlides {
 
     fn fit(&self) {
         let Some(figure) = self.figure.cast::<HtmlElement>() else { return };
-        for step in 0..=SHRINK_STEPS {
-            // The scale is given in thousandths, because formatting a float would add to the download.
-            let thousandths = (1_000.0 * ZOOM * unit() * 0.92_f64.powi(step)) as u32;
+        // The scale is given in thousandths, because formatting a float would add to the download.
+        let mut thousandths = (1_000.0 * ZOOM * unit()) as u32;
+        for _ in 0..=SHRINK_STEPS {
             let _ = figure.style().set_property("--zoom", &format!("calc({thousandths}/1000)"));
             if figure.scroll_height() <= figure.client_height() + 1 {
                 return;
             }
+            thousandths = thousandths * 92 / 100;
         }
     }
 }
