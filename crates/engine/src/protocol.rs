@@ -72,7 +72,7 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     type Message: Message;
     /// The timers.
     type Timer: Timer;
-    /// The durable state, which a crash leaves.
+    /// The durable state, which survives a crash.
     type Stable: Stable;
     /// Ghost variables for the invariants, which only an observer knows.
     type Ghost: Clone + Debug + Default + 'static;
@@ -98,53 +98,55 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     fn on_timer(&mut self, timer: Self::Timer, out: &mut Outbox<Self>);
     /// A client's request arrives.
     fn on_request(&mut self, request: Request, out: &mut Outbox<Self>);
-    /// Requests arrive together. A protocol that makes no batches takes them one by one.
+    /// Several requests arrive together. A protocol without batching handles them one by one.
     fn on_requests(&mut self, requests: Vec<Request>, out: &mut Outbox<Self>) {
         requests.into_iter().for_each(|request| self.on_request(request, out));
     }
-    /// The node is told to propose a value; only where that is the [`Workload`](profile::Workload).
+    /// The node is told to propose a value. This is called only if proposals are the [`Workload`](profile::Workload).
     fn on_propose(&mut self, _proposal: Proposal, _out: &mut Outbox<Self>) {}
-    /// An oracle outside the nodes says who leads from now on; only where there is one.
+    /// An external oracle announces the leader. This is called only if the protocol has an oracle.
     fn on_elect(&mut self, _leader: NodeId, _out: &mut Outbox<Self>) {}
-    /// An operator asks something of the leader; only where a cluster [can be administered](Profile::is_administered).
+    /// An operator sends a request to the leader. This is called only if the cluster [can be
+    /// administered](Profile::is_administered).
     fn on_admin_request(&mut self, _request: &AdminRequest, _out: &mut Outbox<Self>) {}
-    /// The node is told to replace its log by this state of its machine, as far as that has applied it.
+    /// The node is told to replace the applied part of its log with this state of its state machine.
     fn on_snapshot(&mut self, _state: SavedState, _out: &mut Outbox<Self>) {}
     /// The disk holds this write and all before it.
     fn on_synced(&mut self, write: WriteId, out: &mut Outbox<Self>);
-    /// A connection opened or broke; protocols over datagrams hear nothing.
+    /// A connection opened or broke. This is never called for a protocol that uses datagrams.
     fn on_link(&mut self, _peer: NodeId, _state: LinkState, _out: &mut Outbox<Self>) {}
 
     /// Shows the volatile variables; the durable ones are shown by [`Stable::inspect`].
     fn inspect(&self, see: &mut dyn Inspect);
     /// The durable state as the node works with it, which its disk may not hold yet.
     fn stable(&self) -> &Self::Stable;
-    /// The role, the epoch and whether it leads, for the timeline and conditions; cheap, since it makes no text.
+    /// The role, the epoch and whether it is the leader, for the timeline and conditions. It is cheap because it builds no
+    /// text.
     fn status(&self) -> NodeStatus;
-    /// The leader as far as this node has heard, for a service on top of it.
+    /// The leader as far as this node knows, for a service on top of it.
     fn leader(&self) -> Option<NodeId> {
         None
     }
     /// The node as the stage draws it.
     fn view(&self, cluster: &Cluster) -> NodeView;
 
-    /// True if, with these options, a leader oracle outside the nodes says who leads.
+    /// True if, with these options, an external oracle chooses the leader.
     fn has_oracle(_settings: &Settings) -> bool {
         false
     }
-    /// True if a node with this disk would still heed this leader: it has not turned to a later one.
+    /// True if a node with this disk would still accept this leader, because it has not moved on to a later one.
     fn heeds(_disk: &Self::Stable, _leader: &Self) -> bool {
         true
     }
-    /// The members whose majority decides, as far as that is decided itself.
+    /// The voting members, according to the committed configuration.
     fn voters(_ghost: &Self::Ghost, cluster: &Cluster) -> NodeSet {
         cluster.founders()
     }
-    /// The members as the latest leader counts them; none as long as they are the first ones.
+    /// The configuration that the latest leader uses, or `None` while it is the initial one.
     fn members(_ghost: &Self::Ghost) -> Option<&Configuration> {
         None
     }
-    /// The headlines, in order: the first that is true stands over the picture.
+    /// The headlines, in order of priority. The first that is true is shown above the picture.
     fn headlines() -> &'static [Headline<Self>] {
         &[]
     }
@@ -152,12 +154,12 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     fn invariants() -> &'static [(Invariant, Check<Self>)];
     /// Records in the ghost the state of the node that just changed.
     fn observe(ghost: &mut Self::Ghost, witness: &dyn Witness<Self>);
-    /// Forgets what the ghost remembers of a node whose disk was wiped: it does not bind the new node in its place.
+    /// Clears the ghost's record of a node whose disk was wiped, because it does not bind the replacement node.
     fn forget(ghost: &mut Self::Ghost, node: NodeId);
     /// Records in the ghost a message that a node is about to handle.
     fn observe_message(_ghost: &mut Self::Ghost, _node: NodeId, _message: &Self::Message) {}
-    /// The highest ballots, at most so many, from the ghost and the messages in flight, each with its receiver; and the
-    /// number of ballots below them. Empty if the protocol has no ballots.
+    /// A limited number of the highest ballots, and the number of ballots below them. They are derived from the ghost and
+    /// from the messages in flight, each with its receiver. The list is empty if the protocol has no ballots.
     fn ballots(
         _ghost: &Self::Ghost,
         _in_flight: &[(NodeId, &Self::Message)],
@@ -166,8 +168,8 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     ) -> (Vec<BallotRow>, usize) {
         (Vec::new(), 0)
     }
-    /// The value that all nodes together have decided on, even if none of them knows it, or [`Value::None`] so far;
-    /// nothing if the protocol is not about one value.
+    /// The value that the cluster has chosen, even if no node knows it, or [`Value::None`] if there is none yet. Returns
+    /// `None` if the protocol does not choose a single value.
     fn chosen(_ghost: &Self::Ghost) -> Option<Value> {
         None
     }
@@ -190,7 +192,7 @@ pub trait Message: Clone + Debug + PartialEq + Eq + Hash + 'static {
     const KINDS: &'static [&'static str];
     /// The message's name in the paper.
     fn kind(&self) -> &'static str;
-    /// True if it answers another message.
+    /// True if it is a reply.
     fn is_reply(&self) -> bool;
     /// The term, ballot or epoch that it carries.
     fn epoch(&self) -> Epoch;
@@ -198,8 +200,7 @@ pub trait Message: Clone + Debug + PartialEq + Eq + Hash + 'static {
     fn inspect(&self, see: &mut dyn Inspect);
     /// The one or two fields that matter most: "+1 entry", "last (2, 5)", "granted".
     fn summary(&self) -> String;
-    /// What it says, in a word: "RequestVote", "granted", "x←2". Empty if it only says that its sender is
-    /// there.
+    /// Its content in a word: "RequestVote", "granted", "x←2". It is empty for a plain heartbeat.
     fn word(&self) -> String;
     /// Hashes the message as release 97bc6ca did, to check its links. Only a message that gained a field without wrapping it in
     /// [`digest::Extension`] needs to override this.
@@ -214,11 +215,11 @@ pub trait Timer: Copy + Debug + Ord + Hash + 'static {
     const ALL: &'static [Self];
     /// Its name in scenarios.
     fn name(self) -> &'static str;
-    /// The variable that shows the length last drawn, if the paper has one.
+    /// The variable that shows the last randomly picked duration, if the paper has one.
     fn variable(self) -> Option<&'static str> {
         None
     }
-    /// True if only an extension sets it: while it is not set, fingerprints are what they were without it.
+    /// True if only an extension sets it. While such a timer is not set, it does not affect fingerprints.
     fn is_extension(self) -> bool {
         false
     }

@@ -1,4 +1,4 @@
-//! Timers that are set, and what a node can read of its own clock: how long each of them still runs.
+//! Pending timers, and a node's view of its own clock, which is the remaining time of each timer.
 
 use super::time::Micros;
 
@@ -7,7 +7,7 @@ use super::time::Micros;
 pub struct PendingTimer {
     /// The time at which it fires.
     pub due: Micros,
-    /// The length that was drawn.
+    /// The duration that was picked for it.
     pub length: Micros,
     /// The order in which it was scheduled, which breaks ties in time.
     pub order: u64,
@@ -15,7 +15,7 @@ pub struct PendingTimer {
     pub set_in: u64,
 }
 
-/// A node's clock at one instant. It knows no date, only what is left of the node's timers.
+/// A node's clock at one instant. It provides no absolute time, only the remaining time of the node's timers.
 #[derive(Clone, Copy, Debug)]
 pub struct Clock<'a> {
     /// The instant.
@@ -30,13 +30,13 @@ impl Clock<'_> {
     /// The clock of a node without timers.
     pub const STOPPED: Clock<'static> = Clock { now: Micros::ZERO, rate: 1000, timers: &[] };
 
-    /// True if a timer is set, also if it should have fired.
+    /// True if a timer is set, even if it is overdue.
     pub fn is_set(&self, timer: usize) -> bool {
         self.timers.get(timer).is_some_and(Option::is_some)
     }
 
-    /// The time that a timer still runs; none if it is not set, or should have fired: after a pause a node reads its
-    /// clock before it acts.
+    /// The remaining time of a timer, or `None` if it is not set or is overdue. This models a node that reads its clock
+    /// before it acts after a pause.
     pub fn left(&self, timer: usize) -> Option<Micros> {
         let pending = self.timers.get(timer)?.as_ref().filter(|pending| pending.due > self.now)?;
         let left = pending.due.saturating_sub(self.now).0;

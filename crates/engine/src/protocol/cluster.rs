@@ -44,9 +44,9 @@ pub struct MemberRole {
     pub letter: char,
     /// Their number by default.
     pub usual: u8,
-    /// Their least number.
+    /// Their minimum number.
     pub least: u8,
-    /// True if a cluster given by its size alone has that many of these, and the usual number of all others.
+    /// True if a `cluster` line with only a size sets the number of these nodes. The other roles keep their defaults.
     pub sized: bool,
 }
 
@@ -54,11 +54,11 @@ pub struct MemberRole {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cluster {
     names: Vec<String>,
-    /// The member roles with their numbers of nodes, in the order of the nodes; none where all nodes are alike.
+    /// The member roles with their numbers of nodes, in the order of the nodes. The list is empty if all nodes are alike.
     parts: Vec<(&'static MemberRole, u8)>,
-    /// The number of members with which it began.
+    /// The number of initial members.
     founders: u8,
-    /// The programs of a service, which follow these.
+    /// The programs of a service, which come after the initial members.
     programs: Vec<&'static Program>,
 }
 
@@ -99,7 +99,7 @@ impl Cluster {
         }
     }
 
-    /// A node's member role; none where all nodes are alike.
+    /// A node's member role, or `None` if all nodes are alike.
     pub fn role(&self, node: NodeId) -> Option<&'static MemberRole> {
         let mut end = 0;
         let is_in = |(_, count): &&(&MemberRole, u8)| {
@@ -120,12 +120,12 @@ impl Cluster {
         (first..first + count).map(NodeId)
     }
 
-    /// Another node joins after the beginning.
+    /// Adds a node to a running cluster.
     pub fn join(&mut self, name: String) {
         self.names.push(name);
     }
 
-    /// Starts so many programs of a kind, before any member has joined.
+    /// Starts `count` programs of one kind. It must be called before any member joins.
     pub fn start(&mut self, program: &'static Program, count: u8) {
         for number in 1..=count {
             let name = program.name;
@@ -143,13 +143,13 @@ impl Cluster {
         !self.programs.is_empty()
     }
 
-    /// The program that a node runs; none for a member.
+    /// The program that a node runs, or `None` for a member.
     #[inline]
     pub fn program(&self, node: NodeId) -> Option<&'static Program> {
         self.programs.get(usize::from(node.0.checked_sub(self.founders)?)).copied()
     }
 
-    /// The nodes that run a program; for none, the members.
+    /// The nodes that run a program, or the members if `program` is `None`.
     pub fn running(&self, program: Option<&Program>) -> NodeSet {
         self.nodes().filter(|node| self.program(*node) == program).collect()
     }
@@ -170,7 +170,7 @@ impl Cluster {
         self.has_programs().then(|| self.node(&client.to_string()))?
     }
 
-    /// The members with which it began.
+    /// The initial members.
     pub fn founders(&self) -> NodeSet {
         NodeSet((1 << self.founders) - 1)
     }
@@ -205,7 +205,7 @@ impl Cluster {
         self.names.iter().position(|n| n == name).map(|i| NodeId(i as u8))
     }
 
-    /// Several names as a sentence has them: `B`, `B and C`, `B, C and D`.
+    /// Joins names as in a sentence: `B`, `B and C`, `B, C and D`.
     pub fn list(&self, nodes: impl IntoIterator<Item = NodeId>) -> String {
         let names: Vec<&str> = nodes.into_iter().map(|node| self.name(node)).collect();
         match names.as_slice() {
@@ -264,19 +264,19 @@ impl NodeSet {
         std::iter::from_fn(next)
     }
 
-    /// The next node in turn, where the first follows the last; the same one if the set is empty.
+    /// The next node in the set, wrapping around, or `node` itself if the set is empty.
     pub fn after(self, node: NodeId) -> NodeId {
         self.iter().find(|next| *next > node).or(self.iter().next()).unwrap_or(node)
     }
 
-    /// All sets of nodes in it, the whole one and the empty one included.
+    /// All subsets, including the whole set and the empty set.
     pub fn subsets(self) -> impl Iterator<Item = NodeSet> {
         let next = move |some: &u32| some.checked_sub(1).map(|less| less & self.0);
         std::iter::successors(Some(self.0), next).map(NodeSet)
     }
 }
 
-/// The nodes of either set.
+/// The union of two sets.
 impl BitOr for NodeSet {
     type Output = NodeSet;
     fn bitor(self, other: NodeSet) -> NodeSet {
@@ -284,7 +284,7 @@ impl BitOr for NodeSet {
     }
 }
 
-/// The nodes of both sets.
+/// The intersection of two sets.
 impl BitAnd for NodeSet {
     type Output = NodeSet;
     fn bitand(self, other: NodeSet) -> NodeSet {

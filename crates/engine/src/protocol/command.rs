@@ -1,4 +1,4 @@
-//! Commands to the replicated machine, and its replies.
+//! Commands to the replicated state machine, and its replies.
 
 use super::cluster::{ClientId, NodeId};
 use super::digest::Digest;
@@ -9,7 +9,7 @@ use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 use std::str::FromStr;
 
-/// An operation on the replicated machine.
+/// An operation on the replicated state machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Operation {
     /// `key=value`: sets a key.
@@ -26,19 +26,18 @@ pub enum Operation {
     },
     /// A bare word: the machine's only value, under the key `value`.
     Word(String),
-    /// Nothing: an entry that a new leader appends, or that fills a gap.
+    /// A no-op, which a new leader appends or which fills a gap.
     Noop,
     /// `config(A,B,C)`: the members of the cluster.
     Config(Configuration),
     /// A command of a service, for its own machine.
     Service(Payload),
-    /// `range:split:m`: a change to the span of keys that the map holds, where it is one range of a fleet. Its words have
-    /// colons between them.
+    /// `range:split:m`: a change to the span of keys that a Multi-Raft range holds. Its words are separated by colons.
     Range(String),
 }
 
 impl Operation {
-    /// What sentences and logs call it.
+    /// Its short name in sentences and logs.
     pub fn brief(&self) -> String {
         match self {
             Operation::Service(command) => command.brief().to_string(),
@@ -75,7 +74,7 @@ impl FromStr for Operation {
     type Err = String;
     fn from_str(text: &str) -> Result<Self, String> {
         let text = &text.replacen('←', "=", 1);
-        // A second `=` begins a second command: nobody meant the two as one.
+        // A second `=` is rejected, because it almost certainly starts a second command.
         let is_outside = |letter: char| letter.is_whitespace() || matches!(letter, '=' | '←');
         let is_word = |word: &str| !word.is_empty() && !word.chars().any(is_outside);
         let operation = match (text.strip_prefix("get "), text.split_once('=')) {
@@ -98,7 +97,7 @@ impl FromStr for Operation {
     }
 }
 
-/// The client's call to which a command belongs; a retry carries the same.
+/// The client call that a command belongs to. A retry has the same ID.
 ///
 /// Source: Ongaro's dissertation, §6.3: a client numbers its commands so that a server can tell a retry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -109,7 +108,7 @@ pub struct CallId {
     pub sequence: u64,
 }
 
-/// A command as it lies in a log: shared, immutable, and compared by its digest.
+/// A command as it is stored in a log: shared, immutable, and compared by its digest.
 #[derive(Clone)]
 pub struct Command(Rc<Body>);
 
@@ -120,13 +119,13 @@ struct Body {
 }
 
 impl Command {
-    /// A command of a client's call, or of nobody's.
+    /// Creates a command, which may belong to a client's call.
     pub fn new(operation: Operation, call: Option<CallId>) -> Self {
         let digest = Digest::of(&(&operation, call));
         Command(Rc::new(Body { operation, call, digest }))
     }
 
-    /// The command that does nothing and belongs to nobody.
+    /// A no-op, which belongs to no client.
     pub fn noop() -> Self {
         Command::new(Operation::Noop, None)
     }
@@ -141,7 +140,7 @@ impl Command {
         self.0.call
     }
 
-    /// The members of the cluster, if it says who they are.
+    /// The configuration, if this is a configuration entry.
     pub fn config(&self) -> Option<&Configuration> {
         match &self.0.operation {
             Operation::Config(config) => Some(config),
@@ -149,7 +148,7 @@ impl Command {
         }
     }
 
-    /// True if it is for the servers alone, and the machine has nothing to do.
+    /// True if the command concerns only the servers, and does not affect the state machine.
     pub fn is_internal(&self) -> bool {
         matches!(self.0.operation, Operation::Noop | Operation::Config(_))
     }
@@ -181,8 +180,8 @@ impl fmt::Debug for Command {
     }
 }
 
-/// A command as papers write it: `x←1` for `x=1`, and `no-op`. What a service says, `put x 1 lease=7` or `x=1@4`,
-/// stays as it is.
+/// Formats a command as papers write it: `x←1` for `x=1`, and `no-op`. A service's text, such as `put x 1 lease=7` or
+/// `x=1@4`, is unchanged.
 pub fn written(command: &str) -> String {
     match command {
         NOOP => "no-op".to_string(),
@@ -198,9 +197,9 @@ pub enum Reply {
     Done,
     /// The key's value when the read was applied; `None` if it had none.
     Value(Option<String>),
-    /// The node that was asked does not lead; this one does, as far as it knows.
+    /// The node is not the leader. It names the leader if it knows one.
     NotLeader(Option<NodeId>),
-    /// The answer of a service, or its error, in a few words.
+    /// A service's result or error, in a few words.
     Service(Box<str>),
 }
 

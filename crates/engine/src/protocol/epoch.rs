@@ -1,8 +1,9 @@
-//! The number under which a node leads.
+//! The term, epoch or ballot of a leader.
 
 use std::fmt;
 
-/// A term, an epoch or a ballot; 0 before the first. Ballots of one round are told apart by their proposers.
+/// A term, an epoch or a ballot, which is 0 before the first. Ballots of the same round are distinguished by their
+/// proposers.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Epoch {
     /// The term, the epoch, or the ballot's round.
@@ -15,8 +16,8 @@ pub struct Epoch {
 const HUES: u64 = 8;
 
 impl Epoch {
-    /// Its colour, from 1; 0 if there is none. With up to three proposers no two ballots of one round, or of a round and
-    /// the next, have the same.
+    /// Its color, from 1, or 0 if there is no epoch yet. With up to three proposers, ballots of the same round or of
+    /// consecutive rounds have different colors.
     pub fn hue(self) -> u64 {
         let Some(before) = self.number.checked_sub(1) else { return 0 };
         match self.proposer {

@@ -1,8 +1,7 @@
-//! Protocols without their types: the simulation holds these, so that it is compiled once and not once for each
-//! protocol.
+//! Type-erased protocols. The simulation holds these, so that it is compiled once instead of once per protocol.
 //!
-//! A protocol is written with types of its own and adds nothing here: [`Erased`] makes an [`AnyProtocol`] of any
-//! [`Protocol`]. The world carries messages, disks and nodes that it cannot open; only the wrappers here can.
+//! A protocol uses its own types and needs no code here: [`Erased`] turns any [`Protocol`] into an [`AnyProtocol`]. The
+//! world treats messages, disks and nodes as opaque, and only the wrappers here can downcast them.
 
 mod node;
 mod values;
@@ -32,7 +31,7 @@ use std::marker::PhantomData;
 pub struct TimerNames {
     /// Its name in scenarios.
     pub name: &'static str,
-    /// The variable that shows the length last drawn, if the paper has one.
+    /// The variable that shows the last randomly picked duration, if the paper has one.
     pub variable: Option<&'static str>,
     /// True if only an extension sets it.
     pub is_extension: bool,
@@ -42,7 +41,7 @@ pub struct TimerNames {
 pub trait AnyProtocol: Sync {
     /// Names, rules and options: all that is known without running it.
     fn profile(&self) -> &'static Profile;
-    /// True if, with these options, a leader oracle outside the nodes says who leads.
+    /// True if, with these options, an external oracle chooses the leader.
     fn has_oracle(&self, settings: &Settings) -> bool;
     /// The names of all kinds of messages, as scenarios write them.
     fn messages(&self) -> &'static [&'static str];
@@ -58,7 +57,7 @@ pub trait AnyProtocol: Sync {
         None
     }
 
-    /// The members given by a size alone.
+    /// The cluster for a `cluster` line that gives only a size.
     fn cluster(&self, size: u8) -> Cluster {
         let count = |role: &'static MemberRole| (role, if role.sized { size } else { role.usual });
         match self.profile().member_roles {
@@ -83,15 +82,15 @@ pub trait AnyProtocol: Sync {
     fn start(&self, me: NodeId, disk: &AnyStable, step: &mut Step) -> Box<dyn AnyNode>;
     /// A node handles one input.
     fn handle(&self, node: &mut dyn AnyNode, input: Input, step: &mut Step);
-    /// Checks every invariant against the node that just changed, reports each breach with what was seen, and only then
-    /// records the node's state in the ghost.
+    /// Checks every invariant against the node that just changed, reports each violation with what was observed, and only
+    /// then records the node's state in the ghost.
     fn observe(
         &self,
         ghost: &mut AnyGhost,
         witness: &dyn Witness,
         broken: &mut dyn FnMut(&'static str, String),
     );
-    /// The headline of this moment: its sentence as it stands in the list, and what it says.
+    /// The current headline: its template from the list, and its facts.
     fn headline(
         &self,
         ghost: &AnyGhost,
@@ -100,16 +99,16 @@ pub trait AnyProtocol: Sync {
     ) -> (&'static str, Claim);
     /// The sentences of all headlines, in order.
     fn headlines(&self) -> Vec<&'static str>;
-    /// The members whose majority decides.
+    /// The voting members.
     fn voters(&self, ghost: &AnyGhost, cluster: &Cluster) -> NodeSet;
-    /// The members as the latest leader counts them; none as long as they are the first ones.
+    /// The configuration that the latest leader uses, or `None` while it is the initial one.
     fn members<'g>(&self, ghost: &'g AnyGhost) -> Option<&'g Configuration>;
     /// Records in the ghost a message that a node is about to handle.
     fn overhear(&self, ghost: &mut AnyGhost, from: NodeId, node: NodeId, message: &AnyMessage);
-    /// Forgets what binds a node: its disk was wiped.
+    /// Forgets a node's obligations after its disk was wiped.
     fn forget(&self, ghost: &mut AnyGhost, node: NodeId);
-    /// The highest ballots, at most so many, and the number of ballots below them; each message in flight comes with
-    /// its receiver.
+    /// A limited number of the highest ballots, and the number of ballots below them. Each message in flight comes with its
+    /// receiver.
     fn ballots(
         &self,
         ghost: &AnyGhost,
@@ -117,7 +116,7 @@ pub trait AnyProtocol: Sync {
         cluster: &Cluster,
         most: usize,
     ) -> (Vec<BallotRow>, usize);
-    /// The value that all nodes together have decided on; nothing if the protocol is not about one value.
+    /// The value that the cluster has chosen, or `None` if the protocol does not choose a single value.
     fn chosen(&self, ghost: &AnyGhost) -> Option<Value>;
 }
 
@@ -143,7 +142,7 @@ pub trait Witness {
     fn time_at(&self, node: NodeId) -> Micros;
     /// True if a node is paused, or one of its timers should have fired by now.
     fn is_late(&self, node: NodeId) -> bool;
-    /// The command that was committed after so many others.
+    /// The committed command at a zero-based position.
     fn committed(&self, position: usize) -> Option<&(Origin, Command)>;
 }
 
@@ -262,7 +261,7 @@ pub(super) struct Typed<'a, P> {
     witness: &'a dyn Witness,
     cluster: &'a Cluster,
     changed: NodeId,
-    /// The node that changed: every invariant asks for it.
+    /// The node that changed, which is cached because every invariant needs it.
     node: Option<&'a P>,
 }
 

@@ -1,4 +1,4 @@
-//! Citations: the rule that a step carried out, and the facts that fill the rule's sentence.
+//! Citations: the rule that a step applied, and the facts that fill in the rule's sentence.
 
 use super::cluster::{Cluster, NodeId, NodeSet};
 use super::command::written;
@@ -7,30 +7,30 @@ use super::rule::{Counts, Rule};
 use super::value::Value;
 use crate::translation::{lookup, substitute, tr};
 
-/// A rule that a step carried out, with the step's values.
+/// A rule that a step applied, with the step's values.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Citation {
     /// The rule.
     pub rule: &'static Rule,
-    /// The values, by name; none if nobody looks, or if the rule was carried out and there is nothing to say of it.
+    /// The values by name. The list is empty if tracing is off, or if the rule was cited without a sentence.
     pub facts: Vec<(&'static str, Value)>,
-    /// The nodes that it counted, if it decided by counting.
+    /// The nodes that it counted, if it reached a quorum.
     pub counted: Option<Counted>,
 }
 
-/// Nodes that were counted, and found to be enough.
+/// The nodes that formed a quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Counted {
     /// The decision in two words: "elected A", "committed 5".
     pub decided: String,
-    /// The nodes, with the one that counted if it counts itself.
+    /// The nodes, including the counting node if it counts itself.
     pub nodes: NodeSet,
-    /// The rule that records a node's answer.
+    /// The rule that records a node's reply.
     pub through: &'static Rule,
 }
 
 impl Citation {
-    /// `me` cites a rule. `reader` is the cluster whose names the facts use; without it no text is made.
+    /// Creates a citation by `me`. `reader` is the cluster whose names the facts use. Without it, no text is built.
     #[inline(never)]
     pub fn new(rule: &'static Rule, me: NodeId, facts: &[Fact], reader: Option<&Cluster>) -> Self {
         let Some(cluster) = reader.filter(|_| !facts.is_empty()) else {
@@ -93,7 +93,7 @@ pub fn names(sentence: &str) -> impl Iterator<Item = &str> {
     places.map(|(place, _)| place.split('|').next().unwrap_or_default())
 }
 
-/// A value as a sentence has it: `B`, `B and C`, `B, C and D`.
+/// Formats a value for a sentence: `B`, `B and C`, `B, C and D`.
 fn in_prose(value: &Value, otherwise: &str) -> String {
     match value {
         Value::None => otherwise.to_string(),

@@ -1,7 +1,7 @@
-//! Headlines: one claim about the cluster at this moment, as somebody sees it who looks at all of it.
+//! Headlines: one statement about the cluster's current state, from the viewpoint of an outside observer.
 //!
-//! Each protocol has an ordered list, and the first whose condition holds stands over the picture. A headline stays until its
-//! condition ends. It has at most eight words, and says nothing of motives.
+//! Each protocol has an ordered list of headlines, and the first whose condition holds is shown above the picture until
+//! that condition ends. A headline has at most eight words, and states facts instead of motives.
 
 use super::Protocol;
 use super::cluster::{Cluster, NodeId, NodeSet};
@@ -14,7 +14,7 @@ use super::value::Value;
 use crate::translation::{fill, is_translating, lookup, msg, tr};
 use std::fmt;
 
-/// A sentence with names in braces, and what fills it if it is true now.
+/// A sentence with placeholders in braces, and a function that returns their values if the sentence is true now.
 pub type Headline<P> = (&'static str, fn(&Moment<P>) -> Option<Claim>);
 
 /// What a headline says.
@@ -22,24 +22,24 @@ pub type Headline<P> = (&'static str, fn(&Moment<P>) -> Option<Claim>);
 pub struct Claim {
     /// The values for the names in its sentence.
     pub facts: Vec<(&'static str, Value)>,
-    /// What it counts.
+    /// The nodes that it counts, if any.
     pub count: Option<Count>,
 }
 
-/// Nodes that a headline counts: the picture marks them, and a bracket holds them together.
+/// The nodes that a headline counts. The picture marks them and draws a bracket around them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Count {
-    /// The node that leads the others through phases, if they are counted for one of them.
+    /// The node that drives the protocol's phases, if the count is for one of those phases.
     pub hub: Option<NodeId>,
     /// What they have, or have done: "vote", "x=2".
     pub what: String,
-    /// Those of whom the counting node knows it.
+    /// The nodes that the counting node knows about.
     pub known: NodeSet,
-    /// Those of whom it has yet to hear.
+    /// The nodes that qualify, but whose replies the counting node has not received yet.
     pub unheard: NodeSet,
-    /// The entry that is counted, by its index, if it is one: then those count too of whom nobody has heard.
+    /// The index of the counted entry, if the count is about an entry. In that case the `unheard` nodes count too.
     pub entry: Option<u64>,
-    /// The number of nodes that could.
+    /// The number of nodes that are eligible.
     pub of: usize,
     /// How many are enough, and for what: "Three needed to elect a leader."
     pub enough: String,
@@ -65,8 +65,8 @@ impl Count {
         Count { what: what.to_string(), known, unheard, of, enough, ..Count::default() }
     }
 
-    /// The same for an entry, which all count that have it. Where they are enough and the leader does not know it yet,
-    /// that is what there is to say.
+    /// Makes this a count of the nodes that have an entry. If they are a majority and the leader does not know it yet, the
+    /// sentence says so.
     pub fn of_entry(self, index: u64) -> Count {
         let count = Count { entry: Some(index), ..self };
         let (known, needed) = (count.known.len(), count.of / 2 + 1);
@@ -78,7 +78,7 @@ impl Count {
         }
     }
 
-    /// The same for a leader that leads the others through phases.
+    /// Makes this a count for a leader that drives the protocol's phases.
     pub fn for_leader(self, leader: NodeId) -> Count {
         Count { hub: Some(leader), ..self }
     }
@@ -108,7 +108,7 @@ impl<'a, P: Protocol> Moment<'a, P> {
         self.witness.cluster()
     }
 
-    /// The nodes of which a majority decides.
+    /// The voting members.
     pub fn voters(&self) -> NodeSet {
         P::voters(self.ghost, self.cluster())
     }
@@ -123,8 +123,8 @@ impl<'a, P: Protocol> Moment<'a, P> {
         self.running().filter(|(_, node)| node.status().leads)
     }
 
-    /// The node that leads, in the highest epoch if there are several. It leads no more once it lacks a majority that
-    /// would still heed it, even if nobody has told it.
+    /// The leader, or the one with the highest epoch if there are several. A node stops counting as the leader once no
+    /// majority would accept it, even if it does not know that yet.
     pub fn leader(&self) -> Option<(NodeId, &'a P)> {
         let latest = self.leaders().max_by_key(|(_, node)| node.status().epoch);
         let voters = self.voters();
@@ -132,29 +132,29 @@ impl<'a, P: Protocol> Moment<'a, P> {
         latest.filter(|(_, leader)| 2 * heeded(leader) > voters.len())
     }
 
-    /// The nodes of whose disks this is true.
+    /// The nodes whose disks match a predicate.
     pub fn disks(&self, holds: impl Fn(&P::Stable) -> bool) -> NodeSet {
         self.cluster().nodes().filter(|node| holds(self.witness.disk(*node))).collect()
     }
 
-    /// The running nodes that hear a node, itself included.
+    /// The running nodes that can receive messages from a node, including the node itself.
     fn hearers(&self, node: NodeId) -> NodeSet {
         let running = self.running().map(|(other, _)| other);
         running.filter(|other| !self.cuts.contains(&(node, *other))).collect()
     }
 
-    /// True if no other node hears this one.
+    /// True if this node cannot reach any other node.
     pub fn is_alone(&self, node: NodeId) -> bool {
         self.cluster().size() > 1 && self.hearers(node).len() == 1
     }
 
-    /// True if a majority of all nodes hears this one.
+    /// True if this node can reach a majority of the voters.
     pub fn reaches_majority(&self, node: NodeId) -> bool {
         let voters = self.voters();
         2 * (self.hearers(node) & voters).len() > voters.len()
     }
 
-    /// True if somebody leads whom a majority hears.
+    /// True if there is a leader that can reach a majority.
     pub fn is_led(&self) -> bool {
         self.leader().is_some_and(|(leader, _)| self.reaches_majority(leader))
     }
@@ -165,7 +165,7 @@ impl<'a, P: Protocol> Moment<'a, P> {
         Some(Claim { facts: facts.collect(), count: None })
     }
 
-    /// The same with nodes that are counted: `{have}` of `{all}`.
+    /// Like [`Moment::claim`], with a count that fills in `{have}` and `{all}`.
     pub fn count(&self, facts: &[Fact], count: Count) -> Option<Claim> {
         let (have, all) = (Number(count.counted().len()), Number(count.of));
         let mut claim = self.claim(facts)?;
@@ -174,14 +174,14 @@ impl<'a, P: Protocol> Moment<'a, P> {
     }
 }
 
-/// Fewer nodes run than a majority.
+/// Fewer than a majority of the voters are running.
 pub fn too_few_run<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
     let (voters, running) =
         (now.voters(), now.running().map(|(node, _)| node).collect::<NodeSet>());
     (2 * (running & voters).len() <= voters.len()).then(Claim::default)
 }
 
-/// Several nodes want to lead: up to three of them by name.
+/// Several nodes are candidates. Up to three of them are named.
 pub fn compete<P: Protocol>(now: &Moment<P>, candidates: NodeSet) -> Option<Claim> {
     let many = Value::Word(tr!("{count} nodes", count = capitalised(&in_words(candidates.len()))));
     match candidates.len() {
@@ -204,13 +204,13 @@ pub fn is_deposed<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
     now.claim(facts![old])
 }
 
-/// No other node hears the leader.
+/// The leader cannot reach any other node.
 pub fn leads_alone<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
     let (leader, _) = now.leader()?;
     if now.is_alone(leader) { now.claim(facts![leader]) } else { None }
 }
 
-/// Fewer nodes than a majority hear the leader.
+/// The leader cannot reach a majority.
 pub fn leads_too_few<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
     let (leader, _) = now.leader()?;
     if now.reaches_majority(leader) { None } else { now.claim(facts![leader]) }
@@ -227,13 +227,12 @@ pub fn otherwise<P: Protocol>(_: &Moment<P>) -> Option<Claim> {
     Some(Claim::default())
 }
 
-/// True if those that are counted are a majority: a disk that was wiped may have taken it away.
+/// True if the counted nodes are a majority. A wiped disk may have reduced them below that.
 pub fn is_held(claim: &Claim) -> bool {
     claim.count.as_ref().is_some_and(|count| 2 * count.counted().len() > count.of)
 }
 
-/// True for a command that a headline can be about: it writes, and is not one in the log already that its client has sent
-/// again.
+/// True if a headline can be about this command: it is a write, and not a retry of a command that is already in the log.
 pub fn is_news<'a>(command: &Command, mut earlier: impl Iterator<Item = &'a Command>) -> bool {
     let writes = !command.is_internal() && !command.operation().is_read();
     writes && (command.call().is_none() || earlier.all(|it| it != command))
@@ -251,7 +250,7 @@ pub struct More(pub usize, pub &'static str);
 #[derive(Clone, Copy, Debug)]
 pub struct Named<'a>(pub &'a Command, pub &'static str, pub Option<u64>);
 
-/// The most letters of a command that is named by itself.
+/// The maximum length of a command that is shown in full.
 const SHORT: usize = 9;
 
 /// The word with its first letter in upper case.
@@ -322,7 +321,7 @@ impl More {
         }
     }
 
-    /// What a majority still needs, unless it is there.
+    /// How many more are needed for a majority, or `None` if there is one already.
     pub fn for_majority(have: NodeSet, size: usize, what: &'static str) -> Option<More> {
         let missing = (size / 2 + 1).checked_sub(have.len())?;
         (missing > 0).then_some(More(missing, what))

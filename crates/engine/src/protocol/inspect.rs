@@ -23,7 +23,7 @@ pub trait Inspect {
 
 /// A variable that can be shown and compared.
 pub trait Variable {
-    /// Its value as people read it.
+    /// Its value for display.
     fn value(&self, cluster: &Cluster) -> Value;
     /// A number that changes when it does.
     fn digest(&self) -> u64;
@@ -54,7 +54,7 @@ variables! {
     &'static str: |me, _cluster| Value::Word((*me).to_string());
     Micros: |me, _cluster| Value::Duration(*me);
     NodeId: |me, cluster| Value::from_text(cluster.name(*me));
-    // Below a service, the clients of a protocol are nodes, and have their numbers.
+    // Under a service, a protocol's clients are nodes, and their IDs are node numbers.
     ClientId: |me, cluster| match cluster.has_programs() {
         true => NodeId(me.0 as u8).value(cluster),
         false => Value::Word(me.to_string()),
@@ -150,29 +150,29 @@ where
     }
 }
 
-/// The paper's words for what every protocol has.
+/// The paper's terms for the concepts that all protocols share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Vocabulary {
     /// A leader's number: `term`, `ballot`, `epoch`.
     pub epoch: &'static str,
-    /// The letter before that number on a badge: `T`. None where the number names its node.
+    /// The letter before that number on a badge, such as `T`. It is empty if the number includes a node's name.
     pub letter: &'static str,
-    /// A leader's whole number as people write it: `3`, or `3.A`.
+    /// An example of a leader's full number: `3`, or `3.A`.
     pub sample: &'static str,
-    /// The number of a place in the log: `index`, `slot`.
+    /// The word for a position in the log: `index`, `slot`.
     pub place: &'static str,
-    /// An entry that stays for good: `committed`, `chosen`.
+    /// The word for an entry that is final: `committed`, `chosen`.
     pub decided: &'static str,
 }
 
 impl Vocabulary {
-    /// The number of the node at a place: ballots of one round are told apart by their proposers.
+    /// The epoch of the node at index `place`. Ballots of the same round are distinguished by their proposers.
     pub fn epoch_of(&self, number: u16, place: u8) -> Epoch {
         let has_proposer = number > 0 && self.letter.is_empty();
         Epoch { number: number.into(), proposer: has_proposer.then_some(place) }
     }
 
-    /// The number under which a node leads or asks to, as people write it: `T3`, or `3.A`.
+    /// Formats the term or ballot of a leader or candidate: `T3`, or `3.A`.
     pub fn number(&self, epoch: u64, name: &str) -> String {
         match self.letter {
             "" => format!("{epoch}.{name}"),
@@ -194,30 +194,30 @@ pub struct NodeView {
     pub leads: bool,
     /// One line about what it is doing: "1 vote, needs 3".
     pub doing: String,
-    /// Words that take the place of its role where they say more: "Phase 1 of 5.P1".
+    /// A more specific text to show instead of its role, such as "Phase 1 of 5.P1".
     pub phase: Option<String>,
     /// The number on its badge, `T3` or `5.P1`; empty if it has none.
     pub badge: String,
-    /// The variables that others rely on, with their names, where they are better read than its log: `promised 5.P1`.
+    /// Its key variables with their names, if they are more informative than its log: `promised 5.P1`.
     pub card: Vec<String>,
-    /// The phases that it leads the others through, in order; none if it does not, or if leading has no phases.
+    /// The phases that it drives, in order. The list is empty if it is not a leader or the protocol has no phases.
     pub phases: Vec<PhaseView>,
-    /// The node that it votes for while it looks for a leader, by place in the cluster.
+    /// The index of the node that it votes for during a leader election.
     pub votes_for: Option<usize>,
     /// Its log, in order; an index without an entry below the last one is a gap.
     pub log: Vec<LogCell>,
-    /// The last place for which a snapshot stands; 0 if there is none.
+    /// The last index that a snapshot covers, or 0 if there is no snapshot.
     pub covered: u64,
-    /// The members as it knows them, where they can change.
+    /// Its view of the configuration, if the membership can change.
     pub members: Option<MembersView>,
 }
 
-/// The members as a node knows them, and whom of them it counts.
+/// A node's view of the configuration, and the members that it counts toward a quorum.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MembersView {
     /// The groups of which a majority is needed.
     pub groups: Vec<MemberGroup>,
-    /// Those who learn and count nowhere, each with the part of the log that it has, in percent.
+    /// The non-voting learners, each with the percentage of the log that it has.
     pub learners: Vec<(NodeId, u8)>,
     /// What the node counts: "Entry 9", "Votes".
     pub what: String,
@@ -227,7 +227,7 @@ pub struct MembersView {
     pub entry: Option<u64>,
 }
 
-/// Members of which a majority is needed.
+/// A group of members of which a majority is needed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberGroup {
     /// "Members"; "Old members" and "New members".
@@ -244,7 +244,7 @@ impl MembersView {
         self.groups.iter().any(|group| group.title == "Old members")
     }
 
-    /// All that vote.
+    /// All voting members.
     pub fn voters(&self) -> NodeSet {
         self.groups.iter().fold(NodeSet::EMPTY, |all, group| all | group.nodes)
     }
@@ -271,7 +271,7 @@ impl NodeView {
         }
     }
 
-    /// The last place of its log that it knows to be committed together with all places before it; 0 if there is none.
+    /// The highest index up to which the node knows its whole log to be committed, or 0 if there is none.
     pub fn committed(&self) -> u64 {
         let known = self.log.iter().filter(|cell| cell.committed);
         self.covered
@@ -282,14 +282,14 @@ impl NodeView {
     }
 }
 
-/// A phase that a leader goes through with those who follow it.
+/// A phase that a leader goes through with its followers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PhaseView {
     /// Its name in the paper.
     pub name: &'static str,
     /// Its progress: "epoch promised by 3 of 5".
     pub says: String,
-    /// Over, under way or still to come.
+    /// Whether it is done, in progress, or still to come.
     pub state: PhaseState,
 }
 
@@ -310,7 +310,7 @@ impl PhaseView {
 pub enum PhaseState {
     /// It is over.
     Done,
-    /// It is under way.
+    /// It is in progress.
     Now,
     /// It has not begun.
     Ahead,
@@ -319,11 +319,11 @@ pub enum PhaseState {
 /// A ballot, and the progress of its requests at each acceptor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BallotRow {
-    /// The same, for its colour.
+    /// The ballot as an epoch, which determines its color.
     pub epoch: Epoch,
     /// The whole number: `5.P1`.
     pub number: String,
-    /// The name of the node that took it.
+    /// The name of its proposer.
     pub proposer: String,
     /// The value that it is used for, once there is one.
     pub value: Option<String>,
@@ -333,10 +333,10 @@ pub struct BallotRow {
     pub chosen: bool,
 }
 
-/// The two requests of a ballot at one acceptor. Nothing is known of a request that was not made.
+/// The two requests of a ballot at one acceptor. A request that was not sent is `None`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BallotCell {
-    /// The acceptor, by its place in the cluster.
+    /// The acceptor's index in the cluster.
     pub acceptor: usize,
     /// The request for a promise.
     pub promise: Option<RequestStatus>,
@@ -353,11 +353,11 @@ pub enum RequestStatus {
     Lost,
     /// It came when it was no longer needed.
     Late,
-    /// It is carried out, but not on the disk yet.
+    /// It has been applied, but not yet fsynced.
     Writing,
-    /// It is carried out.
+    /// It has been applied.
     Done,
-    /// It is refused.
+    /// It was rejected.
     Refused,
 }
 

@@ -39,22 +39,22 @@ pub enum OptionKind {
         /// The shortest.
         least: Micros,
     },
-    /// A range of lengths from which each is drawn.
+    /// A range of durations, from which each duration is picked at random.
     Range {
         /// The shortest that may be drawn.
         least: Micros,
     },
-    /// A length of at most a second, to a nanosecond.
+    /// A duration of at most a second, with nanosecond precision.
     Nanos,
-    /// So many a second.
+    /// A rate per second.
     Rate,
-    /// A share in percent, to a tenth.
+    /// A percentage with one decimal place.
     Share,
     /// One of these words.
     Word(&'static [&'static str]),
 }
 
-/// The shortest length of a timer that is set again when it fires: one of no length would fire for ever at one instant.
+/// The minimum duration of a repeating timer. A timer of zero duration would fire forever at one instant.
 pub const MIN_TIMER: Micros = Micros(1);
 
 /// The present value of an option.
@@ -74,12 +74,12 @@ pub enum OptionValue {
     Word(&'static str),
     /// A length in nanoseconds.
     Nanos(u64),
-    /// So many a second.
+    /// A rate per second.
     Rate(u64),
 }
 
 impl OptionSpec {
-    /// The words that it takes; none if it takes something else.
+    /// The words that it accepts. The list is empty for other kinds of option.
     pub fn words(&self) -> &'static [&'static str] {
         match self.kind {
             OptionKind::Word(words) => words,
@@ -130,7 +130,7 @@ impl OptionSpec {
         }
     }
 
-    /// Refuses a length that is too short, which only that of a timer can be.
+    /// Rejects a duration that is too short. Only timers have a minimum.
     fn check_length(&self, text: &str, length: Micros, least: Micros) -> Result<(), String> {
         if length >= least {
             return Ok(());
@@ -148,7 +148,7 @@ impl OptionSpec {
 
 fn parse_nanos(text: &str) -> Option<u64> {
     let nanos = match text.strip_suffix("us") {
-        // Nanoseconds are to microseconds what these are to milliseconds.
+        // Parsing microseconds as if they were milliseconds scales the result by 1,000, which gives nanoseconds.
         Some(number) => format!("{number}ms").parse::<Micros>().ok()?.0,
         None => text.parse::<Micros>().ok()?.0 * 1_000,
     };
@@ -192,7 +192,7 @@ impl fmt::Display for OptionValue {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     values: Vec<(&'static OptionSpec, OptionValue)>,
-    /// True once one was set.
+    /// True once any option has been set.
     has_changed: bool,
 }
 
@@ -215,7 +215,7 @@ impl Settings {
         Ok(())
     }
 
-    /// True while all options have their defaults, so that no extension is on: quicker than to ask for each.
+    /// True while no option has been set, so that no extension is on. This is faster than checking each option.
     pub fn are_defaults(&self) -> bool {
         !self.has_changed
     }
@@ -230,7 +230,7 @@ impl Settings {
         matches!(self.get(option), OptionValue::Switch(true))
     }
 
-    /// A whole number, also of nanoseconds or a second.
+    /// The value of a count, nanosecond or rate option.
     pub fn count(&self, option: &'static OptionSpec) -> u64 {
         match self.get(option) {
             OptionValue::Count(count) | OptionValue::Nanos(count) | OptionValue::Rate(count) => {

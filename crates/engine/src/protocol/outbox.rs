@@ -1,4 +1,4 @@
-//! Effects: what a step asks of the world, as values, gathered in an outbox.
+//! Effects: the actions that a step requests from the world, collected as values in an outbox.
 
 use super::clock::Clock;
 use super::cluster::{ClientId, Cluster, NodeId};
@@ -18,39 +18,39 @@ use std::rc::Rc;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WriteId(pub u64);
 
-/// The time at which a message may leave.
+/// When a message may be sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum When {
     /// Once every durable change that the sender has made so far is on its disk.
     AfterWrite,
-    /// At once, whatever the disk does.
+    /// Immediately, without waiting for the disk.
     Now,
 }
 
 /// An effect that a step asks of the world.
 #[derive(Debug)]
 pub enum Effect {
-    /// A message leaves for another node.
+    /// Sends a message to another node.
     Send {
         /// The receiver.
         to: NodeId,
         /// The message.
         letter: AnyMessage,
-        /// Waits for the disk or leaves at once.
+        /// Whether it waits for the disk.
         when: When,
     },
-    /// The durable state changed, and the disk is to hold this one.
+    /// Writes the changed durable state to disk.
     Write {
         /// The number of the write, by which `on_synced` will name it.
         write: WriteId,
         /// The whole durable state.
         saved: AnyStable,
     },
-    /// A timer is set, or set anew; the world draws the length, and a node never does.
+    /// Sets or resets a timer. The world picks the duration at random, because a node has no source of randomness.
     SetTimer {
         /// Its position among all timers of the protocol.
         timer: usize,
-        /// The lengths from which one is drawn.
+        /// The range from which the duration is picked.
         after: RangeInclusive<Micros>,
     },
     /// The timer at this position is stopped.
@@ -60,7 +60,7 @@ pub enum Effect {
         /// The primary's epoch, and the command's position in it.
         origin: Origin,
     },
-    /// The next entry is applied to this node's copy of the replicated machine.
+    /// Applies the next entry to this node's state machine.
     Apply {
         /// The broadcast from which it comes.
         origin: Origin,
@@ -68,10 +68,10 @@ pub enum Effect {
         command: Command,
         /// True if this node sends the client the machine's reply.
         answer: bool,
-        /// True if the machine recognises a retry and does not carry it out again.
+        /// True if the state machine detects a retry and does not apply it again.
         sessions: bool,
     },
-    /// A client's read is answered from this node's own copy of the replicated machine, without the log.
+    /// Serves a client's read from this node's own state machine, bypassing the log.
     Read {
         /// The client.
         client: ClientId,
@@ -80,7 +80,7 @@ pub enum Effect {
         /// The read.
         operation: Operation,
     },
-    /// A client gets a reply that the machine did not give.
+    /// Sends a client a reply that does not come from the state machine.
     Reply {
         /// The client.
         client: ClientId,
@@ -89,13 +89,13 @@ pub enum Effect {
         /// The reply.
         reply: Reply,
     },
-    /// This end of a connection gives it up (connections only).
+    /// Closes this end of a connection. It applies only to protocols that use connections.
     Close(NodeId),
-    /// The log has grown long: the node wants the state of its copy of the machine, to put it in the log's place.
+    /// Requests the state of this node's state machine, in order to compact the log.
     TakeSnapshot,
-    /// This node's copy of the machine gets the state of a snapshot.
+    /// Restores this node's state machine from a snapshot.
     Restore(Rc<SavedState>),
-    /// What an operator asked for is refused, and nothing changes.
+    /// Rejects an operator's request without changing anything.
     RefuseAdmin,
     /// The process exits at the end of this step. Its disk stays, as after a crash.
     Exit,
@@ -124,9 +124,9 @@ pub struct Outbox<'a, P: Protocol> {
     protocol: PhantomData<P>,
 }
 
-// Steps call these in hundreds of places: in the page one copy of each is enough.
+// Steps call these methods in hundreds of places, so they are not inlined in the WebAssembly build.
 impl<'a, P: Protocol> Outbox<'a, P> {
-    /// An outbox that adds to these lists; `explain` is true if somebody will read the reasons.
+    /// Creates an outbox that adds to these lists. `explain` is true if tracing is on.
     pub fn new(
         me: NodeId,
         environment: &'a Environment,
@@ -155,14 +155,14 @@ impl<'a, P: Protocol> Outbox<'a, P> {
         self.environment.settings.is_on(option)
     }
 
-    /// True if a rule is on: the code says at this very line what the rule protects.
+    /// True if a rule is on. Call it at the line that the rule protects.
     #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn enforces(&self, rule: &'static Rule) -> bool {
         !self.environment.rules_off.contains(&rule)
     }
 
-    /// Cites the rule that this step carries out, with its values. Only if somebody looks, a sentence is made of them;
-    /// without values the rule is cited and nothing is said of it.
+    /// Cites the rule that this step applies, with its values. A sentence is built from them only if tracing is on. Without
+    /// values, the rule is cited but produces no sentence.
     #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn cite(&mut self, rule: &'static Rule, facts: &[Fact]) {
         let reader = self.explain.then_some(&self.environment.cluster);
@@ -200,12 +200,12 @@ impl<'a, P: Protocol> Outbox<'a, P> {
         self.effects.push(Effect::CancelTimer(timer_index(timer)));
     }
 
-    /// True if a timer is set, also if it should have fired.
+    /// True if a timer is set, even if it is overdue.
     pub fn is_set(&self, timer: P::Timer) -> bool {
         self.clock.is_set(timer_index(timer))
     }
 
-    /// The time that a timer still runs, by this node's clock; none if it is not set, or should have fired.
+    /// The remaining time of a timer on this node's clock, or `None` if it is not set or is overdue.
     pub fn left(&self, timer: P::Timer) -> Option<Micros> {
         self.clock.left(timer_index(timer))
     }
@@ -220,17 +220,17 @@ impl<'a, P: Protocol> Outbox<'a, P> {
         self.effects.push(effect);
     }
 
-    /// Answers a client's read from this node's own copy of the replicated machine, without the log.
+    /// Serves a client's read from this node's own state machine, bypassing the log.
     pub fn read(&mut self, client: ClientId, sequence: u64, operation: Operation) {
         self.effects.push(Effect::Read { client, sequence, operation });
     }
 
-    /// Answers a client without asking the machine.
+    /// Replies to a client without involving the state machine.
     pub fn reply(&mut self, client: ClientId, sequence: u64, reply: Reply) {
         self.effects.push(Effect::Reply { client, sequence, reply });
     }
 
-    /// Gives up this end of a connection.
+    /// Closes this end of a connection.
     pub fn close(&mut self, peer: NodeId) {
         self.effects.push(Effect::Close(peer));
     }
@@ -245,7 +245,7 @@ fn timer_index<T: Timer>(timer: T) -> usize {
 pub struct Proposal {
     /// The value.
     pub value: Command,
-    /// The round of its number; if none, the node chooses it.
+    /// The round of its proposal number. If it is `None`, the node chooses the round.
     pub round: Option<u64>,
 }
 
@@ -258,8 +258,8 @@ pub struct Request {
     pub sequence: u64,
     /// The command.
     pub operation: Operation,
-    /// The number of commands that the node which last answered this client had applied, as far as the client heard: a
-    /// server that has applied fewer would show it the past.
+    /// The number of applied commands that this client has seen in replies. A server that has applied fewer would show it a
+    /// stale state.
     pub seen: u64,
 }
 

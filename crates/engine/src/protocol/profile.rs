@@ -1,4 +1,4 @@
-//! Profiles: a protocol's names, rules and options, its needs and its guarantee, known without running it.
+//! A protocol's static description: its names, rules, options, requirements and guarantee.
 
 use super::cluster::MemberRole;
 use super::design_choice::DesignChoice;
@@ -17,48 +17,48 @@ pub struct Profile {
     pub title: &'static str,
     /// The protocol in a sentence, for people who do not know it.
     pub description: &'static str,
-    /// The paper's words for what every protocol has.
+    /// The paper's terms for the concepts that all protocols share.
     pub vocabulary: Vocabulary,
-    /// The roles of its nodes, the one that leads first, with the shapes that stand for them.
+    /// The roles of its nodes, starting with the leader, each with the shape that represents it.
     pub roles: &'static [(Glyph, &'static str)],
     /// The values of those variables that hold fixed words or node names. `role` is listed only if it has more values than
     /// [`Profile::roles`].
     pub domains: &'static [(&'static str, Domain)],
-    /// The member roles of its nodes, in the order of the cluster; none if all nodes are alike.
+    /// The member roles of its nodes, in the order of the cluster. The list is empty if all nodes are alike.
     pub member_roles: &'static [MemberRole],
-    /// The source of its work.
+    /// Whether work arrives as client requests or as proposals.
     pub workload: Workload,
     /// The transport of its messages.
     pub transport: Transport,
-    /// The rule that connections are first-in first-out, if it can be switched off: then messages overtake each other.
+    /// The rule that makes connections FIFO, if it can be switched off to let messages be reordered.
     pub fifo: Option<&'static Rule>,
     /// Its guarantee to clients.
     pub guarantee: Guarantee,
-    /// True if an operator can change its members, let another node lead, and cut its logs short.
+    /// True if an operator can change its membership, transfer leadership, and compact its logs.
     pub is_administered: bool,
-    /// The options that a cluster needs to go on by itself once its members have changed: a node that was removed, and does
-    /// not know it, must disturb nobody, and a leader that was removed must leave nothing undecided.
+    /// The options that a cluster needs in order to keep making progress after a membership change. A node that does not
+    /// know that it was removed must not disrupt the others, and a removed leader must leave nothing undecided.
     pub after_changes: &'static [(&'static str, &'static str)],
     /// True if a node that has promised a later epoch than the present leader's cannot follow it, and waits for the
     /// next.
     pub awaits_next_epoch: bool,
-    /// True if its logs hold results that a leader has worked out, which no `given` line can write.
+    /// True if its logs hold results that a leader has computed, which a `given` line cannot express.
     pub logs_results: bool,
     /// The rules, in the paper's order.
     pub rules: &'static [&'static Rule],
     /// The protocol's own options.
     pub options: &'static [&'static OptionSpec],
-    /// Those of its extensions: at their defaults the protocol is what it was without them.
+    /// The options of its extensions. At their defaults, the protocol behaves as if it had no extensions.
     pub extensions: &'static [&'static OptionSpec],
     /// The points on which its sources differ.
     pub stances: &'static [DesignChoice],
     /// The programs that always run beside a service, its clients first.
     pub programs: &'static [&'static Program],
-    /// The programs that `kubernetes` starts; none if it does not run on this.
+    /// The programs that `kubernetes` starts. The list is empty if Kubernetes does not run on this protocol.
     pub components: &'static [&'static Program],
-    /// Options that begin with another value than their default, since a service runs with these.
+    /// The options whose initial value a service overrides.
     pub runs_with: &'static [(&'static str, &'static str)],
-    /// Those of them that cannot be changed.
+    /// The overridden options that cannot be changed.
     pub needs: &'static [&'static str],
     /// Defaults that were introduced after a release. Fingerprints leave them out, so that an older link still matches if
     /// its run is the same.
@@ -71,7 +71,7 @@ impl Profile {
         self.options.iter().chain(self.extensions).copied()
     }
 
-    /// Equal nodes that send datagrams, and clients whose calls look like calls of a single copy.
+    /// The default profile: identical nodes that send datagrams and guarantee linearizability.
     pub const PLAIN: Profile = Profile {
         name: "",
         title: "",
@@ -103,20 +103,20 @@ impl Profile {
 /// The transport of messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Transport {
-    /// Each message by itself: lost, doubled or overtaken, as the network's options say.
+    /// Independent messages, which may be lost, duplicated or reordered according to the network's options.
     Datagram,
-    /// First-in first-out connections that break as a whole, as TCP gives and ZAB assumes.
+    /// FIFO connections that break as a whole, as TCP provides and ZAB assumes.
     Connection,
 }
 
 /// A protocol's guarantee to its clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guarantee {
-    /// Their calls look like calls of a single copy.
+    /// All calls are linearizable.
     Linearizable,
-    /// Their writes do; a read may show the past, but no client ever sees it go back.
+    /// Writes are linearizable. A read may be stale, but no client ever sees an older state than it has seen before.
     LinearizableWrites,
-    /// Nothing.
+    /// No guarantee.
     Nothing,
 }
 

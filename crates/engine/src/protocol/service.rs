@@ -1,8 +1,8 @@
-//! A service on top of a protocol, as the simulation knows it: another machine in the place of the map, and programs that
-//! use it.
+//! A service on top of a protocol, as the simulation sees it: a state machine that replaces the key-value map, and programs
+//! that use it.
 //!
-//! A program is a node like any other: it steps, crashes, pauses and loses messages. It is no member, has nothing on a disk,
-//! and talks over connections, whatever the protocol's own links do.
+//! A program is a node like any other: it takes steps, crashes, pauses and loses messages. It is not a member, has no
+//! durable state, and always uses connections, whatever transport the protocol uses.
 
 use super::cluster::{ClientId, NodeId};
 use super::command::Operation;
@@ -19,23 +19,24 @@ use std::rc::Rc;
 pub struct Program {
     /// Its role in scenarios: `kubelet`.
     pub role: &'static str,
-    /// Its name, which a number follows unless there is never a second one: `n` for `n1` and `n2`.
+    /// Its name, which is followed by a number if there can be several: `n` for `n1` and `n2`.
     pub name: &'static str,
-    /// The word by which a set-up line says how many run: `nodes`. Empty if none can.
+    /// The word that sets their number in a setup line, such as `nodes`. It is empty if the number cannot be set.
     pub plural: &'static str,
     /// Their number by default.
     pub usual: u8,
-    /// Their greatest number.
+    /// Their maximum number.
     pub most: u8,
-    /// The kind of program that it connects to; none for the members.
+    /// The kind of program that it connects to, or `None` if it connects to the members.
     pub server: Option<&'static Program>,
-    /// What it can be told, by example. Random runs fill in `{key}`, `{value}`, `{number}` and `{revision}`.
+    /// Examples of its commands. Random runs fill in `{key}`, `{value}`, `{number}` and `{revision}`.
     pub commands: &'static [&'static str],
-    /// A few commands each, to which half of all random runs keep: among all of them, clients would seldom meet.
+    /// Small sets of commands. Half of all random runs use only one set, because with all commands clients would rarely
+    /// conflict.
     pub workloads: &'static [&'static [&'static str]],
 }
 
-/// Programs stand in tables: two are equal if they are the same.
+/// Programs are static, so they are compared by address.
 impl PartialEq for Program {
     fn eq(&self, other: &Program) -> bool {
         std::ptr::eq(self, other)
@@ -54,15 +55,15 @@ impl Hash for Program {
 pub trait AnyService {
     /// Reads the words of a client's command. An error has the position of the word that is wrong.
     fn parse(&self, client: ClientId, words: &[&str]) -> Result<Operation, (usize, String)>;
-    /// The sentence of the step in which a client is told a command; none if it just sends it.
+    /// Describes the step in which a client is given a command, or returns `None` if the client simply sends it.
     fn told(&self, client: ClientId, operation: &Operation) -> Option<String>;
-    /// The server that a client stays with, if it does.
+    /// The server that a client stays connected to, if any.
     fn server_of(&self, client: &dyn AnyNode) -> Option<NodeId>;
     /// True for a message of the service, and false for one of the protocol below it.
     fn owns(&self, message: &AnyMessage) -> bool;
-    /// True while nothing goes on but its upkeep, such as the renewal of Leases.
+    /// True while there is only background activity, such as the renewal of Leases.
     fn is_idle(&self, ghost: &AnyGhost, now: Micros) -> bool;
-    /// Its values that belong to no node, by name.
+    /// Its global values, by name.
     fn globals(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Vec<(&'static str, Value)>;
     /// The service as its stage draws it; the text says the same in words.
     fn view(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Payload;
@@ -77,11 +78,11 @@ pub struct Instruction {
     pub sequence: u64,
     /// The command.
     pub operation: Operation,
-    /// The node that it asks.
+    /// The node to send it to.
     pub to: NodeId,
 }
 
-/// A value of a service, which only that service can open. To all others it is its text. Copies share it.
+/// A service's value, which only that service can downcast. Other code sees only its text. Clones share the value.
 #[derive(Clone)]
 pub struct Payload(Rc<Content<dyn Any>>);
 
@@ -102,7 +103,7 @@ impl Payload {
         self.0.value.downcast_ref()
     }
 
-    /// What a sentence calls it.
+    /// Its short form for sentences.
     pub fn brief(&self) -> &str {
         self.0.brief.as_ref().unwrap_or(&self.0.text)
     }

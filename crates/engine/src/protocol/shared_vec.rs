@@ -15,16 +15,16 @@ const FIRST_CAPACITY: usize = 2;
 
 /// A vector in shared chunks.
 ///
-/// A history holds many worlds, and their logs differ in the last few entries: copies share all chunks, and go on
-/// sharing them while they grow by the same items. A copy costs a pointer for each thousand items. Every item carries
-/// the digest of the prefix that ends with it, so that comparing two prefixes takes one step: Log Matching is checked
-/// after every event.
+/// A history holds many worlds whose logs differ only in the last few entries. Copies share all chunks, and keep sharing
+/// them as long as they append the same items. A copy costs one pointer per thousand items. Every item stores the digest of
+/// the prefix that ends with it, so comparing two prefixes takes constant time. This matters because Log Matching is
+/// checked after every event.
 #[derive(Clone)]
 pub struct SharedVec<T> {
-    /// None before the first item.
+    /// The chunks, or `None` before the first item is added.
     racks: Option<Rc<Vec<Block<T>>>>,
     len: usize,
-    /// The digest of the items that stood before the first, if it is the rest of a longer one.
+    /// The digest of the items before the first one, if this is the suffix of a longer sequence.
     before: u64,
 }
 
@@ -38,8 +38,8 @@ struct Item<T> {
     prefix: u64,
 }
 
-/// An array that is filled from the left. A free position can be filled although copies share it: each knows its own
-/// length.
+/// An array that is filled from the left. A free cell can be filled even while the array is shared, because each copy knows
+/// its own length.
 #[derive(Clone)]
 struct Chunk<T>(Rc<[OnceCell<T>]>);
 
@@ -76,7 +76,7 @@ impl<T: Clone + Hash> SharedVec<T> {
         SharedVec::after(0)
     }
 
-    /// What follows the items of this digest, while nothing does.
+    /// An empty sequence that continues a prefix with this digest.
     pub fn after(before: u64) -> Self {
         SharedVec { racks: None, len: 0, before }
     }
@@ -138,7 +138,7 @@ impl<T: Clone + Hash> SharedVec<T> {
         self.len = len;
     }
 
-    /// The digest of the first `len` items; that of all of them where `len` is greater.
+    /// The digest of the first `len` items, or of all items if there are fewer.
     pub fn prefix_digest(&self, len: usize) -> u64 {
         match len.min(self.len).checked_sub(1) {
             Some(last) => self.item(last).map_or(0, |item| item.prefix),
@@ -161,7 +161,7 @@ impl<T: Clone + Hash> SharedVec<T> {
         (position..self.len).filter_map(|position| self.get(position))
     }
 
-    /// The number of items that are before some point, where all of these come first.
+    /// The number of leading items that match `is_before`. All matching items must come first.
     pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, self.len);
         while low < high {

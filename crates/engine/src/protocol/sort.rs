@@ -1,9 +1,9 @@
 //! Sorting, with one copy of the code for all types.
 //!
-//! The standard library's sorts are compiled anew for every type: a third of the engine's download was sorting. The
-//! lists here are short, so this does as well.
+//! The standard library's sorts are monomorphized for every type, which would take about a third of the engine's download.
+//! The lists here are short, so this is fast enough.
 
-/// Sorts items by a number; those with the same number stay in their order.
+/// Sorts items by a number. The sort is stable.
 pub fn sort_by_number<T>(items: &mut Vec<T>, number: impl Fn(&T) -> u64) {
     let mut indexes: Vec<(u64, usize)> = items.iter().map(number).zip(0..).collect();
     sort(&mut indexes);
@@ -11,7 +11,7 @@ pub fn sort_by_number<T>(items: &mut Vec<T>, number: impl Fn(&T) -> u64) {
     items.extend(indexes.iter().filter_map(|(_, index)| slots[*index].take()));
 }
 
-/// The one copy.
+/// The only instantiation of the standard library's sort.
 fn sort(indexes: &mut [(u64, usize)]) {
     indexes.sort_unstable();
 }

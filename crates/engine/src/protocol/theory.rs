@@ -1,6 +1,6 @@
-//! What a search over all schedules needs of a protocol: digests that tell its states apart, and its invariants one by one.
+//! What the model checker needs from a protocol: digests that distinguish its states, and its individual invariants.
 //!
-//! It stands beside [`Protocol`] and not in it, so that only a page that searches fetches this code.
+//! This is separate from [`Protocol`], so that only a page that runs a search downloads this code.
 
 use super::Protocol;
 use super::cluster::{Cluster, NodeSet};
@@ -13,16 +13,16 @@ pub trait Explorable: Protocol + Hash {
     /// The invariants that are the paper's main theorems.
     const THEOREMS: &[&str];
 
-    /// The digest of what the ghost remembers of the past. What it only copies from the present nodes is left out.
+    /// The digest of the history that the ghost records, excluding what it merely copies from the current nodes.
     fn past(ghost: &Self::Ghost) -> u64;
 
-    /// The nodes whose names make no difference to anybody.
+    /// The nodes that are symmetric, so that renaming them changes nothing.
     fn interchangeable(_cluster: &Cluster) -> NodeSet {
         NodeSet::EMPTY
     }
 }
 
-/// The same without types.
+/// The type-erased form of [`Explorable`].
 #[derive(Clone, Copy)]
 pub struct Theory {
     /// See [`Explorable::THEOREMS`].
@@ -40,7 +40,7 @@ pub struct Theory {
 }
 
 impl Theory {
-    /// That of a protocol.
+    /// The theory of a protocol.
     pub fn of<P: Explorable>() -> Theory {
         Theory {
             theorems: P::THEOREMS,

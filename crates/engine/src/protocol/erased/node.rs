@@ -1,4 +1,4 @@
-//! Running nodes without their types, their inputs, and the lists for their effects.
+//! Type-erased nodes, their inputs, and the lists for their effects.
 
 use super::values::{AnyMessage, own};
 use crate::protocol::clock::Clock;
@@ -34,9 +34,9 @@ pub enum Input {
     Propose(Proposal),
     /// The oracle says who leads.
     Elect(NodeId),
-    /// An operator asks something of the leader.
+    /// An operator sends a request to the leader.
     Admin(AdminRequest),
-    /// The state of the node's machine, to be put in the place of its log.
+    /// The state of the node's state machine, for compacting its log.
     Snapshot(SavedState),
     /// The disk holds this write and all before it.
     Synced(WriteId),
@@ -44,25 +44,26 @@ pub enum Input {
     Link(NodeId, LinkState),
     /// A client of a service is told to send a command.
     Instruction(Instruction),
-    /// An operator asks something of a service's leader, which has been connected to each of these members for this long.
+    /// An operator sends a request to a service's leader. The list says how long the leader has been connected to each
+    /// member.
     ServiceAdmin(AdminRequest, Vec<(NodeId, Micros)>),
 }
 
-/// A node's surroundings in one step, and the lists that the step adds to.
+/// A node's environment in one step, and the lists that the step adds to.
 pub struct Step<'a> {
     /// The node.
     pub me: NodeId,
     /// The cluster, the options and the rules that are off.
     pub environment: &'a Environment,
-    /// True if somebody will read the reasons.
+    /// True if tracing is on.
     pub telling: bool,
-    /// The last write that the node has asked for.
+    /// The last write that the node has issued.
     pub last_write: WriteId,
     /// The node's clock.
     pub clock: Clock<'a>,
     /// What that clock shows. Only services read it.
     pub time: Micros,
-    /// The number of the step: with it a program makes names that its earlier lives did not use.
+    /// The number of the step, from which a program derives names that it did not use before a restart.
     pub number: u64,
     /// The node's effects.
     pub effects: &'a mut Vec<Effect>,
@@ -80,14 +81,14 @@ pub trait AnyNode: Any {
     fn inspect(&self, see: &mut dyn Inspect);
     /// The role, the epoch and whether it leads.
     fn status(&self) -> NodeStatus;
-    /// The leader, as far as it has heard.
+    /// The leader, as far as the node knows.
     fn leader(&self) -> Option<NodeId>;
     /// The node as the stage draws it.
     fn view(&self, cluster: &Cluster) -> NodeView;
 }
 
 impl dyn AnyNode {
-    /// The node itself, for those who know its type.
+    /// Downcasts to the protocol's node type.
     pub fn process_as<P: Protocol>(&self) -> &P {
         let node: &dyn Any = self;
         own(node.downcast_ref())
