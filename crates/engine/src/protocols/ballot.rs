@@ -1,4 +1,4 @@
-//! The numbers of proposals: no two proposers share one, and any two can be compared.
+//! Proposal numbers, which are unique to each proposer and totally ordered.
 
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::digest::Digest;
@@ -21,7 +21,7 @@ impl Ballot {
         format!("{}.{}", self.round, cluster.name(self.node))
     }
 
-    /// The ballot as others know it.
+    /// The ballot as a protocol-independent epoch.
     pub fn epoch(self) -> Epoch {
         Epoch { number: self.round, proposer: Some(self.node.0) }
     }

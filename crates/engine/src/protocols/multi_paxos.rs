@@ -1,16 +1,15 @@
 //! Multi-Paxos: one instance of Paxos for each slot of a log, and one leader whose Phase 1 serves all of them.
 //!
-//! No single paper defines it, so this is the variant. Lamport, "Paxos Made Simple" (2001, here PMS), §3, gives the
-//! idea: a leader runs Phase 1 once for infinitely many instances, finishes what others began, fills gaps with no-ops,
-//! and from then on needs Phase 2 alone. Van Renesse and Altinbuken, "Paxos Made Moderately Complex" (2015, here PMMC),
-//! give the details, as processes called replica, acceptor, leader, scout and commander. Here every node is all of
-//! them, as in DSLabs (University of Washington), whose stable leader with heartbeats, and whose leader that stays
-//! passive once it is preempted, are taken over.
+//! No single paper defines Multi-Paxos, so this comment describes our variant. Lamport, "Paxos Made Simple" (2001, here
+//! PMS), §3, gives the idea: a leader runs Phase 1 once for infinitely many instances, completes earlier proposals, fills
+//! gaps with no-ops, and from then on needs only Phase 2. Van Renesse and Altinbuken, "Paxos Made Moderately Complex"
+//! (2015, here PMMC), give the details, as processes called replica, acceptor, leader, scout and commander. Here every node
+//! plays all of these roles, as in DSLabs (University of Washington). From DSLabs we also adopt the stable leader with
+//! heartbeats, and the rule that a preempted leader stays passive.
 //!
-//! A value is chosen in a slot once a majority has accepted it under the same ballot. Two ideas make it safe: a node
-//! that answers Phase 1 promises to accept nothing of lower ballots, for all slots at once; and a node that has this
-//! promise from a majority proposes in each slot the value of the highest ballot that one of them reports, under the
-//! new ballot.
+//! A value is chosen in a slot once a majority has accepted it under the same ballot. Two ideas make this safe. A node that
+//! replies in Phase 1 promises not to accept lower ballots in any slot. And a node with promises from a majority proposes,
+//! in each slot and under its new ballot, the value with the highest ballot that any of them reported.
 //!
 //! | in the papers | here |
 //! |---|---|

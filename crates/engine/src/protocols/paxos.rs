@@ -1,14 +1,14 @@
-//! Basic Paxos, as Lamport gives it in "Paxos Made Simple" (2001), with section numbers of that paper (PMS); where his
-//! specifications Paxos.tla and Voting.tla decide a detail, the place says so.
+//! Basic Paxos, as Lamport describes it in "Paxos Made Simple" (2001). Section numbers refer to that paper (PMS). A comment
+//! says so where a detail comes from his specifications Paxos.tla and Voting.tla.
 //!
-//! Several proposers each have a value, and one value is to be chosen. A proposer takes a number that nobody else has
-//! and asks the acceptors to promise to accept nothing under a smaller one (phase 1). With a majority of promises it
-//! asks them to accept a value (phase 2). A value is chosen when a majority of acceptors has accepted it under one
-//! number. One idea makes it safe: with its promise an acceptor reports what it has accepted, and a proposer that hears
-//! of values takes the one with the highest number instead of its own. Any two majorities share an acceptor, so nobody
-//! passes a chosen value by.
+//! Several proposers each have a value, and one value must be chosen. A proposer picks a unique proposal number, and asks
+//! the acceptors to promise not to accept any lower-numbered proposal (Phase 1). With promises from a majority, it asks
+//! them to accept a value (Phase 2). A value is chosen once a majority of acceptors has accepted the same proposal. One
+//! idea makes this safe: with its promise an acceptor reports what it has accepted, and the proposer adopts the
+//! highest-numbered reported value instead of its own. Any two majorities share an acceptor, so no proposer can miss a
+//! chosen value.
 //!
-//! Chosen is a fact about the acceptors: it can be so while nobody knows. Learners find out by counting.
+//! Being chosen is a fact about the acceptors, which can be true before any node knows it. Learners find out by counting.
 //!
 //! | in the paper | here |
 //! |---|---|
@@ -20,19 +20,19 @@
 //! | learning a chosen value, §2.3 | [`learner`] |
 //! | the requirements of §2.1, P2b, P2c | [`invariants::INVARIANTS`] |
 //!
-//! Choices that the paper leaves open, each stated where it is made: prepare and accept requests go to all acceptors,
-//! and an acceptor tells its proposer and every learner what it has accepted; a refusal is answered, unless `nack` is
-//! off, and a proposer that hears one abandons its proposal; it tries again after a while, which is random and grows
-//! with each failure unless `backoff` is off. Accepting raises the promise, as in Paxos.tla: no prepare request need
-//! come first, and the last proposal that an acceptor has accepted is the highest-numbered one, which is what it must
-//! report. A prepare request that arrives again is promised again, unless its proposal has been accepted since.
+//! Choices that the paper leaves open, each also noted where it is made. Prepare and accept requests go to all acceptors,
+//! and an acceptor tells the proposer and every learner what it has accepted. An acceptor replies when it rejects a
+//! request, unless `nack` is off, and a proposer that receives such a reply abandons its proposal. It retries after a
+//! delay, which is random and grows with each failure unless `backoff` is off. Accepting raises the promise, as in
+//! Paxos.tla, so no prepare request needs to come first, and an acceptor's last accepted proposal is the highest-numbered
+//! one, which it must report. A duplicate prepare request is promised again, unless its proposal has been accepted since.
 //!
-//! Paxos is safe whatever happens, and it decides only if proposers do not get into each other's way for ever (§2.4).
-//! Without `backoff` two of them can: that is the form in which the impossibility of Fischer, Lynch and Paterson shows
-//! here. It is a theorem about all protocols, and a run that does not end proves nothing of it.
+//! Paxos is always safe, but it chooses a value only if proposers do not keep preempting each other (§2.4). Without
+//! `backoff`, two dueling proposers can livelock, which is how the FLP impossibility result (Fischer, Lynch and Paterson)
+//! shows up here. FLP is a theorem about all protocols, and one run that does not terminate does not prove it.
 //!
-//! Left out: a distinguished proposer and a distinguished learner (§2.4, §2.3), which need an election; clients; the
-//! message that tells a decision, since learners count for themselves; a process with several roles at once (§2.1).
+//! Left out: a distinguished proposer and a distinguished learner (§2.4, §2.3), which need an election; clients; a message
+//! that announces the decision, because learners count for themselves; and a process with several roles (§2.1).
 
 pub mod acceptor;
 pub mod design_choices;

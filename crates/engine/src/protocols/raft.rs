@@ -1,11 +1,11 @@
-//! Raft, as Ongaro and Ousterhout give it in "In Search of an Understandable Consensus Algorithm (Extended Version)"
-//! (2014), with section numbers of that paper; where Ongaro's dissertation (2014) or raft.tla decides a detail, the
-//! place says so.
+//! Raft, as Ongaro and Ousterhout describe it in "In Search of an Understandable Consensus Algorithm (Extended Version)"
+//! (2014). Section numbers refer to that paper. A comment says so where a detail comes from Ongaro's dissertation (2014) or
+//! from raft.tla.
 //!
-//! One server leads a term. It is elected by a majority, takes every command into its log, and copies its log to the
-//! others. An entry is committed once a majority has it on disk, and then every server applies it. Two ideas make it
-//! safe: a server votes once a term, so a term has one leader; and it votes only for logs at least as up to date as its
-//! own, so a leader has every committed entry.
+//! Each term has at most one leader. It is elected by a majority, appends every command to its log, and replicates its log
+//! to the other servers. An entry of the leader's term is committed once a majority has it on disk, and then every server
+//! applies it. Two ideas make this safe. A server votes only once per term, so a term cannot have two leaders. And it votes
+//! only for a log that is at least as up to date as its own, so a leader has every committed entry.
 //!
 //! | in the paper | here |
 //! |---|---|
@@ -22,14 +22,14 @@
 //! | PreVote and CheckQuorum, dissertation §9.6 and §6.2 | [`pre_vote`] |
 //! | Reads without the log, dissertation §6.4 | [`reads`] |
 //!
-//! Modifications from paper, each stated where it is made: an answer to AppendEntries names its request, since requests
-//! and answers are separate messages here; a refusal carries a hint, as §5.3 suggests, but etcd's: the last place that
-//! may agree; a leader counts itself only when its own disk has an entry (dissertation, §10.2.1), and a candidate
-//! itself when its disk has its vote; a candidate that can no longer win is a follower at once, as in etcd, where the
-//! paper lets it wait for its timer; a heartbeat carries what a follower misses, unless `heartbeat-entries` is off.
+//! Modifications from the paper, each also noted where it is made. A reply to AppendEntries identifies its request, because
+//! requests and replies are separate messages here. A rejection carries a hint, as §5.3 suggests, in etcd's form: the last
+//! position that may agree. A leader counts itself only once an entry is on its own disk (dissertation, §10.2.1), and a
+//! candidate only once its vote is on disk. A candidate that can no longer win becomes a follower immediately, as in etcd,
+//! whereas the paper lets it time out. A heartbeat carries the entries that a follower lacks, unless `heartbeat-entries` is
+//! off.
 //!
-//! The extensions are off by default, and members change only when somebody asks for it: without them a run is what Figure 2
-//! makes it.
+//! The extensions are off by default, and the membership changes only on request. Without them, a run follows Figure 2.
 
 pub mod append_entries;
 pub mod design_choices;

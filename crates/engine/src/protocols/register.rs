@@ -1,12 +1,12 @@
-//! The smallest protocol: a register that every node may write, last write wins, and no quorum asks anybody.
+//! The smallest protocol: a last-write-wins register that every node may write, with no quorums.
 //!
-//! It is no consensus protocol. A node stamps a write with a counter and its own position, stores it and sends it to the
-//! others; a node that receives a write stores the one with the greater stamp. Cut a link and two nodes answer
-//! differently, each sure of itself: that is what the other protocols are for.
+//! It is not a consensus protocol. A node gives a write a timestamp made of a counter and its own ID, stores the write and
+//! sends it to the others. A node that receives a write keeps the one with the higher timestamp. If a link is cut, two
+//! nodes can return different values, which is the problem that the other protocols solve.
 //!
-//! It is also the example for adding a protocol, since it has every file that one needs and little in each. Read
-//! [`rules`] and then [`node`], side by side: a step of the node cites the rule that it carries out, with the facts
-//! that the rule's sentences name in braces. A sentence says only what the node knows.
+//! It is also the example for adding a protocol, because it has a short version of every file that a protocol needs. Read
+//! [`rules`] and [`node`] side by side: each step of the node cites the rule that it applies, with the facts that the
+//! rule's sentences name in braces. A sentence says only what the node knows.
 //!
 //! | in the text | here |
 //! |---|---|

@@ -2,12 +2,12 @@
 //! primary-backup systems" (DSN 2011), with the steps of the phases in its §IV; where `mode zookeeper` is set, the
 //! messages and the order of events of ZooKeeper 3.9.
 //!
-//! One server is the primary of an epoch. Before it broadcasts anything it goes through two phases: in *discovery* a
-//! quorum promises it a new epoch, later than all that they have promised, and it finds the most recent of their
-//! histories; in *synchronization* a quorum takes that history over. Only then, in *broadcast*, it numbers the writes
-//! of clients as transactions and commits each one that a quorum has on disk, in order. So a primary has delivered all
-//! that earlier primaries committed before it broadcasts, and each of its transactions is delivered after all of its
-//! earlier ones: this is what ZooKeeper's primary needs, which sends changes of state and not commands.
+//! One server is the primary of an epoch. Before it broadcasts anything, it goes through two phases. In *discovery*, a
+//! quorum promises it a new epoch that is later than any they have promised, and it finds the most recent of their
+//! histories. In *synchronization*, a quorum adopts that history. Only then, in *broadcast*, does it number the clients'
+//! writes as transactions and commit each one, in order, once a quorum has it on disk. So a primary has delivered
+//! everything that earlier primaries committed before it broadcasts, and each of its transactions is delivered after all
+//! its earlier ones. ZooKeeper needs this primary order because its primary sends state changes instead of commands.
 //!
 //! | in the paper | in ZooKeeper | here |
 //! |---|---|---|
@@ -20,21 +20,21 @@
 //! | heartbeats | PING, initLimit, syncLimit | [`heartbeats_and_reads`] |
 //! | properties of §III | | [`invariants::INVARIANTS`] |
 //!
-//! Modifications from paper, each stated where it is made. The paper has one set Q; model checking found faults where
-//! it is used for three things, so there are three: the senders of CEPOCH, the senders of ACK-E, and the servers that
-//! acknowledged NEWLEADER. Proposals go to all who were sent NEWLEADER; since the history and all that follows it go
-//! out in one order, no proposal comes twice. COMMIT-LD carries the zxid up to which the leader has committed by now.
-//! An ACK-LD counts for all that its NEWLEADER brought. A server that has promised the epoch to a leader and lost its
-//! connection gets NEWLEADER at once when it comes back. A CEPOCH that arrives before its receiver knows that it leads
-//! waits there. In mode zookeeper a leader that cuts a follower back below a proposal which is not committed no longer
+//! Modifications from the paper, each also noted where it is made. The paper has one set Q, and model checking found bugs
+//! when it is used for three purposes, so there are three sets here: the senders of CEPOCH, the senders of ACK-E, and the
+//! servers that acknowledged NEWLEADER. Proposals go to every server that was sent NEWLEADER, and no proposal arrives twice
+//! because the history and everything after it are sent in order. COMMIT-LD carries the leader's last committed zxid. An
+//! ACK-LD counts for every transaction in its NEWLEADER. A server that promised the epoch to a leader and lost its
+//! connection gets NEWLEADER as soon as it reconnects. A CEPOCH that arrives before its receiver knows that it is the
+//! leader is buffered. In `mode zookeeper`, a leader that truncates an uncommitted proposal from a follower's log no longer
 //! counts that follower for it.
 //!
-//! Left out: observers, groups and weights of servers, reconfiguration, snapshots and purging of logs. The tree
-//! with its sessions and watches is a service on top, whose followers pass writes on; without it they turn clients
-//! away. A server has delivered only what it knows to be committed, where ZooKeeper applies its whole log when
-//! it starts. Against the public TLA+ specification of Zab: that one lets a follower accept NEWEPOCH of an epoch equal
-//! to its own (this is strict), counts crashes and epochs within small bounds (there are none here), and leaves time
-//! out (here timers end phases). Its published counts of states are therefore not reproduced here yet.
+//! Left out: observers, server groups and weights, reconfiguration, snapshots and log purging. The tree with its sessions
+//! and watches is a service on top, in which followers forward writes. Without it, followers redirect clients. A server
+//! delivers only what it knows to be committed, whereas ZooKeeper applies its whole log at startup. The public TLA+
+//! specification of Zab differs in three ways: it lets a follower accept NEWEPOCH for an epoch equal to its own (here it
+//! must be greater), it puts small bounds on crashes and epochs (there are none here), and it has no time (here timers end
+//! phases). Its published state counts are therefore not reproduced here yet.
 
 pub mod broadcast;
 pub mod design_choices;

@@ -14,14 +14,14 @@ use crate::protocols::quorum::majority;
 use crate::translation::lookup;
 
 impl MultiPaxos {
-    /// No leader was heard for an election timeout.
+    /// Starts a new ballot after an election timeout.
     pub(super) fn on_election_timeout(&mut self, out: &mut Outbox<Self>) {
         let (ballot, heard) = (self.next_ballot(), self.ballot);
         out.cite(&START_BALLOT, facts![ballot, heard]);
         self.start_ballot(ballot, out);
     }
 
-    /// Without a stable leader: the command that has waited longest gets a ballot, when those before it are chosen.
+    /// Without a stable leader, starts a ballot for the oldest waiting command once the earlier commands are chosen.
     pub(super) fn start_ballot_for_a_command(&mut self, out: &mut Outbox<Self>) {
         let Role::Leader(leading) = &self.role else { return };
         let Some(request) = self.waiting.first() else { return };
@@ -51,7 +51,7 @@ impl MultiPaxos {
         self.on_prepare(self.me, ballot, from_slot, out);
     }
 
-    /// The answer to a Prepare.
+    /// Handles the reply to a Prepare.
     pub(super) fn on_promise(
         &mut self,
         acceptor: NodeId,
@@ -64,7 +64,7 @@ impl MultiPaxos {
         }
         let needed = self.phase_1_quorum(out);
         let Role::Candidate { promises, reported } = &mut self.role else {
-            // Links and scenarios may wait for it here.
+            // The rule is still cited, because links and scenarios may wait for it here.
             out.cite(&COUNT_PROMISE, &[]);
             return out.cite(&LATE_PROMISE, facts![whose = Whose(self.me, acceptor), ballot]);
         };
@@ -90,7 +90,7 @@ impl MultiPaxos {
         self.lead_if_promised(out);
     }
 
-    /// Promises of a majority make a leader.
+    /// Becomes the leader once a majority has promised.
     fn lead_if_promised(&mut self, out: &mut Outbox<Self>) {
         let (needed, size) = (self.phase_1_quorum(out), out.cluster().size());
         let Role::Candidate { promises, reported } = &mut self.role else { return };
@@ -156,7 +156,7 @@ impl MultiPaxos {
         }
     }
 
-    /// An answer for which the node no longer waits.
+    /// Ignores a reply that the node is no longer waiting for.
     pub(super) fn ignore(&self, sender: NodeId, ballot: Ballot, out: &mut Outbox<Self>) {
         let (whose, role, current) =
             (Whose(self.me, sender), lookup(self.role.name()), self.ballot);

@@ -1,4 +1,4 @@
-//! The headlines, in the order in which one hides the next.
+//! The headlines, in order of priority.
 
 use super::node::{MultiPaxos, Proposal, Role};
 use super::slots::{Decree, Vote};
@@ -24,7 +24,8 @@ pub const HEADLINES: &[Headline<MultiPaxos>] = &[
     ("There is no leader.", otherwise),
 ];
 
-/// The candidates with a ballot above the leader's. One whom too few can hear changes nothing for a cluster that is led.
+/// The candidates with a higher ballot than the leader's. While the cluster has a working leader, a candidate that cannot
+/// reach a majority is ignored.
 fn candidates<'a>(now: &Moment<'a, MultiPaxos>) -> Vec<&'a MultiPaxos> {
     let led = now.leader().and_then(|(_, leader)| leader.ballot);
     let nodes = now.running().map(|(_, node)| node);
@@ -52,14 +53,14 @@ fn needs_promises(now: &Moment<MultiPaxos>) -> Option<Claim> {
     now.count(facts![candidate = candidate.me, promises], count)
 }
 
-/// The leader knows the value of a slot, and not that of one before it.
+/// The leader knows the value of a slot, but an earlier slot is still a gap.
 fn waits_for_a_gap(now: &Moment<MultiPaxos>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     let (gap, later) = (leader.executed + 1, leader.decided.last());
     if later > gap { now.claim(facts![later, gap]) } else { None }
 }
 
-/// The first command that the leader has proposed, and that nobody knows to be chosen.
+/// The first command that the leader has proposed and that no node knows to be chosen.
 fn open<'a>(now: &Moment<'a, MultiPaxos>) -> Option<(&'a MultiPaxos, u64, &'a Proposal)> {
     let (_, leader) = now.leader()?;
     let Role::Leader(leading) = &leader.role else { return None };
@@ -74,13 +75,13 @@ fn is_known(now: &Moment<MultiPaxos>, slot: u64) -> bool {
     now.ghost.executed.has(slot) || now.running().any(|(_, node)| node.decided.has(slot))
 }
 
-/// True if the command is chosen in no slot before this one.
+/// True if the command is not chosen in any earlier slot.
 fn is_new(now: &Moment<MultiPaxos>, slot: u64, decree: &Decree) -> bool {
     let before = now.ghost.chosen.iter().take_while(|(at, _)| *at < slot);
     is_news(&decree.command, before.map(|(_, decree)| &decree.command))
 }
 
-/// A value, and the nodes whose disks hold such a vote for it.
+/// A value, and the nodes that have a matching vote for it on disk.
 fn accepted(
     now: &Moment<MultiPaxos>,
     (slot, decree): (u64, &Decree),
@@ -101,7 +102,7 @@ fn accepted(
     now.count(facts![value], count.of_entry(slot))
 }
 
-/// A majority has accepted it, under whatever ballot, and nobody has counted them.
+/// A majority has accepted the value under some ballot, but no node knows that yet.
 fn is_unknown(now: &Moment<MultiPaxos>) -> Option<Claim> {
     let (_, slot, proposal) = open(now)?;
     now.ghost.chosen.get(slot)?;
@@ -124,7 +125,7 @@ fn is_on_its_way(now: &Moment<MultiPaxos>) -> Option<Claim> {
     accepted(now, (slot, &proposal.decree), known, is_of_this_ballot)
 }
 
-/// The last command that somebody knows to be chosen.
+/// The last command that some node knows to be chosen.
 fn is_chosen(now: &Moment<MultiPaxos>) -> Option<Claim> {
     now.leader()?;
     let mut chosen = now.ghost.chosen.iter().rev();

@@ -1,4 +1,4 @@
-//! The node's state in words for the screen; nothing else words it.
+//! Formats the node's state for display.
 
 use super::node::{MultiPaxos, Persistent, Role};
 use super::slots::{Decree, Slots, Vote};
@@ -42,7 +42,7 @@ impl Stable for Persistent {
                 ));
             }
         }
-        // To accept is to promise.
+        // Accepting a ballot implies promising it.
         let accepted = self.log.iter().map(|(_, vote)| vote.ballot).max();
         self.promised = self.promised.max(accepted);
         Ok(())
@@ -65,7 +65,7 @@ fn parse_log(cluster: &Cluster, words: &[&str]) -> Result<Slots<Vote>, String> {
     Ok(log)
 }
 
-/// The volatile variables. A variable that a role does not have is none, so that every node shows the same list.
+/// The volatile variables. A variable that a role does not have is `none`, so that every node shows the same list.
 pub fn volatile(node: &MultiPaxos, see: &mut dyn Inspect) {
     see.group(msg!("Replica, volatile"));
     see.variable("decided", &node.decided);

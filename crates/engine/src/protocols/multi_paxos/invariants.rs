@@ -16,8 +16,8 @@ use litemap::LiteMap;
 pub struct Ghost {
     /// Every vote that was ever on a disk: by slot and ballot, the value and its voters.
     votes: Slots<LiteMap<Ballot, Cast>>,
-    /// The value first chosen in each slot: a fact about the acceptors, known to nobody perhaps, or what a node took
-    /// for it.
+    /// The first value chosen in each slot: either accepted by a majority, even if no node knows it, or believed to be
+    /// chosen by a node.
     pub(super) chosen: Slots<Decree>,
     /// The value first executed in each slot.
     pub(super) executed: Slots<Decree>,
@@ -35,7 +35,7 @@ struct Cast {
 struct Remembered {
     promised: Option<Ballot>,
     log: Slots<Vote>,
-    /// Votes that are not on the disk yet: a crash takes them, and nobody has heard of them.
+    /// The votes that are not on disk yet. A crash loses them, and no other node has heard of them.
     pending: Vec<(u64, Vote)>,
     decided: Slots<Decree>,
     executed: u64,
@@ -43,7 +43,7 @@ struct Remembered {
 
 type Verdict = Result<(), String>;
 
-// The choice itself comes first, then its grounds, then its consequences.
+// Agreement comes first, then the invariants that imply it, and then its consequences.
 invariants! {
     MultiPaxos;
 
@@ -88,10 +88,10 @@ fn new_in<T: Clone + PartialEq>(before: Option<&Slots<T>>, after: &Slots<T>) -> 
 
 /// Votes of the changed node that had not reached its disk before.
 struct Votes {
-    /// Votes that have reached it now. A vote that a later one replaced before the disk had it was cast too: its answer
-    /// leaves with the other's.
+    /// The votes that have now reached the disk. A vote that a later one replaced before the fsync also counts as cast,
+    /// because both replies are sent together.
     cast: Vec<(u64, Vote)>,
-    /// Votes that have not.
+    /// The votes that are still not on disk.
     pending: Vec<(u64, Vote)>,
 }
 
@@ -116,7 +116,7 @@ impl Ghost {
         self.votes.get(slot)?.get(&ballot)
     }
 
-    /// The number of votes in a slot for this value under a ballot, with one more.
+    /// The number of votes for this value in a slot under a ballot, counting `more` as an additional voter.
     fn count(&self, slot: u64, ballot: Ballot, decree: &Decree, more: Option<NodeId>) -> usize {
         let cast = self.cast(slot, ballot).filter(|cast| cast.decree == *decree);
         let mut voters = cast.map_or(NodeSet::EMPTY, |cast| cast.voters);
@@ -126,7 +126,7 @@ impl Ghost {
         voters.len()
     }
 
-    /// The votes in a slot below a ballot, upwards.
+    /// The votes in a slot below a ballot, in ascending order.
     fn below(&self, slot: u64, ballot: Ballot) -> impl DoubleEndedIterator<Item = (Ballot, &Cast)> {
         let ballots = self.votes.get(slot).into_iter().flat_map(|ballots| ballots.iter());
         ballots.map(|(ballot, cast)| (*ballot, cast)).filter(move |(below, _)| *below < ballot)
@@ -245,7 +245,7 @@ fn one_value(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
 
 fn highest_reported_value(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
     let needed = majority(witness.cluster().size());
-    // The state that was given to a node for its start has a past that nobody has seen.
+    // A node's initial state from `given` lines has no recorded history to check against.
     if before(ghost, witness).is_none() {
         return Ok(());
     }
@@ -256,8 +256,8 @@ fn highest_reported_value(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> V
         let has_promised = |node: &NodeId| witness.disk(*node).promised >= Some(vote.ballot);
         let mut free: NodeSet = witness.cluster().nodes().filter(has_promised).collect();
         let mut is_bound_to_it = false;
-        // Down from the ballot, the voters fall out. A majority must be left when one of it has voted for this value,
-        // or at the end.
+        // Walk down from the ballot, removing each lower ballot's voters. A majority must remain either when one of them
+        // has voted for this value, or at the end.
         for (_, cast) in ghost.below(slot, vote.ballot).rev() {
             let reports = cast.voters.iter().any(|voter| free.contains(voter));
             is_bound_to_it |= reports && free.len() >= needed && cast.decree == vote.decree;
@@ -310,7 +310,7 @@ fn no_gap_executed(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict 
     }
 }
 
-/// A new node is in the place of an old one, and has voted for nothing. Chosen values stay chosen.
+/// Forgets a node that has been replaced by one with no votes. Chosen values stay chosen.
 pub fn forget(ghost: &mut Ghost, node: NodeId) {
     ghost.nodes.remove(&node);
     for slot in 1..=ghost.votes.last() {
@@ -345,7 +345,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
     }
     let remembered = ghost.nodes.entry(me).or_default();
     let Some(node) = witness.node(me) else {
-        // The state on its disk still binds it; the state that the crash took was never sent to anybody.
+        // Its durable state still binds it. State that was lost in the crash was never sent to another node.
         let disk = witness.disk(me);
         *remembered =
             Remembered { promised: disk.promised, log: disk.log.clone(), ..Remembered::default() };

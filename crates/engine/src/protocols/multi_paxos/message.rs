@@ -15,12 +15,12 @@ pub enum PaxosMessage {
     Prepare {
         /// The sender's new ballot.
         ballot: Ballot,
-        /// The first slot of which the sender does not know the chosen value.
+        /// The first slot whose chosen value the sender does not know.
         from_slot: u64,
     },
     /// Phase 1b: the promise, with the acceptor's votes from that slot on.
     Promise {
-        /// The ballot that it answers.
+        /// The ballot that it replies to.
         ballot: Ballot,
         /// Its votes.
         accepted: Slots<Vote>,
@@ -36,14 +36,14 @@ pub enum PaxosMessage {
     },
     /// Phase 2b: "I have accepted it."
     Accepted {
-        /// The ballot that it answers.
+        /// The ballot that it replies to.
         ballot: Ballot,
         /// The slot.
         slot: u64,
     },
     /// "I have promised a higher ballot."
     Nack {
-        /// The ballot that is refused.
+        /// The ballot that is rejected.
         ballot: Ballot,
         /// The ballot that the acceptor has promised.
         promised: Ballot,
@@ -60,9 +60,9 @@ pub enum PaxosMessage {
         /// The leader's ballot.
         ballot: Ballot,
     },
-    /// The answer to a Heartbeat, with the sender's progress.
+    /// The reply to a Heartbeat, with the sender's progress.
     HeartbeatReply {
-        /// The ballot that it answers.
+        /// The ballot that it replies to.
         ballot: Ballot,
         /// The last slot that it has executed.
         executed: u64,

@@ -30,7 +30,7 @@ pub struct MultiPaxos {
     /// The highest ballot that this node has used or heard of.
     pub(super) ballot: Option<Ballot>,
     pub(super) role: Role,
-    /// The leader of that ballot, as far as this node has heard.
+    /// The leader of that ballot, as far as this node knows.
     pub(super) leader: Option<NodeId>,
     /// The replica: the values that it knows to be chosen.
     pub(super) decided: Slots<Decree>,
@@ -54,7 +54,7 @@ pub struct Persistent {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Role {
     Follower,
-    /// Phase 1 has begun: the nodes that have promised, and the vote reported for each slot that binds.
+    /// Phase 1 is in progress. It holds the nodes that have promised, and the binding vote reported for each slot.
     Candidate {
         promises: NodeSet,
         reported: Slots<Vote>,
@@ -79,8 +79,7 @@ pub(super) struct Leading {
     pub next_slot: u64,
     /// The first slot that was free at its last heartbeat.
     pub out_since_last: u64,
-    /// The first slot that was free at the heartbeat before: proposals below it have been out long enough to be sent
-    /// again.
+    /// The first slot that was free at the heartbeat before that. Proposals below it have waited long enough to be resent.
     pub out_for_long: u64,
     /// Its proposals under its ballot, by slot.
     pub proposals: Slots<Proposal>,
@@ -93,7 +92,7 @@ pub(super) struct Proposal {
     pub accepted_by: NodeSet,
 }
 
-/// The acceptor's answers to its own proposer, which wait for the disk.
+/// The acceptor's replies to its own proposer, which wait for the fsync.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct OwnDisk {
     /// The last write that is not complete.
@@ -104,7 +103,7 @@ struct OwnDisk {
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum PaxosTimer {
-    /// Followers and candidates: the time to wait for a leader.
+    /// The election timeout of a follower or candidate.
     Election,
     /// Leaders: the time between two heartbeats.
     Heartbeat,
@@ -294,7 +293,7 @@ impl Protocol for MultiPaxos {
 }
 
 impl MultiPaxos {
-    /// A ballot above all that this node has heard of: if it proposes under a lower one, it gives up.
+    /// Records a ballot that is higher than any seen so far. A node that is proposing under a lower ballot steps down.
     pub(super) fn hear_of(&mut self, ballot: Ballot, out: &mut Outbox<Self>) {
         if Some(ballot) <= self.ballot {
             return;
@@ -318,7 +317,7 @@ impl MultiPaxos {
         }
     }
 
-    /// Follows the leader of a ballot: the node waits for another election timeout.
+    /// Follows the leader of a ballot, and resets the election timer.
     pub(super) fn follow(&mut self, leader: NodeId, ballot: Ballot, out: &mut Outbox<Self>) {
         self.hear_of(ballot, out);
         if Some(ballot) == self.ballot && leader != self.me {
@@ -331,12 +330,12 @@ impl MultiPaxos {
         out.set_timer(PaxosTimer::Election, out.settings().range(&ELECTION_TIMEOUT));
     }
 
-    /// Writes the acceptor's state, which changed: messages sent from here on wait until the disk has it.
+    /// Persists the acceptor's changed state. Messages that are sent after this call wait for the fsync.
     pub(super) fn write(&mut self, out: &mut Outbox<Self>) {
         self.disk.writing = Some(out.write(self.stable.clone()));
     }
 
-    /// Answers a proposer, once the disk has the state behind the answer; its own proposer gets no message.
+    /// Replies to a proposer once the state that the reply depends on is durable. The node's own proposer needs no message.
     pub(super) fn answer(&mut self, to: NodeId, message: PaxosMessage, out: &mut Outbox<Self>) {
         let waits = out.enforces(&SYNC_BEFORE_REPLY);
         if to != self.me {

@@ -11,8 +11,8 @@ use std::cell::Cell;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// A value: a command and its origin, the leader that first proposed it. Two are equal when their commands are: the
-/// origin decides nothing, and serves only to compare orders.
+/// A command and its origin, which is the leader that first proposed it. Equality ignores the origin, which serves only to
+/// compare delivery orders.
 #[derive(Clone, Debug)]
 pub struct Decree {
     /// The command.
@@ -33,7 +33,7 @@ impl Decree {
     }
 }
 
-/// A number that orders ballots as they are ordered.
+/// Maps a ballot to a number with the same ordering.
 fn rank(ballot: Ballot) -> u64 {
     ballot.round << 8 | u64::from(ballot.node.0)
 }
@@ -85,8 +85,8 @@ impl Variable for Vote {
 /// The number of slots on a shelf.
 const SHELF: usize = 32;
 
-/// Values by slot, with gaps. They lie on shelves that copies share until one changes, so that a copy, a comparison
-/// with an earlier state and a digest look at the shelves that changed and at no others.
+/// Values by slot, with gaps. They are stored in copy-on-write chunks called shelves, so that copying, comparing with an
+/// earlier state and hashing only touch the shelves that changed.
 #[derive(Clone, Debug)]
 pub struct Slots<T> {
     shelves: Rc<Vec<Rc<Shelf<T>>>>,
@@ -96,7 +96,7 @@ pub struct Slots<T> {
 #[derive(Clone, Debug)]
 struct Shelf<T> {
     values: Vec<Option<T>>,
-    /// The digest of the values, once somebody has asked.
+    /// The cached digest of the values.
     digest: Cell<Option<u64>>,
 }
 
@@ -140,7 +140,7 @@ impl<T: Clone> Slots<T> {
         self.change(slot, |_| value);
     }
 
-    /// Replaces the value in a slot by one made of it.
+    /// Replaces the value in a slot with the result of `of`.
     pub fn change(&mut self, slot: u64, of: impl FnOnce(Option<T>) -> T) {
         let Some((shelf, index)) = address(slot) else { return };
         let shelves = Rc::make_mut(&mut self.shelves);
@@ -156,7 +156,7 @@ impl<T: Clone> Slots<T> {
         shelf.digest.set(None);
     }
 
-    /// The value in a slot, to be changed.
+    /// A mutable reference to the value in a slot.
     pub fn get_mut(&mut self, slot: u64) -> Option<&mut T> {
         let (shelf, index) = address(slot).filter(|_| self.has(slot))?;
         let shelf = Rc::make_mut(&mut Rc::make_mut(&mut self.shelves)[shelf]);

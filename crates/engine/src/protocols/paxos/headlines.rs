@@ -1,4 +1,4 @@
-//! The headlines, in the order in which one hides the next.
+//! The headlines, in order of priority.
 
 use super::message::Vote;
 use super::node::{ACCEPTORS, LEARNERS, Paxos, Persistent, RoleRef};
@@ -25,7 +25,7 @@ pub const HEADLINES: &[Headline<Paxos>] = &[
     ("No value has been proposed yet.", otherwise),
 ];
 
-/// The proposals that are under way.
+/// The proposals that are in progress.
 fn proposals<'a>(now: &Moment<'a, Paxos>) -> impl Iterator<Item = (Ballot, NodeId, &'a Proposer)> {
     now.running().filter_map(|(node, it)| match it.role() {
         RoleRef::Proposer(proposer) if proposer.promises().is_some() => {
@@ -35,12 +35,12 @@ fn proposals<'a>(now: &Moment<'a, Paxos>) -> impl Iterator<Item = (Ballot, NodeI
     })
 }
 
-/// The one with the highest number.
+/// The proposal with the highest number.
 fn highest<'a>(now: &Moment<'a, Paxos>) -> Option<(Ballot, NodeId, &'a Proposer)> {
     proposals(now).max_by_key(|(n, ..)| *n)
 }
 
-/// The acceptors whose disk holds what is asked for.
+/// The acceptors whose durable state matches a predicate.
 fn acceptors(
     now: &Moment<Paxos>,
     holds: impl Fn(Option<Ballot>, Option<&Vote>) -> bool,
@@ -107,7 +107,7 @@ fn overtakes(now: &Moment<Paxos>) -> Option<Claim> {
     }
 }
 
-/// A proposer asks to accept a value that was reported to it, and not its own.
+/// A proposer has adopted a value that an acceptor reported, instead of its own.
 fn adopts(now: &Moment<Paxos>) -> Option<Claim> {
     let (n, proposer, it) = highest(now)?;
     let Phase::Accept { value, .. } = &it.phase else { return None };

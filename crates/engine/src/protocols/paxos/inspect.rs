@@ -1,4 +1,4 @@
-//! The node's state in words for the screen; nothing else words it.
+//! Formats the node's state for display.
 
 use super::acceptor::Acceptor;
 use super::learner::Learner;

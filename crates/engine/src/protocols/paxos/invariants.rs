@@ -55,7 +55,7 @@ invariants! {
         honest_promise;
 }
 
-/// The present proposal of the node that changed, if it has come to phase 2.
+/// The current proposal of the node that changed, if it has reached Phase 2.
 pub(super) fn proposal(witness: Seen) -> Option<Vote> {
     match witness.node(witness.changed())?.role() {
         RoleRef::Proposer(Proposer { n: Some(n), phase: Phase::Accept { value, .. }, .. }) => {
@@ -65,7 +65,7 @@ pub(super) fn proposal(witness: Seen) -> Option<Vote> {
     }
 }
 
-/// The value that the changed node takes to be chosen.
+/// The value that the changed node believes to be chosen.
 fn known(witness: &dyn Witness<Paxos>) -> Option<&Command> {
     witness.node(witness.changed())?.knows()
 }
@@ -242,7 +242,7 @@ fn p2c(ghost: &Ghost, witness: Seen) -> Verdict {
         _ => false,
     };
     let bound: Vec<NodeId> = acceptors(cluster).filter(has_promised).collect();
-    // Those that have accepted nothing between c and n; without c, nothing at all below n.
+    // The acceptors that have accepted nothing between c and n or, if there is no c, nothing below n.
     let silent_since = |c: Option<Ballot>| {
         bound.iter().filter(move |node| ghost.highest_vote_below(**node, vote.n) <= c)
     };

@@ -9,7 +9,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocols::quorum::majority;
 
-/// A learner's state; none of it is on disk, for the acceptors can be asked again.
+/// A learner's state. None of it is durable, because the acceptors can be asked again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Learner {
     /// Each proposal of which it has heard, with the acceptors that have accepted it, in order of number.
@@ -18,7 +18,7 @@ pub(super) struct Learner {
     pub learned: Option<Vote>,
 }
 
-/// There is one decision, whoever proposed it first: its origin does not depend on the number that won.
+/// There is only one decision, so its origin does not depend on which proposal won.
 const THE_DECISION: Origin = Origin { epoch: 0, counter: 1 };
 
 impl Learner {
@@ -51,7 +51,7 @@ impl Learner {
         });
     }
 
-    /// Adds an acceptor that has accepted, and returns all that count with it.
+    /// Records that an acceptor has accepted a proposal, and returns all acceptors that count toward it.
     fn take_down(&mut self, acceptor: NodeId, proposal: &Vote, out: &mut Outbox<Paxos>) -> NodeSet {
         let index = self.accepts.iter().position(|(known, _)| known == proposal);
         let index = index.unwrap_or_else(|| {

@@ -13,7 +13,7 @@ use crate::protocol::value::Value;
 use crate::protocols::ballot::Ballot;
 use crate::translation::tr;
 
-/// A proposal: a number and a value; of an acceptor, the one that it has accepted.
+/// A proposal, which is a number and a value. An acceptor stores the one that it has accepted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Vote {
     /// The proposal's number.
@@ -63,9 +63,9 @@ pub enum PaxosMessage {
         /// The proposal.
         proposal: Vote,
     },
-    /// "I have promised more than you ask for."
+    /// "I have promised a higher number."
     Nack {
-        /// The number that is refused.
+        /// The number that is rejected.
         n: Ballot,
         /// The number that the acceptor has promised.
         promised: Ballot,

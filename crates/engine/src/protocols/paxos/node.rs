@@ -75,11 +75,11 @@ pub enum Persistent {
     Learner,
 }
 
-/// The state that a crash takes.
+/// The state that is lost in a crash.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Volatile {
     Proposer(Proposer),
-    /// All of an acceptor is in stable storage.
+    /// All of an acceptor's state is in stable storage.
     Acceptor,
     Learner(Learner),
 }
@@ -196,7 +196,7 @@ impl Protocol for Paxos {
             (_, Volatile::Learner(learner), PaxosMessage::Accepted { proposal }) => {
                 learner.on_accepted(from, proposal, out);
             }
-            // Nobody sends a node a message for another member role.
+            // No node is ever sent a message that is meant for another member role.
             _ => {}
         }
     }
@@ -287,7 +287,7 @@ impl Protocol for Paxos {
 }
 
 impl Paxos {
-    /// The value that the node takes to be chosen: a learner's, or that of a proposer that is done.
+    /// The value that the node believes to be chosen, if it is a learner or a proposer that has finished.
     pub(super) fn knows(&self) -> Option<&Command> {
         match self.role() {
             RoleRef::Proposer(Proposer { phase: Phase::Done { value, .. }, .. }) => Some(value),

@@ -9,12 +9,12 @@ use litemap::LiteMap;
 /// The phase of the present proposal, with the state that only this phase needs.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Phase {
-    /// There is none: not begun yet, or abandoned.
+    /// No proposal is in progress, because none has started or the last one was abandoned.
     #[default]
     Idle,
-    /// Phase 1: it asks for promises.
+    /// Phase 1: the proposer is collecting promises.
     Prepare(Promises),
-    /// Phase 2: it asks to accept this value.
+    /// Phase 2: the proposer has asked the acceptors to accept this value.
     Accept { promises: Promises, value: Command, accepts: NodeSet },
     /// A majority has accepted this value.
     Done { value: Command, accepts: NodeSet },
@@ -24,7 +24,7 @@ pub(super) enum Phase {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Promises {
     pub reports: LiteMap<NodeId, Option<Vote>>,
-    /// The number of these messages, copies included.
+    /// The number of Promise messages, including duplicates.
     pub messages: usize,
 }
 

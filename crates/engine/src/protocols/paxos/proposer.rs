@@ -1,4 +1,4 @@
-//! The proposer: it takes a number, asks for promises (phase 1(a)), and asks to accept a value (phase 2(a)), PMS §2.2.
+//! The proposer picks a proposal number, sends Prepare (Phase 1a), and then sends Accept (Phase 2a), PMS §2.2.
 
 use super::learner::accepts_needed;
 use super::message::{PaxosMessage, Vote};
@@ -24,7 +24,7 @@ pub(super) struct Proposer {
     pub n: Option<Ballot>,
     /// The value that it was told to propose.
     pub own: Option<Command>,
-    /// The highest round of which others have told it.
+    /// The highest round that it has learned of from other nodes.
     heard: u64,
     /// The number of proposals of its own value that have failed.
     failures: u32,
@@ -32,7 +32,7 @@ pub(super) struct Proposer {
 }
 
 impl Proposer {
-    /// The promises on which the present proposal rests, or will.
+    /// The promises for the current proposal so far.
     pub fn promises(&self) -> Option<&Promises> {
         match &self.phase {
             Phase::Prepare(promises) | Phase::Accept { promises, .. } => Some(promises),
@@ -41,7 +41,7 @@ impl Proposer {
     }
 }
 
-/// More doublings would be hours.
+/// The maximum number of times that the backoff doubles, which keeps it from growing to hours.
 const DOUBLINGS_MAX: u32 = 6;
 
 /// The value of a proposer that has nothing to propose.
@@ -62,7 +62,7 @@ impl Proposer {
         proposer
     }
 
-    /// It is told to propose a value.
+    /// Handles an instruction to propose a value.
     pub(super) fn on_propose(&mut self, proposal: Proposal, out: &mut Outbox<Paxos>) {
         let Some(n) = self.fresh_number(proposal.round, out) else { return };
         self.own = Some(proposal.value);
@@ -70,7 +70,7 @@ impl Proposer {
         self.prepare(n, out);
     }
 
-    /// It has waited long enough.
+    /// Retries when the timer fires.
     pub(super) fn on_retry(&mut self, out: &mut Outbox<Paxos>) {
         if !matches!(self.phase, Phase::Idle) {
             self.failures += 1;
@@ -81,7 +81,7 @@ impl Proposer {
         }
     }
 
-    /// A number that it has not used and nobody else can use; none if the round that it is told to take is used up.
+    /// An unused proposal number that no other proposer can pick, or `None` if the requested round has already been used.
     fn fresh_number(&self, round: Option<u64>, out: &mut Outbox<Paxos>) -> Option<Ballot> {
         let used = self.n.map_or(0, |n| n.round);
         let next = if out.enforces(&FRESH_NUMBER) {
@@ -113,7 +113,7 @@ impl Proposer {
         out.set_timer(PaxosTimer::Retry, self.majority_timeout(out));
     }
 
-    /// The answer to a prepare request.
+    /// Handles the reply to a prepare request.
     pub(super) fn on_promise(
         &mut self,
         acceptor: NodeId,
@@ -126,7 +126,7 @@ impl Proposer {
             return out.cite(&PROMISES_OF_THIS_NUMBER, facts![acceptor, n, present]);
         }
         let Phase::Prepare(promises) = &mut self.phase else {
-            // Promises are counted in phase 1 alone.
+            // Promises count only in Phase 1.
             out.cite(&COUNT_PROMISE, &[]);
             return self.ignore(acceptor, n, out);
         };
@@ -175,7 +175,7 @@ impl Proposer {
         value
     }
 
-    /// The answer to an accept request.
+    /// Handles the reply to an accept request.
     pub(super) fn on_accepted(
         &mut self,
         acceptor: NodeId,
@@ -198,7 +198,7 @@ impl Proposer {
         }
     }
 
-    /// The answer to a request that is refused.
+    /// Handles the rejection of a request.
     pub(super) fn on_nack(
         &mut self,
         acceptor: NodeId,
@@ -216,19 +216,19 @@ impl Proposer {
         out.set_timer(PaxosTimer::Retry, self.backoff_delay(out));
     }
 
-    /// An answer about `n` for which the proposer does not wait, or no longer.
+    /// Ignores a reply about `n` that the proposer is not waiting for.
     fn ignore(&self, acceptor: NodeId, n: Ballot, out: &mut Outbox<Paxos>) {
         let (present, phase) = (self.n, lookup(self.phase.name()));
         out.cite(&LATE_ANSWER, facts![acceptor, n, present, phase]);
     }
 
-    /// The time that it waits for a majority: the same each time, or up to twice as long after each failure.
+    /// How long it waits for a majority. This is constant or, with backoff, up to twice as long after each failure.
     fn majority_timeout(&self, out: &Outbox<Paxos>) -> RangeInclusive<Micros> {
         let least = out.settings().length(&RETRY_AFTER).unwrap_or(Micros::ZERO);
         least..=if out.is_on(&BACKOFF) { self.doubled(least) } else { least }
     }
 
-    /// The time that it waits after a refusal: none, or a random time.
+    /// How long it waits after a rejection. This is zero or, with backoff, a random time.
     fn backoff_delay(&self, out: &Outbox<Paxos>) -> RangeInclusive<Micros> {
         let least = out.settings().length(&RETRY_AFTER).unwrap_or(Micros::ZERO);
         Micros::ZERO..=if out.is_on(&BACKOFF) { self.doubled(least) } else { Micros::ZERO }

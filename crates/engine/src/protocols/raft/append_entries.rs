@@ -9,7 +9,7 @@ use crate::protocol::fact::{Places, facts};
 use crate::protocol::outbox::Outbox;
 
 impl Raft {
-    /// AppendEntries, the receiver's rules 1 to 5; returns the answer.
+    /// Applies the receiver's rules 1 to 5 to an AppendEntries, and returns the reply.
     pub(super) fn on_append_entries(
         &mut self,
         leader: NodeId,
@@ -24,12 +24,13 @@ impl Raft {
             out.cite(&REFUSE_OLD_TERM, facts![leader, term, current]);
             return self.refusal(prev);
         }
-        // It is older only with REFUSE_OLD_TERM off: then its entries are taken, and its sender is not followed.
+        // The term can be older only with REFUSE_OLD_TERM off. The entries are then accepted, but the sender is not
+        // followed.
         if term == current {
             self.follow(leader, out);
         }
         let last_new = prev.index + entries.len() as u64;
-        // Everything that a snapshot stands for is committed, and the same in all logs.
+        // Everything that a snapshot covers is committed, and is the same in all logs.
         let covered = self.stable.log.start();
         if prev.index < covered.index {
             entries.drain(..entries.len().min((covered.index - prev.index) as usize));
@@ -46,7 +47,7 @@ impl Raft {
         Outcome::Matches { match_index: last_new }
     }
 
-    /// A leader of this term has sent a message: a candidate follows it, and the election timer starts anew.
+    /// Handles a message from this term's leader: a candidate becomes a follower, and the election timer is reset.
     pub(super) fn follow(&mut self, leader: NodeId, out: &mut Outbox<Self>) {
         let term = self.stable.current_term;
         if let Role::Candidate { .. } | Role::PreCandidate { .. } = self.role {
@@ -107,7 +108,8 @@ impl Raft {
         }
     }
 
-    /// Deletes all entries after `index`, where the leader has an entry of term `theirs`; none with the rule off.
+    /// Deletes all entries after `index`, where the leader has an entry of term `theirs`. With the rule off, it deletes
+    /// nothing.
     fn delete_after(
         &mut self,
         index: u64,

@@ -16,7 +16,7 @@ use crate::protocol::rule::Rule;
 use crate::translation::lookup;
 
 impl Raft {
-    /// Followers and candidates: no leader was heard in time.
+    /// Handles the election timeout of a follower or candidate.
     pub(super) fn on_election_timeout(&mut self, out: &mut Outbox<Self>) {
         if !self.may_campaign(out) {
             let leader = self.leader.take();
@@ -28,7 +28,7 @@ impl Raft {
         }
     }
 
-    /// Candidates: start an election, on conversion and after each timeout without a winner; by a rule that says why.
+    /// Starts an election, on conversion to candidate or after a timeout without a winner. `rule` gives the reason.
     pub(super) fn start_election(&mut self, rule: &'static Rule, out: &mut Outbox<Self>) {
         self.stable.current_term += 1;
         self.stable.voted_for = Some(self.me);
@@ -46,7 +46,7 @@ impl Raft {
         self.lead_if_elected(out);
     }
 
-    /// RequestVote, the receiver.
+    /// Handles RequestVote.
     pub(super) fn on_request_vote(
         &mut self,
         candidate: NodeId,
@@ -76,8 +76,8 @@ impl Raft {
         self.send_after_write(candidate, reply, out);
     }
 
-    /// Rule 1: refuse if term < currentTerm, §5.1. Rule 2: if votedFor is null or candidateId, and the candidate's log
-    /// is at least as up to date as the receiver's, grant, §5.2 and §5.4.
+    /// Rule 1: reject if term < currentTerm, §5.1. Rule 2: if votedFor is null or candidateId, and the candidate's log is
+    /// at least as up to date as the receiver's, grant, §5.2 and §5.4.
     fn vote_rule(
         &self,
         candidate: NodeId,
@@ -106,7 +106,7 @@ impl Raft {
         is_behind && out.enforces(&REFUSE_LOG)
     }
 
-    /// The answer to a RequestVote: candidates count those of their own term.
+    /// Handles the reply to a RequestVote. A candidate counts only the votes of its current term.
     pub(super) fn on_vote(
         &mut self,
         voter: NodeId,
@@ -132,12 +132,12 @@ impl Raft {
         if self.is_quorum(self.config().all_voters() - refused, out) {
             return out.cite(&COUNT_REFUSAL, facts![voter, refusals, needed]);
         }
-        // Modification from paper: a candidate that can no longer win follows at once, as in etcd.
+        // Modification from paper: a candidate that can no longer win becomes a follower immediately, as in etcd.
         out.cite(&LOST_ELECTION, facts![term, refusals, needed]);
         self.become_follower(out);
     }
 
-    /// A majority elects; the candidate's own vote counts once its disk has it.
+    /// Becomes the leader if a majority has voted for it. The candidate's own vote counts once it has been fsynced.
     pub(super) fn lead_if_elected(&mut self, out: &mut Outbox<Self>) {
         let Role::Candidate { votes_granted: voters, .. } = self.role else { return };
         let has_own_vote = self.disk.is_synced() || !out.enforces(&SYNC_BEFORE_REPLY);

@@ -1,4 +1,4 @@
-//! The headlines, in the order in which one hides the next.
+//! The headlines, in order of priority.
 
 use super::log::{Entry, Log};
 use super::node::{Persistent, Progress, Raft, Role};
@@ -29,8 +29,8 @@ pub const HEADLINES: &[Headline<Raft>] = &[
     ("There is no leader.", otherwise),
 ];
 
-/// The candidates of the latest term, unless somebody leads in it. One whom too few can hear changes nothing for a cluster
-/// that is led.
+/// The candidates of the latest term, unless that term has a leader. While the cluster has a working leader, a candidate
+/// that cannot reach a majority is ignored.
 fn candidates<'a>(now: &Moment<'a, Raft>) -> Vec<&'a Raft> {
     let term = |server: &Raft| server.stable.current_term;
     let latest = now.running().map(|(_, server)| term(server)).max();
@@ -60,12 +60,12 @@ fn needs_votes(now: &Moment<Raft>) -> Option<Claim> {
     now.count(facts![candidate = candidate.me, votes], count)
 }
 
-/// True if a disk has an entry, or a snapshot that stands for it.
+/// True if a disk has an entry, or a snapshot that covers it.
 fn holds(disk: &Persistent, index: u64, entry: &Entry) -> bool {
     disk.log.get(index) == Some(entry) || disk.log.start().index >= index
 }
 
-/// The disks that hold an entry of the leader, and of which of them it knows.
+/// The nodes that have one of the leader's entries on disk, and those among them that the leader knows about.
 fn holders(now: &Moment<Raft>, leader: &Raft, index: u64, entry: &Entry) -> Count {
     let voters = leader.config().all_voters();
     let holders = now.disks(|disk| holds(disk, index, entry)) & voters;
@@ -82,14 +82,14 @@ fn holders(now: &Moment<Raft>, leader: &Raft, index: u64, entry: &Entry) -> Coun
     }
 }
 
-/// The commands among these entries of a log, without those that stand in it before.
+/// The commands in this range of a log, excluding retries of earlier entries.
 fn news(log: &Log, entries: RangeInclusive<u64>) -> impl DoubleEndedIterator<Item = (u64, &Entry)> {
     let commands = |to: u64| (1..to).filter_map(|at| Some(&log.get(at)?.command));
     let entries = entries.filter_map(|at| Some((at, log.get(at)?)));
     entries.filter(move |(at, entry)| is_news(&entry.command, commands(*at)))
 }
 
-/// The commands of the leader that nobody has committed, in order.
+/// The leader's commands that no server has committed, in order.
 fn uncommitted<'a>(
     now: &Moment<Raft>,
     leader: &'a Raft,
@@ -120,7 +120,7 @@ fn can_be_lost(now: &Moment<Raft>, index: u64, entry: &Entry) -> bool {
     now.voters().iter().any(could_win)
 }
 
-/// A server that is no member any more asks for votes, since it has not heard that.
+/// A removed server requests votes, because it does not know that it was removed.
 fn is_removed(now: &Moment<Raft>) -> Option<Claim> {
     let asks = |server: &Raft| {
         matches!(server.role, Role::Candidate { .. } | Role::PreCandidate { .. })
@@ -130,13 +130,13 @@ fn is_removed(now: &Moment<Raft>) -> Option<Claim> {
     now.claim(facts![server])
 }
 
-/// The members are on their way from some to others.
+/// The cluster is in joint consensus.
 fn needs_two_majorities(now: &Moment<Raft>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     leader.config().is_joint().then(Claim::default)
 }
 
-/// Other servers vote from now on, and a leader to come may not know of it.
+/// The voters have changed, and a future leader may not know of the change.
 fn members_are_undecided(now: &Moment<Raft>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     let before = now.ghost.config(now.cluster());
@@ -165,7 +165,7 @@ fn is_on_its_way(now: &Moment<Raft>) -> Option<Claim> {
     now.count(facts![entry = named], holders(now, leader, index, entry))
 }
 
-/// The last command that somebody has committed.
+/// The last command that any server has committed.
 fn is_safe(now: &Moment<Raft>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     let (index, entry) = news(&leader.stable.log, 1..=now.ghost.committed()).next_back()?;

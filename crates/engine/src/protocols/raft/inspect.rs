@@ -1,4 +1,4 @@
-//! The server's state in words for the screen; nothing else words it.
+//! Formats the server's state for display.
 
 use super::log::{Entry, Log, Position};
 use super::node::{Persistent, Raft, Role};
@@ -91,18 +91,18 @@ impl Stable for Persistent {
 }
 
 impl Persistent {
-    /// The members on a disk that was given.
+    /// The configuration on a disk from a `given` line.
     pub(super) fn first(&self, cluster: &Cluster) -> Configuration {
         self.config.clone().unwrap_or_else(|| Configuration::first(cluster))
     }
 
-    /// The members that its snapshot gives.
+    /// The configuration in its snapshot.
     fn snapshot_config(&self, cluster: &Cluster) -> Configuration {
         let given = self.snapshot.as_ref().map(|snapshot| snapshot.config.clone());
         given.unwrap_or_else(|| Configuration::first(cluster))
     }
 
-    /// Takes the members from the last entry that changes them, or from the snapshot.
+    /// Sets the configuration from the last configuration entry, or else from the snapshot.
     pub(super) fn count_members(&mut self) {
         let changed = self.log.config_before(u64::MAX);
         (self.config_index, self.config) = match changed {
@@ -132,12 +132,12 @@ impl Persistent {
         Ok(())
     }
 
-    /// A disk that begins with a snapshot. The entries after it stay, and so does a state that was given.
+    /// Makes the log begin with a snapshot. Later entries and any given state are kept.
     fn give_snapshot(&mut self, last: Position, config: Configuration) {
         let first = self.log.start().index + 1;
         let entries = (first..=self.log.last_index()).filter_map(|at| self.log.get(at).cloned());
         let entries: Vec<Entry> = entries.collect();
-        // A log that has not begun has no digest; nobody knows that of entries that were never given.
+        // An empty prefix has digest 0. The real digest of entries that were never given is unknown.
         let state = self.snapshot.as_ref().map(|it| Rc::clone(&it.state)).unwrap_or_default();
         let records = if state.records.is_empty() { 0 } else { Digest::of(&state) };
         let digest = if last.index == 0 { 0 } else { Digest::of(&last) ^ records };
@@ -149,7 +149,7 @@ impl Persistent {
     }
 }
 
-/// Some of the members in force, as a variable that only an extension changes.
+/// A subset of the current configuration, as a variable that only an extension changes.
 struct Members<'a>(&'a Persistent, fn(&Configuration) -> NodeSet);
 
 impl Variable for Members<'_> {
@@ -166,7 +166,7 @@ impl Variable for Members<'_> {
     }
 }
 
-/// How many of the voters some servers are: "2 of 3", or "2 of 3 old and 1 of 5 new members".
+/// A set of servers as a share of the voters: "2 of 3", or "2 of 3 old and 1 of 5 new members".
 #[derive(Hash)]
 pub(super) struct Share<'a>(pub &'a Configuration, pub NodeSet);
 
@@ -187,7 +187,7 @@ impl Variable for Share<'_> {
     }
 }
 
-/// Reads entries that follow one of this term.
+/// Parses the entries that follow an entry of term `start`.
 fn parse_log(words: &[&str], start: u64, cluster: &Cluster) -> Result<Vec<Entry>, String> {
     let mut entries: Vec<Entry> = Vec::new();
     for word in words {
@@ -212,7 +212,7 @@ fn parse_log(words: &[&str], start: u64, cluster: &Cluster) -> Result<Vec<Entry>
     Ok(entries)
 }
 
-/// The volatile variables. A variable that a role does not have is none, so that every server shows the same list.
+/// The volatile variables. A variable that a role does not have is `none`, so that every server shows the same list.
 pub fn volatile(server: &Raft, see: &mut dyn Inspect) {
     see.group(msg!("Volatile state on all servers"));
     see.variable("commitIndex", &server.commit_index);
@@ -238,8 +238,8 @@ pub fn volatile(server: &Raft, see: &mut dyn Inspect) {
     see.variable("matchIndex", &matches);
 }
 
-/// The members, and whom of them the server counts: for the change that is on its way, otherwise for the first entry that
-/// is not committed, or for the last one.
+/// The configuration, and the members that the server counts toward a quorum. It counts for the pending membership change,
+/// or else for the first uncommitted entry, or else for the last entry.
 fn members(server: &Raft) -> MembersView {
     let (config, log) = (server.config(), &server.stable.log);
     let mut counted = NodeSet::EMPTY;

@@ -1,4 +1,4 @@
-//! The properties of Figure 3 as named invariants, what follows from them, and their ghost.
+//! The properties of Figure 3 as named invariants, their consequences, and their ghost state.
 
 use super::log::Log;
 use super::node::{Raft, Role};
@@ -20,9 +20,9 @@ pub struct Ghost {
     committed: Log,
     /// For each of them, the term in which the first server committed it.
     committed_in: SharedVec<u64>,
-    /// The members as the last of them gives them; none while they are the first ones.
+    /// The latest committed configuration, or `None` while it is the initial one.
     config: Option<Configuration>,
-    /// The members as the latest leader counts them; none while they are the first ones.
+    /// The configuration that the latest leader uses, or `None` while it is the initial one.
     pub(super) present: Option<Configuration>,
     /// The state of each server after its last event.
     servers: LiteMap<NodeId, Remembered>,
@@ -55,13 +55,13 @@ impl Ghost {
         self.committed.last_index()
     }
 
-    /// The digest of a log up to an index. Where a snapshot stands for the beginning, that is what was committed.
+    /// The digest of a log up to an index. For a prefix that a snapshot covers, it uses the committed entries.
     fn digest(&self, log: &Log, index: u64) -> u64 {
         let is_covered = index < log.start().index;
         if is_covered { self.committed.prefix_digest(index) } else { log.prefix_digest(index) }
     }
 
-    /// The members, as far as that is committed.
+    /// The committed configuration.
     pub(super) fn config(&self, cluster: &Cluster) -> Configuration {
         self.config.clone().unwrap_or_else(|| Configuration::first(cluster))
     }
@@ -69,7 +69,7 @@ impl Ghost {
 
 type Verdict = Result<(), String>;
 
-// Those of Figure 3 come first.
+// The invariants of Figure 3 come first.
 invariants! {
     Raft;
 
@@ -159,7 +159,7 @@ fn log_matching(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     }
     for peer in witness.cluster().others(node) {
         let Some(other) = witness.node(peer).map(|other| &other.stable.log) else { continue };
-        // Where the logs last have the same term they must agree on everything before; further up they share no term.
+        // The logs must be identical up to the last index at which their terms match. No later index has matching terms.
         let start = log.start().index.max(other.start().index).max(1);
         let shared = (start..=log.last_index().min(other.last_index()))
             .rev()
@@ -203,7 +203,7 @@ fn leader_completeness(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
             }
         }
     }
-    // An entry committed just now must be in the logs of later leaders that were elected before.
+    // A newly committed entry must be in the logs of any leaders of later terms that have already been elected.
     let known = ghost.committed();
     for (later, elected) in ghost.leaders.iter().rev().take_while(|(later, _)| **later > term) {
         let missing = (known.max(elected.log.start().index) + 1..=server.commit_index)
@@ -230,7 +230,7 @@ fn state_machine_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     let (applied, digest) =
         before.map_or((0, 0), |before| (before.commit_index, before.committed_digest));
     let covered = log.start().index;
-    // Where a run begins with snapshots, nobody knows what they stand for.
+    // If a run begins with snapshots, the entries that they cover are unknown.
     let known = ghost.committed.start().index..=ghost.committed();
     if known.contains(&covered)
         && log.prefix_digest(covered) != ghost.committed.prefix_digest(covered)
@@ -346,7 +346,7 @@ fn one_vote_a_term(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
 fn match_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     let Some((node, server, name)) = changed(witness) else { return Ok(()) };
     let Role::Leader(progress) = &server.role else { return Ok(()) };
-    // Only a leader of the newest term: followers of a deposed one may have moved on.
+    // Check only a leader of the newest term, because the followers of a deposed leader may have moved on.
     if ghost.leaders.last().is_some_and(|(last, _)| *last > server.stable.current_term) {
         return Ok(());
     }
@@ -374,7 +374,7 @@ fn committed_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     let Some((node, server, name)) = changed(witness) else { return Ok(()) };
     let before = ghost.servers.get(&node);
     let index = server.commit_index;
-    // A leader that was removed steps down in the step in which it commits that.
+    // A removed leader steps down in the same step in which it commits its removal.
     let led = before.is_some_and(|before| before.led_term == Some(server.stable.current_term));
     let commits = before.is_none_or(|before| index > before.commit_index);
     if !commits || !(led || server.leads()) {
@@ -385,7 +385,7 @@ fn committed_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
         let disk = &witness.disk(*peer).log;
         disk.last_index() >= index && ghost.digest(disk, index) == digest
     };
-    // What it commits may bring another configuration into force: then the one before decided.
+    // The commit may activate another configuration, in which case the previous one formed the quorum.
     let before = before.and_then(|before| before.config.as_ref());
     let holders: NodeSet = witness.cluster().nodes().filter(holds).collect();
     if before.into_iter().chain([server.config()]).any(|config| config.is_quorum(holders)) {
@@ -407,7 +407,7 @@ fn quorums_overlap(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     let Some(before) = ghost.servers.get(&node).and_then(|before| before.config.as_ref()) else {
         return Ok(());
     };
-    // A follower may hear of several changes at once; the leader makes them one by one.
+    // A follower may learn of several changes at once, but the leader makes them one at a time.
     let config = server.config();
     if server.leads() && before != config && before.can_part(config) {
         return Err(tr!(
@@ -440,7 +440,7 @@ fn next_above_match(_ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     Ok(())
 }
 
-/// A new server is in the place of an old one.
+/// Forgets a server that has been replaced by one with an empty disk.
 pub fn forget(ghost: &mut Ghost, node: NodeId) {
     ghost.servers.remove(&node);
     ghost.wiped.insert(node);
@@ -450,13 +450,13 @@ pub fn forget(ghost: &mut Ghost, node: NodeId) {
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
     let node = witness.changed();
     if ghost.servers.is_empty() && ghost.leaders.is_empty() {
-        // A fleet has thousands of ghosts, and most of them see one election.
+        // Multi-Raft has thousands of ghosts, and most of them see only one election.
         ghost.servers = LiteMap::with_capacity(witness.cluster().size());
         ghost.leaders = LiteMap::with_capacity(1);
     }
     let remembered = ghost.servers.entry(node).or_default();
     let Some(server) = witness.node(node) else {
-        // The state on its disk still binds it; a term or vote that the crash took was never sent to anybody.
+        // Its durable state still binds it. A term or vote that was lost in the crash was never sent to another server.
         let disk = witness.disk(node);
         (remembered.current_term, remembered.voted_for) = (disk.current_term, disk.voted_for);
         remembered.is_up = false;
@@ -484,7 +484,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
         let has_changed = *server.config() != Configuration::first(witness.cluster());
         ghost.present = (has_changed || ghost.present.is_some()).then(|| server.config().clone());
     }
-    // Disks that were given may begin with others than all nodes.
+    // Disks from `given` lines may start with a configuration that does not include all nodes.
     let is_given = server.stable.config_index == 0 && !server.config().voters.is_empty();
     if ghost.present.is_none() && is_given && server.config().voters != witness.cluster().founders()
     {

@@ -26,7 +26,7 @@ impl fmt::Display for Entry {
     }
 }
 
-/// A place in a log with the term found there: `(term, index)`, compared as §5.4.1 compares the ends of logs.
+/// A log index with the term of its entry. Positions are ordered as §5.4.1 compares the ends of logs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
     /// The term of the entry; 0 before the first.
@@ -54,22 +54,22 @@ impl Variable for Position {
     }
 }
 
-/// A log. Index 0 stands for the place before the first entry and has term 0. A log that was compacted begins after the
-/// last place that the snapshot covers.
+/// A log. Index 0 is the position before the first entry, and has term 0. A compacted log begins after the last position
+/// that the snapshot covers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
-    /// The place before the first entry.
+    /// The position before the first entry.
     start: Extension<Position>,
     entries: SharedVec<Entry>,
 }
 
 impl Log {
-    /// An empty log after this place, which ends a log of this digest.
+    /// An empty log that continues after `start`, where the preceding entries have this digest.
     pub fn after(start: Position, digest: u64) -> Self {
         Log { start: Extension(start), entries: SharedVec::after(digest) }
     }
 
-    /// The place before the first entry.
+    /// The position before the first entry.
     pub fn start(&self) -> Position {
         self.start.0
     }
@@ -84,7 +84,7 @@ impl Log {
         usize::try_from(index.saturating_sub(self.start.0.index)).unwrap_or(usize::MAX)
     }
 
-    /// The place of the last entry.
+    /// The position of the last entry.
     pub fn end(&self) -> Position {
         Position {
             term: self.entries.last().map_or(self.start.0.term, |entry| entry.term),
@@ -97,7 +97,7 @@ impl Log {
         self.entries.get(self.length_to(index).checked_sub(1)?)
     }
 
-    /// The term at an index: 0 at index 0, none beyond the end or before the start.
+    /// The term at an index, which is 0 at index 0. Returns `None` beyond the end or before the start.
     pub fn term(&self, index: u64) -> Option<u64> {
         match self.start.0 {
             start if start.index == index => Some(start.term),
@@ -105,7 +105,7 @@ impl Log {
         }
     }
 
-    /// The place at an index, with its term; none beyond the end.
+    /// The position at an index, or `None` if the index is outside the log.
     pub fn position(&self, index: u64) -> Option<Position> {
         self.term(index).map(|term| Position { term, index })
     }
@@ -142,7 +142,7 @@ impl Log {
         self.entries.truncate(self.length_to(index));
     }
 
-    /// Deletes every entry up to `index`: a snapshot stands for them.
+    /// Deletes every entry up to `index`, because a snapshot covers them.
     pub fn compact(&mut self, index: u64) {
         let Some(start) = self.position(index) else { return };
         let mut rest = Log::after(start, self.prefix_digest(index));
@@ -150,8 +150,8 @@ impl Log {
         *self = rest;
     }
 
-    /// The last place at or before `index` whose term is at most `term`: the last at which two logs may agree, seen
-    /// from one.
+    /// The last position at or before `index` whose term is at most `term`. As far as this log can tell, that is the last
+    /// position at which two logs may agree.
     ///
     /// Source: the optimisation at the end of §5.3, in the form in which etcd's `findConflictByTerm` has it.
     pub fn find_conflict_by_term(&self, term: u64, index: u64) -> Position {
@@ -163,12 +163,12 @@ impl Log {
         found.unwrap_or(Position { term: 0, index: 0 })
     }
 
-    /// The digest of all entries up to `index`, those that a snapshot stands for included.
+    /// The digest of all entries up to `index`, including those that a snapshot covers.
     pub fn prefix_digest(&self, index: u64) -> u64 {
         self.entries.prefix_digest(self.length_to(index))
     }
 
-    /// The last entry up to `index` that says who the members are, with its index.
+    /// The last configuration entry up to `index`, with its index.
     pub fn config_before(&self, index: u64) -> Option<(u64, &Configuration)> {
         let indexes = (self.start.0.index + 1..=index.min(self.last_index())).rev();
         indexes.into_iter().find_map(|index| Some((index, self.get(index)?.command.config()?)))

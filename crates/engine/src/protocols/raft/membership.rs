@@ -1,11 +1,12 @@
 //! Membership changes (Ongaro's dissertation, §4): one server at a time, or several through joint consensus.
 //!
-//! The members are an entry of the log like any other, and a server uses the latest one in its log, committed or not.
-//! Source of the condition that a leader has committed an entry of its own term first: Ongaro, "bug in single-server
-//! membership changes" (raft-dev, 2015).
+//! A configuration is an ordinary log entry, and a server uses the latest one in its log, committed or not. The condition
+//! that a leader must first commit an entry of its own term comes from Ongaro, "bug in single-server membership changes"
+//! (raft-dev, 2015).
 //!
-//! Modification from paper: servers that catch up are members already, learners, as in etcd; the paper's leader replicates
-//! to them without telling anybody. With `config-on apply` a configuration is in force once it is known to be committed, as in etcd.
+//! Modification from paper: servers that are catching up are already members, as learners, as in etcd. The paper's leader
+//! replicates to them without a configuration entry. With `config-on apply`, a configuration takes effect once it is known
+//! to be committed, as in etcd.
 
 use super::node::{Persistent, Raft, RaftTimer, Role};
 use super::options::{CONFIG_ON, ON_APPLY};
@@ -18,26 +19,26 @@ use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocol::rule::Rule;
 use crate::translation::tr;
 
-/// The most rounds that new servers have to catch up.
+/// The maximum number of rounds in which new servers must catch up.
 const ROUNDS: u64 = 10;
 
-/// Learners that are to vote as soon as they have caught up. In each round they get what the log had when it began; once
-/// a round is shorter than an election timeout, what is still missing is little.
+/// Learners that become voters once they have caught up. In each round they receive the entries that the log had when the
+/// round began. Once a round takes less than an election timeout, few entries can still be missing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct CatchUp {
-    /// All voters afterwards.
+    /// All voters after the change.
     voters: NodeSet,
     round: u64,
     /// The end of the log when the round began.
     end: u64,
-    /// The round has taken too long.
+    /// True if the round has taken too long.
     is_late: bool,
-    /// What the slowest of them had when the leader last looked.
+    /// The slowest learner's progress when the leader last checked.
     had: Share,
 }
 
-/// What a server has of the log: the index up to which it matches, the records of a snapshot that is on its way, and
-/// whether it has answered at all.
+/// A server's progress: its match index, the number of snapshot records that it has received, and whether it has replied at
+/// all.
 type Share = (u64, u64, bool);
 
 impl Persistent {
@@ -75,9 +76,10 @@ impl Raft {
         (self.config().all_voters() - self.me.into()).iter()
     }
 
-    /// Learners let others lead, and so does a server that knows that it was removed. One that was removed may still be
-    /// needed as long as it does not know whether that is committed; and where members change only when that is applied, as
-    /// long as it has entries that are not: those who have yet to apply its removal cannot be elected without its vote.
+    /// True if the server may start an election. A learner may not, nor may a server that knows that it was removed. A
+    /// removed server may still be needed while it does not know whether its removal is committed. If configurations take
+    /// effect on apply, it may be needed while it has unapplied entries, because servers that have not applied its removal
+    /// cannot be elected without its vote.
     pub(super) fn may_campaign(&self, out: &Outbox<Self>) -> bool {
         let config = self.config();
         let removed_at = match Self::applies_first(out) {
@@ -88,16 +90,17 @@ impl Raft {
             || !config.learners.contains(self.me) && removed_at > self.commit_index
     }
 
-    /// The log or what is applied of it has changed: the last configuration there is in force.
+    /// Activates the latest configuration after the log or its applied prefix has changed.
     pub(super) fn update_config(&mut self, out: &mut Outbox<Self>) {
         let is_applied_first = Self::applies_first(out);
         let (mut index, mut config) = self.stable.config_at(u64::MAX, out.cluster());
         if is_applied_first {
-            // Only the last one may be on its way: a leader changes the members again when the change before is committed.
+            // Only the last configuration can be uncommitted, because a leader starts a change only after the previous one
+            // commits.
             let decided = self.last_applied.max(index.saturating_sub(1));
             (index, config) = self.stable.config_at(decided, out.cluster());
         }
-        // A snapshot can bring another configuration at the same index, where this log had one that was never committed.
+        // A snapshot can bring a different configuration at an index where this log had one that was never committed.
         let is_known = index == 0 || self.stable.config.as_ref() == Some(&config);
         if index == self.stable.config_index && is_known {
             return;
@@ -118,7 +121,7 @@ impl Raft {
         self.meet(new, out);
     }
 
-    /// Leaders: begins to replicate to new members, from the last entry on; their refusals say what else they lack.
+    /// On the leader, starts replicating to new members from the last entry. Their rejections show what else they lack.
     fn meet(&mut self, new: NodeSet, out: &Outbox<Self>) {
         let (size, next) = (out.cluster().size(), self.stable.log.last_index().max(1));
         let Role::Leader(progress) = &mut self.role else { return };
@@ -135,16 +138,16 @@ impl Raft {
         }
     }
 
-    /// The last entry that may change the members, as a new leader sees it.
+    /// The last entry that may be a configuration change, as a new leader sees it.
     pub(super) fn last_config_entry(&self, out: &Outbox<Self>) -> u64 {
         match Self::applies_first(out) {
-            // As in etcd: any entry that is not applied may be one.
+            // As in etcd, any unapplied entry may be a configuration change.
             true => self.stable.log.last_index(),
             false => self.stable.config_index,
         }
     }
 
-    /// An operator wants other members.
+    /// Handles an operator's request for a membership change.
     pub(super) fn change_members(&mut self, request: &AdminRequest, out: &mut Outbox<Self>) {
         if let Some(why) = self.objection(request, out) {
             return self.refuse_admin(&VALID_CHANGE, facts![why], out);
@@ -182,7 +185,7 @@ impl Raft {
         }
     }
 
-    /// The reason why a change makes no sense, whatever else is going on.
+    /// The reason why a change is invalid regardless of the cluster's progress, if there is one.
     fn objection(&self, request: &AdminRequest, out: &Outbox<Self>) -> Option<&'static str> {
         let config = self.config();
         let is_member = |server: &NodeId| config.members().contains(*server);
@@ -220,7 +223,7 @@ impl Raft {
         }
     }
 
-    /// Refuses what an operator asks for: nothing changes.
+    /// Rejects an operator's request without changing anything.
     pub(super) fn refuse_admin(&self, rule: &'static Rule, facts: &[Fact], out: &mut Outbox<Self>) {
         out.cite(rule, facts);
         out.effect(Effect::RefuseAdmin);
@@ -235,7 +238,7 @@ impl Raft {
         self.change_voters(self.config().voters | server.into(), out);
     }
 
-    /// These are to vote, those who are new among them as soon as they have caught up.
+    /// Changes the voters to `voters`, once the new ones among them have caught up.
     fn let_catch_up(&mut self, voters: NodeSet, out: &mut Outbox<Self>) {
         let new = voters - self.config().voters;
         if new.is_empty() || !out.enforces(&CATCH_UP_FIRST) {
@@ -260,12 +263,13 @@ impl Raft {
         out.set_timer(RaftTimer::CatchUp, length..=length);
     }
 
-    /// The round takes longer than an election timeout. New servers that have got nothing in this time are given up.
+    /// Handles a round that takes longer than an election timeout. The leader gives up on new servers that have made no
+    /// progress in that time.
     pub(super) fn on_catch_up_timeout(&mut self, out: &mut Outbox<Self>) {
         let new = self.newcomers();
         let Role::Leader(progress) = &mut self.role else { return };
         let Some(catch_up) = &mut progress.catch_up else { return };
-        // A member that is not in force yet has nothing.
+        // A member whose configuration has not taken effect yet has no progress.
         let share = |server: NodeId| {
             let matches = progress.match_index.get(server.index()).copied().unwrap_or_default();
             let sent = progress.sent_snapshot.get(server.index()).and_then(Option::as_ref);
@@ -289,7 +293,7 @@ impl Raft {
         out.set_timer(RaftTimer::CatchUp, length..=length);
     }
 
-    /// The servers that catch up to vote.
+    /// The servers that are catching up in order to become voters.
     fn newcomers(&self) -> NodeSet {
         match &self.role {
             Role::Leader(progress) => {
@@ -300,8 +304,8 @@ impl Raft {
         }
     }
 
-    /// The leader's own removal is committed. Where members count once they are applied, the others still count it until
-    /// they learn of that commit, so it sends heartbeats for a little longer.
+    /// Handles the commit of the leader's own removal. If configurations take effect on apply, the others still count the
+    /// leader until they learn of that commit, so it sends heartbeats for a little longer.
     fn on_own_removal(&mut self, out: &mut Outbox<Self>) {
         if !Self::applies_first(out) {
             self.retire(out);
@@ -322,7 +326,7 @@ impl Raft {
         Self::applies_first(out) && !self.config().all_voters().contains(self.me)
     }
 
-    /// Leaders: takes the next step of a change once the last one is committed.
+    /// On the leader, takes the next step of a membership change once the previous one is committed.
     pub(super) fn go_on_with_change(&mut self, out: &mut Outbox<Self>) {
         let Role::Leader(progress) = &self.role else { return };
         if progress.config_entry > self.commit_index {
@@ -352,7 +356,8 @@ impl Raft {
         self.change_voters(catch_up.voters, out);
     }
 
-    /// One voter more or less is one step, since any two majorities still share a server. More need joint consensus.
+    /// Adding or removing one voter takes a single step, because any two majorities still intersect. Larger changes need
+    /// joint consensus.
     fn change_voters(&mut self, voters: NodeSet, out: &mut Outbox<Self>) {
         let (old, learners) = (self.config().voters, self.config().learners - voters);
         let is_one = ((old - voters) | (voters - old)).len() == 1;

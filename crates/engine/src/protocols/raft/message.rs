@@ -1,4 +1,4 @@
-//! The messages of Figure 2. A request and its answer are two messages here, so an answer names its request.
+//! The messages of Figure 2. A request and its reply are separate messages here, so a reply identifies its request.
 //!
 //! candidateId and leaderId are not fields here: each is the sender, which the network knows and shows.
 
@@ -21,40 +21,40 @@ pub enum RaftMessage {
         term: u64,
         /// The end of the candidate's log: lastLogTerm and lastLogIndex.
         last: Position,
-        /// True if the leader wants this server to take over.
+        /// True if the election is part of a leadership transfer.
         transfer: Extension<bool>,
     },
-    /// The answer to a RequestVote.
+    /// The reply to a RequestVote.
     RequestVoteReply {
         /// currentTerm of the voter.
         term: u64,
-        /// The term of the RequestVote that it answers.
+        /// The term of the RequestVote that it replies to.
         request_term: u64,
         /// True if the candidate has the vote.
         granted: bool,
     },
-    /// "Append these", or, empty, "I lead".
+    /// Replicates entries, or serves as a heartbeat if it has none.
     AppendEntries {
         /// The leader's term.
         term: u64,
-        /// The place of the entry just before the new ones: prevLogTerm and prevLogIndex.
+        /// The position of the entry just before the new ones: prevLogTerm and prevLogIndex.
         prev: Position,
         /// The new entries; none in a heartbeat.
         entries: Vec<Entry>,
         /// The leader's commitIndex.
         leader_commit: u64,
-        /// The leader's round of messages, if reads wait for its answers.
+        /// The leader's heartbeat round, if reads are waiting for its replies.
         round: Extension<u64>,
     },
-    /// The answer to an AppendEntries.
+    /// The reply to an AppendEntries.
     AppendEntriesReply {
         /// currentTerm of the follower.
         term: u64,
-        /// The term of the AppendEntries that it answers.
+        /// The term of the AppendEntries that it replies to.
         request_term: u64,
         /// The outcome.
         outcome: Outcome,
-        /// The round of the AppendEntries that it answers.
+        /// The round of the AppendEntries that it replies to.
         round: Extension<u64>,
     },
     /// "Would you vote for me?"
@@ -64,24 +64,24 @@ pub enum RaftMessage {
         /// The end of its log.
         last: Position,
     },
-    /// The answer to a PreVote.
+    /// The reply to a PreVote.
     PreVoteReply {
         /// currentTerm of the voter.
         term: u64,
-        /// The term of the PreVote that it answers.
+        /// The term of the PreVote that it replies to.
         request_term: u64,
         /// True if the candidate would have the vote.
         granted: bool,
     },
-    /// "This stands for the beginning of the log."
+    /// A chunk of a snapshot, which replaces a prefix of the log.
     InstallSnapshot(Piece),
-    /// The answer to an InstallSnapshot.
+    /// The reply to an InstallSnapshot.
     InstallSnapshotReply {
         /// currentTerm of the follower.
         term: u64,
-        /// The term of the InstallSnapshot that it answers.
+        /// The term of the InstallSnapshot that it replies to.
         request_term: u64,
-        /// The snapshot, by the last index that it stands for.
+        /// The last index that the snapshot covers.
         last: u64,
         /// The number of its records that have arrived.
         received: u64,
@@ -95,8 +95,8 @@ pub enum RaftMessage {
 
 /// The outcome of an AppendEntries.
 ///
-/// Modification from paper: Figure 2's `success` alone does not name its request; here a success says up to where the
-/// logs match (as in raft.tla), and a refusal which prevLogIndex it refuses, with the hint of the end of §5.3.
+/// Modification from paper: Figure 2's `success` alone does not identify its request. Here a success says how far the logs
+/// match (as in raft.tla), and a rejection gives the rejected prevLogIndex, with the hint from the end of §5.3.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
     /// success: the follower's log matches up to here.
@@ -106,9 +106,9 @@ pub enum Outcome {
     },
     /// No entry at prevLogIndex with prevLogTerm.
     Conflicts {
-        /// The prevLogIndex that was refused.
+        /// The prevLogIndex that was rejected.
         prev_log_index: u64,
-        /// The last place at which the logs may agree, by the follower's log: conflictTerm and conflictIndex.
+        /// The last position in the follower's log at which the logs may agree: conflictTerm and conflictIndex.
         hint: Position,
     },
 }

@@ -38,14 +38,14 @@ pub struct Raft {
     pub(super) commit_index: u64,
     pub(super) last_applied: u64,
     pub(super) role: Role,
-    /// The leader of this term, as far as this server has heard.
+    /// The leader of this term, as far as this server knows.
     pub(super) leader: Option<NodeId>,
     pub(super) disk: OnDisk,
-    /// What has arrived of a snapshot that a leader sends in pieces.
+    /// The chunks of a snapshot that have arrived so far.
     pub(super) received: Option<Received>,
 }
 
-/// Persistent state on all servers, updated on disk before a server answers.
+/// Persistent state on all servers, which is fsynced before a server replies.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Persistent {
     /// Latest term that the server has seen.
@@ -54,15 +54,15 @@ pub struct Persistent {
     pub voted_for: Option<NodeId>,
     /// The log.
     pub log: Log,
-    /// The configuration in force; none on a disk that was never written to, which begins with the cluster's first members.
+    /// The configuration in force, or `None` on an unwritten disk, which uses the cluster's initial members.
     pub config: Option<Configuration>,
     /// The index of its entry; 0 for the first configuration.
     pub config_index: u64,
-    /// The snapshot that stands for the beginning of the log.
+    /// The snapshot that replaces the beginning of the log.
     pub snapshot: Option<Rc<Snapshot>>,
 }
 
-/// What the extensions add has a part in it only once they were used: links to older states stay true.
+/// The extensions' fields are hashed only once they are used, so that older links keep their fingerprints.
 impl Hash for Persistent {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.current_term, self.voted_for, &self.log).hash(state);
@@ -79,7 +79,7 @@ impl Hash for Persistent {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Role {
     Follower,
-    /// With pre-vote: asks whether it would be elected.
+    /// With PreVote, a server that is asking whether it would be elected.
     PreCandidate {
         votes_granted: NodeSet,
         votes_refused: NodeSet,
@@ -107,25 +107,26 @@ impl Role {
 pub(super) struct Progress {
     pub next_index: Vec<u64>,
     pub match_index: Vec<u64>,
-    /// The ends of the AppendEntries that a follower has not answered, in order: one, or with pipelining as many as the
-    /// window has room for. An answer to an older one leaves them as they are, so that it starts no second stream.
+    /// For each follower, the last index of each unacknowledged AppendEntries, in order. There is at most one, or with
+    /// pipelining as many as the window allows. A reply to an older message leaves them unchanged, so that it does not
+    /// start a second stream.
     pub in_flight: Vec<Vec<u64>>,
-    /// Followers that have refused, until they take what they were sent next, or lack no more than one message: they get one
-    /// at a time, also with pipelining. Otherwise each of many refusals would be answered by many messages.
+    /// Followers that have rejected an AppendEntries, until they accept the next one or lack at most one message. They get
+    /// one message at a time even with pipelining, because otherwise each rejection would trigger many more messages.
     pub probing: NodeSet,
-    /// Followers that have refused entries which they had confirmed. If they refuse them again when asked again, they
-    /// have lost them.
+    /// Followers that have rejected entries that they had acknowledged. If they also reject the retry, they have lost the
+    /// entries.
     pub maybe_wiped: NodeSet,
     /// The snapshot that each follower is being sent, and the number of its records that have arrived. The leader may have
     /// a later one by now.
     pub sent_snapshot: Vec<Option<(Rc<Snapshot>, u64)>>,
-    /// Followers that have answered since the quorum was last checked.
+    /// Followers that have replied since the quorum was last checked.
     pub active: NodeSet,
-    /// The server to which it hands over.
+    /// The target of a leadership transfer.
     pub transfer: Option<NodeId>,
     /// New voters that have to catch up first.
     pub catch_up: Option<CatchUp>,
-    /// The last entry that may change the members: while it is not committed, no other may.
+    /// The last entry that may be a configuration change. No other change may start until it is committed.
     pub config_entry: u64,
     pub reads: Box<Reads>,
 }
@@ -139,7 +140,8 @@ pub(super) struct OnDisk {
 }
 
 impl OnDisk {
-    /// Entries after `index` are deleted: no unfinished write confirms those that will take their places.
+    /// Records that the entries after `index` were deleted, so that no pending write counts for the entries that replace
+    /// them.
     pub fn truncate(&mut self, index: u64) {
         self.index = self.index.min(index);
         for (_, covered) in &mut self.writes {
@@ -163,20 +165,20 @@ impl OnDisk {
 /// The timers of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RaftTimer {
-    /// Followers and candidates: the time to wait for a leader.
+    /// The election timeout of a follower or candidate.
     Election,
     /// Leaders: the time between two heartbeats.
     Heartbeat,
-    /// Leaders: the time in which a majority must answer. Followers: the time for which they hold to the leader that they
-    /// heard last.
+    /// On a leader, the time within which a majority must reply. On a follower, the time for which it stays loyal to the
+    /// leader that it last heard from.
     CheckQuorum,
     /// Leaders: the time for which reads need no heartbeats.
     Lease,
-    /// Leaders that hand over: the time in which the other server must take over.
+    /// On a leader, the time within which a leadership transfer must complete.
     Transfer,
     /// Leaders: the time in which new servers must catch up.
     CatchUp,
-    /// The log has grown long: a snapshot takes its place, in a step of its own.
+    /// Compacts a long log into a snapshot, in a separate step.
     Snapshot,
     /// Leaders that have applied their own removal: the time until they step down.
     Retire,
@@ -319,7 +321,7 @@ impl Protocol for Raft {
         if self.ignores_candidate(from, &message, out) {
             return;
         }
-        // A server that asks whether it would be elected has not begun the term that it names.
+        // The sender of a PreVote has not started the term that it names.
         let has_begun = !matches!(message, RaftMessage::PreVote { .. });
         if has_begun && message.term() > self.stable.current_term {
             self.adopt_later_term(from, &message, out);
@@ -485,12 +487,12 @@ impl Raft {
         progress.match_index.get(member.index()).copied()
     }
 
-    /// True while it asks for votes, or whether it would get them.
+    /// True while it is a candidate or a pre-candidate.
     pub fn campaigns(&self) -> bool {
         matches!(self.role, Role::Candidate { .. } | Role::PreCandidate { .. })
     }
 
-    /// All servers: a larger term is adopted, and the server becomes a follower, whatever it was.
+    /// Adopts a higher term and becomes a follower, whatever the server's role was.
     fn adopt_later_term(&mut self, from: NodeId, message: &RaftMessage, out: &mut Outbox<Self>) {
         let (term, had) = (message.term(), self.stable.current_term);
         out.cite(&LATER_TERM, facts![sender = from, term, had]);
@@ -518,13 +520,13 @@ impl Raft {
         }
     }
 
-    /// Writes the persistent state, which changed: messages sent from here on wait until the disk has it.
+    /// Persists the changed state. Messages that are sent after this call wait for the fsync.
     pub(super) fn write(&mut self, out: &mut Outbox<Self>) {
         let write = out.write(self.stable.clone());
         self.disk.writes.push((write, self.stable.log.last_index()));
     }
 
-    /// Sends a message that says something about the persistent state.
+    /// Sends a message that depends on the persistent state.
     pub(super) fn send_after_write(
         &self,
         to: NodeId,
@@ -553,7 +555,7 @@ impl Raft {
         matches!(self.role, Role::Leader(_))
     }
 
-    /// Its role, as people call it.
+    /// The display name of its role.
     pub(super) fn role_name(&self) -> &'static str {
         let is_learner = self.config().learners.contains(self.me);
         if matches!(self.role, Role::Follower) && is_learner {
@@ -563,8 +565,8 @@ impl Raft {
         }
     }
 
-    /// The groups of servers of which a majority is needed, each with the number that makes one: the members that vote,
-    /// or the old ones and the new ones.
+    /// The groups that must each reach a majority, with their quorum sizes: the voters, or under joint consensus the old
+    /// and the new voters.
     pub(super) fn groups(
         &self,
         out: &Outbox<Self>,
@@ -579,19 +581,19 @@ impl Raft {
         self.config().groups().map(move |group| (group | also, needed(group.len())))
     }
 
-    /// The group of which most votes are missing.
+    /// The group that lacks the most votes for a majority.
     pub(super) fn reluctant(&self, votes: NodeSet) -> NodeSet {
         let missing =
             |group: &NodeSet| majority(group.len()).saturating_sub((*group & votes).len());
         self.config().groups().max_by_key(missing).unwrap_or_default()
     }
 
-    /// How many of each group are a majority.
+    /// The quorum size of each group.
     pub(super) fn needed(&self, out: &Outbox<Self>) -> Vec<usize> {
         self.groups(out).map(|(_, needed)| needed).collect()
     }
 
-    /// True if these servers can decide.
+    /// True if these servers form a quorum.
     pub(super) fn is_quorum(&self, nodes: NodeSet, out: &Outbox<Self>) -> bool {
         self.groups(out).all(|(group, needed)| (group & nodes).len() >= needed)
     }

@@ -1,5 +1,5 @@
-//! Servers that come back disturb nobody: pre-vote (Ongaro's dissertation, §9.6), and leaders and followers that notice
-//! whom they have lost (§6.2 and §4.2.3).
+//! PreVote (Ongaro's dissertation, §9.6) and CheckQuorum (§6.2 and §4.2.3), which keep rejoining servers from disrupting
+//! the cluster, and make a leader without a quorum step down.
 
 use super::inspect::Share;
 use super::log::Position;
@@ -14,7 +14,7 @@ use crate::protocol::time::Micros;
 use crate::translation::{lookup, tr};
 
 impl Raft {
-    /// Asks all voters whether they would vote for it. Nobody's term or vote changes.
+    /// Asks all voters whether they would vote for this server. No server's term or vote changes.
     pub(super) fn ask_first(&mut self, out: &mut Outbox<Self>) {
         self.leader = None;
         let votes_granted = self.me.into();
@@ -28,7 +28,8 @@ impl Raft {
         self.campaign_if_welcome(out);
     }
 
-    /// PreVote, the receiver: it would vote for a log that is at least as up to date as its own, unless it has a leader.
+    /// Handles a PreVote. The server grants it if the candidate's log is at least as up to date as its own, unless it has a
+    /// leader.
     pub(super) fn on_pre_vote(
         &mut self,
         candidate: NodeId,
@@ -50,7 +51,7 @@ impl Raft {
         self.send_after_write(candidate, reply, out);
     }
 
-    /// The answer to a PreVote.
+    /// Handles the reply to a PreVote.
     pub(super) fn on_pre_vote_reply(
         &mut self,
         voter: NodeId,
@@ -83,12 +84,12 @@ impl Raft {
         }
     }
 
-    /// The shortest election timeout: nobody who hears its leader in time stands for election before that.
+    /// The minimum election timeout. No server starts an election sooner than this after hearing from its leader.
     pub(super) fn shortest_timeout(out: &Outbox<Self>) -> Micros {
         *out.settings().range(&ELECTION_TIMEOUT).start()
     }
 
-    /// A leader was heard: for as long as the shortest election timeout the server wants no other.
+    /// Records contact with the leader. The server then supports no other candidate for the minimum election timeout.
     pub(super) fn hold_to_leader(&self, out: &mut Outbox<Self>) {
         let is_asked = || out.is_on(&PRE_VOTE) || out.is_on(&CHECK_QUORUM) || Self::has_leases(out);
         if !out.settings().are_defaults() && is_asked() {
@@ -97,13 +98,13 @@ impl Raft {
         }
     }
 
-    /// True if it leads, or has heard from a leader so lately that it wants no other.
+    /// True if it is the leader, or has heard from one so recently that it supports no other candidate.
     pub(super) fn holds_to_leader(&self, out: &Outbox<Self>) -> bool {
         self.leads() || out.left(RaftTimer::CheckQuorum).is_some()
     }
 
-    /// With check-quorum, or with leases: a server that has a leader does not even take over the term of a candidate,
-    /// unless that leader wants it.
+    /// With CheckQuorum or leases, a server that has a leader ignores a candidate and does not adopt its term, except in a
+    /// leadership transfer.
     pub(super) fn ignores_candidate(
         &self,
         from: NodeId,
@@ -111,7 +112,7 @@ impl Raft {
         out: &mut Outbox<Self>,
     ) -> bool {
         let RaftMessage::RequestVote { term, transfer, .. } = message else { return false };
-        // An answer may have brought it into the candidate's term already: that lets nobody vote sooner.
+        // A reply may already have moved the server into the candidate's term, but that must not let it vote any sooner.
         let is_asked_in_time = *term >= self.stable.current_term && !transfer.0;
         let is_asked = out.is_on(&CHECK_QUORUM) || Self::has_leases(out);
         let ignores = is_asked_in_time
@@ -124,7 +125,7 @@ impl Raft {
         ignores
     }
 
-    /// New leaders: begin to wait for answers of a majority, and hold to the leader before no more.
+    /// On a new leader, ends its loyalty to the previous leader, and starts waiting for replies from a majority.
     pub(super) fn watch_quorum(&self, out: &mut Outbox<Self>) {
         out.cancel_timer(RaftTimer::CheckQuorum);
         if out.is_on(&CHECK_QUORUM) {
@@ -133,14 +134,14 @@ impl Raft {
         }
     }
 
-    /// Leaders: go on with it, also if check-quorum was off so far.
+    /// On the leader, starts the quorum check if it is not running, for example because check-quorum was off until now.
     pub(super) fn await_quorum(&self, out: &mut Outbox<Self>) {
         if !out.is_set(RaftTimer::CheckQuorum) {
             self.watch_quorum(out);
         }
     }
 
-    /// Leaders: a leader that has no answers from a majority is one no more.
+    /// On the leader, steps down unless a majority has replied since the last check.
     pub(super) fn check_quorum(&mut self, out: &mut Outbox<Self>) {
         let Role::Leader(progress) = &mut self.role else { return };
         let active = std::mem::take(&mut progress.active) | self.me.into();

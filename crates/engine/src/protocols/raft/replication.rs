@@ -15,12 +15,12 @@ use crate::protocols::quorum::reached_by;
 use crate::translation::lookup;
 
 impl Progress {
-    /// True if a follower gets new entries before it has answered for the last ones.
+    /// True if a follower is sent new entries before it has acknowledged the previous ones.
     fn is_streaming(&self, follower: NodeId, out: &Outbox<Raft>) -> bool {
         out.is_on(&PIPELINE) && !self.probing.contains(follower)
     }
 
-    /// True if a follower owes so few answers that it may be sent new entries.
+    /// True if a follower's window of unacknowledged messages has room for another.
     fn has_room(&self, follower: NodeId, out: &Outbox<Raft>) -> bool {
         let window =
             if self.is_streaming(follower, out) { out.settings().count(&WINDOW) } else { 1 };
@@ -29,7 +29,7 @@ impl Progress {
 }
 
 impl Raft {
-    /// Appends a client's command to the log, and sends it at once to every follower that owes no answer.
+    /// Appends a client's command to the log, and immediately sends it to every follower whose window has room.
     pub(super) fn append_command(&mut self, command: Command, out: &mut Outbox<Self>) {
         let (term, text) = (self.stable.current_term, command.operation().brief());
         let index = self.append(command, out);
@@ -40,7 +40,7 @@ impl Raft {
         }
     }
 
-    /// The same for commands that came together: none is sent before all are in the log.
+    /// Appends a batch of commands. None is sent until all of them are in the log.
     pub(super) fn append_batch(&mut self, requests: &[Request], out: &mut Outbox<Self>) {
         let first = self.stable.log.last_index() + 1;
         for request in requests {
@@ -70,7 +70,7 @@ impl Raft {
         index
     }
 
-    /// The heartbeat timer: sends every follower a heartbeat, with the entries that it misses.
+    /// Sends every follower a heartbeat with the entries that it lacks, when the heartbeat timer fires.
     pub(super) fn send_heartbeats(&mut self, out: &mut Outbox<Self>) {
         let others: NodeSet = self.peers().collect();
         out.cite(&HEARTBEAT, facts![others, term = self.stable.current_term]);
@@ -91,13 +91,13 @@ impl Raft {
         out.set_timer(RaftTimer::Heartbeat, interval..=interval);
     }
 
-    /// Sends AppendEntries to everybody, even if the last one was not answered.
+    /// Sends AppendEntries to every peer, even if the previous one was not acknowledged.
     pub(super) fn broadcast_append(&mut self, out: &mut Outbox<Self>) {
         for peer in self.peers() {
             let Role::Leader(progress) = &self.role else { return };
             let (next, batch) = (progress.next_index[peer.index()], out.settings().count(&BATCH));
             let most = match progress.in_flight[peer.index()].last() {
-                // The unanswered batch is repeated as it was, and a full pipeline gets no more.
+                // The unacknowledged batch is resent unchanged, and a full pipeline gets no more entries.
                 Some(end) if *end >= next => batch.min(end + 1 - next),
                 _ if progress.is_streaming(peer, out) && !progress.has_room(peer, out) => 0,
                 _ => batch,
@@ -107,7 +107,7 @@ impl Raft {
         }
     }
 
-    /// Sends a follower the entries that it misses, as far as its window has room. True if something was sent.
+    /// Sends a follower the entries that it lacks, as far as its window allows. Returns true if anything was sent.
     pub(super) fn send_missing(&mut self, peer: NodeId, out: &mut Outbox<Self>) -> bool {
         let mut has_sent = false;
         while let Role::Leader(progress) = &self.role
@@ -131,7 +131,7 @@ impl Raft {
         let entries = log.from(next, most);
         let end = next - 1 + entries.len() as u64;
         if progress.is_streaming(peer, out) {
-            // Optimistic: a refusal resets it.
+            // Advance nextIndex optimistically. A rejection resets it.
             progress.next_index[peer.index()] = end + 1;
             progress.in_flight[peer.index()].retain(|earlier| *earlier < end);
         } else {
@@ -149,7 +149,7 @@ impl Raft {
         out.send_when(peer, message, when);
     }
 
-    /// The answer to an AppendEntries.
+    /// Handles the reply to an AppendEntries.
     pub(super) fn on_append_reply(
         &mut self,
         follower: NodeId,
@@ -177,7 +177,7 @@ impl Raft {
         }
     }
 
-    /// Success: nextIndex and matchIndex go up to the index that the follower confirms.
+    /// Advances nextIndex and matchIndex according to the index that the follower acknowledged.
     pub(super) fn update_match(&mut self, follower: NodeId, vouched: u64, out: &mut Outbox<Self>) {
         let last = self.stable.log.last_index();
         let Role::Leader(progress) = &mut self.role else { return };
@@ -200,7 +200,7 @@ impl Raft {
         self.hand_over_if_ready(follower, out);
     }
 
-    /// A refusal: nextIndex goes back to where the logs may agree. False if the refusal is stale.
+    /// After a rejection, moves nextIndex back to where the logs may agree. Returns false if the rejection is stale.
     fn decrement_next_index(
         &mut self,
         follower: NodeId,
@@ -213,8 +213,8 @@ impl Raft {
         let peer = follower.index();
         let (matches, next) = (progress.match_index[peer], progress.next_index[peer]);
         let is_old = refused < matches || refused >= next;
-        // A refusal of confirmed entries is older than their confirmation, unless the disk was wiped: then the next one
-        // is the same.
+        // A rejection of acknowledged entries is stale, unless the follower's disk was wiped. In that case a retry is
+        // rejected too.
         let is_asked_again =
             progress.maybe_wiped.contains(follower) && !progress.in_flight[peer].is_empty();
         let is_doubtful = !is_old && hint.index < matches && !is_asked_again;
@@ -266,7 +266,7 @@ impl Raft {
         let holders =
             |index| -> NodeSet { voters.iter().filter(|node| matches(*node) >= index).collect() };
         if index <= self.commit_index {
-            // One of two majorities is not enough.
+            // Under joint consensus, only one of the two majorities is not enough.
             let most = reached().max().unwrap_or_default();
             if most > self.commit_index && self.config().is_joint() {
                 let share = Share(self.config(), holders(most));

@@ -1,7 +1,7 @@
-//! Log compaction, §7: a snapshot of the machine's state stands for the entries that led to it, and a follower that needs
-//! one of them gets the snapshot instead.
+//! Log compaction, §7. A snapshot of the state machine replaces the entries that produced it, and a follower that needs one
+//! of those entries gets the snapshot instead.
 //!
-//! Modification from paper: an answer to InstallSnapshot says how much has arrived, since calls and answers are separate
+//! Modification from paper: a reply to InstallSnapshot says how much has arrived, because requests and replies are separate
 //! messages here.
 
 use super::log::{Log, Position};
@@ -18,16 +18,16 @@ use crate::protocol::time::Micros;
 use crate::translation::lookup;
 use std::rc::Rc;
 
-/// The state of the machine after an entry, and all that is needed of the log up to there.
+/// The state machine's state after an entry, and the metadata that is needed about the log up to that entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Snapshot {
-    /// The last entry that it stands for: lastIncludedIndex and lastIncludedTerm.
+    /// The last entry that it covers: lastIncludedIndex and lastIncludedTerm.
     pub last: Position,
     /// The digest of the log up to there.
     pub digest: u64,
-    /// The members as of there.
+    /// The configuration as of that entry.
     pub config: Configuration,
-    /// The index of the entry that made them members.
+    /// The index of that configuration's entry.
     pub config_index: u64,
     /// The state of the machine, with the clients' sessions.
     pub state: Rc<SavedState>,
@@ -40,7 +40,7 @@ pub struct Piece {
     pub term: u64,
     /// The snapshot without its records.
     pub about: Rc<Snapshot>,
-    /// The place of the first of these records among all.
+    /// The offset of the first of these records in the snapshot.
     pub offset: u64,
     /// The records.
     pub data: Vec<Record>,
@@ -67,7 +67,7 @@ impl Raft {
         }
     }
 
-    /// The state of the machine takes the place of all applied entries.
+    /// Replaces all applied entries with a snapshot of the state machine.
     pub(super) fn take_snapshot(&mut self, mut state: SavedState, out: &mut Outbox<Self>) {
         let (index, covered) = (self.last_applied, self.stable.log.start().index);
         let Some(last) = self.stable.log.position(index).filter(|last| last.index > covered) else {
@@ -87,8 +87,8 @@ impl Raft {
         self.write(out);
     }
 
-    /// Leaders: sends the next piece of a snapshot, in place of entries that are no longer in the log. The follower gets the
-    /// whole of one before a later one, or it might never have any.
+    /// On the leader, sends the next chunk of a snapshot in place of compacted entries. It finishes one snapshot before
+    /// starting a newer one, because otherwise the follower might never get a complete one.
     pub(super) fn send_snapshot(&mut self, follower: NodeId, out: &mut Outbox<Self>) {
         let most = out.settings().count(&SNAPSHOT_RECORDS) as usize;
         let Some(latest) = self.stable.snapshot.clone() else { return };
@@ -106,7 +106,7 @@ impl Raft {
         self.send_after_write(follower, RaftMessage::InstallSnapshot(piece), out);
     }
 
-    /// InstallSnapshot, the receiver.
+    /// Handles InstallSnapshot.
     pub(super) fn on_install_snapshot(
         &mut self,
         leader: NodeId,
@@ -158,8 +158,8 @@ impl Raft {
         all
     }
 
-    /// The snapshot is whole: it takes the place of the log up to its last entry. What follows that entry stays, if the
-    /// log has it.
+    /// Installs a complete snapshot, which replaces the log up to its last entry. Later entries are kept if the log has
+    /// that entry.
     fn install(&mut self, leader: NodeId, snapshot: Snapshot, out: &mut Outbox<Self>) {
         let last = snapshot.last;
         let has_last = self.stable.log.term(last.index) == Some(last.term);
@@ -181,7 +181,7 @@ impl Raft {
         self.write(out);
     }
 
-    /// The answer to an InstallSnapshot.
+    /// Handles the reply to an InstallSnapshot.
     pub(super) fn on_snapshot_reply(
         &mut self,
         follower: NodeId,
@@ -206,7 +206,7 @@ impl Raft {
         let before = std::mem::replace(arrived, received);
         if received < all {
             out.cite(&COUNT_PIECE, facts![follower, received, all]);
-            // An answer that comes twice brings nothing; heartbeats bring a piece that was lost.
+            // A duplicate reply sends nothing. A lost chunk is resent with the next heartbeat.
             return if received > before {
                 self.send_snapshot(follower, out)
             };

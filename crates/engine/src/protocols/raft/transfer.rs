@@ -9,7 +9,7 @@ use crate::protocol::outbox::{Outbox, Request};
 use crate::translation::{lookup, tr};
 
 impl Raft {
-    /// An operator wants another server to lead.
+    /// Handles an operator's request to transfer leadership.
     pub(super) fn transfer_to(&mut self, target: NodeId, out: &mut Outbox<Self>) {
         let is_voter = self.config().voters.contains(target);
         if target == self.me || !is_voter {
@@ -33,7 +33,7 @@ impl Raft {
         }
     }
 
-    /// Tells the server that is to lead to begin, once it has the whole log.
+    /// Sends TimeoutNow to the target of the transfer, once it has the whole log.
     pub(super) fn hand_over_if_ready(&mut self, follower: NodeId, out: &mut Outbox<Self>) -> bool {
         let (term, last) = (self.stable.current_term, self.stable.log.last_index());
         let Role::Leader(progress) = &self.role else { return false };
@@ -46,7 +46,7 @@ impl Raft {
         true
     }
 
-    /// TimeoutNow, the receiver: it campaigns at once, and asks nobody first.
+    /// Handles TimeoutNow by starting an election immediately, without a PreVote.
     pub(super) fn on_timeout_now(&mut self, leader: NodeId, term: u64, out: &mut Outbox<Self>) {
         let current = self.stable.current_term;
         if term < current || self.leads() || !self.may_campaign(out) {
@@ -61,7 +61,7 @@ impl Raft {
         matches!(&self.role, Role::Leader(progress) if progress.transfer.is_some())
     }
 
-    /// While it hands over, a leader takes no commands: the other server would never have them all.
+    /// Rejects commands during a leadership transfer, because otherwise the target might never catch up.
     pub(super) fn refuses_while_handing_over(
         &self,
         request: &Request,
@@ -74,7 +74,7 @@ impl Raft {
         progress.transfer.is_some()
     }
 
-    /// The other server did not take over in time.
+    /// Aborts a transfer that did not complete in time.
     pub(super) fn give_up_transfer(&mut self, out: &mut Outbox<Self>) {
         let Role::Leader(progress) = &mut self.role else { return };
         if let Some(target) = progress.transfer.take() {

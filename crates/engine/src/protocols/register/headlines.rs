@@ -1,4 +1,4 @@
-//! The headlines, in the order in which one hides the next.
+//! The headlines, in order of priority.
 
 use super::message::Stamp;
 use super::node::Register;
@@ -36,7 +36,7 @@ fn newest<'a>(now: &Moment<'a, Register>) -> Option<Newest<'a>> {
     Some(Newest { key, stamp: *stamp, write: Named(command, msg!("the write"), None), holders })
 }
 
-/// A single node has it.
+/// Only one node has the newest write.
 fn is_alone(now: &Moment<Register>) -> Option<Claim> {
     let newest = newest(now)?;
     let holder = newest.holders.iter().next().filter(|_| newest.holders.len() == 1)?;
@@ -48,7 +48,7 @@ fn is_gone(now: &Moment<Register>) -> Option<Claim> {
     if newest(now)?.holders.iter().any(runs) { None } else { is_alone(now) }
 }
 
-/// The nodes that have another write of the key that was written last, each with its stamp.
+/// The nodes that have a different write of the most recently written key, each with its timestamp.
 fn older<'a>(now: &Moment<'a, Register>, newest: &Newest) -> impl Iterator<Item = (NodeId, Stamp)> {
     let stamp = |node: NodeId| Some((node, now.witness.disk(node).register.get(newest.key)?.0));
     now.cluster().nodes().filter_map(stamp).filter(|(_, stamp)| *stamp != newest.stamp)
@@ -72,7 +72,7 @@ fn answers_alone(now: &Moment<Register>) -> Option<Claim> {
     now.claim(facts![node])
 }
 
-/// The nodes that have the newest write. None of them counts, and no number of them is enough for anything.
+/// The nodes that have the newest write. No node counts them, because the register has no quorum.
 fn holders(now: &Moment<Register>, Newest { write, holders, .. }: &Newest) -> Count {
     let (of, enough) = (now.cluster().size(), tr!("No quorum is required.").to_string());
     Count { what: write.to_string(), known: *holders, of, enough, ..Count::default() }

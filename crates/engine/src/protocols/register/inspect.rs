@@ -1,4 +1,4 @@
-//! The node's state in words for the screen; nothing else words it.
+//! Formats the node's state for display.
 
 use super::message::Stamp;
 use super::node::{Persistent, Register};
@@ -37,7 +37,7 @@ impl Stable for Persistent {
     }
 }
 
-/// The node as the stage draws it; its "log" is the writes that it stores, by stamp.
+/// The node as the stage draws it. Its "log" is its stored writes, ordered by timestamp.
 pub fn node_view(node: &Register, _cluster: &Cluster) -> NodeView {
     let writes: LiteMap<Stamp, &Command> =
         node.stable.register.values().map(|(stamp, command)| (*stamp, command)).collect();

@@ -10,7 +10,7 @@ use crate::protocol::theory::Explorable;
 use crate::translation::tr;
 use litemap::LiteMap;
 
-/// The newest stamp that each disk has held, by node and key.
+/// The newest timestamp that each disk has held, by node and key.
 #[derive(Clone, Debug, Default)]
 pub struct Ghost {
     newest: LiteMap<(NodeId, String), Stamp>,
@@ -41,12 +41,12 @@ fn newest_write_kept(ghost: &Ghost, witness: &dyn Witness<Register>) -> Result<(
     Ok(())
 }
 
-/// A new node is in the place of an old one.
+/// Forgets a node that has been replaced by one with an empty disk.
 pub fn forget(ghost: &mut Ghost, node: NodeId) {
     ghost.newest.retain(|(owner, _), _| *owner != node);
 }
 
-/// Records the stamps of the node that changed.
+/// Records the timestamps of the node that changed.
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Register>) {
     let node = witness.changed();
     if let Some(process) = witness.node(node) {

@@ -150,7 +150,7 @@ impl Protocol for Register {
 }
 
 impl Register {
-    /// The counter with this node's name, so that no other node has the same stamp.
+    /// A timestamp made of the counter and this node's ID, so that it is unique.
     fn stamp(&self) -> Stamp {
         Stamp { counter: self.stable.counter, writer: self.me }
     }
@@ -164,7 +164,7 @@ impl Register {
     }
 }
 
-/// Applies a command to the map that clients read. There is no log: the counter stands for a place in one.
+/// Applies a command to the map that clients read. There is no log, so the counter takes the role of a log position.
 fn apply(stamp: Stamp, command: Command, answer: bool, out: &mut Outbox<Register>) {
     let origin = Origin { epoch: stamp.counter, counter: u64::from(stamp.writer.0) };
     out.effect(Effect::Apply { origin, command, answer, sessions: false });

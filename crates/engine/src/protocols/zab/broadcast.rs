@@ -42,7 +42,7 @@ impl Zab {
         let Role::Leading(leading) = &mut self.role else { return };
         leading.outstanding.push((index, NodeSet::EMPTY));
         let to_all = out.enforces(&PROPOSE_TO_ALL_SENT);
-        // Before its history is out, a leader without the rule against it proposes to all who follow.
+        // With the rule off, a leader that has not sent its history yet proposes to all its followers.
         let is_early = leading.phase == Phase::Discovery;
         let gets = |peer: &NodeId| match to_all {
             true => is_early || leading.sent[peer.index()].is_some(),

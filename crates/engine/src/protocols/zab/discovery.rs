@@ -1,4 +1,5 @@
-//! Phase 1: the leader learns the promised epochs, has a later one promised to it, and finds the best history.
+//! Phase 1: the leader collects the promised epochs, gets a quorum to promise a later one, and finds the most recent
+//! history.
 
 use super::history::Zxid;
 use super::message::{Mode, ZabMessage};
@@ -12,7 +13,7 @@ use crate::protocol::outbox::{Outbox, When};
 use crate::translation::lookup;
 
 impl Zab {
-    /// Begins to lead, as far as it knows: counts itself, and the servers whose CEPOCH came early.
+    /// Becomes the prospective leader, and counts itself and the servers whose CEPOCH arrived early.
     pub(super) fn lead(&mut self, early: Vec<(NodeId, u64)>, out: &mut Outbox<Self>) {
         let size = out.cluster().founders().len();
         let mut cepochs = vec![None; size];
@@ -80,7 +81,7 @@ impl Zab {
                 return out.cite(&NOT_LEADING, facts![follower, leader = following.leader]);
             }
             Role::Leading(leading) => {
-                // A follower that tried twice until the connection was open is one follower.
+                // A follower that sent CEPOCH twice while connecting counts only once.
                 if !leading.connected.insert(follower) {
                     return;
                 }
@@ -96,8 +97,7 @@ impl Zab {
         let is_on_disk = phase >= Phase::Synchronization;
         let when = if is_on_disk { Zab::in_order(out) } else { When::AfterWrite };
         self.send_new_epoch(follower, epoch, when, out);
-        // A server that has promised this epoch already will not promise it again: it can take the history over at
-        // once.
+        // A server that has already promised this epoch will not promise it again, so it can adopt the history immediately.
         let has_promised = accepted == epoch && is_on_disk;
         if Zab::mode(out) == Mode::Paper && (has_promised || phase == Phase::Broadcast) {
             out.cite(&LATE_JOINER, facts![follower, phase = lookup(phase.name())]);
@@ -191,7 +191,7 @@ impl Zab {
             let current = promise.current_epoch;
             let is_ahead =
                 Zab::recency(current, last, out) > Zab::recency(own_current, own_last, out);
-            // ZooKeeper's leader keeps its own history, so it cannot lead a server that has more.
+            // ZooKeeper's leader keeps its own history, so it cannot lead a server with a more recent one.
             if is_ahead && Zab::mode(out) == Mode::ZooKeeper && out.enforces(&ADOPT_HISTORY) {
                 out.cite(
                     &REFUSE_MORE_RECENT,

@@ -1,8 +1,8 @@
 //! The election of a leader: Fast Leader Election (ZooKeeper 3.9, FastLeaderElection), or the oracle that the paper
 //! assumes.
 //!
-//! An election only has to come to an end: finding a server with the most recent history makes recovery cheap, and
-//! discovery keeps a wrong one from leading.
+//! An election only has to terminate. Electing a server with the most recent history makes recovery cheap, and discovery
+//! keeps an unsuitable server from leading.
 
 use super::history::Zxid;
 use super::message::ZabMessage;
@@ -17,7 +17,7 @@ use crate::protocol::outbox::{Outbox, When};
 use crate::translation::lookup;
 
 impl Looking {
-    /// Nothing is known yet.
+    /// The state before any vote has arrived.
     pub fn new(size: usize) -> Self {
         Looking {
             votes: vec![None; size],
@@ -29,7 +29,7 @@ impl Looking {
 }
 
 impl Zab {
-    /// Gives up its role, since it has no leader now. With votes, a new round begins; an oracle has to be waited for.
+    /// Leaves the current role to look for a leader. With voting, a new round begins. With an oracle, the server waits.
     pub(super) fn look_for_leader(&mut self, out: &mut Outbox<Self>) {
         self.leave_role(out);
         self.role = Role::Looking(Looking::new(out.cluster().founders().len()));
@@ -49,7 +49,7 @@ impl Zab {
         self.count_notice(self.me, self.notice(), out);
     }
 
-    /// Ends all that belongs to a role: timers, connections, and work that waits for the disk.
+    /// Clears the state of the current role: timers, connections, and work that waits for the disk.
     fn leave_role(&mut self, out: &mut Outbox<Self>) {
         self.writes.clear();
         match std::mem::replace(&mut self.role, Role::Looking(Looking::new(0))) {
@@ -91,7 +91,7 @@ impl Zab {
         out.set_timer(ZabTimer::Election, out.settings().range(&ELECTION_TIMEOUT));
     }
 
-    /// The election timer: perhaps the votes were lost.
+    /// Resends the vote when the election timer fires, in case it was lost.
     pub(super) fn notify_again(&mut self, out: &mut Outbox<Self>) {
         if !has_votes(out.settings()) {
             return;
@@ -178,7 +178,7 @@ impl Zab {
         out.cite(&FINALIZE, facts![leader, voters]);
     }
 
-    /// No better vote came in time.
+    /// Ends the election, because no better vote arrived in time.
     pub(super) fn finish_election(&mut self, out: &mut Outbox<Self>) {
         let (own, leader) = (self.notice(), self.vote.leader);
         let Role::Looking(looking) = &self.role else { return };
@@ -190,7 +190,7 @@ impl Zab {
         }
     }
 
-    /// Servers that are not looking name their leader: a quorum of them, with the leader among them, is enough.
+    /// Joins an established leader once a quorum of servers that are not looking, including that leader, has named it.
     fn join_established(&mut self, server: NodeId, notice: Notification, out: &mut Outbox<Self>) {
         let (leader, needed) = (notice.vote.leader, Zab::quorum(out));
         let Role::Looking(looking) = &self.role else { return };
@@ -207,7 +207,8 @@ impl Zab {
         self.go_to(leader, out);
     }
 
-    /// A server follows this one, which is still looking: perhaps the votes that would have elected it were lost.
+    /// Handles a server that follows this one while it is still looking, perhaps because the votes that elected it were
+    /// lost.
     fn lead_if_followed(&mut self, follower: NodeId, notice: Notification, out: &mut Outbox<Self>) {
         if !out.enforces(&LEAD_IF_FOLLOWED) {
             return;
@@ -245,13 +246,12 @@ impl Zab {
         if leader == self.me {
             self.lead(early, out);
         } else {
-            // A server that wanted to follow this one will give it up.
+            // Any server that wanted to follow this one will abandon it.
             self.follow(leader, out);
         }
     }
 
-    /// A connection is open: a server that looks for a leader sends its vote, and one whose leader has not heard it
-    /// tries again.
+    /// Handles a new connection. A looking server sends its vote, and a follower that has not reached its leader retries.
     pub(super) fn on_link_up(&mut self, peer: NodeId, out: &mut Outbox<Self>) {
         match &self.role {
             Role::Looking(_) if has_votes(out.settings()) => self.send_notification(peer, out),

@@ -1,4 +1,4 @@
-//! The headlines, in the order in which one hides the next.
+//! The headlines, in order of priority.
 
 use super::history::Transaction;
 use super::node::Zab;
@@ -24,8 +24,8 @@ pub const HEADLINES: &[Headline<Zab>] = &[
     ("There is no leader.", otherwise),
 ];
 
-/// The server that others follow to a new epoch, most of them if there are several; while a cluster is led, it changes
-/// nothing.
+/// The prospective leader of a new epoch, or the one with the most followers if there are several. It is ignored while the
+/// cluster has a working leader.
 fn prospective<'a>(now: &Moment<'a, Zab>, wanted: Phase) -> Option<(NodeId, &'a Leading)> {
     if now.is_led() {
         return None;
@@ -38,7 +38,7 @@ fn prospective<'a>(now: &Moment<'a, Zab>, wanted: Phase) -> Option<(NodeId, &'a 
     most.filter(|(_, leading)| leading.phase == wanted)
 }
 
-/// Those who follow a leader, itself included.
+/// A leader's followers, including the leader itself.
 fn followers(now: &Moment<Zab>, leader: NodeId) -> NodeSet {
     let follows = |server: &Zab| match &server.role {
         Role::Following(following) => following.leader == leader,
@@ -105,7 +105,7 @@ fn is_on_its_way(now: &Moment<Zab>) -> Option<Claim> {
     has_transaction(now, leader, (index, transaction), Some(heard))
 }
 
-/// The disks that hold a transaction of the leader's history, and those of them that it has heard from.
+/// The nodes that have a transaction of the leader's history on disk, and those among them that have acknowledged it.
 fn has_transaction(
     now: &Moment<Zab>,
     leader: &Zab,
@@ -129,7 +129,7 @@ fn is_safe(now: &Moment<Zab>) -> Option<Claim> {
     has_transaction(now, leader, last, None).filter(is_held)
 }
 
-/// The server that most vote for, or follow already.
+/// The server that the most servers vote for or already follow.
 fn has_votes(now: &Moment<Zab>) -> Option<Claim> {
     let chosen = |server: &Zab| match &server.role {
         Role::Looking(_) => server.vote.leader,

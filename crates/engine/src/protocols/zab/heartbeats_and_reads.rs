@@ -1,4 +1,4 @@
-//! Heartbeats, connections that are given up, and reads.
+//! Heartbeats, connection timeouts, and reads.
 
 use super::message::ZabMessage;
 use super::node::{Zab, ZabTimer};
@@ -17,7 +17,7 @@ impl Zab {
         out.set_timer(ZabTimer::Heartbeat, interval..=interval);
     }
 
-    /// Sets the time that a server waits for the other side: longer before it is up to date.
+    /// Sets the connection timeout, which is longer until the server has synchronized.
     pub(super) fn set_connection_timer(&self, out: &mut Outbox<Self>) {
         let phase = match &self.role {
             Role::Looking(_) => return,
@@ -29,7 +29,7 @@ impl Zab {
         out.set_timer(ZabTimer::Connection, limit..=limit);
     }
 
-    /// A message arrived: its sender is there.
+    /// Records that the sender of a message is alive.
     pub(super) fn hear(&mut self, from: NodeId, out: &mut Outbox<Self>) {
         match &mut self.role {
             Role::Following(following) if following.leader == from => {
@@ -74,7 +74,7 @@ impl Zab {
         }
     }
 
-    /// The follower's connection timer: its leader is silent, or never answered.
+    /// Handles a follower's connection timeout: its leader has stopped responding, or never responded.
     pub(super) fn miss_leader(&mut self, out: &mut Outbox<Self>) {
         let Role::Following(following) = &self.role else { return };
         let rule = if following.is_connected { &SILENCE } else { &REACH_LEADER };
@@ -82,14 +82,14 @@ impl Zab {
         self.lose_leader(out);
     }
 
-    /// The follower gives its leader up.
+    /// Makes the follower abandon its leader.
     pub(super) fn lose_leader(&mut self, out: &mut Outbox<Self>) {
         let Role::Following(following) = &self.role else { return };
         out.cite(&LOSE_LEADER, facts![leader = following.leader]);
         self.look_for_leader(out);
     }
 
-    /// The leader's connection timer: drops the silent followers, and gives up without a quorum.
+    /// Handles the leader's connection timeout by dropping unresponsive followers, and stepping down if no quorum is left.
     pub(super) fn check_followers(&mut self, out: &mut Outbox<Self>) {
         let needed = Zab::quorum(out);
         let Role::Leading(leading) = &mut self.role else { return };
@@ -116,7 +116,7 @@ impl Zab {
         self.look_for_leader(out);
     }
 
-    /// Removes followers that are gone. Their promises and acknowledgements stay true, and stay counted.
+    /// Removes disconnected followers. Their promises and acknowledgments remain valid, and still count.
     pub(super) fn lose_followers(&mut self, followers: NodeSet, out: &mut Outbox<Self>) {
         let Role::Leading(leading) = &mut self.role else { return };
         for peer in followers.iter() {
@@ -129,7 +129,7 @@ impl Zab {
         out.cite(&LOSE_FOLLOWER, facts![followers]);
     }
 
-    /// A client's read: from this server's own state, if it is up to date.
+    /// Serves a client's read from this server's own state, if that is up to date.
     pub(super) fn on_read(&mut self, request: Request, out: &mut Outbox<Self>) {
         let in_broadcast = match &self.role {
             Role::Looking(_) => false,
@@ -157,7 +157,7 @@ impl Zab {
         out.read(client, request.sequence, request.operation.clone());
     }
 
-    /// Asks the leader for a SYNC: the read waits for its answer.
+    /// Sends the leader a SYNC. The read waits for the reply.
     fn ask_for_sync(&mut self, request: Request, out: &mut Outbox<Self>) {
         let (number, epoch) = (request.sequence, self.stable.current_epoch);
         out.cite(&SYNC, facts![client = request.client]);
@@ -180,7 +180,8 @@ impl Zab {
         }
     }
 
-    /// SYNC: the leader answers when all that it has proposed by now is committed; the follower answers its client.
+    /// Handles SYNC. The leader replies once everything that it has proposed so far is committed, and the follower then
+    /// replies to its client.
     pub(super) fn on_sync(
         &mut self,
         from: NodeId,
@@ -195,7 +196,7 @@ impl Zab {
                 out.cite(&ANSWER_SYNC, facts![server = from]);
                 self.answer_syncs(out);
             }
-            // Answers come in the order of the questions.
+            // Replies arrive in the order of the requests.
             Role::Following(following)
                 if is_answer && following.leader == from && !following.reads.is_empty() =>
             {
@@ -208,7 +209,7 @@ impl Zab {
         }
     }
 
-    /// Answers the syncs whose transactions are committed.
+    /// Replies to the syncs whose transactions are committed.
     pub(super) fn answer_syncs(&mut self, out: &mut Outbox<Self>) {
         let (me, epoch) = (self.me, self.stable.current_epoch);
         let delivered = self.delivered;
@@ -232,7 +233,7 @@ impl Zab {
         }
     }
 
-    /// Turns away requests that can no longer be answered here.
+    /// Rejects requests that this server can no longer serve.
     pub(super) fn turn_away(
         &self,
         requests: Vec<Request>,
@@ -244,7 +245,7 @@ impl Zab {
         }
     }
 
-    /// Names the leader, if it is known, to a client whose request cannot be carried out here.
+    /// Redirects a client to the leader, if it is known, when this server cannot serve the request.
     pub(super) fn redirect(&self, request: &Request, out: &mut Outbox<Self>) {
         let client = request.client;
         let leader = match &self.role {

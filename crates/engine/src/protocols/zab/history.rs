@@ -9,19 +9,19 @@ use crate::protocol::value::Value;
 use crate::translation::tr;
 use std::fmt;
 
-/// A transaction identifier: the epoch of the primary that broadcast it, and its place among that primary's broadcasts.
+/// A transaction identifier: the epoch of the primary that broadcast it, and its position among that primary's broadcasts.
 ///
 /// ZooKeeper keeps the pair in 64 bits, 32 for each; zxids are compared as pairs (Zab §III-A).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Zxid {
     /// The epoch.
     pub epoch: u64,
-    /// The counter, from 1 in each epoch; 0 is the place before the first transaction of the epoch.
+    /// The counter, from 1 in each epoch. 0 is the position before the epoch's first transaction.
     pub counter: u64,
 }
 
 impl Zxid {
-    /// Before everything.
+    /// The zxid before all transactions.
     pub const ZERO: Zxid = Zxid { epoch: 0, counter: 0 };
 
     /// The zxid of a NEWLEADER in ZooKeeper: the epoch with counter 0.
@@ -51,8 +51,7 @@ impl Variable for Zxid {
     }
 }
 
-/// Transactions one after the other, by the first zxid and the last: "1.2", or "1.1 to 1.3". From zero on there are
-/// none.
+/// A range of transactions, given by its first and last zxid: "1.2", or "1.1 to 1.3". A range that starts at zero is empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Zxids(pub Zxid, pub Zxid);
 
@@ -117,7 +116,7 @@ impl History {
         self.get(index).map_or(Zxid::ZERO, |found| found.zxid)
     }
 
-    /// The zxids from an index to another one; none if the first lies beyond the last.
+    /// The zxids between two indexes. The range is empty if `first` is greater than `last`.
     pub fn zxids(&self, first: u64, last: u64) -> Zxids {
         if first > last {
             Zxids(Zxid::ZERO, Zxid::ZERO)
@@ -162,7 +161,7 @@ impl History {
         self.transactions.prefix_digest(usize::try_from(index).unwrap_or(usize::MAX))
     }
 
-    /// The number of transactions that are the same in both, from the first one on.
+    /// The length of the common prefix of two histories.
     pub fn common_with(&self, other: &History) -> u64 {
         self.iter().zip(other.iter()).take_while(|(own, theirs)| own == theirs).count() as u64
     }

@@ -1,4 +1,4 @@
-//! The server's state in words for the screen; nothing else words it.
+//! Formats the server's state for display.
 
 use super::history::{History, Transaction, Zxid};
 use super::node::{Persistent, Zab};
@@ -95,7 +95,7 @@ fn parse_history(words: &[&str]) -> Result<History, String> {
     Ok(history)
 }
 
-/// The server for which a vote is. The variable is written whenever any part of the vote is, and shared links rely on
+/// The candidate of a vote. The variable counts as written whenever any part of the vote changes, and shared links rely on
 /// that.
 struct Candidate<'a>(&'a Vote);
 
@@ -108,7 +108,7 @@ impl Variable for Candidate<'_> {
     }
 }
 
-/// The volatile variables. A variable that a role does not have is none, so that every server shows the same list.
+/// The volatile variables. A variable that a role does not have is `none`, so that every server shows the same list.
 pub fn volatile(server: &Zab, see: &mut dyn Inspect) {
     see.group(msg!("Volatile"));
     see.variable("phase", &server.phase());

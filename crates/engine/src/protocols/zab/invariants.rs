@@ -1,5 +1,4 @@
-//! The properties of §III of the paper as named invariants, and those that come from its proofs and from ZooKeeper's
-//! faults.
+//! The properties of §III of the paper as named invariants, plus others from its proofs and from bugs in ZooKeeper.
 
 mod ghost;
 
@@ -15,7 +14,7 @@ use ghost::{begins, with_history};
 
 type Verdict = Result<(), String>;
 
-// Those of the paper come first.
+// The paper's invariants come first.
 invariants! {
     Zab;
 
@@ -72,7 +71,7 @@ fn integrity(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
                 index
             ));
         };
-        // Its own broadcasts of this very step are recorded only afterwards.
+        // The server's own broadcasts in this step have not been recorded yet.
         let known = ghost.broadcast(delivered.zxid);
         if known.map_or(begins(server).is_none(), |known| *known != delivered.command) {
             return Err(tr!(
@@ -310,7 +309,7 @@ fn holds(server: &Zab, index: u64, disk: &Persistent) -> bool {
 fn acknowledged_is_durable(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     let Some((_, server, name)) = changed(witness) else { return Ok(()) };
     let Some((leading, epoch)) = with_history(server) else { return Ok(()) };
-    // Only a leader of the newest epoch: followers of an older one may have moved on.
+    // Check only a leader of the newest epoch, because the followers of an older leader may have moved on.
     if ghost.leaders.last().is_some_and(|(last, _)| *last > epoch) {
         return Ok(());
     }

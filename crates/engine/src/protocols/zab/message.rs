@@ -17,14 +17,14 @@ pub enum ZabMessage {
     FollowerInfo {
         /// f.p, acceptedEpoch.
         accepted_epoch: u64,
-        /// The text that names it.
+        /// The source whose name for the message is used.
         of: Mode,
     },
     /// NEWEPOCH of the paper, LEADERINFO of ZooKeeper: "Promise me this epoch."
     LeaderInfo {
         /// e'.
         epoch: u64,
-        /// The text that names it.
+        /// The source whose name for the message is used.
         of: Mode,
     },
     /// ACK-E: "I promise; this is my history."
@@ -36,11 +36,10 @@ pub enum ZabMessage {
         last: Zxid,
         /// The history, which only the paper sends.
         history: Option<History>,
-        /// e', to which it answers.
+        /// e', the epoch that it replies to.
         epoch: u64,
     },
-    /// "Take this history over, and follow me in this epoch." In ZooKeeper the messages before it have brought the
-    /// history.
+    /// "Adopt this history, and follow me in this epoch." In ZooKeeper, the preceding messages have carried the history.
     NewLeader {
         /// e'.
         epoch: u64,
@@ -59,7 +58,7 @@ pub enum ZabMessage {
         /// The leader's last committed zxid.
         zxid: Zxid,
     },
-    /// ZooKeeper: your history is the beginning of mine; the transactions that you lack follow.
+    /// ZooKeeper: your history is a prefix of mine, and the transactions that you lack follow.
     Diff {
         /// The leader's last committed zxid.
         zxid: Zxid,
@@ -69,7 +68,7 @@ pub enum ZabMessage {
         /// The last zxid to keep.
         zxid: Zxid,
     },
-    /// ZooKeeper: take this state over instead of yours.
+    /// ZooKeeper: replace your state with this one.
     Snap {
         /// The state, here as the transactions that made it.
         history: History,
@@ -83,7 +82,7 @@ pub enum ZabMessage {
     Propose {
         /// The transaction.
         transaction: Transaction,
-        /// The text that names it.
+        /// The source whose name for the message is used.
         of: Mode,
     },
     /// The transaction, or in ZooKeeper with counter 0 the NEWLEADER of that epoch, is on disk.
@@ -96,25 +95,25 @@ pub enum ZabMessage {
         /// Its zxid.
         zxid: Zxid,
     },
-    /// "Are you there?" and "yes".
+    /// A heartbeat, or its reply.
     Ping {
         /// The leader's epoch.
         epoch: u64,
-        /// True if it is the answer.
+        /// True if it is the reply.
         is_answer: bool,
     },
-    /// A server asks the leader for all that is committed by now, and the leader answers when it has been sent.
+    /// A server asks the leader for everything that is committed so far, and the leader replies once it has sent all of it.
     Sync {
         /// The server's number of the request.
         number: u64,
         /// The leader's epoch.
         epoch: u64,
-        /// True if it is the answer.
+        /// True if it is the reply.
         is_answer: bool,
     },
 }
 
-/// The text that names a message, where only its name differs.
+/// The source whose name is used for a message that differs only in its name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Mode {
     /// Junqueira, Reed and Serafini 2011.

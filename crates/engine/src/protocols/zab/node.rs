@@ -43,7 +43,7 @@ pub struct Zab {
 pub struct Persistent {
     /// f.p: the last epoch that it promised.
     pub accepted_epoch: u64,
-    /// f.a: the epoch of the last leader whose history it took over.
+    /// f.a: the epoch of the last leader whose history it adopted.
     pub current_epoch: u64,
     /// h.
     pub history: History,
@@ -146,7 +146,7 @@ impl Protocol for Zab {
     }
 
     fn on_message(&mut self, from: NodeId, message: ZabMessage, out: &mut Outbox<Self>) {
-        // Votes come over a port of their own: they do not say that their sender leads, or follows.
+        // Votes use a separate port, so they are no evidence that their sender is leading or following.
         if !matches!(message, ZabMessage::Notification(_)) || !out.enforces(&REACH_LEADER) {
             self.hear(from, out);
         }
@@ -300,7 +300,7 @@ impl Zab {
         }
     }
 
-    /// The text that names the messages.
+    /// The source whose message names are used.
     pub(super) fn mode(out: &Outbox<Self>) -> Mode {
         if is_zookeeper(out.settings()) { Mode::ZooKeeper } else { Mode::Paper }
     }
@@ -325,7 +325,7 @@ impl Zab {
         (if out.enforces(&EPOCH_BEFORE_ZXID) { current_epoch } else { 0 }, last)
     }
 
-    /// Writes the durable state, and goes on when the disk has it.
+    /// Persists the durable state, and continues with `then` after the fsync.
     pub(super) fn write(&mut self, then: Option<OnSynced>, out: &mut Outbox<Self>) {
         let write = out.write(self.stable.clone());
         if let Some(then) = then {
@@ -343,7 +343,7 @@ impl Zab {
         }
     }
 
-    /// The time at which a leader's messages leave: the same for all of them, so that nothing overtakes a history.
+    /// When a leader's messages are sent. It is the same for all of them, so that no message overtakes a history.
     pub(super) fn in_order(out: &Outbox<Self>) -> When {
         let waits = !out.is_on(&PARALLEL_DISK) && out.enforces(&LOG_BEFORE_ACK);
         if waits { When::AfterWrite } else { When::Now }

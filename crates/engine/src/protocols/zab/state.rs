@@ -22,9 +22,9 @@ pub(super) struct Looking {
     pub votes: Vec<Option<Notification>>,
     /// outofelection: the notifications of servers that are not looking.
     pub out_of_election: Vec<Option<Notification>>,
-    /// A quorum has this server's vote, and it waits for a better one.
+    /// True if a quorum agrees with this server's vote, and the server is waiting in case a better vote arrives.
     pub is_finalizing: bool,
-    /// CEPOCHs that have come early, from servers that found out first.
+    /// CEPOCHs that arrived early, from servers that finished the election first.
     pub early: Vec<(NodeId, u64)>,
 }
 
@@ -33,9 +33,9 @@ pub(super) struct Looking {
 pub(super) struct Following {
     pub leader: NodeId,
     pub phase: Phase,
-    /// True if it has heard from the leader since it follows.
+    /// True if it has heard from the leader since it started following.
     pub is_connected: bool,
-    /// True if it has answered NEWEPOCH.
+    /// True if it has replied to NEWEPOCH.
     pub has_promised: bool,
     /// ZooKeeper: the state that the leader has sent to bring it up to date.
     pub incoming: Option<Incoming>,
@@ -80,7 +80,7 @@ pub(super) struct Leading {
 pub(super) struct Summary {
     pub current_epoch: u64,
     pub last: Zxid,
-    /// In ZooKeeper it stays where it is.
+    /// The history, which ZooKeeper does not send.
     pub history: Option<History>,
 }
 
@@ -102,7 +102,7 @@ impl Phase {
     }
 }
 
-/// The work of a server once a write is on its disk.
+/// What a server does once a write has been fsynced.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum OnSynced {
     /// The leader has promised its own epoch.
@@ -111,8 +111,8 @@ pub(super) enum OnSynced {
     CountAckLeader(u64),
     /// The leader has its own proposal.
     CountAck(Zxid),
-    /// f.a follows the history.
+    /// The history is durable, so f.a is written next.
     WriteEpoch(u64),
-    /// The history follows f.a, which is the wrong order.
+    /// f.a is durable and the history is written next, which is the wrong order.
     WriteHistory(History),
 }

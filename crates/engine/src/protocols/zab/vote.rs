@@ -1,4 +1,4 @@
-//! Votes: the comparison of two, and the count of those that agree (ZooKeeper 3.9, FastLeaderElection).
+//! Comparing and counting votes (ZooKeeper 3.9, FastLeaderElection).
 
 use super::history::Zxid;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
@@ -7,7 +7,7 @@ use crate::protocol::inspect::Variable;
 use crate::protocol::value::Value;
 use crate::translation::{msg, tr};
 
-/// A vote. Of two the better one has the later epoch, then the later zxid, then the greater server.
+/// A vote. Votes are ordered by epoch, then by zxid, and then by server ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vote {
     /// peerEpoch: currentEpoch of the server that is voted for.
@@ -63,10 +63,10 @@ pub struct Notification {
 }
 
 impl Notification {
-    /// True if this one counts for the vote of another one.
+    /// True if this notification counts toward the other one's vote.
     ///
-    /// Of servers that are not looking only the leader and its epoch matter: after joining late their zxids and rounds
-    /// differ (ZOOKEEPER-1732, ZOOKEEPER-1805; Vote.equals).
+    /// For servers that are not looking, only the leader and its epoch matter, because their zxids and rounds differ if
+    /// they joined late (ZOOKEEPER-1732, ZOOKEEPER-1805; Vote.equals).
     pub fn agrees(&self, other: &Notification) -> bool {
         let (a, b) = (self, other);
         if a.state == ServerState::Looking || b.state == ServerState::Looking {
@@ -77,7 +77,7 @@ impl Notification {
     }
 }
 
-/// The servers whose notices agree with this one; each server's last notice is at its place.
+/// The servers whose notifications agree with this one. `notices` holds each server's last notification, by node index.
 pub fn agreeing(notices: &[Option<Notification>], with: &Notification) -> NodeSet {
     let agrees =
         |(_, notice): &(usize, &Option<Notification>)| notice.is_some_and(|it| it.agrees(with));

@@ -56,7 +56,7 @@ impl Ghost {
         (self.delivered_in.len() - later.count()) as u64
     }
 
-    /// The transactions of a server's history that it did not show before.
+    /// The transactions that are new in a server's history since it was last observed.
     pub(super) fn new_in<'a>(
         &self,
         node: NodeId,
@@ -99,7 +99,7 @@ pub(super) fn begins(server: &Zab) -> Option<(u64, u64)> {
         .then(|| (epoch, server.delivered.min(history.index_up_to(Zxid::of_epoch(epoch)))))
 }
 
-/// A new server is in the place of an old one.
+/// Forgets a server that has been replaced by one with an empty disk.
 pub fn forget(ghost: &mut Ghost, node: NodeId) {
     ghost.servers.remove(&node);
     ghost.wiped.insert(node);
@@ -109,7 +109,7 @@ pub fn forget(ghost: &mut Ghost, node: NodeId) {
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Zab>) {
     let node = witness.changed();
     let Some(server) = witness.node(node) else {
-        // The state on its disk still binds it; the state that the crash took was never sent to anybody.
+        // Its durable state still binds it. State that was lost in the crash was never sent to another server.
         let disk = witness.disk(node);
         let seen = Remembered {
             is_up: false,
