@@ -1,4 +1,4 @@
-//! A fenced block as its author writes it: `quorarium scenario=raft/figure-8 step=50`, with a scenario as its body or none.
+//! Parses a fenced block such as `quorarium scenario=raft/figure-8 step=50`, which may have a scenario as its body.
 
 use crate::settings::Settings;
 use quorarium::link::{Kind, Query};
@@ -16,7 +16,7 @@ pub const WORD: &str = "quorarium";
 pub struct Block {
     /// What it shows.
     pub subject: Subject,
-    /// The step that it shows; none for the last one.
+    /// The step that it shows, or `None` for the last one.
     pub step: Option<u64>,
     /// The simulated time that it shows, for content that is not counted in steps.
     pub time: Option<Micros>,
@@ -33,7 +33,7 @@ pub struct Block {
 /// What a block shows.
 #[derive(Clone, Debug)]
 pub enum Subject {
-    /// A scenario of Quorarium, by its protocol and its name.
+    /// A built-in scenario, by its protocol and its name.
     Named(String, String),
     /// Any other built-in content, by the part of its address after `#/embed/`.
     Page(String),
@@ -43,13 +43,13 @@ pub enum Subject {
     Lesson(String),
 }
 
-/// Whether a fence is one of ours, however it goes on.
+/// True if a fence's first word is `quorarium`, whatever follows it.
 pub fn is_ours(info: &str) -> bool {
     info.split([' ', '\t', ',', '{']).next() == Some(WORD)
 }
 
 impl Block {
-    /// Reads the line after the backticks and the lines below it. The error is a sentence without its place.
+    /// Parses a fence's info string and body. The error is a sentence without a file position.
     pub fn read(info: &str, body: &str, defaults: &Settings) -> Result<Block, String> {
         let (mut scenario, mut lesson) = (None, None);
         let (mut step, mut time, mut from, mut label) = (None, None, None, None);
@@ -108,7 +108,7 @@ impl Block {
 
     /// The view for this kind of content. A default from `book.toml` that the content does not have is ignored.
     pub fn view(&self, kind: Kind) -> Result<Option<&str>, String> {
-        // A lesson ignores its view, but has always accepted those of a lab.
+        // A lesson ignores its view, but accepts a lab's views for compatibility.
         let views = if kind == Kind::Lesson { Kind::Lab.views() } else { kind.views() };
         match self.settings.attribute("view") {
             Some(view) if views.contains(&view) => Ok(Some(view)),
@@ -155,7 +155,7 @@ fn duration(value: &str) -> Result<Micros, String> {
     }
 }
 
-/// The options after the first word, `name=value` each, with spaces between them; a value in quotes may have spaces.
+/// Parses the space-separated `name=value` options after the first word. A quoted value may contain spaces.
 fn options(info: &str) -> Result<Vec<(String, String)>, String> {
     let mut rest = info.strip_prefix(WORD).unwrap_or(info);
     if !rest.is_empty() && !rest.starts_with([' ', '\t']) {

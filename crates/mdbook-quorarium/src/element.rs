@@ -9,7 +9,7 @@ use crate::moment::{Moment, Twin};
 use quorarium::link::Kind;
 use std::fmt::Write;
 
-/// The element, with the still and a link inside for those who have no script, and for print.
+/// The element, which contains the still and a link as a fallback for readers without JavaScript and for print.
 pub fn html(moment: &Moment, block: &Block, page: &str) -> String {
     let (name, subject) = &moment.attribute;
     let mut attributes = format!(" {name}=\"{}\"", escaped(subject));

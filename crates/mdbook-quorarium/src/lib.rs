@@ -64,8 +64,8 @@ impl Preprocessor for Quorarium {
     }
 }
 
-/// The messages of a problem with the file and the line of its block. Other preprocessors may have moved the line, and
-/// includes do: it is looked up in the file.
+/// A problem's messages, with the file and line of its block. The line is looked up in the source file, because includes
+/// and other preprocessors may have moved it.
 fn placed(context: &PreprocessorContext, chapter: &Chapter, problem: &Problem) -> Vec<String> {
     let source = chapter.source_path.as_deref().or(chapter.path.as_deref());
     let file = context.config.book.src.join(source.unwrap_or(Path::new("")));

@@ -16,7 +16,7 @@ pub struct Settings {
     pub still: Still,
     /// The width of a picture, in pixels.
     width: Option<u32>,
-    /// Attributes of the element that are handed on as they are, in the order of [`ATTRIBUTES`].
+    /// The attributes that are passed to the element unchanged, in the order of [`ATTRIBUTES`].
     attributes: [Option<String>; ATTRIBUTES.len()],
 }
 
@@ -32,7 +32,7 @@ pub enum Still {
     Text,
 }
 
-/// The attributes of the element that are handed on, and which values each has.
+/// The attributes that are passed to the element, each with its allowed values.
 const ATTRIBUTES: [(&str, Values); 7] = [
     ("theme", Values::Word(&["auto", "light", "dark"])),
     ("controls", Values::Word(&["full", "step", "none"])),
@@ -50,7 +50,7 @@ const STILLS: [(&str, Still); 3] =
 enum Values {
     /// One of these.
     Word(&'static [&'static str]),
-    /// Some of these, with commas between them, or `none`.
+    /// A comma-separated subset of these, or `none`.
     List(&'static [&'static str]),
     /// A view of any kind of content.
     View,
@@ -67,7 +67,7 @@ impl Settings {
         ["still", "width"].into_iter().chain(names).collect()
     }
 
-    /// Takes a setting; the error says what its value may be. False if no setting has this name.
+    /// Applies a setting, or returns false if there is no setting with this name. The error lists the allowed values.
     pub fn take(&mut self, name: &str, value: &str) -> Result<bool, String> {
         match name {
             "still" => {

@@ -1,4 +1,5 @@
-//! Builds the page: compiles to wasm, splits it, binds it to JavaScript, and writes `dist/` under names made of content.
+//! Builds the page: compiles it to wasm, splits it, generates the JavaScript bindings, and writes `dist/` with
+//! content-hashed names.
 
 use std::collections::BTreeSet;
 use std::env;
@@ -24,26 +25,26 @@ use crate::style;
 /// How the wasm is compiled.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Profile {
-    /// Small and fast: what people load.
+    /// Small and fast, for deployment.
     Release,
     /// Quick to compile, large to load.
     Debug,
 }
 
-/// What the policy of every page of ours begins with: whatever is not allowed after it is forbidden.
+/// The start of every page's Content Security Policy, which forbids everything that is not explicitly allowed later.
 pub const NOTHING_ELSE: &str = "default-src 'none'; base-uri 'none'; form-action 'none'";
 
-/// The page loads its own files alone, frames itself alone, and runs no script and no style that stands in it.
+/// The page may load and frame only its own files, and may not use inline scripts or styles.
 const OWN_FILES: &str =
     "script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; frame-src 'self'";
 
-/// What a page of ours needs to look like one. A still becomes a PNG by way of a `data:` image.
+/// The policy for styles, fonts and images. `data:` is needed because a still is converted to PNG through a `data:` image.
 pub const STYLED: &str = "style-src 'self'; font-src 'self'; img-src 'self' data:";
 
-/// Where index.html keeps room for the picture that is seen before the program is there.
+/// The placeholder in index.html for the picture that is shown while the app loads.
 const FIRST_PICTURE: &str = "<!-- the first picture -->";
 
-/// Builds the page as people load it, unless `dist/` holds it.
+/// Makes a release build of the page, unless `dist/` is up to date.
 pub fn build_unless_fresh(project: &Project) -> Result<()> {
     if sources::is_built(&project.root) {
         return Ok(());
@@ -65,7 +66,7 @@ pub fn build(project: &Project, profile: Profile) -> Result<()> {
         page += &html[at..link.span.start];
         page += &match &link.kind {
             Kind::Rust { bin } => program(project, profile, bin, &mut dist)?,
-            // All of them are written as one, in the place of the first.
+            // All style sheets are bundled into one, which replaces the first link.
             Kind::Css { .. } => std::mem::take(&mut style),
             Kind::CopyDir { href } | Kind::CopyFile { href } => {
                 let source = source(project, href)?;
@@ -81,20 +82,20 @@ pub fn build(project: &Project, profile: Profile) -> Result<()> {
     if profile == Profile::Debug {
         page += sources::DEBUG_MARK;
     }
-    // The page comes last: until then the old one and its files stay as they were.
+    // index.html is written last, so that the old page keeps working until then.
     dist.write(
         "index.html",
         with_policy(&page, &format!("{NOTHING_ELSE}; {STYLED}; {OWN_FILES}"))?.as_bytes(),
     )?;
     dist.remove_the_rest()?;
-    // Packing a program that was built for debugging takes minutes.
+    // Packing a debug build would take minutes.
     if profile == Profile::Release {
         dist.write(OFFLINE, single::of_folder(&dist.folder)?.as_bytes())?;
     }
     report(project, profile)
 }
 
-/// Writes the style sheets that the page links; the tag that loads them.
+/// Writes the style sheets that the page links to, and returns the tag that loads them.
 fn style(project: &Project, links: &[Link], dist: &mut Dist) -> Result<String> {
     let hrefs = links.iter().filter_map(|link| match &link.kind {
         Kind::Css { href } => Some(href),
@@ -114,7 +115,7 @@ fn style(project: &Project, links: &[Link], dist: &mut Dist) -> Result<String> {
     Ok(format!("<link rel=\"stylesheet\" href=\"./{name}\">"))
 }
 
-/// The page with the cluster of the start page in the place that index.html keeps for it.
+/// Replaces the placeholder in index.html with the picture of the start page's cluster.
 fn with_first_picture(project: &Project, page: &str) -> Result<String> {
     let picture = printed(project.quorarium().arg("first-picture"))?;
     if !page.contains(FIRST_PICTURE) {
@@ -123,7 +124,7 @@ fn with_first_picture(project: &Project, page: &str) -> Result<String> {
     Ok(page.replacen(FIRST_PICTURE, picture.trim_end(), 1))
 }
 
-/// The policy must stand before everything that it governs.
+/// Adds a Content Security Policy, which must come before everything that it governs.
 pub fn with_policy(page: &str, policy: &str) -> Result<String> {
     let meta =
         format!("<head>\n<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\">");
@@ -140,7 +141,7 @@ fn report(project: &Project, profile: Profile) -> Result<()> {
                 size::weigh(&project.dist()).context("could not measure the size of dist/")?;
             print!("{}", size::report(&weights));
         }
-        // An unoptimised program is 20 times larger: its size says nothing and takes long to find out.
+        // A debug build is 20 times larger, so its size is meaningless and slow to measure.
         Profile::Debug => {
             println!("built dist/ for debugging; sizes are reported only for release builds")
         }
@@ -148,7 +149,7 @@ fn report(project: &Project, profile: Profile) -> Result<()> {
     Ok(())
 }
 
-/// Compiles and splits the program, writes its wasm and its scripts; the tags that load what it starts with.
+/// Compiles and splits the program, writes its wasm and scripts, and returns the tags that load its initial files.
 fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> Result<String> {
     // The splitter moves code and data, so it must know every place that refers to them.
     let compiled = compile(project, profile, bin, "split", &["-C", "link-arg=--emit-relocs"])?;
@@ -158,7 +159,7 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
         .web(true)?
         .typescript(false)
         .omit_default_module_path(true)
-        // The parts that come later are linked to the table of functions.
+        // The lazily loaded parts link against the function table.
         .keep_lld_exports(true)
         .remove_name_section(profile == Profile::Release)
         .remove_producers_section(profile == Profile::Release)
@@ -166,7 +167,8 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
         .context("wasm-bindgen could not generate bindings for the web app")?;
     let mut script = output.js().to_owned();
     if profile == Profile::Release {
-        // The name of each import ends in a hash, which does not compress, and stands in both files. A number does as well.
+        // Each import's name ends in a hash, which does not compress and appears in both files, so replace it with a
+        // number.
         for (number, import) in output.wasm_mut().imports.iter_mut().enumerate() {
             let key = format!("{}: ", import.name);
             if import.name.starts_with("__wbg_") && script.contains(&key) {
@@ -191,7 +193,7 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
     let loader = bundles::bundle(&parts, |name, bytes| {
         dist.write_hashed(&format!("{}{name}", LATER[0]), "bin", bytes)
     })?;
-    // The two scripts name each other, so one fingerprint of both goes into both names.
+    // The two scripts import each other, so both names use one fingerprint of their combined content.
     let both = fingerprint(format!("{script}{loader}").as_bytes());
     let (js, later) = (format!("{bin}-{both:016x}.js"), format!("later-{both:016x}.js"));
     dist.write(&js, slim(&relinked(&script, LOADER, &later)).as_bytes())?;
@@ -204,8 +206,8 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
     let worker = starter("worker", include_str!("worker.js"))?;
     preloads.extend([js, later]);
     let preload = |name: &String| format!("<link rel=\"modulepreload\" href=\"./{name}\">\n");
-    // The preloads save a round trip each: the browser need not read the boot script to know of them. That script runs
-    // when the styles before it are here, and before anything is seen.
+    // Each preload saves a round trip, because the browser need not read the boot script to discover the file. The boot
+    // script runs after the preceding styles have loaded, and before the first paint.
     Ok(format!(
         "{}<link rel=\"preload\" href=\"./{wasm}\" as=\"fetch\" type=\"application/wasm\" crossorigin>\n\
          <meta name=\"worker\" content=\"./{worker}\">\n\
@@ -214,14 +216,14 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
     ))
 }
 
-/// A script that imports another by the name that it has in `dist/`; wasm keeps the name that it knows.
+/// Rewrites a script's import to the module's name in `dist/`. The name that the wasm imports is unchanged.
 fn relinked(script: &str, module: &str, name: &str) -> String {
     let from = |module: &str, quote: char| format!("from {quote}{module}{quote}");
     let relinked = script.replace(&from(module, '"'), &from(&format!("./{name}"), '"'));
     relinked.replace(&from(module, '\''), &from(&format!("./{name}"), '\''))
 }
 
-/// A script without what stands in it for people only: indents, empty lines, and comments that have lines of their own.
+/// Minifies a script by removing indentation, empty lines and whole-line comments.
 pub fn slim(script: &str) -> String {
     let mut slim = String::new();
     let mut in_comment = false;
@@ -237,7 +239,7 @@ pub fn slim(script: &str) -> String {
     slim
 }
 
-/// Compiles a binary to wasm and says where it is.
+/// Compiles a binary to wasm, and returns its path.
 pub fn compile(
     project: &Project,
     profile: Profile,
@@ -255,8 +257,8 @@ pub fn compile(
     executable(cargo, bin, link)
 }
 
-/// Runs a build, with these flags for the compiler, and says where its program is: cargo is asked, since the target folder can
-/// be anywhere.
+/// Runs a build with these compiler flags, and returns the executable's path. It asks cargo for the path, because the
+/// target folder can be anywhere.
 pub fn executable(mut cargo: Command, bin: &str, flags: &[&str]) -> Result<PathBuf> {
     cargo.args(["--message-format", "json-render-diagnostics", "--"]).args(flags);
     println!("> {}", describe(&cargo));
@@ -268,7 +270,8 @@ pub fn executable(mut cargo: Command, bin: &str, flags: &[&str]) -> Result<PathB
     found.with_context(|| format!("cargo produced no file for the binary `{bin}`"))
 }
 
-/// Flags under which what a panic says of a library names no folder of this machine: shorter, and the same on all machines.
+/// Flags that remove this machine's folders from the library paths in panic messages, which makes them shorter and
+/// reproducible.
 fn short_paths() -> Vec<String> {
     let cargo = env::var_os("CARGO_HOME").map(PathBuf::from);
     let cargo = cargo.or_else(|| env::home_dir().map(|home| home.join(".cargo")));
@@ -277,7 +280,7 @@ fn short_paths() -> Vec<String> {
     registries.map(|it| format!("--remap-path-prefix={}=", it.path().display())).collect()
 }
 
-/// Writes a file into a folder, under a name that may lead into folders of it; its path.
+/// Writes a file into a folder and returns its path. The name may include subfolders.
 pub fn write_into(folder: &Path, name: &str, bytes: &[u8]) -> Result<PathBuf> {
     let path = folder.join(name);
     if let Some(folder) = path.parent() {
@@ -300,7 +303,7 @@ impl Dist {
         Ok(())
     }
 
-    /// Writes a file under a name that changes with its content, so that hosts may let browsers keep it for ever.
+    /// Writes a file under a content-hashed name, so that browsers can cache it indefinitely.
     fn write_hashed(&mut self, stem: &str, extension: &str, bytes: &[u8]) -> Result<String> {
         let name = format!("{stem}-{:016x}.{extension}", fingerprint(bytes));
         self.write(&name, bytes)?;
@@ -324,7 +327,7 @@ impl Dist {
         Ok(())
     }
 
-    /// Removes what earlier builds left.
+    /// Removes the files that earlier builds left behind.
     fn remove_the_rest(&self) -> Result<()> {
         self.remove_unwritten(&self.folder)
             .with_context(|| format!("could not clean up {}", self.folder.display()))
@@ -362,7 +365,7 @@ fn source(project: &Project, href: &str) -> Result<PathBuf> {
     Ok(path)
 }
 
-/// The bytes of a file; an error names it.
+/// Reads a file, and names it in any error.
 pub fn read(path: &Path) -> Result<Vec<u8>> {
     fs::read(path).with_context(|| format!("could not read {}", path.display()))
 }

@@ -1,4 +1,5 @@
-//! What the page fetches beside its program: the lessons, the scenarios, the experiments, the languages, the reference, and what our source says of every rule.
+//! The data that the page fetches: the lessons, scenarios, experiments, languages and reference, and the source code of
+//! every rule.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,7 +11,7 @@ use crate::build::write_into;
 use crate::project::{Project, printed, run};
 use crate::rule_source;
 
-/// Writes all of it into the folder of the page; what was written.
+/// Writes all the data into the page's folder, and returns the paths that were written.
 pub fn write(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     let mut written = write_sources(project, folder)?;
     written.extend(compiled(project, ["compile", "lessons", "--out"], &folder.join("lessons"))?);
@@ -30,7 +31,7 @@ pub fn write(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(written)
 }
 
-/// A file a protocol: the page loads it when somebody asks for it.
+/// Writes the rules' source code as one file per protocol, which the page loads on demand.
 fn write_sources(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     let mut written = Vec::new();
     for module in rule_source::protocols(&project.root).context("could not list the protocols")? {
@@ -46,7 +47,7 @@ fn write_sources(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(written)
 }
 
-/// The named scenarios of every lab, as they are.
+/// Copies the built-in scenarios of every lab unchanged.
 fn write_scenarios(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     let mut written = Vec::new();
     for module in rule_source::protocols(&project.root).context("could not list the protocols")? {
@@ -65,7 +66,7 @@ fn write_scenarios(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(written)
 }
 
-/// Fills a folder by a command of our own command line.
+/// Fills a folder by running a `quorarium` command.
 fn compiled<const N: usize>(
     project: &Project,
     command: [&str; N],

@@ -1,4 +1,4 @@
-//! Answers requests with files of one folder, as a static host would: the right type, and nothing outside the folder.
+//! Serves the files of one folder as a static host would, with the right content type and no access outside the folder.
 //!
 //! The browser tests include this file too, to serve `dist/` under a sub-path.
 
@@ -13,8 +13,7 @@ use tiny_http::Request;
 
 pub use http::{answer, mime};
 
-/// Answers a request for `path`, the part of its address after the folder's own. A file is sent with `more` header
-/// lines.
+/// Responds to a request for `path`, which is relative to the folder. `more` holds extra header lines to send with a file.
 pub fn respond(request: Request, root: &Path, path: &str, more: &str) -> io::Result<()> {
     let found = locate(root, path);
     match found.and_then(|file| File::open(&file).ok().map(|open| (open, mime(&file)))) {
@@ -37,13 +36,13 @@ pub fn respond(request: Request, root: &Path, path: &str, more: &str) -> io::Res
     }
 }
 
-/// The file that an address stands for: a folder stands for its index.html.
+/// The file for an address. A folder resolves to its index.html.
 fn locate(root: &Path, path: &str) -> Option<PathBuf> {
     let path = path.split(['?', '#']).next().unwrap_or_default();
     let decoded = percent_decoded(path)?;
     let mut file = root.to_owned();
     for part in decoded.split('/').filter(|part| !part.is_empty() && *part != ".") {
-        // A part that climbs, or that the system would read as a path of its own, leads out of the folder.
+        // Reject `..` and any component that the OS would treat as a path, because they could escape the folder.
         if part == ".." || part.contains(['\\', ':', '\0']) {
             return None;
         }

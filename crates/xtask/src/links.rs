@@ -1,4 +1,4 @@
-//! Reads the `data-trunk` links of index.html, the four kinds we build, so that trunk and xtask build one page.
+//! Parses the four supported kinds of `data-trunk` link in index.html, so that Trunk and xtask build the same page.
 
 use std::ops::Range;
 
@@ -6,7 +6,7 @@ use anyhow::{Context, Result, bail};
 
 use crate::tags::{Tag, line_of, tags};
 
-/// A `<link data-trunk …>` and its place in the page.
+/// A `<link data-trunk …>` and its position in the page.
 #[derive(Debug, PartialEq)]
 pub struct Link {
     /// The bytes of the tag, to be replaced by what was built.
@@ -19,7 +19,7 @@ pub struct Link {
 pub enum Kind {
     /// Compile this binary and start it.
     Rust { bin: String },
-    /// Link this style sheet under a name made of its content.
+    /// Link this style sheet under a content-hashed name.
     Css { href: String },
     /// Copy this folder under its own name.
     CopyDir { href: String },

@@ -1,4 +1,4 @@
-//! The project's folders, and the calls of its programs: paths, cargo, tools on the path.
+//! The project's folders, and helpers for running cargo and other tools.
 
 use std::env;
 use std::ffi::OsStr;
@@ -19,7 +19,7 @@ pub struct Project {
 impl Project {
     /// Finds the workspace: the folder that holds `crates/xtask`.
     pub fn find() -> Result<Project> {
-        // Cargo sets the variable when it runs xtask; the constant serves a copy called by hand.
+        // Cargo sets the variable when it runs xtask. The compiled-in value is for a binary that is run directly.
         let own = env::var_os("CARGO_MANIFEST_DIR")
             .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
         let root = own.ancestors().nth(2).map(Path::to_owned).unwrap_or_default();
@@ -34,7 +34,7 @@ impl Project {
         self.root.join("dist")
     }
 
-    /// A call of the cargo that runs xtask, in the workspace.
+    /// A command for the cargo that runs xtask, in the workspace.
     pub fn cargo(&self) -> Command {
         let cargo = env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
         let mut command = Command::new(cargo);
@@ -42,7 +42,7 @@ impl Project {
         command
     }
 
-    /// What cargo knows of the package `quorarium`.
+    /// Cargo's metadata for the package `quorarium`.
     pub fn manifest(&self) -> Result<serde_json::Value> {
         let metadata =
             printed(self.cargo().args(["metadata", "--no-deps", "--format-version", "1"]))?;
@@ -54,7 +54,7 @@ impl Project {
             .context("cargo could not find the quorarium crate")
     }
 
-    /// A call of our own command line.
+    /// A command that runs the `quorarium` binary.
     pub fn quorarium(&self) -> Command {
         let mut command = self.cargo();
         command.args(["run", "--quiet", "--bin", "quorarium", "--"]);
@@ -73,7 +73,7 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
-/// Does the same, and shows each line of its standard output to a closure as it comes.
+/// Like [`run`], but also passes each line of standard output to a closure as it arrives.
 pub fn run_watched(command: &mut Command, mut see: impl FnMut(&str)) -> Result<()> {
     let line = describe(command);
     println!("> {line}");
@@ -92,7 +92,7 @@ pub fn run_watched(command: &mut Command, mut see: impl FnMut(&str)) -> Result<(
     Ok(())
 }
 
-/// What a command prints, which must succeed.
+/// Runs a command that must succeed, and returns its output.
 pub fn printed(command: &mut Command) -> Result<String> {
     let line = describe(command);
     let output = command.stderr(Stdio::inherit()).output();
@@ -103,7 +103,7 @@ pub fn printed(command: &mut Command) -> Result<String> {
     Ok(String::from_utf8(output.stdout)?)
 }
 
-/// The folder that the page is published in: the one setting from which snippets, links and notes take their address.
+/// The URL at which the page is published. Snippets, links and release notes all take their address from this setting.
 pub fn public_url() -> Result<Option<String>> {
     let url = env::var("QUORARIUM_URL").ok().filter(|url| !url.is_empty());
     let is_folder = |url: &str| {
@@ -119,13 +119,13 @@ pub fn public_url() -> Result<Option<String>> {
     Ok(url)
 }
 
-/// Runs a command silently; its output if it could be started and succeeded.
+/// Runs a command silently, and returns its output if it succeeded.
 pub fn output_of(program: &str, arguments: &[&str]) -> Option<String> {
     let output = Command::new(program).args(arguments).stdin(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// The file that a program's name stands for, as the shell would find it.
+/// Looks a program up on the `PATH`, as the shell would.
 pub fn on_path(program: &str) -> Option<PathBuf> {
     let file = format!("{program}{}", env::consts::EXE_SUFFIX);
     // On Windows npm is a script.

@@ -1,4 +1,4 @@
-//! `cargo xtask release`: everything for those who have no Rust, with checksums and notes.
+//! `cargo xtask release`: builds the downloads for users without a Rust toolchain, with checksums and release notes.
 
 use std::env::consts::{ARCH, EXE_SUFFIX, OS};
 use std::fs;
@@ -15,13 +15,13 @@ use crate::pack_page::pack_page;
 use crate::project::{Project, printed, public_url};
 use crate::{licenses, npm, package};
 
-/// The programs, each called like its package.
+/// The binaries, each named after its package.
 const PROGRAMS: [&str; 2] = ["quorarium", "mdbook-quorarium"];
 
 /// The file of checksums, as `sha256sum --check` reads it.
 const SUMS: &str = "SHA256SUMS";
 
-/// Writes a release into a folder. What differs between machines is the programs, and these can be had alone.
+/// Writes a release into a folder. Only the binaries differ between platforms, so they can be built on their own.
 pub fn release(project: &Project, out: &Path, only_programs: bool) -> Result<()> {
     let url = public_url()?;
     let version = project.manifest()?["version"].as_str().unwrap_or_default().to_string();
@@ -53,7 +53,7 @@ pub fn release(project: &Project, out: &Path, only_programs: bool) -> Result<()>
     Ok(())
 }
 
-/// The programs for this machine, with their licences and the example of a book.
+/// The binaries for this machine, with their licenses and the example book.
 fn programs(project: &Project, version: &str) -> Result<Entry> {
     let name = format!("quorarium-{version}-{OS}-{ARCH}");
     let example = project.root.join("crates/mdbook-quorarium/examples/book");

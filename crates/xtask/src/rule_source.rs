@@ -1,13 +1,13 @@
-//! The places where our source cites a rule: the function, as the page shows it beside the rule.
+//! Finds the function that cites each rule, which the page shows next to the rule.
 //!
-//! The tests of the package include this file too, to see that every rule of every protocol is found.
-//! Sources are read as rustfmt leaves them: a function ends with a brace as far in as it began.
+//! The package's tests also include this file, to check that every rule of every protocol is found. The sources must be
+//! formatted by rustfmt, because a function is assumed to end at a brace with the same indentation as its first line.
 
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-/// The longest excerpt, in lines; of a longer function the part around the citation is taken.
+/// The maximum length of an excerpt, in lines. A longer function is cut down to the part around the citation.
 const LINES_MAX: usize = 60;
 
 /// A part of a source file.
@@ -17,16 +17,16 @@ pub struct Excerpt {
     pub file: String,
     /// The number of the first line.
     pub first: usize,
-    /// The line of it, from 0, that cites the rule.
+    /// The zero-based line of the excerpt that cites the rule.
     pub cites: usize,
     /// The lines.
     pub text: String,
 }
 
-/// The folders in which each protocol and each service has one of its own.
+/// The folders that contain one subfolder per protocol or service.
 const FOLDERS: [&str; 2] = ["crates/engine/src/protocols", "src/services"];
 
-/// The folder of what all services have, which is no service itself.
+/// The folder of code that all services share, which is not itself a service.
 const SHARED: &str = "recipe";
 
 /// The names of all protocols and services.
@@ -42,7 +42,7 @@ pub fn protocols(root: &Path) -> io::Result<Vec<String>> {
     Ok(names)
 }
 
-/// The place of every rule of a protocol that is cited somewhere, by the rule's id.
+/// The excerpt for each cited rule of a protocol, by the rule's ID.
 pub fn of_protocol(root: &Path, module: &str) -> io::Result<BTreeMap<String, Excerpt>> {
     let Ok(service) = fs::read_to_string(root.join(FOLDERS[1]).join(module).with_extension("rs"))
     else {
@@ -110,7 +110,7 @@ fn rules_in(text: &str, protocol: &str) -> Vec<(String, String)> {
     text.lines().filter_map(rule).collect()
 }
 
-/// The function that cites a rule; failing that, the first that asks if it is on.
+/// The function that cites a rule, or else the first function that checks whether the rule is on.
 fn cited(files: &[(String, String)], constant: &str) -> Option<Excerpt> {
     let uses = |words: String| {
         files.iter().find_map(|(file, text)| {
@@ -122,7 +122,7 @@ fn cited(files: &[(String, String)], constant: &str) -> Option<Excerpt> {
     uses(format!("cite(&{constant}")).or_else(|| uses(format!("&{constant}")))
 }
 
-/// True if a line has these words, and not as the beginning of longer ones.
+/// True if a line contains these words, other than as the prefix of a longer identifier.
 fn names(line: &str, words: &str) -> bool {
     let mut rests = line.match_indices(words).map(|(at, _)| &line[at + words.len()..]);
     rests.any(|rest| !rest.starts_with(|c: char| c.is_alphanumeric() || c == '_'))

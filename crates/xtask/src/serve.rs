@@ -1,4 +1,4 @@
-//! Serves the page on this machine only, and builds it again whenever a source changes.
+//! Serves the page on localhost, and rebuilds it whenever a source changes.
 
 #[path = "../../../src/cli/serve/live.rs"]
 mod live;
@@ -17,7 +17,7 @@ use crate::files;
 use crate::project::Project;
 use crate::sources;
 
-/// The time between two looks at the sources.
+/// The interval at which the sources are polled.
 const LOOK: Duration = Duration::from_millis(400);
 
 /// Counts builds, so that an open page can tell that there is a new one.
@@ -32,9 +32,9 @@ pub fn serve(project: &Project, profile: Profile, port: u16) -> Result<()> {
     thread::scope(|scope| {
         scope.spawn(|| watch(project, profile, before));
         for request in server.incoming_requests() {
-            // Each by itself: a browser may let one answer wait until it has another.
+            // Each request gets its own thread, because a browser may hold one response back until it has another.
             scope.spawn(move || {
-                // A browser that closes a connection early is no concern of ours.
+                // Ignore the error if the browser closes the connection early.
                 let _ = answer(project, request);
             });
         }

@@ -1,4 +1,4 @@
-//! The files that the page is made of, and the time of the youngest.
+//! The page's source files, and the time of the most recent change to them.
 //!
 //! The browser tests include this file too, to tell whether `dist/` is older than what it was built from.
 
@@ -6,7 +6,7 @@ use std::fs;
 use std::path::Path;
 use std::time::SystemTime;
 
-/// Files and folders of the workspace that a change of the page can come from.
+/// The files and folders of the workspace that affect the page.
 const SOURCES: [&str; 9] = [
     "crates/engine",
     "crates/xtask",
@@ -19,10 +19,10 @@ const SOURCES: [&str; 9] = [
     "Cargo.lock",
 ];
 
-/// The end of a page built for debugging: nobody should be given such a page, nor should a test look at it.
+/// The marker at the end of a debug build of the page, which must be neither distributed nor tested.
 pub const DEBUG_MARK: &str = "<!-- built for debugging -->\n";
 
-/// The time of the youngest source and how many there are: it changes whenever one is written, added or removed.
+/// The newest modification time and the number of sources. It changes whenever a source is written, added or removed.
 pub type Stamp = (Option<SystemTime>, usize);
 
 /// Reads the times of all sources under `root`.
@@ -34,7 +34,7 @@ pub fn stamp(root: &Path) -> Stamp {
     stamp
 }
 
-/// True if `dist/` holds the page as people load it, and nothing that it was built from is younger.
+/// True if `dist/` holds a release build that is newer than all its sources.
 pub fn is_built(root: &Path) -> bool {
     let page = root.join("dist/index.html");
     let built = fs::metadata(&page).and_then(|page| page.modified()).ok();
@@ -42,7 +42,7 @@ pub fn is_built(root: &Path) -> bool {
     is_whole && built >= stamp(root).0
 }
 
-/// A file that vanishes while we look counts as absent: the next look sees the outcome.
+/// A file that is deleted during the scan counts as absent, and the next scan sees the final state.
 fn visit(path: &Path, stamp: &mut Stamp) {
     let Ok(metadata) = fs::metadata(path) else { return };
     stamp.0 = stamp.0.max(metadata.modified().ok());

@@ -1,4 +1,4 @@
-//! The stages of `cargo xtask test`: the commands of each, their order, and the table of minutes at the end.
+//! The stages of `cargo xtask test`: their commands, their order, and the final table of timings.
 
 use std::env;
 use std::ffi::OsStr;
@@ -22,7 +22,7 @@ struct Stage {
 /// Notes that the final table prints below a stage.
 type Remarks = Vec<String>;
 
-/// Cheap and telling stages come first: a run stops at the first that fails.
+/// The cheapest and most informative stages come first, because a run stops at the first failure.
 const STAGES: &[Stage] = &[
     Stage { name: "format", work: |project, _| format(project) },
     Stage { name: "workflows", work: |project, _| workflows(project) },
@@ -37,8 +37,8 @@ const STAGES: &[Stage] = &[
     Stage { name: "docs", work: |project, _| docs(project) },
 ];
 
-/// Stages that run only when they are named, because of their time or their downloads: the long searches of the model
-/// checker, the shorter half of the browser tests in other browsers, and a figure in the sites of five tools.
+/// Stages that run only when they are named, because they are slow or need downloads: the model checker's long searches,
+/// the shorter half of the browser tests in other browsers, and embedding a figure in sites built with five tools.
 const ON_DEMAND: &[Stage] = &[
     Stage { name: "find", work: |project, _| find(project) },
     Stage { name: "firefox", work: firefox },
@@ -46,7 +46,7 @@ const ON_DEMAND: &[Stage] = &[
     Stage { name: "sites", work: sites },
 ];
 
-/// The shorter half: what people do in a lab and in the course, and how it is drawn.
+/// The shorter half of the browser tests, which covers using and drawing the labs and the course.
 const SHORTER_HALF: [&str; 8] = [
     "course::",
     "drawn::",
@@ -58,13 +58,13 @@ const SHORTER_HALF: [&str; 8] = [
     "touch::",
 ];
 
-/// The tests of the page that run at once on each core: one alone waits for frames half of its time.
+/// The number of browser tests that run concurrently per core. A single test spends half its time waiting for frames.
 const BROWSERS_PER_CORE: usize = 2;
 
 /// The packages that are tested and documented.
 const PACKAGES: [&str; 4] = ["quorarium", "quorarium-engine", "mdbook-quorarium", "xtask"];
 
-/// Runs the named stages in order, or all but those that want to be named.
+/// Runs the named stages in order, or by default all stages that are not on demand.
 pub fn test(project: &Project, only: &[String]) -> Result<()> {
     let mut stages: Vec<&Stage> = STAGES.iter().collect();
     if !only.is_empty() {
@@ -127,19 +127,19 @@ fn workflows(project: &Project) -> Result<()> {
 fn clippy(project: &Project) -> Result<()> {
     install::component(project, "clippy", "clippy")?;
     install::wasm_target()?;
-    // Package by package, as they are tested: see `native`.
+    // Packages are linted separately, as they are tested. See `native`.
     lint(project, &["-p", "xtask", "-p", "size", "--all-targets"])?;
     lint(project, &["-p", "quorarium", "--all-targets"])?;
     lint(project, &["-p", "quorarium-engine", "--all-targets"])?;
     lint(project, &["-p", "mdbook-quorarium", "--all-targets"])?;
-    // "All" leaves out those that are run by name only.
+    // `--all-targets` leaves out the tests that run only by name.
     let by_name = ["browser", "real", "wasm", "bench_page"].map(|name| ["--test", name]).concat();
     lint(project, &[&["-p", "quorarium"], &by_name[..]].concat())?;
     let wasm = ["-p", "quorarium", "--target", WASM];
     // This feature adds the binary of the npm package, and changes nothing else.
     let with_package = ["--lib", "--bins", "--test", "wasm", "--features", "api"];
     lint(project, &[&wasm[..], &with_package].concat())?;
-    // The page is built with views that are fetched later, everything else without.
+    // The page is built with lazily loaded views, and everything else is built without them.
     lint(project, &[&wasm[..], &["--lib", "--bins", "--features", "split"]].concat())?;
     // Once more with the unit tests inside the library.
     lint(project, &[&wasm[..], &["--lib", "--profile", "test"]].concat())
@@ -149,18 +149,19 @@ fn lint(project: &Project, what: &[&str]) -> Result<()> {
     run(project.cargo().arg("clippy").args(what).args(["--", "-D", "warnings"]))
 }
 
-/// A call of the native tests of a package.
+/// The command that runs a package's native tests.
 fn tests_of(project: &Project, package: &str) -> Command {
     let mut cargo = project.cargo();
     cargo.args(["test", "-p", package]);
-    // Each package builds the engine anew, and only this one simulates long enough to gain by optimising it.
+    // Each package rebuilds the engine, and only this one runs simulations long enough to benefit from optimizing it.
     if package == "quorarium" {
         cargo.args(["--config", "profile.test.package.quorarium-engine.opt-level=1"]);
     }
     cargo
 }
 
-/// The packages apart: together, cargo would unite the features of what they share and build xtask's part anew.
+/// Tests each package separately. Otherwise cargo would unify the features of shared dependencies, and rebuild those of
+/// xtask.
 fn native(project: &Project) -> Result<()> {
     for package in PACKAGES {
         run(&mut tests_of(project, package))?;
@@ -214,7 +215,7 @@ fn wasm(project: &Project) -> Result<()> {
         .cargo()
         .args(["test", "-p", "quorarium", "--target", WASM])
         .args(["--lib", "--test", "wasm"])
-        // Its own 20 seconds are too few for a browser on a busy machine.
+        // The default of 20 seconds is too short for a browser on a busy machine.
         .env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
 }
 
@@ -258,7 +259,7 @@ fn test_in(
         let mut cargo = tests_of(project, "quorarium");
         cargo.args(["--test", "browser", "--"]);
         cargo.env("RUST_TEST_THREADS", &threads);
-        // Without a driver these tests would only say that they were skipped; here that must not pass.
+        // Without a driver these tests would be skipped. Setting CI makes that a failure.
         cargo.env("CI", "true").envs(variables.iter().copied());
         cargo
     };
@@ -267,7 +268,7 @@ fn test_in(
         failed.extend(failed_test(line));
         is_whole |= line.starts_with("test result:");
     });
-    // Where the run broke off, nobody knows what the other tests would have said.
+    // If the run was aborted, the results of the remaining tests are unknown.
     if failed.is_empty() || !is_whole {
         return outcome;
     }
