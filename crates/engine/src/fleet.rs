@@ -141,7 +141,7 @@ pub struct Counts {
     pub syncs: u64,
 }
 
-/// A fleet at one instant.
+/// A Multi-Raft cluster at one instant.
 pub struct Fleet {
     raft: &'static dyn AnyProtocol,
     setup: Setup,

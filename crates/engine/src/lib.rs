@@ -1,7 +1,8 @@
 //! The engine of Quorarium: protocols as pure steps, and the simulation that runs them.
 //!
-//! It knows nothing of scenarios, pages or pictures, and the compiler holds that: what is above it is another package. It is
-//! built for speed, where the page is built for size. The essay on all rooms is that of the package `quorarium`.
+//! The engine does not depend on scenarios, pages or pictures. The compiler enforces that, because they are in another
+//! package. The engine is optimized for speed, whereas the page is optimized for size. The `quorarium` package documents
+//! the overall architecture.
 #![forbid(unsafe_code)]
 
 mod deprecated;

@@ -38,7 +38,7 @@ pub struct Moment {
 pub enum Twin {
     /// An SVG, and what it shows in words.
     Picture(String, String),
-    /// A sequence diagram in Mermaid's words.
+    /// A sequence diagram in Mermaid syntax.
     Diagram(String),
     /// Plain text.
     Text(String),
@@ -46,7 +46,7 @@ pub enum Twin {
     Nothing,
 }
 
-/// Opens what a block shows. Every problem is a line without its place.
+/// Opens the content of a block. Each problem is one line of the error, without a file position.
 pub fn open(block: &Block) -> Result<Moment, String> {
     match &block.subject {
         Subject::Lesson(name) => {
@@ -109,7 +109,7 @@ fn scenario(text: &str, named: String, source: Source, block: &Block) -> Result<
     let query = link.print();
     check_length(&query)?;
     let protocol = session.protocol();
-    // A packed text does not say which protocol's laboratory opens it.
+    // A compressed scenario does not say which protocol's lab should open it.
     let named = if named.starts_with('?') { format!("{protocol}{named}") } else { named };
     let twin = twin(&session, &block.settings, from);
     let warning = match &twin {

@@ -40,7 +40,7 @@ pub type Key = Rc<str>;
 /// Keys with their values, in order.
 pub(super) type Pairs = Vec<(String, String)>;
 
-/// The end of the last range, which is behind all keys. The first range starts with the empty key.
+/// The end of the last range, which sorts after all keys. The first range starts with the empty key.
 pub const END: &str = "~";
 
 /// The number of words of four letters.

@@ -86,7 +86,7 @@ pub struct Tally {
 }
 
 impl Tally {
-    /// The store with the most requests, and its share of all in percent; none if there are none.
+    /// The store with the most requests and its percentage of the total, or `None` if there are no requests.
     pub fn busiest(&self) -> Option<(StoreId, u32)> {
         let (store, most) = (0..).zip(self.requests).max_by_key(|(_, requests)| *requests)?;
         Some((NodeId(store), (100 * most).checked_div(self.requests.iter().sum())?))
@@ -110,7 +110,7 @@ impl Tally {
     }
 }
 
-/// The whole fleet at one instant.
+/// The whole cluster at one instant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Overview {
     /// The ranges, in the order of their numbers.
@@ -144,7 +144,7 @@ pub struct Remark {
 /// The current status of the cluster, and the changes that led to it.
 #[derive(Default)]
 pub struct History {
-    /// The fleet as it is now.
+    /// The cluster's current status.
     pub present: Overview,
     /// The first instant that can still be drawn.
     pub begins: Micros,
@@ -170,7 +170,7 @@ fn keep<T>(list: &mut VecDeque<T>, most: usize, item: T) -> Option<T> {
 }
 
 impl History {
-    /// The fleet after all events of an instant.
+    /// The cluster's status after all events of an instant.
     pub fn at(&self, instant: Micros) -> Overview {
         let mut past = self.present.clone();
         for (_, range, before) in self.changes.iter().rev().take_while(|(at, ..)| *at > instant) {

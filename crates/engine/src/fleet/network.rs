@@ -40,7 +40,7 @@ pub(super) enum Body {
     Order(Box<Order>, Epoch),
 }
 
-/// A message of Raft, with what its store adds.
+/// A Raft message, with the metadata that its store adds.
 pub(super) struct Letter {
     pub from: NodeId,
     /// The number that the message has when the range is replayed in a lab.
@@ -67,7 +67,7 @@ impl Body {
 pub struct Label {
     /// The message's number, if it is a Raft message.
     pub number: Option<u32>,
-    /// The store that sent it; none for the placer.
+    /// The store that sent it, or `None` for the placer.
     pub from: Option<StoreId>,
     /// The store that it is sent to.
     pub to: StoreId,

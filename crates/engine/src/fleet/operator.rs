@@ -1,4 +1,4 @@
-//! Operators, as PD calls them: a goal for one range, which the placer reaches order by order.
+//! Operators, as PD calls them. Each is a goal for one range, which the placer reaches through a sequence of orders.
 //!
 //! An operator remembers only its goal. Its next order follows from the newest descriptor, and is repeated until that
 //! descriptor changes. So orders may be lost, delayed or duplicated, and leaders may change.

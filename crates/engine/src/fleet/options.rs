@@ -1,4 +1,4 @@
-//! The options of a fleet, with the sources of their defaults.
+//! The options of Multi-Raft, with the sources of their defaults.
 
 use super::record::Recorded;
 use super::rules::RULES;
@@ -79,7 +79,7 @@ pub static MERGE_AFTER: OptionSpec = OptionSpec {
     description: "How long the allocator waits after a split before it merges small adjacent ranges.",
 };
 
-/// The options that only a fleet has.
+/// The options that only Multi-Raft has.
 static OWN: [&OptionSpec; 9] = [
     &KEEPALIVE,
     &STALE_ROUTE,
@@ -128,7 +128,7 @@ pub enum Keepalive {
 }
 
 impl Keepalive {
-    /// True if quiet ranges sleep.
+    /// True if idle ranges quiesce.
     pub fn sleeps(self) -> bool {
         matches!(self, Keepalive::Sleep | Keepalive::Store)
     }
@@ -140,7 +140,7 @@ pub struct Options {
     pub(super) raft: &'static dyn AnyProtocol,
     /// All values.
     pub settings: Settings,
-    /// The rules that are off, the fleet's and Raft's.
+    /// The rules that are off, both Multi-Raft's and Raft's.
     pub rules_off: Vec<&'static Rule>,
     /// The scenario lines that give a lab's servers the same options.
     pub(super) lines: Rc<String>,
@@ -164,7 +164,7 @@ impl Options {
         OWN.into_iter().chain(OF_WORLD).chain(OF_RAFT)
     }
 
-    /// All rules, the fleet's first.
+    /// All rules, starting with Multi-Raft's.
     pub fn rules(&self) -> Vec<&'static Rule> {
         [RULES, self.raft.profile().rules].concat()
     }

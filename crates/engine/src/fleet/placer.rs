@@ -67,7 +67,7 @@ impl Traffic {
     }
 }
 
-/// The counts for each store as they will be when all operators are done.
+/// The counts that each store will have when all operators are done.
 #[derive(Default)]
 struct StoreCounts {
     live: StoreSet,
@@ -80,7 +80,8 @@ struct StoreCounts {
 }
 
 impl StoreCounts {
-    /// All pairs of live stores of which the first has more than the second by more than a gap, the widest first.
+    /// All pairs of live stores whose counts differ by more than `gap`, with the fuller store first and the largest
+    /// difference first.
     fn slopes(&self, counts: &[i64], gap: i64) -> Vec<(StoreId, StoreId)> {
         let slope = |(from, to): &(StoreId, StoreId)| counts[from.index()] - counts[to.index()];
         let mut pairs: Vec<_> = self

@@ -39,7 +39,7 @@ pub struct ReplicaId {
 /// One server of a range, and what its store keeps for it.
 pub struct Replica {
     pub store: StoreId,
-    /// None while its store is down, and once it is removed.
+    /// The running server, or `None` while its store is down and after it is removed.
     pub server: Option<Box<dyn AnyNode>>,
     pub disk: Disk,
     /// Messages that wait for a write.
@@ -94,7 +94,7 @@ impl Replica {
         self.timers[timer as usize] != NEVER
     }
 
-    /// Lets a timer fire at another time, if it is set.
+    /// Reschedules a timer, if it is set.
     pub fn move_timer(&mut self, timer: RaftTimer, due: Micros) {
         if self.is_set(timer) {
             self.timers[timer as usize] = due;
@@ -177,7 +177,7 @@ impl Range {
         nodes.iter().map(|node| self.store_of(node)).collect()
     }
 
-    /// The store that leads it, as far as the placer has heard.
+    /// The store that leads it, as far as the placer knows.
     pub fn led_by(&self) -> Option<StoreId> {
         self.leader.map(|(node, _)| self.store_of(node))
     }

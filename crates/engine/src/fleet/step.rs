@@ -246,7 +246,7 @@ impl Fleet {
             }
             Effect::TakeSnapshot => self.scratch.inputs.push_front(self.snapshot(id)),
             Effect::Restore(state) => replica.map = KeyValue::restore(&state.records),
-            // Only leaders are handed requests, reads go through the log, and the placer asks again for what is refused.
+            // Only leaders get requests, reads go through the log, and the placer retries rejected orders.
             Effect::Write { .. }
             | Effect::NoteBroadcast { .. }
             | Effect::Read { .. }

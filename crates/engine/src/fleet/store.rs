@@ -25,7 +25,7 @@ pub struct Store {
     pub is_paused: bool,
     /// The stores to which its links are cut.
     cut: StoreSet,
-    /// The running stores that it can talk with, itself included; none unless it runs.
+    /// The running stores that it can reach, including itself. The set is empty unless it is running.
     pub reach: StoreSet,
     /// When the store stopped reporting to the placer. The placer is on the larger side of a partition, or on the side
     /// of s1 if there is a tie.
@@ -173,7 +173,7 @@ impl Fleet {
         Ok(())
     }
 
-    /// Cuts directions between stores; what is in flight there is lost.
+    /// Cuts directed links between stores. Messages in flight on them are lost.
     pub fn cut(&mut self, links: &[Link]) -> Result<(), String> {
         if links.is_empty() {
             return Err("there are no links to cut between these stores".to_string());
@@ -274,7 +274,7 @@ impl Fleet {
         self.finish();
     }
 
-    /// A write joins the sync that begins in this instant, or else waits for the next.
+    /// Adds a write to the fsync that begins at this instant, or else queues it for the next one.
     pub(super) fn await_sync(&mut self, id: ReplicaId) {
         let (store, write) = (self.replica(id).store, self.replica(id).disk.last_write());
         self.stores[store.index()].unsynced.push((id, write));
@@ -290,7 +290,7 @@ impl Fleet {
         }
     }
 
-    /// One sync serves the writes of all ranges.
+    /// Completes a store's fsync, which covers the writes of all its ranges (group commit).
     pub(super) fn end_sync(&mut self, store: StoreId) {
         if self.store(store).is_paused {
             return;

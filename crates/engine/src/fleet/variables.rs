@@ -1,4 +1,4 @@
-//! The values that conditions can name: of the fleet, of a store, of a range, of a replica and of a client.
+//! The variables that conditions can read: those of the cluster, a store, a range, a replica and a client.
 
 use super::descriptor::RangeId;
 use super::range::ReplicaId;
@@ -117,7 +117,7 @@ impl Fleet {
         self.clients.record.iter().rposition(|it| it.client == client)
     }
 
-    /// The number in its group of the replica that a range has on a store.
+    /// The node ID, within its Raft group, of a range's replica on a store.
     pub fn node_on(&self, range: RangeId, store: StoreId) -> Option<NodeId> {
         self.replica_on(range, store).map(|id| id.node)
     }

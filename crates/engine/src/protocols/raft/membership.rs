@@ -78,7 +78,7 @@ impl Raft {
 
     /// True if the server may start an election. A learner may not, nor may a server that knows that it was removed. A
     /// removed server may still be needed while it does not know whether its removal is committed. If configurations take
-    /// effect on apply, it may be needed while it has unapplied entries, because servers that have not applied its removal
+    /// effect on apply, it may be needed while it has uncommitted entries, because servers that have not applied its removal
     /// cannot be elected without its vote.
     pub(super) fn may_campaign(&self, out: &Outbox<Self>) -> bool {
         let config = self.config();
