@@ -276,7 +276,7 @@ fn number_in(unit: &str, word: &Word) -> Result<f64, Diagnostic> {
 /// The numbers of a range, and their unit.
 fn range(word: &Word) -> Result<(RangeInclusive<f64>, &'static str), Diagnostic> {
     let (first, last) = ends(word)?;
-    // The range's unit is taken from whichever end has one.
+    // If only one end has a unit, the other end is checked against that unit.
     let unit = number(&first)?.1.max(number(&last)?.1);
     let (low, high) = (number_in(unit, &first)?, number_in(unit, &last)?);
     if high < low {

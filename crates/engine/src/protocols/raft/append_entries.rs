@@ -108,8 +108,8 @@ impl Raft {
         }
     }
 
-    /// Deletes all entries after `index`, where the leader has an entry of term `theirs`. With the rule off, it deletes
-    /// nothing.
+    /// Deletes all entries after `index`. `theirs` is the term of the leader's conflicting entry, or `None` if the rule is
+    /// off and the log is truncated without a conflict.
     fn delete_after(
         &mut self,
         index: u64,
