@@ -1,12 +1,13 @@
 //! Files that earlier releases wrote still open, and mean what they meant.
 
+use crate::generated;
 use crate::languages::{english, shown, speak};
 use quorarium::language::file::File;
 use quorarium::lesson::check::check;
 use quorarium::lesson::compile::{self, Source};
 use quorarium::lesson::{DecodeError, Lesson};
 use quorarium::presets;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
 
 const GERMAN: &str = include_str!("../data/frozen/de-8f70330.toml");
@@ -63,4 +64,29 @@ fn a_language_file_still_translates_steps_and_headlines() {
     }
     assert!(texts.contains("3 machen es sicher."));
     assert_eq!(english(texts), [""; 0]);
+}
+
+/// The keys of a language file as they are written, without migration.
+fn written_keys(text: &str) -> Vec<String> {
+    let file: toml::Table = text.parse().unwrap();
+    file.values().filter_map(toml::Value::as_table).flat_map(|it| it.keys().cloned()).collect()
+}
+
+/// A key without the names of its placeholders, which the conversion of an earlier file ignores.
+fn shape(key: &str) -> String {
+    key.trim().split(['{', '}']).step_by(2).collect::<Vec<_>>().join("{}")
+}
+
+/// Rewording a text without a row in `renamed.toml` would lose its translations. It shows up here as a new retired key.
+#[test]
+fn earlier_keys_lead_to_current_keys_unless_they_are_retired() {
+    let template = written_keys(include_str!("../../content/languages/template.toml"));
+    let current: BTreeSet<String> = template.iter().map(|key| shape(key)).collect();
+    let renamed: BTreeMap<String, Vec<String>> =
+        toml::from_str(include_str!("../../content/languages/renamed.toml")).unwrap();
+    let unchanged = written_keys(GERMAN).into_iter().filter(|key| !renamed.contains_key(key));
+    let keys = unchanged.chain(renamed.values().flatten().cloned());
+    let retired: BTreeSet<String> =
+        keys.filter(|key| !current.contains(&shape(key))).map(|key| key + "\n").collect();
+    generated::check("tests/data/retired-language-keys.txt", &String::from_iter(retired));
 }
