@@ -14,6 +14,7 @@ pub use query::{Parameter, Query};
 pub use view::View;
 pub(crate) use view::names;
 
+use crate::language::tr;
 use route::Route;
 
 /// The maximum length of a link. Browsers accept far more, but mail programs, chats and proxies truncate or reject
@@ -67,7 +68,10 @@ impl Link {
     pub fn parse(query: &str) -> (Link, Vec<String>) {
         let (mut link, mut problems) = (Link::default(), Vec::new());
         if query.len() > LINK_MAX {
-            problems.push(format!("This link is too long. The limit is {LINK_MAX} characters."));
+            problems.push(tr!(
+                "This link is too long. The limit is {link_max} characters.",
+                link_max = LINK_MAX
+            ));
             return (link, problems);
         }
         let mut seen: Vec<&str> = Vec::new();
@@ -75,13 +79,17 @@ impl Link {
         for parameter in query.parameters() {
             let name = parameter.name();
             let taken = match parameter.value() {
-                _ if seen.contains(&name) => Err("repeats an earlier parameter"),
+                _ if seen.contains(&name) => Err(tr!("repeats an earlier parameter")),
                 Some(value) => link.take(name, value),
-                None => Err("is not correctly URL-encoded"),
+                None => Err(tr!("is not correctly URL-encoded")),
             };
             seen.push(name);
             if let Err(wrong) = taken {
-                problems.push(format!("In this link, \"{}\" {wrong}.", quotable(parameter.text())));
+                problems.push(tr!(
+                    "In this link, \"{parameter}\" {wrong}.",
+                    parameter = quotable(parameter.text()),
+                    wrong
+                ));
             }
         }
         (link, few(problems))
@@ -100,7 +108,7 @@ impl Link {
         link.source.take_if(|_| is_named);
         let foreign = foreign.iter().filter(|(_, is_said)| *is_said);
         problems.extend(foreign.map(|(name, _)| {
-            format!("A comparison link does not support the \"{name}\" parameter.")
+            tr!("A comparison link does not support the \"{name}\" parameter.", name)
         }));
         (link, problems)
     }
@@ -108,41 +116,42 @@ impl Link {
     fn take(&mut self, name: &str, value: String) -> Result<(), &'static str> {
         match name {
             "s" | "scenario" | "file" if self.source.is_some() => {
-                return Err("specifies a second scenario");
+                return Err(tr!("specifies a second scenario"));
             }
             "s" => {
                 let packed = value
                     .strip_prefix('1')
-                    .ok_or("was created by a different version of Quorarium")?;
+                    .ok_or(tr!("was created by a different version of Quorarium"))?;
                 let bytes = from_base64url(packed).filter(|bytes| !bytes.is_empty());
-                self.source = Some(Source::Packed(bytes.ok_or("is damaged or incomplete")?));
+                self.source = Some(Source::Packed(bytes.ok_or(tr!("is damaged or incomplete"))?));
             }
-            "scenario" | "file" if value.is_empty() => return Err("does not name a scenario"),
+            "scenario" | "file" if value.is_empty() => return Err(tr!("does not name a scenario")),
             "scenario" => self.source = Some(Source::Named(value)),
             "file" => self.source = Some(Source::File(value)),
-            "b" if value.is_empty() => return Err("does not name a branch"),
+            "b" if value.is_empty() => return Err(tr!("does not name a branch")),
             "b" => self.branch = Some(value),
-            "k" => self.step = Some(digits(&value, 10).ok_or("is not a valid step number")?),
+            "k" => self.step = Some(digits(&value, 10).ok_or(tr!("is not a valid step number"))?),
             "f" => {
                 let whole = Some(&value).filter(|value| value.len() == 16);
                 let number = whole.and_then(|value| digits(value, 16));
-                self.fingerprint = Some(number.ok_or("is not a fingerprint of 16 hex digits")?);
+                self.fingerprint =
+                    Some(number.ok_or(tr!("is not a fingerprint of 16 hex digits"))?);
             }
-            "v" => self.view = Some(View::parse(&value).ok_or("is not a valid view")?),
+            "v" => self.view = Some(View::parse(&value).ok_or(tr!("is not a valid view"))?),
             "theme" => {
                 self.is_dark = Some(match &*value {
                     "dark" => true,
                     "light" => false,
-                    _ => return Err("should be theme=light or theme=dark"),
+                    _ => return Err(tr!("should be theme=light or theme=dark")),
                 });
             }
             "present" if value == "1" => self.is_presented = true,
-            "present" => return Err("should be present=1"),
+            "present" => return Err(tr!("should be present=1")),
             "from" => {
                 let address = Some(format!("#{value}")).filter(|it| Route::parse(it).opens_labs());
-                self.from = Some(address.ok_or("is not a page that opens runs in a lab")?);
+                self.from = Some(address.ok_or(tr!("is not a page that opens runs in a lab"))?);
             }
-            _ => return Err("is not a known parameter"),
+            _ => return Err(tr!("is not a known parameter")),
         }
         Ok(())
     }
@@ -208,7 +217,7 @@ pub fn few(mut problems: Vec<String>) -> Vec<String> {
     let more = problems.len().saturating_sub(SAID);
     if more > 0 {
         problems.truncate(SAID);
-        problems.push(format!("Additional errors not shown: {more}."));
+        problems.push(tr!("Additional errors not shown: {more}.", more));
     }
     problems
 }

@@ -2,6 +2,7 @@
 
 use super::query::percent_encode;
 use super::{Query, quotable};
+use crate::language::tr;
 
 /// The origin of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,13 +29,13 @@ impl LessonSource {
         let course = LessonSource::course(query);
         if let Some(parameter) = parameters(query).parameters().first().filter(|_| course.is_none())
         {
-            return Err(format!(
-                "In this lesson link, \"{}\" is not a valid parameter.",
-                quotable(parameter.text())
+            return Err(tr!(
+                "In this lesson link, \"{parameter}\" is not a valid parameter.",
+                parameter = quotable(parameter.text())
             ));
         }
         if !id.chars().all(|it| it.is_ascii_alphanumeric() || it == '-') {
-            return Err(format!("Unknown lesson \"{}\".", quotable(id)));
+            return Err(tr!("Unknown lesson \"{name}\".", name = quotable(id)));
         }
         let source = match course {
             Some(folder) => LessonSource::InCourse(folder, id.to_string()),
@@ -84,15 +85,16 @@ impl LessonSource {
             match (slot.filter(|slot| slot.is_none()), value) {
                 (Some(slot), Some(value)) => *slot = Some(value),
                 _ => {
-                    let wrong = "is not valid: the link takes one file= and at most one part=";
-                    return Err(format!(
-                        "In this lesson link, \"{}\" {wrong}.",
-                        quotable(parameter.text())
+                    let wrong = tr!("is not valid: the link takes one file= and at most one part=");
+                    return Err(tr!(
+                        "In this lesson link, \"{parameter}\" {wrong}.",
+                        parameter = quotable(parameter.text()),
+                        wrong
                     ));
                 }
             }
         }
-        let file = file.ok_or("This lesson link is missing the file= parameter.")?;
+        let file = file.ok_or(tr!("This lesson link is missing the file= parameter."))?;
         Ok((LessonSource::File(file), number.as_deref().map(part).transpose()?))
     }
 
@@ -138,7 +140,10 @@ fn part(number: &str) -> Result<usize, String> {
     let place = number.parse::<usize>().ok().filter(|_| is_number);
     let place = place.and_then(|number| number.checked_sub(1));
     place.ok_or_else(|| {
-        format!("\"{}\" is not a valid part number. Parts are numbered from 1.", quotable(number))
+        tr!(
+            "\"{part}\" is not a valid part number. Parts are numbered from 1.",
+            part = quotable(number)
+        )
     })
 }
 

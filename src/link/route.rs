@@ -6,6 +6,7 @@ pub(crate) use repair::repaired;
 
 use super::quotable;
 use crate::catalog::find_protocol;
+use crate::language::tr;
 
 /// A page.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -126,7 +127,9 @@ impl Route {
     pub fn problem(&self) -> Option<String> {
         match self {
             Route::Lab { protocol, .. } => no_protocol(protocol),
-            Route::Unknown(path) => Some(format!("There is no page at \"{}\".", quotable(path))),
+            Route::Unknown(path) => {
+                Some(tr!("There is no page at \"{address}\".", address = quotable(path)))
+            }
             _ => None,
         }
     }
@@ -134,7 +137,7 @@ impl Route {
 
 /// An error if there is no such protocol.
 pub fn no_protocol(protocol: &str) -> Option<String> {
-    let says = || format!("Unknown protocol \"{}\".", quotable(protocol));
+    let says = || tr!("Unknown protocol \"{name}\".", name = quotable(protocol));
     find_protocol(protocol).is_none().then(says)
 }
 

@@ -291,7 +291,7 @@ fn client(index: usize, client: &ClientScene, layout: &Layout) -> Shape {
     }
     let at = client_position(index, layout);
     Shape::new(format!("client-{index}"), "client", at, Form::Group { parts })
-        .labelled("button", format!("{} {words}, client", client.name))
+        .labelled("button", tr!("{name} {words}, client", name = client.name, words))
 }
 
 /// The trails, which lie under the nodes, and the messages, which lie over them.

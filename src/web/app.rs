@@ -7,13 +7,12 @@ use super::hero::HERO;
 use super::home::{self, Hero};
 use super::lab::host::HostProp;
 use super::lab::{Lab, embedded};
-use super::language::translated;
 use super::pages::{self, Draw};
 use super::player::page::{Mode, Page};
 use super::widgets::shell::{loading, lost};
-use super::{embed, learn, present, studio};
+use super::{embed, language, learn, present, studio};
 use crate::catalog::find_protocol;
-use crate::language::{lookup, tr};
+use crate::language::{is_translating, lookup, tr};
 use crate::lesson::course::lessons;
 use crate::link::route::Route;
 use crate::protocols::{Missing, ProtocolEntry};
@@ -34,6 +33,8 @@ pub struct App {
     chunks: Vec<(&'static str, Loaded<Draw>)>,
     /// True if the code of the current page could not be downloaded.
     has_failed: bool,
+    /// True if the router has turned translation on. A page is rebuilt when this changes, because it caches text.
+    is_translated: bool,
     styles: Vec<(&'static str, StyleSheet)>,
     _listener: EventListener,
 }
@@ -58,9 +59,11 @@ impl Component for App {
             hero: HostProp(Rc::new(Hero)),
             chunks: Vec::new(),
             has_failed: false,
+            is_translated: false,
             styles: Vec::new(),
             _listener: listen(ctx, "hashchange", |_| Some(Message::Moved)),
         };
+        app.choose_language();
         app.load(ctx);
         app.apply_styles();
         app
@@ -71,6 +74,7 @@ impl Component for App {
             Message::Moved => {
                 let (route, mode) = visited();
                 (self.route, self.page) = (route, self.page.next(mode));
+                self.choose_language();
                 self.load(ctx);
             }
             Message::Loaded(route, Ok(loaded)) => {
@@ -91,7 +95,7 @@ impl Component for App {
         if !self.is_loaded() {
             return self.placeholder(ctx);
         }
-        translated(match &self.route {
+        let page = match &self.route {
             Route::Home => home::page(&self.page, &self.hero),
             Route::Lab { protocol, .. } if self.is_embed() => embedded::page(&self.page, protocol),
             Route::Lab { protocol, .. } => html! {
@@ -100,13 +104,21 @@ impl Component for App {
             route => {
                 self.loaded().map(|it| pages::draw(it.code, &self.page, route)).unwrap_or_default()
             }
-        })
+        };
+        html! { <><key={u8::from(self.is_translated)}>{ page }</></> }
     }
 }
 
 impl App {
     fn is_embed(&self) -> bool {
         self.page.embedding().is_some()
+    }
+
+    fn choose_language(&mut self) {
+        if let Some(subjects) = subjects(&self.route) {
+            language::show(&subjects);
+            self.is_translated = is_translating();
+        }
     }
 
     /// The chunk of the current page, if it needs one and that has arrived.
@@ -195,6 +207,19 @@ fn chunk(route: &Route) -> Option<Lazy<Draw>> {
     }
 }
 
+/// What a language must cover to be used for a page. A lesson decides this itself, once it has been downloaded.
+fn subjects(route: &Route) -> Option<Vec<&'static str>> {
+    let own: &[&str] = match route {
+        Route::Learn { lesson, query } if !(lesson.is_empty() && query.is_empty()) => return None,
+        Route::Compare { .. } => &["compare-page", "raft", "multi-paxos", "zab"],
+        Route::Speed { .. } => &["speed-page"],
+        Route::Find { .. } => &["find-page"],
+        Route::Fleet { .. } => &["multi-raft-page"],
+        _ => &[],
+    };
+    Some(own.iter().copied().chain(protocol(route).map(|entry| entry.name)).collect())
+}
+
 /// The title of the browser's tab.
 fn document_title(route: &Route) -> String {
     let title = match route {
@@ -228,7 +253,7 @@ fn title(route: &Route) -> &'static str {
         Route::Studio { .. } => tr!("Embed"),
         Route::Notes => tr!("Notes"),
         Route::Lab { .. } | Route::Embed { .. } | Route::Unknown(_) => {
-            protocol(route).map_or(tr!("Embed"), |entry| entry.title)
+            protocol(route).map_or(tr!("Embed"), |entry| lookup(entry.title))
         }
     }
 }

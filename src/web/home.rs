@@ -12,6 +12,7 @@ use super::player::header::header;
 use super::player::page::Page;
 use super::player::site::{self, Entry};
 use super::widgets::icon::{self, icon};
+use crate::language::tr;
 use crate::lesson::course::lessons;
 use crate::render::layout::Beside;
 use yew::prelude::*;
@@ -87,8 +88,8 @@ fn told(state: &LabState, parts: &LabParts) -> Html {
     if !hero::is_disturbed(state) {
         return html! {
             <>
-                <h1>{ "An interactive guide to distributed consensus" }</h1>
-                <p class="brief">{ "Learn how Paxos, Raft and ZAB keep servers in agreement when nodes crash and networks fail. Try it on this live Raft cluster." }</p>
+                <h1>{ tr!("An interactive guide to distributed consensus") }</h1>
+                <p class="brief">{ tr!("Learn how Paxos, Raft and ZAB keep servers in agreement when nodes crash and networks fail. Try it on this live Raft cluster.") }</p>
             </>
         };
     }
@@ -105,7 +106,7 @@ fn acts(state: &LabState) -> Html {
         (None, leader) => ("crash", &nodes[leader.unwrap_or_default()]),
     };
     let name = &node.name;
-    let says = if node.up { format!("Crash {name}") } else { format!("Restart {name}") };
+    let says = if node.up { tr!("Crash {name}", name) } else { tr!("Restart {name}", name) };
     html! {
         <button type="button" class="btn pri lg" data-do={format!("do {verb} {}", node.name)}>
             { icon(icon::POWER) }{ says }
@@ -118,30 +119,30 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
     html! {
         <main class="home">
             <Lab protocol={HERO} page={page.clone()} host={hero.clone()} />
-            <ul class="quarter" aria-label="Questions">
-                { way("#/lab/raft?scenario=half-done-write", "What happens to my write when the leader dies?", "Watch it happen") }
-                { way("#/learn/quorums/4", "Why run 3 or 5 nodes, but not 4?", "Lesson 2, part 4") }
-                { way("#/compare/lost-leader", "How long does failover take?", "Compare") }
-                { way("#/lab/raft?scenario=isolated-leader", "Can there be two leaders?", "Watch it happen") }
+            <ul class="quarter" aria-label={tr!("Questions")}>
+                { way("#/lab/raft?scenario=half-done-write", tr!("What happens to my write when the leader dies?"), tr!("Watch it happen")) }
+                { way("#/learn/quorums/4", tr!("Why run 3 or 5 nodes, but not 4?"), tr!("Lesson 2, part 4")) }
+                { way("#/compare/lost-leader", tr!("How long does failover take?"), tr!("Compare")) }
+                { way("#/lab/raft?scenario=isolated-leader", tr!("Can there be two leaders?"), tr!("Watch it happen")) }
             </ul>
             { course_overview() }
             <section aria-labelledby="labs">
-                <h2 id="labs">{ "Experiment in a lab" }</h2>
-                <p class="mid">{ "Crash nodes, partition the network and drop messages. You can rewind to any step and try something else." }</p>
+                <h2 id="labs">{ tr!("Experiment in a lab") }</h2>
+                <p class="mid">{ tr!("Crash nodes, partition the network and drop messages. You can rewind to any step and try something else.") }</p>
                 <ul class="cards">
                     { for site::labs().into_iter().chain(site::tools()).map(card) }
                 </ul>
             </section>
-            <ul class="quarter" aria-label="Featured scenarios">
-                { way("#/lab/zookeeper?scenario=paused-holder", "Two clients believe they hold the same lock.", "ZooKeeper") }
-                { way("#/lab/raft?scenario=figure-8", "An entry stored on a majority can still be overwritten.", "Raft, Figure 8") }
-                { way("#/lab/etcd?scenario=kubectl-apply", "Follow a kubectl apply command into the Raft log.", "Kubernetes and etcd") }
-                { way("#/compare/half-finished-write", "Three protocols recover from the same crash.", "Raft, Multi-Paxos and ZAB side by side") }
+            <ul class="quarter" aria-label={tr!("Featured scenarios")}>
+                { way("#/lab/zookeeper?scenario=paused-holder", tr!("Two clients believe they hold the same lock."), "ZooKeeper") }
+                { way("#/lab/raft?scenario=figure-8", tr!("An entry stored on a majority can still be overwritten."), tr!("Raft, Figure 8")) }
+                { way("#/lab/etcd?scenario=kubectl-apply", tr!("Follow a kubectl apply command into the Raft log."), tr!("Kubernetes and etcd")) }
+                { way("#/compare/half-finished-write", tr!("Three protocols recover from the same crash."), tr!("Raft, Multi-Paxos and ZAB side by side")) }
             </ul>
-            <ul class="quarter tools" aria-label="Tools">
-                { way("#/studio", "Embed a cluster in your docs", "One line of HTML") }
-                { way("#/learn", "Teach a class", &format!("Open any of the {} lessons and press P to present it", lessons().count())) }
-                if location::has_folder() { { way("./reference.html", "Write your own scenario", "Scenario language reference") } }
+            <ul class="quarter tools" aria-label={tr!("Tools")}>
+                { way("#/studio", tr!("Embed a cluster in your docs"), tr!("One line of HTML")) }
+                { way("#/learn", tr!("Teach a class"), &tr!("Open any of the {count} lessons and press P to present it", count = lessons().count())) }
+                if location::has_folder() { { way("./reference.html", tr!("Write your own scenario"), tr!("Scenario language reference")) } }
             </ul>
         </main>
     }

@@ -1,47 +1,55 @@
 //! The keys and their actions.
 
 use super::action::UiAction;
+use crate::language::msg;
 use crate::render::target::Target;
 
 /// The keys and their effects, as the sheet of keys lists them.
 pub const KEYS: &[(&str, &str)] = &[
-    (". ,", "step forward or back"),
-    ("Space", "play or pause, or click the focused item"),
-    ("→ ←", "step forward or back, or move the focus within the picture"),
-    ("Shift+→ Shift+←", "go forward or back 10 steps"),
-    ("PageDown PageUp", "go to the next or previous headline (works with a presentation remote)"),
-    ("Home End", "go to the first or last step"),
-    ("[ ]", "go to the selected node's previous or next event"),
-    ("{ }", "go to the previous or next election, commit or manual action"),
-    ("+ -", "speed up or slow down"),
-    ("1 … 9", "select a node"),
-    ("Enter", "show the actions for the selected item"),
-    ("Esc", "close the dialog or panel, or clear the selection"),
+    (". ,", msg!("step forward or back")),
+    ("Space", msg!("play or pause, or click the focused item")),
+    ("→ ←", msg!("step forward or back, or move the focus within the picture")),
+    ("Shift+→ Shift+←", msg!("go forward or back 10 steps")),
+    (
+        "PageDown PageUp",
+        msg!("go to the next or previous headline (works with a presentation remote)"),
+    ),
+    ("Home End", msg!("go to the first or last step")),
+    ("[ ]", msg!("go to the selected node's previous or next event")),
+    ("{ }", msg!("go to the previous or next election, commit or manual action")),
+    ("+ -", msg!("speed up or slow down")),
+    ("1 … 9", msg!("select a node")),
+    ("Enter", msg!("show the actions for the selected item")),
+    ("Esc", msg!("close the dialog or panel, or clear the selection")),
     (
         "K I T C",
-        "on a node: crash or restart it, isolate it or heal its links, trigger its next timer, send it a client request",
+        msg!(
+            "on a node: crash or restart it, isolate it or heal its links, trigger its next timer, send it a client request"
+        ),
     ),
-    ("D X L U", "on a message: deliver, drop, delay, duplicate"),
-    ("L", "on a node: select one of its links"),
-    ("B Shift+B", "create a branch at this step, or switch to the next branch"),
-    ("V", "switch between the Cluster, Space-time and Tables views"),
-    ("1 … 4", "in a lesson: choose an answer to a question"),
-    ("N H R", "in a lesson: go to the next part, show a hint, restart the part"),
-    ("P", "start presenter mode (Esc to exit)"),
+    ("D X L U", msg!("on a message: deliver, drop, delay, duplicate")),
+    ("L", msg!("on a node: select one of its links")),
+    ("B Shift+B", msg!("create a branch at this step, or switch to the next branch")),
+    ("V", msg!("switch between the Cluster, Space-time and Tables views")),
+    ("1 … 4", msg!("in a lesson: choose an answer to a question")),
+    ("N H R", msg!("in a lesson: go to the next part, show a hint, restart the part")),
+    ("P", msg!("start presenter mode (Esc to exit)")),
     (
         "Enter → ↓ PageDown",
-        "while presenting: go to the next note or slide (← ↑ PageUp to go back)",
+        msg!("while presenting: go to the next note or slide (← ↑ PageUp to go back)"),
     ),
-    ("Q", "while presenting: show the link as a QR code"),
-    ("Backspace", "while presenting: return to the step where you started exploring"),
-    ("Shift+1 … Shift+9", "while presenting in a lab: open a scenario"),
+    ("Q", msg!("while presenting: show the link as a QR code")),
+    ("Backspace", msg!("while presenting: return to the step where you started exploring")),
+    ("Shift+1 … Shift+9", msg!("while presenting in a lab: open a scenario")),
     (
         "W Z B F",
-        "while presenting: open the speaker notes, freeze the picture, black out the screen, go full screen",
+        msg!(
+            "while presenting: open the speaker notes, freeze the picture, black out the screen, go full screen"
+        ),
     ),
-    ("S", "share this step"),
-    ("/", "search"),
-    ("?", "show these shortcuts"),
+    ("S", msg!("share this step")),
+    ("/", msg!("search")),
+    ("?", msg!("show these shortcuts")),
 ];
 
 /// A key as it was pressed.

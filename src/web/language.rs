@@ -1,12 +1,9 @@
-//! The language of the page. Every component hands what it has drawn to [`translated`], which does nothing until a
-//! table has come; the code that uses one is fetched with it.
-
-mod translator;
-
-pub use translator::{Install, install};
+//! The language of the page: which one the reader chose, and whether it covers the page that is shown.
 
 use super::browser::files;
-use crate::language::{ENGLISH, LANGUAGES, is_translating, translate_if_covered};
+use crate::language::{
+    ENGLISH, INSTALLED, LANGUAGES, install, is_translating, msg, translate_if_covered,
+};
 use crate::web::browser::lazy::lazy;
 use gloo_utils::document_element;
 use std::cell::Cell;
@@ -15,16 +12,9 @@ use yew::prelude::*;
 thread_local! {
     /// The tag of the language whose file has been loaded.
     static LOADED: Cell<&'static str> = const { Cell::new(ENGLISH) };
-    static TRANSLATE: Cell<fn(&mut Html)> = const { Cell::new(|_| ()) };
 }
 
-lazy!(CODE: Install, language, "", install);
-
-/// A view in the language of the page.
-pub fn translated(mut view: Html) -> Html {
-    TRANSLATE.get()(&mut view);
-    view
-}
+lazy!(CODE: fn(&[u8]) -> bool, language, "", install);
 
 /// The tag of the reader's language, even if the current page is shown in English.
 pub fn present() -> String {
@@ -40,6 +30,12 @@ fn shown() -> &'static str {
 pub fn show(subjects: &[&str]) {
     translate_if_covered(subjects);
     let _ = document_element().set_attribute("lang", shown());
+}
+
+/// The notice, in the reader's language, for a page that this language does not cover.
+pub fn notice() -> Option<&'static str> {
+    let english = msg!("Only in English");
+    (shown() != LOADED.get()).then(|| INSTALLED.get()(english).unwrap_or(english))
 }
 
 /// The language that the address or an earlier visit asks for, as the boot script recorded it.

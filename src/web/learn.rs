@@ -21,6 +21,7 @@ use super::player::document;
 use super::player::page::Page;
 use super::widgets::still_buttons::Stills;
 use crate::catalog::find_protocol;
+use crate::language::{in_english, tr};
 use crate::lesson::course::Outline;
 use crate::lesson::player::Player;
 use crate::lesson::{Block, Lesson};
@@ -32,7 +33,6 @@ use crate::render::stage;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::web::browser::lazy::lazy;
-use crate::web::language::translated;
 use course::List;
 use fleet::FleetLessons;
 use lesson::LabLesson;
@@ -115,6 +115,10 @@ impl Component for Learn {
         match message {
             Message::Came(address, _) if (&address.0, &address.1) != (name, query) => return false,
             Message::Came(_, needed) => {
+                language::show(&match &needed {
+                    Ok(Needed::Part((lesson, ..), _)) => subjects(lesson),
+                    _ => Vec::new(),
+                });
                 match needed.and_then(|needed| self.show(page, query, needed)) {
                     Ok(part) => self.part = Some(part),
                     Err(problem) => self.fail(problem),
@@ -126,21 +130,15 @@ impl Component for Learn {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        translated(self.in_english(ctx))
-    }
-}
-
-impl Learn {
-    fn in_english(&self, ctx: &Context<Self>) -> Html {
         if !self.problem.is_empty() {
             return html! {
                 <main class="shell">
-                    <h1>{ "Couldn't open this lesson" }</h1>
+                    <h1>{ tr!("Couldn't open this lesson") }</h1>
                     <p role="alert">{ &self.problem }</p>
                     <p>
-                        <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Again)}>{ "Try again" }</button>
+                        <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Again)}>{ tr!("Try again") }</button>
                     </p>
-                    <p><a href="#/learn">{ "See all lessons" }</a></p>
+                    <p><a href="#/learn">{ tr!("See all lessons") }</a></p>
                 </main>
             };
         }
@@ -151,10 +149,12 @@ impl Learn {
             return document(&ctx.props().page, LIST, html! { <List /> });
         }
         html! {
-            <main class="shell" aria-busy="true"><p>{ "Loading the lesson…" }</p></main>
+            <main class="shell" aria-busy="true"><p>{ tr!("Loading the lesson…") }</p></main>
         }
     }
+}
 
+impl Learn {
     /// Shows this in place of a lesson, and reports it to the parent of an embed.
     fn fail(&mut self, problem: String) {
         post(&Event::Error { id: None, message: &problem });
@@ -207,7 +207,11 @@ async fn needed(
 ) -> Result<Needed, String> {
     if let Some(folder) = LessonSource::course(query).filter(|_| name.is_empty()) {
         let outline = postcard::from_bytes(&bytes(&format!("{folder}/{}", Outline::FILE)).await?);
-        let damaged = |_| "This is not a compiled course. To build one, run `quorarium compile` on a folder that contains a course.toml.";
+        let damaged = |_| {
+            tr!(
+                "This is not a compiled course. To build one, run `quorarium compile` on a folder that contains a course.toml."
+            )
+        };
         return Ok(Needed::Course(folder, outline.map_err(damaged)?));
     }
     let (source, part) = LessonSource::parse(name, query)?;
@@ -223,10 +227,11 @@ async fn needed(
 async fn bytes(address: &str) -> Result<Vec<u8>, String> {
     files::fetch(address)
         .await
-        .map_err(|why| format!("Couldn't load {}: {why}.", quotable(address)))
+        .map_err(|why| tr!("Couldn't load {address}: {why}.", address = quotable(address), why))
 }
 
-/// A lesson in the language of the page, if it has that one. Where the reader has chosen none, a page that shows it takes the lesson's.
+/// Downloads a lesson, in the reader's language if it has been translated. If the reader has chosen no language, showing the
+/// lesson switches the page to the lesson's language.
 async fn fetch(source: &LessonSource, is_shown: bool) -> Result<Lesson, String> {
     let read = async |address: &str| {
         Lesson::from_bytes(&bytes(address).await?).map_err(|it| it.to_string())
@@ -248,12 +253,14 @@ async fn fetch(source: &LessonSource, is_shown: bool) -> Result<Lesson, String> 
 async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
     if part >= lesson.parts.len() {
         let (title, parts) = (&lesson.title, lesson.parts.len());
-        return Err(format!(
-            "\"{title}\" ends at part {parts}, so there is no part {}.",
-            part.saturating_add(1)
+        return Err(tr!(
+            "\"{title}\" ends at part {parts}, so there is no part {part}.",
+            title,
+            parts,
+            part = part.saturating_add(1)
         ));
     }
-    let missing = |title: &str| format!("Couldn't load {title}.");
+    let missing = |title: &str| tr!("Couldn't load {title}.", title);
     let entry = protocol(lesson, part)?;
     stage::fetch(entry).await.map_err(|_| missing(entry.title))?;
     if !lesson.has_fleet(part) {
@@ -266,9 +273,11 @@ async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
 /// The stills of a part as it begins, by the name and the query of its address.
 pub async fn stills(name: &str, query: &str) -> Option<Stills> {
     match needed(name, query, None, false).await.ok()? {
-        Needed::Part((lesson, _, part), Code::Fleet(pages, _)) => (pages.stills)(lesson, part),
+        Needed::Part((lesson, _, part), Code::Fleet(pages, _)) => {
+            in_english(|| (pages.stills)(lesson, part))
+        }
         Needed::Part((lesson, _, part), _) => {
-            Some(Stills::of(&Player::enter(lesson, part).ok()?.1))
+            in_english(|| Some(Stills::of(&Player::enter(lesson, part).ok()?.1)))
         }
         Needed::Course(..) => None,
     }
@@ -280,11 +289,24 @@ fn order(lesson: &Lesson) -> Vec<usize> {
     lesson.order(|known| progress.count(known) > 0)
 }
 
+/// What a language must cover to be used for a lesson. All parts count, so that the language does not change between them.
+fn subjects(lesson: &Lesson) -> Vec<&'static str> {
+    let mut all = Vec::new();
+    for (index, part) in lesson.parts.iter().enumerate() {
+        all.extend(protocol(lesson, index).map(|entry| entry.name));
+        all.extend(lesson.has_fleet(index).then_some("multi-raft-page"));
+        all.extend(
+            part.blocks.iter().any(|it| matches!(it, Block::Experiment(_))).then_some("speed-page"),
+        );
+    }
+    all
+}
+
 /// The protocol that runs in a part.
 fn protocol(lesson: &Lesson, part: usize) -> Result<&'static ProtocolEntry, String> {
     let set_up = lesson.set_up_of(part).and_then(|at| lesson.parts.get(at)?.blocks.first());
     let Some(Block::Scenario(text)) = set_up else {
-        return Err("This part does not set up a cluster.".to_string());
+        return Err(tr!("This part does not set up a cluster.").to_string());
     };
     let scenario = parse(text)
         .map_err(|errors| errors.iter().map(Diagnostic::sentence).collect::<String>())?;

@@ -1,4 +1,4 @@
-//! The start page, a lab and the first lesson in every language, on a narrow phone.
+//! The start page, a lab and the first lesson in every language on a narrow phone, and the pages that a language does not cover.
 
 use quorarium::language::LANGUAGES;
 use thirtyfour::prelude::*;
@@ -6,8 +6,11 @@ use thirtyfour::prelude::*;
 use crate::harness::Browser;
 use crate::page::Page;
 
-/// The texts that are marked as English and have several words: single ones are names.
-const ENGLISH: &str = "[...document.querySelectorAll('body [lang=en]')].map(it => it.textContent.trim()).filter(it => /[a-z]{2} [a-z]{2}/.test(it))";
+/// The texts of a translated page that contain a common English word, except for code and for text that is marked as English.
+const ENGLISH: &str = "[...document.querySelectorAll('body :not(script,style,noscript,code,pre,kbd,textarea)')]
+    .filter(it => !it.closest('[lang=en],code,pre'))
+    .flatMap(it => [...it.childNodes].filter(child => child.nodeType === Node.TEXT_NODE).map(child => child.data))
+    .filter(it => /(^| )(the|is|are|of|to|and|its|with|for) /.test(it))";
 
 /// The texts that reach beyond the window, or beyond something that hides what does not fit.
 const CUT: &str = "const cut = [], walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = new Range();
@@ -69,10 +72,24 @@ fn nothing_is_cut_and_nothing_stays_english() {
             page.assert_no_console_errors().await
         });
     }
+}
+
+#[test]
+fn a_page_that_the_language_does_not_cover_is_english_and_says_so() {
+    let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        page.open("?lang=de#/lab/zab?scenario=new-epoch&k=20").await?;
-        page.act("step").await?;
-        assert!(page.is_true("document.querySelector('.brief [lang=en]') && document.querySelector('.steps').textContent.includes('Schritt')").await?);
-        Ok(())
+        page.open("?lang=de#/lab/zookeeper?scenario=paused-holder").await?;
+        page.sees(".untranslated", "Nur auf Englisch").await?;
+        page.sees(".top", "Share").await?;
+        assert!(page.is_true("document.documentElement.lang === 'en'").await?);
+        for (address, tag, share) in
+            [("#/lab/raft", "de", "Teilen"), ("#/compare/lost-leader", "en", "Share")]
+        {
+            page.evaluate(&format!("location.hash = '{address}'")).await?;
+            page.sees(".top", share).await?;
+            assert!(page.is_true(&format!("document.documentElement.lang === '{tag}'")).await?);
+            assert_eq!(page.is_true("document.querySelector('.untranslated')").await?, tag == "en");
+        }
+        page.assert_no_console_errors().await
     });
 }

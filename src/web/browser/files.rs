@@ -35,7 +35,8 @@ pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
 
 /// The same as a text; the error is a sentence.
 pub async fn fetch_text(address: &str) -> Result<String, String> {
-    let text = |bytes: Vec<u8>| decode(&bytes).map_err(|_| "it is not a text file".to_string());
+    let text =
+        |bytes: Vec<u8>| decode(&bytes).map_err(|_| tr!("it is not a text file").to_string());
     let text = fetch(address).await.and_then(text);
     text.map_err(|why| tr!("Couldn't load {address}: {why}.", address = quotable(address), why))
 }

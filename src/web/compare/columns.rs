@@ -4,7 +4,7 @@
 use super::page::{Command, ComparePage};
 use crate::compare::report::{milliseconds, status};
 use crate::compare::{Comparison, Run, picture, timeline};
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::headline::capitalised;
 use crate::protocol::time::Micros;
@@ -83,7 +83,7 @@ impl Column {
             stage,
             band,
             epoch: epoch(&scene),
-            word: scene.vocabulary.epoch,
+            word: lookup(scene.vocabulary.epoch),
             sent: session.sent(),
             happens: session.tell(scene.step, scene.step).pop().filter(|_| !is_running),
             is_safe: safe.is_some_and(|line| line.event.step <= scene.step),
@@ -104,22 +104,28 @@ fn epoch(scene: &Scene) -> Epoch {
 
 fn stage_words(scene: &Scene, protocol: &str) -> String {
     let role = |node: &NodeScene| {
-        let role = node.view.as_ref().map_or("crashed", |view| view.role);
+        let role = node.view.as_ref().map_or(tr!("crashed"), |view| lookup(view.role));
         format!("{} {role}", node.name)
     };
     let roles: Vec<String> = scene.members().map(role).collect();
     let messages = scene.messages.len();
-    format!("{}: {}; {messages} in flight", stage::title(scene, protocol), roles.join(", "))
+    tr!(
+        "{protocol}: {nodes}; {messages} in flight",
+        protocol = stage::title(scene, protocol),
+        nodes = roles.join(", "),
+        messages
+    )
 }
 
 fn band_words(comparison: &Comparison, run: &Run, names: &[String]) -> String {
     let reigns = picture::leader_spans(run, comparison.end).into_iter().map(|reign| {
         let who = reign.leader.and_then(|leader| names.get(leader));
-        let who =
-            who.map_or("there is no leader".to_string(), |name| format!("{name} is the leader"));
-        format!("from {} {who}", milliseconds(reign.from))
+        let who = who.map_or(tr!("there is no leader").to_string(), |name| {
+            tr!("{name} is the leader", name)
+        });
+        tr!("from {time} {who}", time = milliseconds(reign.from), who)
     });
-    format!("Leaders: {}", reigns.collect::<Vec<_>>().join(", "))
+    tr!("Leaders: {leaders}", leaders = reigns.collect::<Vec<_>>().join(", "))
 }
 
 impl ComparePage {
@@ -135,7 +141,7 @@ impl ComparePage {
                     if column.epoch.number > 0 {
                         <span class={format!("pill tb {}", hue(column.epoch))}>{ number }</span>
                     }
-                    <span class="dim">{ format!("{} messages", column.sent) }</span>
+                    <span class="dim">{ tr!("{count} messages", count = column.sent) }</span>
                 </header>
                 <div class="small stage" ref={first}>{ memo(column.stage.clone()) }</div>
                 <div class="leaders">{ memo(column.band.clone()) }</div>
@@ -154,11 +160,11 @@ impl ComparePage {
             <section class="run" aria-label={run.title.clone()} key={place}>
                 <header>
                     <h2>{ title(run, place) }</h2>
-                    <span class="dim">{ format!("{} messages", column.sent) }</span>
+                    <span class="dim">{ tr!("{count} messages", count = column.sent) }</span>
                     if let Some(line) = safe {
-                        <p class="verdict">{ format!("{command} is committed at ") }<b>{ milliseconds(line.event.time) }</b></p>
+                        <p class="verdict">{ tr!("{command} is committed at ", command) }<b>{ milliseconds(line.event.time) }</b></p>
                     } else if !command.is_empty() {
-                        <p class="verdict">{ format!("{command} is not committed yet") }</p>
+                        <p class="verdict">{ tr!("{command} is not committed yet", command) }</p>
                     }
                 </header>
                 <div class="leaders" ref={if place == 0 { self.row.node.clone() } else { NodeRef::default() }}>{ memo(column.band.clone()) }</div>
@@ -200,7 +206,7 @@ fn answer(comparison: &Comparison, run: &Run, column: &Column) -> Html {
 fn happens(column: &Column) -> Html {
     match &column.happens {
         Some(line) => {
-            html! { <p class="happens">{ format!("Step {}: {}", line.event.step, line.says) }</p> }
+            html! { <p class="happens">{ tr!("Step {step}: {says}", step = line.event.step, says = line.says) }</p> }
         }
         None => Html::default(),
     }

@@ -42,7 +42,8 @@ impl ComparePage {
         let width = self.script.size.width;
         let moves = picture::group_moves(&comparison.moves);
         let last = moves.iter().rev().find(|group| group.at <= self.playback.at);
-        let last = last.map_or(String::new(), |group| format!(", after {}", group.says));
+        let last = last
+            .map_or(String::new(), |group| tr!(", after {statements}", statements = group.says));
         let text =
             |group: &picture::MoveGroup| format!("{}: {}", milliseconds(group.at), group.says);
         html! {
@@ -50,7 +51,7 @@ impl ComparePage {
                 { memo(Picture {
                     shapes: Rc::new(picture::script(comparison, self.playback.at, width)),
                     frame: Frame { width, height: picture::SCRIPT_HEIGHT },
-                    label: format!("Script. {}", moves.iter().map(text).collect::<Vec<_>>().join("; ")),
+                    label: tr!("Script. {moves}", moves = moves.iter().map(text).collect::<Vec<_>>().join("; ")),
                     role: "img",
                 }) }
                 <input
@@ -60,7 +61,7 @@ impl ComparePage {
                     max={comparison.end.0.to_string()}
                     step={STEP.to_string()}
                     ~value={self.playback.at.0.to_string()}
-                    aria-label="Simulated time"
+                    aria-label={tr!("Simulated time")}
                     aria-valuetext={format!("{}{last}", milliseconds(self.playback.at))}
                     data-do="seek {}"
                 />
@@ -78,8 +79,13 @@ fn holds(comparison: &Comparison) -> Html {
     let broken: Vec<&str> =
         runs.iter().filter(|run| !run.is_safe()).map(|run| &*run.title).collect();
     let (class, sign, says, of) = match broken.is_empty() {
-        true => ("i", icon::TICK, "All invariants hold:", format!("{0} of {0}", runs.len())),
-        false => ("i bad", icon::CROSS, "Invariant violated:", broken.join("; ")),
+        true => (
+            "i",
+            icon::TICK,
+            tr!("All invariants hold:"),
+            tr!("{count} of {count}", count = runs.len()),
+        ),
+        false => ("i bad", icon::CROSS, tr!("Invariant violated:"), broken.join("; ")),
     };
     html! { <p class="inv"><span {class}>{ icon(sign) }<span class="long">{ says }</span>{ of }</span></p> }
 }

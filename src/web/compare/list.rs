@@ -2,7 +2,7 @@
 
 use super::page::Command;
 use crate::compare::{COMPARISONS, ComparisonPreset};
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use yew::prelude::*;
 
 /// The list. `has_failed` is true if the comparison in the address could not be loaded.
@@ -22,8 +22,8 @@ fn card(named: &ComparisonPreset) -> Html {
     html! {
         <li>
             <a class="card" href={format!("#/compare/{}", named.name)}>
-                <b>{ question }</b>
-                <span class="dim">{ about }</span>
+                <b>{ lookup(question) }</b>
+                <span class="dim">{ lookup(about) }</span>
             </a>
         </li>
     }

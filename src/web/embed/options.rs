@@ -1,5 +1,6 @@
 //! The options of an embed, as its address gives them: `#/embed/raft/figure-8?k=20&controls=step`.
 
+use crate::language::tr;
 use crate::link::route::Route;
 use crate::link::{Parameter, Query, few, quotable};
 
@@ -153,14 +154,16 @@ impl Options {
         for parameter in own.parameters() {
             let (key, value) = (parameter.name(), parameter.value().unwrap_or_default());
             let said = match seen.contains(&key) {
-                true => Err("only once".to_string()),
+                true => Err(tr!("only once").to_string()),
                 false => options.take(key, &value),
             };
             seen.push(key);
             if let Err(should) = said {
-                problems.push(format!(
-                    "Ignored the value \"{}\" for {key}, which must be set {should}.",
-                    quotable(&value)
+                problems.push(tr!(
+                    "Ignored the value \"{value}\" for {key}, which must be set {should}.",
+                    value = quotable(&value),
+                    key,
+                    should
                 ));
             }
         }
@@ -181,7 +184,8 @@ impl Options {
             _ => {
                 let panels = value.split(',').map(|name| named(&Panel::ALL, name));
                 let panels: Option<Vec<Panel>> = panels.collect();
-                let list = || format!("to none or a list of {}", names(&Panel::ALL, "and"));
+                let list =
+                    || tr!("to none or a list of {names}", names = names(&Panel::ALL, tr!("and")));
                 self.panels = panels.ok_or_else(list)?;
             }
         }
@@ -292,7 +296,7 @@ fn name_of<T: Copy + PartialEq>(all: &[(T, &'static str)], it: T) -> &'static st
 }
 
 fn one_of<T>(all: &[(T, &str)]) -> String {
-    format!("to {}", names(all, "or"))
+    tr!("to {names}", names = names(all, tr!("or")))
 }
 
 fn names<T>(all: &[(T, &str)], last: &str) -> String {

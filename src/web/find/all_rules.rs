@@ -65,36 +65,43 @@ impl AllRules {
         let (count, depth) = (grouped(searched.situations), searched.depth);
         match progress.lengths.last() {
             Some(steps) => (
-                "An invariant was violated.".to_string(),
-                format!(
-                    "The counterexample has {steps} steps. All rules are on, so this violation is a bug in Quorarium. Run `quorarium explore` to print the steps of the counterexample."
+                tr!("An invariant was violated.").to_string(),
+                tr!(
+                    "The counterexample has {steps} steps. All rules are on, so this violation is a bug in Quorarium. Run `quorarium explore` to print the steps of the counterexample.",
+                    steps
                 ),
             ),
             None if searched.is_exhausted => (
-                format!("No violation in any of {count} states."),
-                format!(
-                    "Each of them can be reached from the initial state in at most {depth} steps."
+                tr!("No violation in any of {count} states.", count),
+                tr!(
+                    "Each of them can be reached from the initial state in at most {depth} steps.",
+                    depth
                 ),
             ),
             None if searching.is_running() => (
-                format!("{count} states explored so far."),
-                format!("The search has covered every schedule of up to {depth} steps."),
+                tr!("{count} states explored so far.", count),
+                tr!("The search has covered every schedule of up to {depth} steps.", depth),
             ),
             None => {
                 let why = match () {
-                    _ if searching.broke_down => "The search crashed.",
+                    _ if searching.broke_down => tr!("The search crashed."),
                     _ if searched.is_out_of_memory => {
-                        "The search stopped because it reached its memory limit."
+                        tr!("The search stopped because it reached its memory limit.")
                     }
                     _ if progress.is_done => {
-                        "The search stopped because it reached the maximum number of states allowed in the browser."
+                        tr!(
+                            "The search stopped because it reached the maximum number of states allowed in the browser."
+                        )
                     }
-                    _ => "You stopped the search.",
+                    _ => tr!("You stopped the search."),
                 };
                 (
-                    "No violation found so far.".to_string(),
-                    format!(
-                        "The search explored {count} states. It covered every schedule of up to {depth} steps, but not all of the longer ones. {why}"
+                    tr!("No violation found so far.").to_string(),
+                    tr!(
+                        "The search explored {count} states. It covered every schedule of up to {depth} steps, but not all of the longer ones. {why}",
+                        count,
+                        depth,
+                        why
                     ),
                 )
             }
@@ -119,13 +126,13 @@ impl AllRules {
             <>
                 <ul class="inv">{ for theorems.map(|it| html! { <li class="i">{ icon(icon::TICK) }{ *it }</li> }) }</ul>
                 <dl class="scope">
-                    <dt>{ "Covered" }</dt><dd>{ format!("{}.", searched.scope) }</dd>
-                    <dt>{ "Not covered" }</dt>
-                    <dd>{ "The search does not cover larger clusters, schedules that exceed the search bounds, read requests, snapshots, membership changes or crashes in the middle of a write. The result therefore does not prove that the protocol is safe." }</dd>
-                    <dt>{ "Method" }</dt>
-                    <dd>{ "Two states count as one if they are identical up to a renaming that does not affect behavior (symmetry reduction). States are compared by a 64-bit hash, so a search of two million states has a 1 in 10 million chance of missing a state." }</dd>
-                    <dt>{ "Speed" }</dt><dd class="pace">{ format!("{} states per second", grouped(rate)) }</dd>
-                    <dt>{ "Checksum" }</dt><dd class="mono checksum">{ format!("{:016x}", searched.checksum) }</dd>
+                    <dt>{ tr!("Covered") }</dt><dd>{ format!("{}.", searched.scope) }</dd>
+                    <dt>{ tr!("Not covered") }</dt>
+                    <dd>{ tr!("The search does not cover larger clusters, schedules that exceed the search bounds, read requests, snapshots, membership changes or crashes in the middle of a write. The result therefore does not prove that the protocol is safe.") }</dd>
+                    <dt>{ tr!("Method") }</dt>
+                    <dd>{ tr!("Two states count as one if they are identical up to a renaming that does not affect behavior (symmetry reduction). States are compared by a 64-bit hash, so a search of two million states has a 1 in 10 million chance of missing a state.") }</dd>
+                    <dt>{ tr!("Speed") }</dt><dd class="pace">{ tr!("{count} states per second", count = grouped(rate)) }</dd>
+                    <dt>{ tr!("Checksum") }</dt><dd class="mono checksum">{ format!("{:016x}", searched.checksum) }</dd>
                 </dl>
             </>
         }

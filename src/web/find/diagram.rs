@@ -3,7 +3,7 @@
 use super::one_rule::Command;
 use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use crate::find::{Case, describe_violation};
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::render::{Frame, hue};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
@@ -55,7 +55,7 @@ impl Drawing<'_> {
                     <span class="what">
                         { says }
                         { for earlier.map(|theorem| html! {
-                            <em title={describe_violation(self.case.protocol.profile().name, theorem)}>{ format!("The invariant {theorem} is violated.") }</em>
+                            <em title={describe_violation(self.case.protocol.profile().name, theorem).map(lookup)}>{ tr!("The invariant {theorem} is violated.", theorem) }</em>
                         }) }
                     </span>
                 </button>
@@ -74,7 +74,7 @@ impl Drawing<'_> {
                 { each(first) }
                 <li class={classes!("folded", (from..=to).contains(&self.step).then_some("now"))}>
                     <button type="button" data-do={Command::Inspect(from)}>
-                        <span class="number" /><span class="figure" /><span class="what">{ format!("Steps {from} to {to}") }</span>
+                        <span class="number" /><span class="figure" /><span class="what">{ tr!("Steps {from} to {to}", from, to) }</span>
                     </button>
                 </li>
                 { each(last) }
@@ -87,7 +87,7 @@ impl Drawing<'_> {
         let found = self.found;
         html! {
             <div class="acts-here">
-                <b>{ format!("The rule first makes a difference at step {}.", found.parts) }</b>
+                <b>{ tr!("The rule first makes a difference at step {step}.", step = found.parts) }</b>
                 { for found.explanation().into_iter().map(|it| html! { <span>{ it }</span> }) }
             </div>
         }
@@ -113,17 +113,17 @@ pub fn both_endings(
         if found.is_safe_with_rule { ("safe", icon::TICK) } else { ("harm", icon::CROSS) };
     html! {
         <div class="road">
-            <ol class="stops" aria-label="The first steps">{ drawing.stretch(far, false) }</ol>
+            <ol class="stops" aria-label={tr!("The first steps")}>{ drawing.stretch(far, false) }</ol>
             <div class="fork">
                 if let Some(from) = no_return {
-                    <p class="fate"><b>{ format!("From step {from} on, the violation is inevitable.") }</b><span>{ "Unless a message is lost, every delivery order leads to the violation." }</span></p>
+                    <p class="fate"><b>{ tr!("From step {from} on, the violation is inevitable.", from) }</b><span>{ tr!("Unless a message is lost, every delivery order leads to the violation.") }</span></p>
                 }
-                <ol class="stops near" aria-label="The last steps before the runs diverge">{ drawing.stretch(near, false) }</ol>
+                <ol class="stops near" aria-label={tr!("The last steps before the runs diverge")}>{ drawing.stretch(near, false) }</ol>
                 <span class="up" /><span class="down" />
-                <ol class="stops off" aria-label="With the rule off">{ drawing.stretch(off, false) }{ end("harm", icon::CROSS, "Rule off", &found.because) }</ol>
+                <ol class="stops off" aria-label={tr!("With the rule off")}>{ drawing.stretch(off, false) }{ end("harm", icon::CROSS, tr!("Rule off"), &found.because) }</ol>
                 { drawing.difference() }
-                <ol class="stops on" aria-label="With the rule on">
-                    { drawing.stretch(&found.on[common.len()..], true) }{ end(class, sign, "Rule on", &found.ending()) }
+                <ol class="stops on" aria-label={tr!("With the rule on")}>
+                    { drawing.stretch(&found.on[common.len()..], true) }{ end(class, sign, tr!("Rule on"), &found.ending()) }
                 </ol>
             </div>
         </div>

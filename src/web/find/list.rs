@@ -50,7 +50,7 @@ impl Playable for List {
                     <h2>{ topic(&cases[0]).unwrap_or(tr!("Safety rules")) }</h2>
                     <ul>
                         { for cases.iter().map(|case| html! {
-                            <li><a href={address(case.rule.id)}><b>{ lookup(case.title) }</b><span class="dim">{ case.rule.section }</span></a></li>
+                            <li><a href={address(case.rule.id)}><b>{ lookup(case.title) }</b><span class="dim">{ lookup(case.rule.section) }</span></a></li>
                         }) }
                     </ul>
                 </section>
@@ -62,7 +62,7 @@ impl Playable for List {
                 <p class="about">{ tr!("Guess what will go wrong. The simulator then runs the protocol without that rule and searches for a minimal counterexample.") }</p>
                 <nav class="seg" aria-label={tr!("Protocols")}>
                     { for entries().map(|it| html! {
-                        <a href={format!("#/find/{}", it.name)} class={(it.name == name).then_some("on")} aria-current={(it.name == name).then_some("page")}>{ it.title }</a>
+                        <a href={format!("#/find/{}", it.name)} class={(it.name == name).then_some("on")} aria-current={(it.name == name).then_some("page")}>{ lookup(it.title) }</a>
                     }) }
                 </nav>
                 <ul class="cards">

@@ -174,7 +174,7 @@ impl OneRule {
     }
 
     fn switch(&self) -> Html {
-        let (title, section) = (lookup(self.case.title), self.case.rule.section);
+        let (title, section) = (lookup(self.case.title), lookup(self.case.rule.section));
         html! { <p class="switch"><b>{ title }</b><small>{ tr!("off · {section}", section) }</small></p> }
     }
 

@@ -3,6 +3,7 @@
 use super::job::Searching;
 use crate::find::Case;
 use crate::find::search::Progress;
+use crate::language::tr;
 use crate::protocol::value::grouped;
 use crate::scenario::statement::MACHINE;
 use crate::sim::swarm::Failure;
@@ -12,40 +13,45 @@ pub fn state(searching: &Searching) -> String {
     let progress = searching.progress();
     let runs = grouped(progress.runs.into());
     let ended = match () {
-        _ if searching.broke_down => " The search crashed.",
+        _ if searching.broke_down => tr!(" The search crashed."),
         _ if progress.searched.as_ref().is_some_and(|it| it.is_out_of_memory) => {
-            " The search stopped because it reached its memory limit."
+            tr!(" The search stopped because it reached its memory limit.")
         }
         _ => "",
     };
     match &progress.searched {
         _ if progress.scenario.is_none() && searching.is_running() => {
-            format!("No violation yet after {runs} random runs.")
+            tr!("No violation yet after {runs} random runs.", runs)
         }
         _ if progress.scenario.is_none() && progress.is_done => {
-            format!(
-                "The search stopped after {runs} random runs, which is the limit in the browser. This result does not prove that the protocol is safe without the rule."
+            tr!(
+                "The search stopped after {runs} random runs, which is the limit in the browser. This result does not prove that the protocol is safe without the rule.",
+                runs
             )
         }
-        _ if progress.scenario.is_none() => format!(
-            "The search found no violation in {runs} random runs. This result does not prove that the protocol is safe without the rule. Guess again to restart the search.{ended}"
+        _ if progress.scenario.is_none() => tr!(
+            "The search found no violation in {runs} random runs. This result does not prove that the protocol is safe without the rule. Guess again to restart the search.{ended}",
+            runs,
+            ended
         ),
         _ if progress.is_stored && progress.lengths.len() == 1 => {
-            format!(
-                "The search found no violation in {runs} random runs, so the page shows a saved counterexample."
+            tr!(
+                "The search found no violation in {runs} random runs, so the page shows a saved counterexample.",
+                runs
             )
         }
         _ if progress.is_stored => {
-            "This is a saved counterexample, which is shorter than any that the search found."
+            tr!("This is a saved counterexample, which is shorter than any that the search found.")
                 .to_string()
         }
         Some(searched) => {
-            format!(
-                "This is the shortest counterexample so far. Any counterexample needs more than {} steps.{ended}",
-                searched.depth
+            tr!(
+                "This is the shortest counterexample so far. Any counterexample needs more than {depth} steps.{ended}",
+                depth = searched.depth,
+                ended
             )
         }
-        None => format!("This is the shortest counterexample so far.{ended}"),
+        None => tr!("This is the shortest counterexample so far.{ended}", ended),
     }
 }
 
@@ -57,18 +63,14 @@ pub fn small_print(case: &Case, progress: &Progress) -> String {
         .flat_map(|text| text.lines())
         .filter_map(|line| line.strip_prefix("set "));
     let set: Vec<&str> = set.filter(|it| !it.starts_with(MACHINE)).collect();
-    let set = (!set.is_empty())
-        .then(|| format!("This run uses the following lab settings: {}.", set.join(", ")));
+    let set = (!set.is_empty()).then(|| {
+        tr!("This run uses the following lab settings: {settings}.", settings = set.join(", "))
+    });
     let searched = progress.searched.as_ref().map(|it| {
-        format!(
-            "The search looked for this violation in every schedule of up to {} steps ({} states). Scope: {}.",
-            it.depth,
-            grouped(it.situations),
-            it.scope
-        )
+        tr!("The search looked for this violation in every schedule of up to {depth} steps ({situations} states). Scope: {scope}.", depth = it.depth, situations = grouped(it.situations), scope = it.scope)
     });
     let sooner = (case.failure == Failure::LostWrite).then(|| {
-        "Leader Completeness can be violated in fewer steps if no client is waiting for the entry that is lost.".to_string()
+        tr!("Leader Completeness can be violated in fewer steps if no client is waiting for the entry that is lost.").to_string()
     });
     set.into_iter().chain(searched).chain(sooner).collect::<Vec<_>>().join(" ")
 }

@@ -4,7 +4,6 @@ use super::command::Command;
 use crate::fleet::descriptor::RangeId;
 use crate::render::fleet::{Grid, Square};
 use crate::web::action::UiAction;
-use crate::web::language::translated;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -59,9 +58,7 @@ impl Component for Squares {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        translated(
-            html! { <canvas ref={&self.canvas} role="img" aria-label={&ctx.props().label} onclick={ctx.link().callback(|click| click)} /> },
-        )
+        html! { <canvas ref={&self.canvas} role="img" aria-label={&ctx.props().label} onclick={ctx.link().callback(|click| click)} /> }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {

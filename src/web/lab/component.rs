@@ -12,12 +12,12 @@ use super::state::{LabState, SEED};
 use super::tasks::Task;
 use super::{sheets, views};
 use crate::catalog::find_protocol;
+use crate::language::tr;
 use crate::link::View;
 use crate::protocols::ProtocolEntry;
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::{Arrival, Chunks, Loading};
 use crate::web::browser::{self, listen};
-use crate::web::language::translated;
 use crate::web::player::page::{Destination, Page};
 use crate::web::widgets::shell::lost;
 use crate::web::{dom_events, keys};
@@ -153,11 +153,11 @@ impl Component for Lab {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        translated(match &self.state {
+        match &self.state {
             Ok(state) => self.lay_out(ctx, state),
             Err(message) if message.is_empty() => Html::default(),
             Err(message) => lost(message),
-        })
+        }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
@@ -281,13 +281,14 @@ fn open(props: &LabProps) -> Result<LabState, String> {
     if let Some(HostProp(host)) = &props.host {
         return host.open();
     }
-    if let Some(state) = props.page.take_over::<LabState>(&Destination::Lab)
+    if let Some(mut state) = props.page.take_over::<LabState>(&Destination::Lab)
         && props.protocol == state.run.session().protocol()
     {
+        state.run.retranslate();
         return Ok(state);
     }
     match find_protocol(&props.protocol).and_then(ProtocolEntry::protocol) {
         Some(protocol) => LabState::fresh(protocol, SEED, &[]),
-        None => Err(format!("Unknown protocol \"{}\".", props.protocol)),
+        None => Err(tr!("Unknown protocol \"{name}\".", name = props.protocol)),
     }
 }

@@ -6,7 +6,7 @@ use super::timeline::timeline;
 use super::toolbar::toolbar;
 use super::view_options::Panel;
 use super::{sheets, views};
-use crate::language::{TRANSLATE, tr};
+use crate::language::{lookup, tr};
 use crate::link::View;
 use crate::render::{Shape, stage};
 use crate::sim::trace::SIMULATION;
@@ -106,8 +106,7 @@ impl LabParts<'_> {
     /// What is true now, and below it what the last step did.
     pub fn words(&self) -> Html {
         let headline = &self.state.on_stage().0.headline;
-        let translated = TRANSLATE.get()(headline);
-        let class = match translated.as_ref().unwrap_or(headline).chars().count() {
+        let class = match headline.chars().count() {
             ..=22 => "headline",
             23..=30 => "headline long",
             _ => "headline longer",
@@ -131,8 +130,8 @@ impl LabParts<'_> {
         html! {
             <p class="brief">
                 <b>{ says.to_string() }</b>{ " " }{ why.to_string() }{ " " }
-                if section != SIMULATION {
-                    <button type="button" class="cite" title="Why?" data-do="panel why">{ section.to_string() }</button>
+                if section != lookup(SIMULATION) {
+                    <button type="button" class="cite" title={tr!("Why?")} data-do="panel why">{ section.to_string() }</button>
                 }
             </p>
         }
@@ -165,19 +164,19 @@ impl LabParts<'_> {
         let keeps_off = state.run.stage().has_members_on_the_right;
         let class = if keeps_off { "stagebox beside" } else { "stagebox" };
         html! {
-            <section {class} aria-label="Cluster">
+            <section {class} aria-label={tr!("Cluster")}>
                 { self.words() }
                 { self.picture() }
                 if self.state.on_stage().0.members.as_ref().is_some_and(|members| members.is_joint()) {
                     <aside class="whynot">
-                        <h2>{ "Why not switch directly?" }</h2>
-                        <p>{ "A majority of the old configuration and a majority of the new one might not overlap." }</p>
-                        <a class="btn" href="#/lab/raft?scenario=five-at-once">{ icon(icon::PLAY) }{ "Play scenario" }</a>
+                        <h2>{ tr!("Why not switch directly?") }</h2>
+                        <p>{ tr!("A majority of the old configuration and a majority of the new one might not overlap.") }</p>
+                        <a class="btn" href="#/lab/raft?scenario=five-at-once">{ icon(icon::PLAY) }{ tr!("Play scenario") }</a>
                     </aside>
                 }
                 <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
                 if let Some(caption) = state.run.session().caption() {
-                    <p class="remark">{ caption.to_string() }</p>
+                    <p class="remark">{ lookup(caption).to_string() }</p>
                 }
             </section>
         }
@@ -194,7 +193,7 @@ impl LabParts<'_> {
         html! {
             <>
                 if sharing.is_opening {
-                    <p class="waiting" aria-busy="true">{ "Loading the scenario…" }</p>
+                    <p class="waiting" aria-busy="true">{ tr!("Loading the scenario…") }</p>
                 }
                 { notice(&sharing.notice, restore, CommonTask::Dismiss.into()) }
             </>

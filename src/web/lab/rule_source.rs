@@ -69,6 +69,6 @@ impl Sources {
             let place = tr!("{file}, line {line}", file = text("file")?, line = number("first")?);
             Some(Excerpt { place, cites: number("cites")?, text: text("text")? })
         });
-        Some(excerpt.ok_or_else(|| "no excerpt was found for this rule".to_string()))
+        Some(excerpt.ok_or_else(|| tr!("no excerpt was found for this rule").to_string()))
     }
 }

@@ -72,9 +72,16 @@ impl LabRun {
         self.shown.scene.nodes.get(place)
     }
 
-    /// Reads the view model anew. While it plays, the scene of the step before is left out.
+    /// Rebuilds the view model. During playback, it leaves out the scene of the previous step.
     pub fn refresh(&mut self, is_playing: bool) {
         self.shown = self.trace_cache.read(&self.session, is_playing, self.earlier);
+    }
+
+    /// Rebuilds all sentences. A run that comes from another page may have been shown in another language there.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn retranslate(&mut self) {
+        self.trace_cache = TraceCache::default();
+        self.refresh(false);
     }
 
     /// Forgets the sentences of the steps after this one, since others follow it now.

@@ -7,6 +7,7 @@ use super::sharing::address::TOO_LONG;
 use super::sharing::branch_edits::UNDO_MS;
 use super::sharing::{BrowserEffect, ScenarioText};
 use super::state::LabState;
+use crate::language::tr;
 use crate::link::route::Route;
 use crate::link::{Link, Query, Source};
 use crate::protocols::{Missing, ProtocolEntry};
@@ -121,7 +122,7 @@ pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
             run_effect(state, effect)
         }
         Task::Failed(title) => {
-            state.not_opened(format!("Couldn't load {title}. Try again."));
+            state.not_opened(tr!("Couldn't load {title}. Try again.", title));
             None
         }
     }
@@ -149,9 +150,11 @@ fn run_effect(state: &mut LabState, effect: BrowserEffect) -> Option<Next> {
             let copied = files::copy(&text);
             then(async {
                 Task::Done(if copied.await {
-                    "Copied."
+                    tr!("Copied.")
                 } else {
-                    "The browser blocked access to the clipboard. Save the run to a file instead."
+                    tr!(
+                        "The browser blocked access to the clipboard. Save the run to a file instead."
+                    )
                 })
             })
         }
@@ -199,7 +202,7 @@ fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
     let is_lost = !problems.is_empty();
     let link = if is_lost { Link { view: link.view, ..Link::default() } } else { link };
     if is_lost {
-        problems.push("The run shown is not the one in the link.".to_string());
+        problems.push(tr!("The run shown is not the one in the link.").to_string());
     }
     state.open_text(&ScenarioText::fresh(set_up, &link), &link, problems);
     None
@@ -212,14 +215,14 @@ pub async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, Str
         Source::Named(name) => {
             let text = files::fetch_text(&LabState::preset_file(protocol, &name)?).await;
             text.map(|text| ScenarioText::Preset(name, text)).map_err(|_| {
-                "Couldn't load this scenario. Reload the page to try again.".to_string()
+                tr!("Couldn't load this scenario. Reload the page to try again.").to_string()
             })
         }
         Source::File(file) => {
             files::fetch_text(&file).await.map(|text| ScenarioText::Hosted(file, text))
         }
     };
-    text.map_err(|problem| format!("{problem} The run shown is not the one in the link."))
+    text.map_err(|problem| tr!("{problem} The run shown is not the one in the link.", problem))
 }
 
 fn read(file: File) -> Option<Next> {

@@ -3,7 +3,7 @@
 use super::experiment::Experiment;
 use super::lesson::LessonPart;
 use crate::catalog::find_protocol;
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::lesson::course::headword;
 use crate::lesson::player::{Goal, Outcome, Pending, Question, ShownBlock};
 use crate::lesson::prose::{Inline, LinkTarget, Prose, Text, filled};
@@ -45,8 +45,8 @@ impl LessonPart {
                 (false, true) => "done",
                 (false, false) => "",
             };
-            let done = if class == "done" { ", done" } else { "" };
-            let name = format!("Part {}: {}{done}", part + 1, page.title);
+            let done = if class == "done" { tr!(", done") } else { "" };
+            let name = tr!("Part {part}: {title}{done}", part = part + 1, title = page.title, done);
             html! {
                 <li>
                     <a {class} href={self.address_of(part)} aria-label={name.clone()} title={name}
@@ -105,19 +105,19 @@ impl LessonPart {
                     html! { <Experiment text={text.clone()} /> }
                 }
                 ShownBlock::Plain(Block::Remember(lines)) => html! {
-                    <section class="keep" aria-label="Summary">
-                        <h2>{ "Summary" }</h2>
+                    <section class="keep" aria-label={tr!("Summary")}>
+                        <h2>{ tr!("Summary") }</h2>
                         <ol>{ for lines.iter().map(|line| html! { <li>{ self.text(at, line, act) }</li> }) }</ol>
                     </section>
                 },
                 ShownBlock::Plain(Block::Shows(shown)) => html! {
                     { for shown.iter().map(|(_, says)| html! {
-                        <p class="first-seen"><b>{ "New" }</b><span>{ self.text(at, says, act) }</span></p>
+                        <p class="first-seen"><b>{ tr!("New") }</b><span>{ self.text(at, says, act) }</span></p>
                     }) }
                 },
                 // Notes are for the lecturer.
                 ShownBlock::Plain(_) | ShownBlock::Moves(true) => return Html::default(),
-                ShownBlock::Moves(false) => go_on("Continue"),
+                ShownBlock::Moves(false) => go_on(tr!("Continue")),
                 ShownBlock::Question(question) => {
                     self.question(at, question, state.is_replaying, act)
                 }
@@ -130,22 +130,22 @@ impl LessonPart {
         html! {
             <article class="story" aria-labelledby="part" tabindex="-1">
                 <div class="words">
-                <h1 id="part">if recalled.is_some() { { "Review question" } } else { { self.own(page) } }</h1>
+                <h1 id="part">if recalled.is_some() { { tr!("Review question") } } else { { self.own(page) } }</h1>
                 { for now.drawn.seen().iter().enumerate().map(block) }
                 if let Some(lesson) = recalled.filter(|_| waits == Pending::Nothing) {
-                    <p class="dim">{ "From " }<a class="web" href={self.source.sibling(lesson).map(|it| it.address(0))}>{ page }</a></p>
+                    <p class="dim">{ tr!("From ") }<a class="web" href={self.source.sibling(lesson).map(|it| it.address(0))}>{ page }</a></p>
                 }
                 if !now.problem.is_empty() {
                     <p class="astray" role="status">
-                        { format!("{} Restart this part to follow the lesson as written.", sentence(&now.problem)) }
+                        { tr!("{problem} Restart this part to follow the lesson as written.", problem = sentence(&now.problem)) }
                     </p>
                 }
                 if state.is_past && matches!(waits, Pending::Moves(_) | Pending::Question(_)) && !state.is_replaying {
-                    <p class="dim">{ "You are viewing an earlier step. The lesson continues from the end of the run." }</p>
+                    <p class="dim">{ tr!("You are viewing an earlier step. The lesson continues from the end of the run.") }</p>
                 }
                 <span class="end" />
                 </div>
-                <nav class="turn" aria-label="Lesson navigation">
+                <nav class="turn" aria-label={tr!("Lesson navigation")}>
                     if let Some(part) = self.before() {
                         <a class="btn quiet" href={self.address_of(part)}>
                             { chevron("m15 5-7 7 7 7") }
@@ -153,11 +153,11 @@ impl LessonPart {
                         </a>
                     }
                     <span class="grow" />
-                    <button type="button" class="btn icon quiet" data-do={LessonCommand::Restart} aria-label="Restart part" title="Restart part (R)">
+                    <button type="button" class="btn icon quiet" data-do={LessonCommand::Restart} aria-label={tr!("Restart part")} title={tr!("Restart part (R)")}>
                         { icon(icon::RESET) }
                     </button>
                     <a class={classes!("btn", (waits == Pending::Nothing).then_some("pri"))} href={next}>
-                        <span>{ "Next: " }{ title }</span>{ chevron("m9 5 7 7-7 7") }
+                        <span>{ tr!("Next: ") }{ title }</span>{ chevron("m9 5 7 7-7 7") }
                     </a>
                 </nav>
             </article>
@@ -279,10 +279,12 @@ impl LessonPart {
                 let kind = find_protocol(protocol).and_then(ProtocolEntry::protocol);
                 let rules = kind.map_or(&[][..], |kind| kind.profile().rules);
                 match rules.iter().find(|rule| rule.id == id) {
-                    Some(rule) => (id.clone(), rule.says, rule.pseudocode),
+                    Some(rule) => (id.clone(), lookup(rule.says), rule.pseudocode),
                     None => (
                         id.clone(),
-                        "This rule belongs to another protocol. To read the rule, open that protocol's lab.",
+                        tr!(
+                            "This rule belongs to another protocol. To read the rule, open that protocol's lab."
+                        ),
                         &[],
                     ),
                 }
@@ -329,7 +331,7 @@ impl LessonPart {
                                 data-do={LessonCommand::Choose(place)} />
                         }
                         <span>
-                            if is_right { <span class="sr">{ "Correct: " }</span> }
+                            if is_right { <span class="sr">{ tr!("Correct: ") }</span> }
                             { self.text(at, &choice.says, act) }
                         </span>
                         if is_open { <kbd>{ place + 1 }</kbd> }
@@ -347,13 +349,13 @@ impl LessonPart {
                 if is_open {
                     <div class="go">
                         <button type="button" class="btn pri lg" data-do={LessonCommand::Continue} disabled={is_moving}>
-                            { icon(icon::FORWARD) }{ "Run and see" }<kbd>{ "." }</kbd>
+                            { icon(icon::FORWARD) }{ tr!("Run and see") }<kbd>{ "." }</kbd>
                         </button>
-                        <span class="dim">{ "You can change your answer until you click \"Run and see\"." }</span>
+                        <span class="dim">{ tr!("You can change your answer until you click \"Run and see\".") }</span>
                     </div>
                 } else if question.outcome == Some(Outcome::Astray) {
                     <p class="astray">
-                        { "You changed the run, so none of these answers applies. Restart this part to see the answer." }
+                        { tr!("You changed the run, so none of these answers applies. Restart this part to see the answer.") }
                     </p>
                 }
             </section>
@@ -371,7 +373,7 @@ impl LessonPart {
                         <span class="gk">if goal.is_reached { { icon(icon::TICK) } }</span>
                         <span>
                             { self.text(at, &goal.task.goal, act) }
-                            <span class="sr">{ if goal.is_reached { " (reached)" } else { " (not reached yet)" } }</span>
+                            <span class="sr">{ if goal.is_reached { tr!(" (reached)") } else { tr!(" (not reached yet)") } }</span>
                         </span>
                     </div>
                     if !goal.task.buttons.is_empty() {
@@ -386,15 +388,15 @@ impl LessonPart {
                     }
                     { for goal.task.hints.iter().take(if goal.is_reached { 0 } else { goal.hints }).enumerate().map(|(place, hint)| html! {
                         <div class="hint">
-                            <b>{ icon(BULB) }{ format!("Hint {} of {}", place + 1, goal.task.hints.len()) }</b>
+                            <b>{ icon(BULB) }{ tr!("Hint {hint} of {all}", hint = place + 1, all = goal.task.hints.len()) }</b>
                             <p>{ self.text(at, hint, act) }</p>
                         </div>
                     }) }
                     if let Some(place) = goal.in_reach.as_ref().filter(|_| goal.is_lost) {
                         <p class="astray" role="status">
-                            { "You can no longer reach this goal. " }
+                            { tr!("You can no longer reach this goal. ") }
                             <button type="button" class="btn" data-do={format!("do {}", place.statement())}>
-                                { icon(icon::BACK) }{ format!("Rewind to step {}", place.step) }
+                                { icon(icon::BACK) }{ tr!("Rewind to step {step}", step = place.step) }
                             </button>
                         </p>
                     }
@@ -402,25 +404,25 @@ impl LessonPart {
                         <div class="help">
                             if left > 0 {
                                 <button type="button" class="btn quiet" data-do={LessonCommand::Hint(at)}>
-                                    { icon(BULB) }{ if goal.hints == 0 { "Hint" } else { "Next hint" } }<kbd>{ "H" }</kbd>
+                                    { icon(BULB) }{ if goal.hints == 0 { tr!("Hint") } else { tr!("Next hint") } }<kbd>{ "H" }</kbd>
                                 </button>
                             }
                             <button type="button" class="btn quiet" data-do={LessonCommand::ShowSolution(at)}>
-                                { icon(EYE) }{ "Show me" }
+                                { icon(EYE) }{ tr!("Show me") }
                             </button>
                         </div>
                     } else if goal.was_shown {
-                        <p class="dim">{ "That was one way to reach the goal. Step back to review the solution, or restart this part and try to reach the goal yourself." }</p>
+                        <p class="dim">{ tr!("That was one way to reach the goal. Step back to review the solution, or restart this part and try to reach the goal yourself.") }</p>
                     }
                 </li>
             }
         };
         html! {
             <section class="goals" aria-labelledby="goals">
-                <h2 id="goals">{ if goals.len() == 1 { "Your goal" } else { "Goals" } }</h2>
+                <h2 id="goals">{ if goals.len() == 1 { tr!("Your goal") } else { tr!("Goals") } }</h2>
                 <ul>{ for goals.iter().map(goal) }</ul>
                 if self.now.borrow().solution.1.is_some() {
-                    <button type="button" class="btn quiet" data-do={LessonCommand::SaveSolution} title="Save your actions to a file that you can hand in">{ "Save solution" }</button>
+                    <button type="button" class="btn quiet" data-do={LessonCommand::SaveSolution} title={tr!("Save your actions to a file that you can hand in")}>{ tr!("Save solution") }</button>
                 }
             </section>
         }
@@ -450,12 +452,14 @@ fn go_on(says: &'static str) -> Html {
 /// A comparison, and the link to it.
 fn compare(name: &str) -> Html {
     let asks = crate::compare::find_comparison(name).map(|known| known.asks());
-    let (question, about) = asks.unwrap_or(("Protocol comparison", ""));
+    let (question, about) = asks.map_or((tr!("Protocol comparison"), ""), |(question, about)| {
+        (lookup(question), lookup(about))
+    });
     html! {
         <aside class="opened beside">
             <b>{ question }</b>
             <p>{ about }</p>
-            <p><a class="btn" href={format!("#/compare/{name}")}>{ "Open the comparison" }</a></p>
+            <p><a class="btn" href={format!("#/compare/{name}")}>{ tr!("Open the comparison") }</a></p>
         </aside>
     }
 }

@@ -2,13 +2,13 @@
 //! progress.
 
 use super::storage;
+use crate::language::{ENGLISH, lookup, tr};
 use crate::lesson::course::{
     ABOUT, COURSE, CoursePart, Entry, Listed, Outline, TERMS, headword, lessons,
 };
 use crate::lesson::progress::Progress;
 use crate::link::lesson_source::LessonSource;
 use crate::web::browser;
-use crate::web::language::translated;
 use crate::web::widgets::icon::{self, icon};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
@@ -20,10 +20,12 @@ pub fn continue_link() -> Html {
     let (address, says) = match present(&progress) {
         Some(entry) if progress == Progress::default() => {
             let all = lessons().count();
-            (address(entry, &progress), format!("Start lesson 1 of {all}"))
+            (address(entry, &progress), tr!("Start lesson 1 of {all}", all))
         }
-        Some(entry) => (address(entry, &progress), format!("Continue: {}", entry.title)),
-        None => ("#/learn".to_string(), "All lessons".to_string()),
+        Some(entry) => {
+            (address(entry, &progress), tr!("Continue: {title}", title = lookup(entry.title)))
+        }
+        None => ("#/learn".to_string(), tr!("All lessons").to_string()),
     };
     html! { <a class="btn lg" href={address}>{ says }</a> }
 }
@@ -34,13 +36,13 @@ pub fn course_overview() -> Html {
     let present = present(&progress);
     let (all, done) = (lessons().count(), lessons().filter(|it| is_done(it, &progress)).count());
     let says = match done {
-        0 => format!("{all} short, interactive lessons."),
-        _ => format!("{all} short, interactive lessons. You have completed {done}."),
+        0 => tr!("{all} short, interactive lessons.", all),
+        _ => tr!("{all} short, interactive lessons. You have completed {done}.", all, done),
     };
     html! {
         <section class="course" aria-labelledby="lessons">
-            <h2 id="lessons">{ "Take the course" }</h2>
-            <p class="mid">{ says }{ " " }<a class="web" href="#/learn">{ "See the lesson descriptions and the glossary" }</a></p>
+            <h2 id="lessons">{ tr!("Take the course") }</h2>
+            <p class="mid">{ says }{ " " }<a class="web" href="#/learn">{ tr!("See the lesson descriptions and the glossary") }</a></p>
             <div class="path">{ for COURSE.iter().map(|part| leg(part, &progress, present)) }</div>
         </section>
     }
@@ -53,14 +55,14 @@ fn leg(part: &CoursePart, progress: &Progress, present: Option<&Entry>) -> Html 
             <li {class}>
                 <a href={address(entry, progress)}>
                     <span class="dot">{ sign }</span>
-                    <span>{ entry.title }<span class="sr">{ says }</span></span>
+                    <span>{ lookup(entry.title) }<span class="sr">{ says }</span></span>
                 </a>
             </li>
         }
     };
     html! {
-        <section class="leg" aria-label={part.title}>
-            <h3>{ part.title }<span class="dim">{ part.says }</span></h3>
+        <section class="leg" aria-label={lookup(part.title)}>
+            <h3>{ lookup(part.title) }<span class="dim">{ lookup(part.says) }</span></h3>
             <ol>{ for part.lessons.iter().map(stop) }</ol>
         </section>
     }
@@ -73,8 +75,8 @@ fn sign(
     present: Option<&Entry>,
 ) -> (&'static str, Html, &'static str) {
     match (is_done(entry, progress), present == Some(entry)) {
-        (true, _) => ("done", icon(icon::TICK), ", done"),
-        (false, true) => ("now", Html::default(), ", next"),
+        (true, _) => ("done", icon(icon::TICK), tr!(", done")),
+        (false, true) => ("now", Html::default(), tr!(", next")),
         (false, false) => ("", Html::default(), ""),
     }
 }
@@ -113,7 +115,7 @@ pub fn List() -> Html {
                 Ok(other) => {
                     storage::save_progress(&other);
                     progress.set(storage::load_progress());
-                    said.set("Progress imported.");
+                    said.set(tr!("Progress imported."));
                 }
                 Err(problem) => said.set(problem),
             }
@@ -128,11 +130,11 @@ pub fn List() -> Html {
                 <span class="dot">{ dot }</span>
                 <div>
                     <a class="name" href={address(entry, &progress)}>
-                        { entry.title }<span class="sr">{ says }</span>
+                        { lookup(entry.title) }<span class="sr">{ says }</span>
                     </a>
-                    <p>{ *about }</p>
+                    <p lang={ENGLISH}>{ *about }</p>
                     <p class="dim">
-                        { format!("{} minutes, {count} of {} parts completed", entry.minutes, entry.parts) }
+                        { tr!("{minutes} minutes, {count} of {parts} parts completed", minutes = entry.minutes, count, parts = entry.parts) }
                     </p>
                 </div>
             </li>
@@ -143,45 +145,45 @@ pub fn List() -> Html {
     let mut abouts = ABOUT.iter();
     let part = |part: &CoursePart| {
         html! {
-            <section aria-label={part.title}>
-                <h2>{ part.title }<span class="dim">{ part.says }</span></h2>
+            <section aria-label={lookup(part.title)}>
+                <h2>{ lookup(part.title) }<span class="dim">{ lookup(part.says) }</span></h2>
                 <ol class="lessons">{ for part.lessons.iter().zip(abouts.by_ref()).map(lesson) }</ol>
             </section>
         }
     };
-    translated(html! {
+    html! {
         <div class="home learnlist">
             <div>
-                <h1>{ "Lessons" }</h1>
+                <h1>{ tr!("Lessons") }</h1>
                 <p class="mid">
-                    { "Each lesson runs a live cluster next to its text. You predict what the nodes will do, and then run the cluster to find out. You can start with any lesson." }
+                    { tr!("Each lesson runs a live cluster next to its text. You predict what the nodes will do, and then run the cluster to find out. You can start with any lesson.") }
                 </p>
             </div>
             { for COURSE.iter().map(part) }
             <section aria-labelledby="terms">
-                <h2 id="terms">{ "Glossary" }</h2>
-                <dl class="terms">
+                <h2 id="terms">{ tr!("Glossary") }</h2>
+                <dl class="terms" lang={ENGLISH}>
                     { for glossary.iter().map(|(name, says)| html! {
                         <><dt>{ headword(name) }</dt><dd>{ *says }</dd></>
                     }) }
                 </dl>
             </section>
             <section aria-labelledby="progress">
-                <h2 id="progress">{ "Your progress" }</h2>
-                <p class="mid">{ "Your progress is stored only in this browser. To continue in another browser, copy this code." }</p>
+                <h2 id="progress">{ tr!("Your progress") }</h2>
+                <p class="mid">{ tr!("Your progress is stored only in this browser. To continue in another browser, copy this code.") }</p>
                 <label class="coderow">
-                    <span>{ "Your progress code" }</span>
+                    <span>{ tr!("Your progress code") }</span>
                     <input class="field mono" readonly=true value={progress.to_string()} />
                 </label>
                 <form class="coderow" onsubmit={take}>
-                    <label for="code">{ "Code from another browser" }</label>
+                    <label for="code">{ tr!("Code from another browser") }</label>
                     <input id="code" class="field mono" placeholder="1~quorums.1.2" />
-                    <button type="submit" class="btn">{ "Import progress" }</button>
+                    <button type="submit" class="btn">{ tr!("Import progress") }</button>
                     <span role="status" class="mid">{ *said }</span>
                 </form>
             </section>
         </div>
-    })
+    }
 }
 
 /// The page of somebody else's course.
@@ -197,7 +199,7 @@ pub fn outline(folder: &str, outline: &Outline) -> Html {
                 <div>
                     <a class="name" href={address} lang={it.lang.clone()}>{ &it.title }</a>
                     <p lang={it.lang.clone()}>{ &it.about }</p>
-                    <p class="dim">{ format!("{} minutes, {count} of {} parts completed", it.minutes, it.parts) }</p>
+                    <p class="dim">{ tr!("{minutes} minutes, {count} of {parts} parts completed", minutes = it.minutes, count, parts = it.parts) }</p>
                 </div>
             </li>
         }

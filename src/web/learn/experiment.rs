@@ -2,7 +2,6 @@
 
 use crate::language::tr;
 use crate::web::browser::lazy::{Arrival, Chunks};
-use crate::web::language::translated;
 use crate::web::speed;
 use yew::prelude::*;
 
@@ -31,12 +30,6 @@ impl Component for Experiment {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        translated(self.in_english(ctx))
-    }
-}
-
-impl Experiment {
-    fn in_english(&self, ctx: &Context<Self>) -> Html {
         let inside = match self.0.code(speed::CODE) {
             Some(speed) => (speed.figure)(ctx.props().text.clone()),
             _ if self.0.is_loading() => Html::default(),

@@ -1,6 +1,7 @@
 //! A part of a lesson as a lecturer needs it: its questions, its goals and its notes as plain words.
 
 use super::lesson::LessonPart;
+use crate::language::is_translating;
 use crate::lesson::Block;
 use crate::lesson::player::{Outcome, Player, Question, ShownBlock};
 use crate::lesson::prose::{Prose, plain};
@@ -30,7 +31,11 @@ impl LessonPart {
             lang: self.lesson.lang.clone(),
             buttons: buttons.collect(),
             title: page.map(|page| page.title.clone()).unwrap_or_default(),
-            place: format!("{}, {}", self.lesson.title, self.place().to_ascii_lowercase()),
+            place: format!(
+                "{}, {}",
+                self.lesson.title,
+                if is_translating() { self.place() } else { self.place().to_ascii_lowercase() }
+            ),
             questions: questions.collect(),
             goals: player.goals().map(|(_, goal)| plain(&goal.task.goal)).collect(),
             notes: seen.chain(ahead).flat_map(notes).collect(),

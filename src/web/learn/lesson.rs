@@ -3,7 +3,7 @@
 use super::article::RunState;
 use super::score::{self, Grader};
 use super::{order, storage};
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::lesson::player::{Pending, Player, ShownBlock, Simulation, statements};
 use crate::lesson::progress::Progress;
 use crate::lesson::prose::{LinkTarget, resolve_target};
@@ -121,7 +121,7 @@ impl LessonPart {
         if let Some((part, page)) = next.and_then(|at| Some((at, self.lesson.parts.get(at)?))) {
             // The title of the lesson that is asked about would say what the question is about.
             let title = match self.lesson.recalled_in(part) {
-                Some(_) => "a review question",
+                Some(_) => tr!("a review question"),
                 None => &page.title,
             };
             return (self.address_of(part), title.to_string());
@@ -130,18 +130,18 @@ impl LessonPart {
         match next.and_then(|(id, title)| Some((id, title, self.source.sibling(id)?))) {
             // An embed knows no reader, so nothing earlier is asked there.
             Some((_, title, source)) if self.address_outside().is_some() => {
-                (self.page.lesson_address(&source, 0), title.clone())
+                (self.page.lesson_address(&source, 0), lookup(title).to_string())
             }
-            Some((id, title, _)) => (self.source.in_course(Some(id)), title.clone()),
-            None => (self.source.in_course(None), "all lessons".to_string()),
+            Some((id, title, _)) => (self.source.in_course(Some(id)), lookup(title).to_string()),
+            None => (self.source.in_course(None), tr!("all lessons").to_string()),
         }
     }
 
     /// The place in the lesson, in words.
     pub(super) fn place(&self) -> String {
         match self.lesson.recalled_in(self.at) {
-            Some(_) => "Review".to_string(),
-            None => format!("Part {} of {}", self.at + 1, self.lesson.own_parts()),
+            Some(_) => tr!("Review").to_string(),
+            None => tr!("Part {part} of {all}", part = self.at + 1, all = self.lesson.own_parts()),
         }
     }
 
@@ -179,16 +179,13 @@ impl LessonPart {
                 files::save(&format!("{}-{}.scenario", self.lesson.id, self.at + 1), &text);
                 match reached.iter().filter(|it| **it).count() {
                     counted if counted >= now.solution.0 => return,
-                    counted => format!(
-                        "The saved file covers only {counted} of {} goals, because you reached the others on a different branch. Reach all the goals on one branch, and then save again",
-                        reached.len()
-                    ),
+                    counted => tr!("The saved file covers only {counted} of {all} goals, because you reached the others on a different branch. Reach all the goals on one branch, and then save again", counted, all = reached.len()),
                 }
             }
             Ok(_) => {
-                "This run does not count as a solution, because it diverged from the lesson before the exercise began".to_string()
+                tr!("This run does not count as a solution, because it diverged from the lesson before the exercise began").to_string()
             }
-            Err(error) => format!("This run does not count as a solution: {}", error.message),
+            Err(error) => tr!("This run does not count as a solution: {why}", why = error.message),
         };
     }
 
@@ -274,13 +271,14 @@ impl LabLesson {
             .filter(|state| state.run.session().protocol() == entry.name)
             .and_then(|mut state| {
                 let from_lesson = state.sharing.from_lesson.take()?;
+                state.run.retranslate();
                 Some((from_lesson.player, state))
             });
         let (player, mut state) = match back {
             Some(back) => back,
             None => {
                 let (player, session) = Player::enter(lesson.clone(), at).map_err(|wrong| {
-                    format!("Couldn't open this part: {}.", wrong.error.message)
+                    tr!("Couldn't open this part: {why}.", why = wrong.error.message)
                 })?;
                 let mut state = LabState::new(session);
                 state.view_options.shows_quorums = outlines_quorums(&player);
@@ -380,7 +378,7 @@ impl LabLesson {
 impl LabHost for LabLesson {
     fn open(&self) -> Result<LabState, String> {
         self.fresh.take().ok_or_else(|| {
-            "This part has already been opened. Reload the page to open it again.".to_string()
+            tr!("This part has already been opened. Reload the page to open it again.").to_string()
         })
     }
 

@@ -6,7 +6,7 @@ use super::embedded::Reported;
 use super::page::{Mode, Page};
 use super::slides::{self, Slides};
 use super::{Playable, Remote, Snapshot, sheets};
-use crate::language::tr;
+use crate::language::{in_english, tr};
 use crate::link::Query;
 use crate::web::action::{CommonTask, Sheet, UiAction};
 use crate::web::browser::lazy::{Arrival, Chunks};
@@ -90,6 +90,11 @@ pub(super) struct Player {
     _listeners: Vec<EventListener>,
 }
 
+/// Runs a page's code. A page that is opened only for the studio's stills stays in English, whatever the studio's language is.
+fn in_language_of<T>(mode: &Mode, run: impl FnOnce() -> T) -> T {
+    if matches!(mode, Mode::Still(_)) { in_english(run) } else { run() }
+}
+
 impl Component for Player {
     type Message = Message;
     type Properties = Props;
@@ -108,7 +113,7 @@ impl Component for Player {
             opens_presenting: is_presenting,
         };
         let mut player = Player {
-            page: open(&remote, query),
+            page: in_language_of(&page.mode, || open(&remote, query)),
             chunks: Chunks::default(),
             sheet: None,
             search: String::new(),
@@ -144,7 +149,7 @@ impl Component for Player {
             Message::Frame(at) => {
                 self.next_frame = None;
                 let was_busy = self.page.is_busy();
-                self.page.tick(at);
+                in_language_of(&ctx.props().page.mode, || self.page.tick(at));
                 self.needs_measuring |= was_busy;
                 if was_busy && !self.page.is_busy() {
                     self.hold_still(ctx);
@@ -162,7 +167,9 @@ impl Component for Player {
             }
             Message::Dropped(file) => self.open_file(ctx, file),
             Message::Loaded(arrival) => self.chunks.insert(arrival),
-            Message::Update(change) => change(&mut *self.page),
+            Message::Update(change) => {
+                in_language_of(&ctx.props().page.mode, || change(&mut *self.page))
+            }
             Message::Notice(notice) if notice.is_empty() => return false,
             Message::Notice(notice) => {
                 self.notice = format!("{} {notice}", self.notice).trim().to_string()
@@ -362,7 +369,7 @@ impl Player {
 
     /// Starts what follows from a change: frames, downloads and presenter mode.
     fn settle(&mut self, ctx: &Context<Self>) {
-        self.page.refresh();
+        in_language_of(&ctx.props().page.mode, || self.page.refresh());
         if !self.page.is_moving() {
             self.next_frame = None;
         } else if self.next_frame.is_none() {

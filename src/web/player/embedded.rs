@@ -2,7 +2,7 @@
 
 use super::component::{Message, Player};
 use super::page::Mode;
-use crate::language::{lookup, tr};
+use crate::language::{in_english, lookup, tr};
 use crate::web::action::UiAction;
 use crate::web::browser::{self, location};
 use crate::web::embed::command::EmbedCommand;
@@ -125,14 +125,15 @@ impl Player {
             Mode::Alone => {}
             Mode::Embedded(_) => self.report_to_parent(ctx),
             Mode::Still(done) => {
-                done.emit(self.page.stills());
+                done.emit(in_english(|| self.page.stills()));
                 self.reported.is_leaving = true;
             }
         }
     }
 
     fn report_to_parent(&mut self, ctx: &Context<Self>) {
-        let (caption, playhead) = (self.page.caption().unwrap_or_default(), self.page.playhead());
+        let (caption, playhead) =
+            (in_english(|| self.page.caption()).unwrap_or_default(), self.page.playhead());
         let (step, last, time, playing) = playhead
             .map(|it| (it.at, it.end, it.time.unwrap_or_default(), it.is_playing))
             .unwrap_or_default();

@@ -2,6 +2,7 @@
 
 use crate::language::tr;
 use crate::link::route::Route;
+use crate::session::branch_name::shown_name;
 use crate::web::action::Sheet;
 use crate::web::browser::location;
 use crate::web::language;
@@ -69,6 +70,9 @@ fn navigation(open: Option<Sheet>) -> Html {
 fn preferences(open: Option<Sheet>) -> Html {
     html! {
         <div class="prefs">
+            if let Some(notice) = language::notice() {
+                <small class="dim untranslated" lang={language::present()}>{ notice }</small>
+            }
             <button type="button" class="btn search" aria-label={tr!("Search (/)")} data-do="sheet search">
                 { icon(icon::SEARCH) }<span>{ tr!("Search") }</span><kbd>{ "/" }</kbd>
             </button>
@@ -120,7 +124,7 @@ pub fn branch_button(name: &str, index: usize, count: usize) -> Html {
     html! {
         if count > 1 {
             <button type="button" class="btn branch" title={tr!("Switch or compare branches")} data-do="sheet branches">
-                <span>{ name }</span>
+                <span>{ shown_name(name) }</span>
                 <span class="dim">{ tr!("{place} of {count}", place = index + 1, count) }</span>
             </button>
         }

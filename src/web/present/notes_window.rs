@@ -4,7 +4,6 @@ use super::command::Command;
 use super::notes_channel::{self, NotesUpdate};
 use crate::language::tr;
 use crate::web::browser::{StyleSheet, on};
-use crate::web::language::translated;
 use gloo_events::EventListener;
 use gloo_timers::callback::Interval;
 use gloo_utils::{document, window};
@@ -66,12 +65,6 @@ impl Component for Notes {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        translated(self.in_english(ctx))
-    }
-}
-
-impl Notes {
-    fn in_english(&self, ctx: &Context<Self>) -> Html {
         let told = &self.told;
         if notes_channel::opener().is_none() || told.is_over {
             return html! {
@@ -101,7 +94,9 @@ impl Notes {
             </main>
         }
     }
+}
 
+impl Notes {
     fn buttons(&self) -> Html {
         let told = &self.told;
         let button = |name: &'static str,

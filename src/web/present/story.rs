@@ -1,5 +1,6 @@
 //! The stops of a story: its notes, through which the clicker goes forward and back. And the acts of a detour from it.
 
+use crate::language::lookup;
 use crate::scenario::statement::AnnotationKind;
 use crate::session::Session;
 
@@ -34,11 +35,11 @@ impl Story {
             match (kind, self.stops.last_mut()) {
                 (AnnotationKind::Note, _) => self.stops.push(Stop {
                     step: at.step,
-                    note: text.to_string(),
+                    note: lookup(text).to_string(),
                     asides: std::mem::take(&mut early),
                 }),
-                (AnnotationKind::Aside, Some(stop)) => stop.asides.push(text.to_string()),
-                (AnnotationKind::Aside, None) => early.push(text.to_string()),
+                (AnnotationKind::Aside, Some(stop)) => stop.asides.push(lookup(text).to_string()),
+                (AnnotationKind::Aside, None) => early.push(lookup(text).to_string()),
                 _ => {}
             }
         }

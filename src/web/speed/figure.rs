@@ -6,12 +6,12 @@ use crate::experiment::measurement::{Point, Results};
 use crate::experiment::plot::Plot;
 use crate::experiment::strip::Strip;
 use crate::experiment::{Experiment, claim, figure};
+use crate::language::{lookup, tr};
 use crate::protocol::headline::capitalised;
 use crate::render::Frame;
 use crate::web::browser::worker::Running;
 use crate::web::browser::{files, is_low, listen, location};
 use crate::web::dom_events;
-use crate::web::language::translated;
 use crate::web::player::Snapshot;
 use crate::web::player::address::in_lab;
 use crate::web::widgets::memo::memo;
@@ -177,7 +177,7 @@ impl Component for Figure {
             }
             Message::Start => self.start(ctx, true),
             Message::Stop => {
-                self.state = State::Halted(format!("Stopped after {}.", self.progress()))
+                self.state = State::Halted(tr!("Stopped after {runs}.", runs = self.progress()))
             }
             Message::Resized => return self.measure(ctx.props().room),
             Message::Choose(run) => self.choose(ctx, run),
@@ -244,27 +244,10 @@ impl Component for Figure {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        translated(self.in_english(ctx))
-    }
-}
-
-impl Figure {
-    /// Measures the space for the plot. Returns true if it has changed.
-    fn measure(&mut self, room: Room) -> bool {
-        let widths = self
-            .boxes
-            .each_ref()
-            .map(|it| it.cast::<Element>().map_or(0, |it| it.client_width() as u32));
-        let height = self.boxes[0].cast::<Element>().map_or(0, |it| it.client_height() as u32);
-        let has_new_height =
-            room == Room::Fitted && std::mem::replace(&mut self.height, height) != height;
-        std::mem::replace(&mut self.widths, widths) != widths || has_new_height
-    }
-
-    fn in_english(&self, ctx: &Context<Self>) -> Html {
         let Props { text, room, .. } = ctx.props();
         let has_claim = !matches!(room, Room::Page | Room::Fitted);
         let (title, note) = claim(text);
+        let (title, note) = (lookup(title), lookup(note));
         let is_busy = matches!(self.state, State::Opening | State::Running { .. });
         html! {
             <>
@@ -286,6 +269,20 @@ impl Figure {
                 </figure>
             </>
         }
+    }
+}
+
+impl Figure {
+    /// Measures the space for the plot. Returns true if it has changed.
+    fn measure(&mut self, room: Room) -> bool {
+        let widths = self
+            .boxes
+            .each_ref()
+            .map(|it| it.cast::<Element>().map_or(0, |it| it.client_width() as u32));
+        let height = self.boxes[0].cast::<Element>().map_or(0, |it| it.client_height() as u32);
+        let has_new_height =
+            room == Room::Fitted && std::mem::replace(&mut self.height, height) != height;
+        std::mem::replace(&mut self.widths, widths) != widths || has_new_height
     }
 
     fn start(&mut self, ctx: &Context<Self>, tries_worker: bool) {
@@ -315,8 +312,10 @@ impl Figure {
                 self.start(ctx, false)
             }
             Report::Lost => {
-                self.state =
-                    State::Halted(format!("The experiment crashed after {}.", self.progress()))
+                self.state = State::Halted(tr!(
+                    "The experiment crashed after {runs}.",
+                    runs = self.progress()
+                ))
             }
         }
     }
@@ -331,7 +330,11 @@ impl Figure {
 
     fn progress(&self) -> String {
         let runs = self.experiment.as_ref().map_or(0, |it| it.runs());
-        format!("{} of {} runs", figure(self.results.done as f64), figure(runs as f64))
+        tr!(
+            "{done} of {all} runs",
+            done = figure(self.results.done as f64),
+            all = figure(runs as f64)
+        )
     }
 
     /// The series and the value of the chosen run.
@@ -374,15 +377,15 @@ impl Figure {
         let (says, button, message): (_, _, fn(MouseEvent) -> Message) = match &self.state {
             State::Opening | State::Done(_) => return Html::default(),
             State::Wrong(problem) => return html! { <p class="wrong" role="alert">{ problem }</p> },
-            State::Running { .. } => ("", "Stop", |_| Message::Stop),
-            State::Halted(why) => (&**why, "Run all", |_| Message::Start),
+            State::Running { .. } => ("", tr!("Stop"), |_| Message::Stop),
+            State::Halted(why) => (&**why, tr!("Run all"), |_| Message::Start),
         };
         let runs = self.experiment.as_ref().map_or(0, |it| it.runs());
         html! {
             <p class="status">
                 <span role="status">{ says }</span>
                 if says.is_empty() {
-                    <progress aria-label="Runs" max={runs.to_string()} value={self.results.done.to_string()} />
+                    <progress aria-label={tr!("Runs")} max={runs.to_string()} value={self.results.done.to_string()} />
                     <span>{ self.progress() }</span>
                 }
                 <button type="button" class="btn" onclick={ctx.link().callback(message)}>{ button }</button>
@@ -436,7 +439,7 @@ impl Figure {
         });
         html! {
             <div class={classes!("plot", self.pointed.map(|_| "pointed"))} tabindex="0" role="application"
-                aria-label="Plot. Use the arrow keys to select a run, and press Enter to open it in the lab."
+                aria-label={tr!("Plot. Use the arrow keys to select a run, and press Enter to open it in the lab.")}
                 {onkeydown} {onclick} {onmousemove} onmouseleave={link.callback(|_| Message::Point(None))} onpointerdown={Figure::grab(ctx, pitch)}>
                 { memo(picture) }
             </div>
@@ -446,7 +449,7 @@ impl Figure {
     /// A row for each point; each number opens its run.
     fn table(&self, ctx: &Context<Self>, experiment: &Experiment) -> Html {
         let opens = |run: usize, says: String| {
-            html! { <button type="button" title="Open this run in the lab" onclick={ctx.link().callback(move |_| Message::Open(run))}>{ says }</button> }
+            html! { <button type="button" title={tr!("Open this run in the lab")} onclick={ctx.link().callback(move |_| Message::Open(run))}>{ says }</button> }
         };
         let cell = |dot: Option<(usize, f64)>| html! { <td>{ for dot.map(|(run, it)| opens(run, figure(it))) }</td> };
         let has_seeds = experiment.seeds.is_some();
@@ -455,8 +458,8 @@ impl Figure {
             html! {
                 <tr>
                     <th scope="row">
-                        { experiment.label(*value) }{ " " }<span class="dim">{ &experiment.series[*series].name }</span>
-                        { for point.problem.iter().map(|(run, _)| opens(*run, format!("{} without a result", point.failed))) }
+                        { experiment.label(*value) }{ " " }<span class="dim">{ lookup(&experiment.series[*series].name) }</span>
+                        { for point.problem.iter().map(|(run, _)| opens(*run, tr!("{count} without a result", count = point.failed))) }
                     </th>
                     { cell(point.median()) }
                     if has_seeds {
@@ -470,9 +473,12 @@ impl Figure {
                 </tr>
             }
         };
-        let heads: &[&str] =
-            if has_seeds { &["median", "mean", "min", "max"] } else { &["measured"] };
-        let heads = heads.iter().copied().chain(has_formula.then_some("formula"));
+        let heads: &[&str] = if has_seeds {
+            &[tr!("median"), tr!("mean"), tr!("min"), tr!("max")]
+        } else {
+            &[tr!("measured")]
+        };
+        let heads = heads.iter().copied().chain(has_formula.then_some(tr!("formula")));
         html! {
             <table>
                 <caption>{ experiment.measured() }</caption>
@@ -492,13 +498,14 @@ impl Figure {
         let worded = |number| experiment.measure.worded(number);
         let formula = point
             .formula
-            .map(|it| format!("; the formula predicts {}", worded(it)))
+            .map(|it| tr!("; the formula predicts {value}", value = worded(it)))
             .unwrap_or_default();
         Some(match point.dots.iter().find(|it| it.0 == run) {
             Some((_, number)) => format!("{name}: {}{formula}.", worded(*number)),
-            None => format!(
-                "{name} gave no result: {}.",
-                point.problem.as_ref().filter(|it| it.0 == run)?.1
+            None => tr!(
+                "{name} gave no result: {why}.",
+                name,
+                why = point.problem.as_ref().filter(|it| it.0 == run)?.1
             ),
         })
     }
@@ -518,29 +525,29 @@ impl Figure {
             <>
                 <div class="foot">
                     if experiment.compares_leaders() && experiment.series.len() > 1 {
-                        <label>{ "Leader " }<select class="field" onchange={turn}>{ for (0..experiment.values.len()).map(leader) }</select></label>
+                        <label>{ tr!("Leader ") }<select class="field" onchange={turn}>{ for (0..experiment.values.len()).map(leader) }</select></label>
                     } else if !experiment.compares_leaders() {
-                        <span class="key-run">{ "measured" }</span>
+                        <span class="key-run">{ tr!("measured") }</span>
                         if experiment.seeds.is_none() && self.results.points.iter().any(|it| it.formula.is_some()) {
-                            <span class="key-formula">{ "formula" }</span>
+                            <span class="key-formula">{ tr!("formula") }</span>
                         }
                     }
                     <span class="grow" />
-                    <button type="button" class="btn" onclick={link.callback(|_| Message::Table)}>{ if self.shows_table { "Plot" } else { "Table" } }</button>
+                    <button type="button" class="btn" onclick={link.callback(|_| Message::Table)}>{ if self.shows_table { tr!("Plot") } else { tr!("Table") } }</button>
                     if matches!(ctx.props().room, Room::Page | Room::Fitted) {
                         <button type="button" class="btn" disabled={!matches!(self.state, State::Done(_))} onclick={link.callback(|_| Message::Save)}>{ "CSV" }</button>
                     } else if let Some(address) = &self.address {
-                        <a class="btn" href={address.clone()} target={(ctx.props().room == Room::Prose).then_some("_blank")}>{ "Edit" }</a>
+                        <a class="btn" href={address.clone()} target={(ctx.props().room == Room::Prose).then_some("_blank")}>{ tr!("Edit") }</a>
                     }
                 </div>
-                <p class="read"><span role="status">{ for self.reading(experiment) }</span>{ " Click a dot to open that run in the lab." }</p>
+                <p class="read"><span role="status">{ for self.reading(experiment) }</span>{ tr!(" Click a dot to open that run in the lab.") }</p>
                 if let Some((run, why)) = self.results.points.iter().find_map(|it| it.problem.as_ref()) {
-                    <p class="wrong">{ format!("Runs that gave no result are marked with a cross. With {}, {why}.", experiment.name_of(*run)) }</p>
+                    <p class="wrong">{ tr!("Runs that gave no result are marked with a cross. With {name}, {why}.", name = experiment.name_of(*run), why) }</p>
                 }
                 if !self.refusal.is_empty() {
                     <p class="wrong" role="alert">{ &self.refusal }</p>
                 }
-                <p class="letters">{ for letters.map(|(letter, means)| html! { <span><b class="mono">{ letter }</b>{ " " }{ means }</span> }) }</p>
+                <p class="letters">{ for letters.map(|(letter, means)| html! { <span><b class="mono">{ letter }</b>{ " " }{ lookup(means) }</span> }) }</p>
             </>
         }
     }
@@ -564,9 +571,9 @@ fn run_under(event: &MouseEvent, plot: &Plot, place: &NodeRef) -> Option<usize> 
 async fn lab_address(experiment: &Experiment, number: usize) -> Result<String, String> {
     let run = experiment.run(number).map_err(|error| error.sentence())?;
     let from = Some(location::fragment()).filter(|_| !location::is_embed());
-    let too_long = format!(
-        "This run is too long to fit in a link. To print the run as a scenario, use `quorarium measure FILE --run {}`.",
-        number + 1
+    let too_long = tr!(
+        "This run is too long to fit in a link. To print the run as a scenario, use `quorarium measure FILE --run {number}`.",
+        number = number + 1
     );
     in_lab(run.session.protocol(), &run.session.to_scenario(), run.from, from).await.ok_or(too_long)
 }

@@ -8,7 +8,7 @@ use crate::language::{ENGLISH, tr};
 use crate::render::stylesheet::with_fixed_theme;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{files, is_dark, is_from, location, on, png};
-use crate::web::language::{present, translated};
+use crate::web::language::present;
 use crate::web::player::document;
 use crate::web::player::page::Page;
 use crate::web::widgets::icon::{self, icon};
@@ -123,9 +123,11 @@ impl Component for Studio {
                 ctx.link().send_future(async { Message::Copied(copied.await) });
                 return false;
             }
-            Message::Copied(true) => self.done = "Copied.",
+            Message::Copied(true) => self.done = tr!("Copied."),
             Message::Copied(false) => {
-                self.done = "The browser blocked access to the clipboard. Select the code and copy it yourself.";
+                self.done = tr!(
+                    "The browser blocked access to the clipboard. Select the code and copy it yourself."
+                );
             }
             Message::Step(step, last) => {
                 return self.seen.replace((step, last)) != Some((step, last));
@@ -138,7 +140,23 @@ impl Component for Studio {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        translated(self.in_english(ctx))
+        let link = ctx.link();
+        let chosen = link.callback(|spec: Spec| Message::Chosen(Box::new(spec)));
+        html! {
+            <div class="studio">
+                <h1>{ tr!("Embed a cluster in your page") }</h1>
+                { form(&self.spec, self.seen, &chosen) }
+                <section class="preview" aria-label={tr!("Preview")}>
+                    if !self.problems.is_empty() {
+                        <p class="problem" role="alert">{ self.problems.join(" ") }</p>
+                    }
+                    <div class="scroll" tabindex="0" role="group" aria-label={tr!("The embed at actual size")}>
+                        { self.preview() }
+                    </div>
+                </section>
+                { self.lines(link) }
+            </div>
+        }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
@@ -157,26 +175,6 @@ impl Component for Studio {
 }
 
 impl Studio {
-    fn in_english(&self, ctx: &Context<Self>) -> Html {
-        let link = ctx.link();
-        let chosen = link.callback(|spec: Spec| Message::Chosen(Box::new(spec)));
-        html! {
-            <div class="studio">
-                <h1>{ tr!("Embed a cluster in your page") }</h1>
-                { form(&self.spec, self.seen, &chosen) }
-                <section class="preview" aria-label="Preview">
-                    if !self.problems.is_empty() {
-                        <p class="problem" role="alert">{ self.problems.join(" ") }</p>
-                    }
-                    <div class="scroll" tabindex="0" role="group" aria-label="The embed at actual size">
-                        { self.preview() }
-                    </div>
-                </section>
-                { self.lines(link) }
-            </div>
-        }
-    }
-
     /// The embed. Its address differs from that of the page around it, since browsers refuse a page inside itself.
     fn preview(&self) -> Html {
         if !location::has_folder() {
@@ -185,7 +183,7 @@ impl Studio {
         let language = self.spec.language.unwrap_or(ENGLISH);
         let address = format!("{}?studio&lang={language}{}", public_page(), self.spec.frame());
         html! {
-            <iframe ref={self.frame.clone()} src={address} title="The embed as your readers will see it"></iframe>
+            <iframe ref={self.frame.clone()} src={address} title={tr!("The embed as your readers will see it")}></iframe>
         }
     }
 
@@ -198,7 +196,7 @@ impl Studio {
                     <img src={png::data_url(&with_fixed_theme(picture, is_dark))} alt={caption.clone()}
                         width={self.spec.size.width.to_string()} />
                 }
-                <figcaption class="mid">{ "In this offline copy, the preview is only a static image. On your page, the embed will be interactive." }</figcaption>
+                <figcaption class="mid">{ tr!("In this offline copy, the preview is only a static image. On your page, the embed will be interactive.") }</figcaption>
             </figure>
         }
     }
@@ -233,16 +231,16 @@ impl Studio {
                     <p class="mid">{ says.to_string() }</p>
                     <pre class="mono" tabindex="0">{ lines.to_string() }</pre>
                     <button type="button" class="btn" aria-label={name} onclick={link.callback(move |_| Message::Copy(text.clone()))}>
-                        { icon(icon::COPY) }<span>{ "Copy" }</span>
+                        { icon(icon::COPY) }<span>{ tr!("Copy") }</span>
                     </button>
                 </div>
             }
         };
         html! {
-            <section class="snippets" aria-label="Embed code">
-                <h2>{ "Copy the code" }</h2>
-                <div class="seg" role="group" aria-label="Tool">{ for Tool::ALL.iter().map(tab) }</div>
-                { block(made.place, &made.lines, "Copy the embed code") }
+            <section class="snippets" aria-label={tr!("Embed code")}>
+                <h2>{ tr!("Copy the code") }</h2>
+                <div class="seg" role="group" aria-label={tr!("Tool")}>{ for Tool::ALL.iter().map(tab) }</div>
+                { block(made.place, &made.lines, tr!("Copy the embed code")) }
                 <StillButtons
                     stem={file.trim_end_matches(".svg").to_string()}
                     picture={stills.map(|it| it.picture.clone())}
@@ -250,9 +248,9 @@ impl Studio {
                     is_dark={self.spec.options.theme.is_dark()}
                 />
                 if made.lines.contains(&file) {
-                    <p class="mid">{ format!("Save {file} next to your page. This image is shown while the embed loads, when scripts are disabled, and in print.") }</p>
+                    <p class="mid">{ tr!("Save {file} next to your page. This image is shown while the embed loads, when scripts are disabled, and in print.", file) }</p>
                 }
-                if let Some((says, lines)) = &made.once { { block(says, lines, "Copy the one-time setup code") } }
+                if let Some((says, lines)) = &made.once { { block(says, lines, tr!("Copy the one-time setup code")) } }
                 <p class="done" role="status">{ self.done }</p>
             </section>
         }

@@ -2,6 +2,7 @@
 
 use super::spec::{Size, Spec};
 use crate::find::undecided::Undecided;
+use crate::language::tr;
 use crate::link::{Kind, Query};
 
 /// A tool that makes pages.
@@ -76,47 +77,49 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
     let element = |inside: String| format!("{open}{inside}</quorarium-stage>");
     let (place, lines, once) = match tool {
         Tool::Html => (
-            "Paste this where you want the embed to appear.",
+            tr!("Paste this where you want the embed to appear."),
             element(still.html()),
-            Some(("Add this once to the head of each page:", tag)),
+            Some((tr!("Add this once to the head of each page:"), tag)),
         ),
         Tool::Iframe => (
-            "Paste this where you want the embed to appear. No script is needed.",
+            tr!("Paste this where you want the embed to appear. No script is needed."),
             format!("{}\n<noscript>{}</noscript>", iframe(spec, page), still.html()),
             None,
         ),
         // The preprocessor draws the stills of built-in content itself. Anything else needs the element.
         Tool::MdBook if !has_block(spec) => (
-            "Paste this into a chapter.",
+            tr!("Paste this into a chapter."),
             format!("{tag}\n<div>{}</div>", element(still.html())),
             None,
         ),
         Tool::MdBook => (
-            "Paste this into a chapter.",
+            tr!("Paste this into a chapter."),
             block(spec),
             Some((
-                "Download mdbook-quorarium from a Quorarium release, put it on your PATH, and add this once to book.toml:",
+                tr!(
+                    "Download mdbook-quorarium from a Quorarium release, put it on your PATH, and add this once to book.toml:"
+                ),
                 format!("[preprocessor.quorarium]\npage = \"{folder}/\""),
             )),
         ),
         Tool::Docusaurus => (
-            "Paste this into a Markdown (MDX) page.",
+            tr!("Paste this into a Markdown (MDX) page."),
             element(still.markdown()),
             Some((
-                "Add this once to docusaurus.config.js:",
+                tr!("Add this once to docusaurus.config.js:"),
                 format!("scripts: [{{ src: '{script}', defer: true }}],"),
             )),
         ),
         Tool::MkDocs => (
-            "Paste this into a Markdown page, with a blank line before and after it.",
+            tr!("Paste this into a Markdown page, with a blank line before and after it."),
             element(still.markdown()),
-            Some(("Add this once to mkdocs.yml:", format!("extra_javascript:\n  - {script}"))),
+            Some((tr!("Add this once to mkdocs.yml:"), format!("extra_javascript:\n  - {script}"))),
         ),
         Tool::VitePress => (
-            "Paste this into a Markdown page.",
+            tr!("Paste this into a Markdown page."),
             element(format!("\n\n{}\n\n", still.markdown())),
             Some((
-                "Add this once to .vitepress/config.js:",
+                tr!("Add this once to .vitepress/config.js:"),
                 format!(
                     "head: [['script', {{ src: '{script}', defer: '' }}]],\n\
                      vue: {{ template: {{ compilerOptions: {{ isCustomElement: tag => tag === 'quorarium-stage' }} }} }},"
@@ -125,18 +128,18 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
         ),
         // The picture is a directive of its own, so that Sphinx copies it, and has it in PDF and EPUB too.
         Tool::Sphinx => (
-            "Paste this into a reStructuredText page.",
+            tr!("Paste this into a reStructuredText page."),
             format!(
                 ".. raw:: html\n\n   {open}\n\n{}\n\n.. raw:: html\n\n   </quorarium-stage>",
                 still.directive()
             ),
             Some((
-                "Add this once to conf.py:",
+                tr!("Add this once to conf.py:"),
                 format!("html_js_files = [('{script}', {{'defer': 'defer'}})]"),
             )),
         ),
         Tool::Hugo => (
-            "Paste this into a Markdown page, and put the image in that page's bundle.",
+            tr!("Paste this into a Markdown page, and put the image in that page's bundle."),
             format!(
                 "{{{{< quorarium{} still=\"{}\" alt=\"{}\" >}}}}",
                 // A shortcode's parameter is a plain string. Hugo escapes it for HTML when it fills in the layout.
@@ -145,16 +148,22 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
                 // Hugo has no way to write a backslash next to an escaped quote.
                 still.caption.replace('\\', "∖").replace('"', "\\\"")
             ),
-            Some(("Save this once as layouts/shortcodes/quorarium.html:", layout(&tag))),
+            Some((tr!("Save this once as layouts/shortcodes/quorarium.html:"), layout(&tag))),
         ),
-        Tool::Jupyter => ("Paste this into a code cell.", jupyter(spec, page, &still.file), None),
+        Tool::Jupyter => {
+            (tr!("Paste this into a code cell."), jupyter(spec, page, &still.file), None)
+        }
         Tool::Reveal => (
-            "Paste this into your deck as a new slide. Click the embed to give it keyboard focus. To return the focus to the slides, press Escape or step past the end of the run.",
+            tr!(
+                "Paste this into your deck as a new slide. Click the embed to give it keyboard focus. To return the focus to the slides, press Escape or step past the end of the run."
+            ),
             format!("<section>\n{}\n</section>", element(still.html())),
-            Some(("Add this once to the head of the page:", format!("{tag}\n{DECK}"))),
+            Some((tr!("Add this once to the head of the page:"), format!("{tag}\n{DECK}"))),
         ),
         Tool::Readme => (
-            "Paste this into a Markdown page on a site that does not allow scripts. The image links to the interactive page.",
+            tr!(
+                "Paste this into a Markdown page on a site that does not allow scripts. The image links to the interactive page."
+            ),
             still.markdown(),
             None,
         ),

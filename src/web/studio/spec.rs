@@ -1,6 +1,6 @@
 //! The choice made in the studio, and its addresses.
 
-use crate::language::{ENGLISH, LANGUAGES};
+use crate::language::{ENGLISH, LANGUAGES, tr};
 use crate::link::{Kind, Query, quotable};
 use crate::protocol::digest::Digest;
 use crate::web::embed::options::{Controls, Options, Panel, Subject, is_lesson};
@@ -60,15 +60,12 @@ impl Spec {
             match key {
                 "size" => match size(value) {
                     Some(size) => spec.size = size,
-                    None => problems.push(format!(
-                        "The size must be between {}x{} and {}x{}. The height can also be \"auto\".",
-                        WIDTHS.0, HEIGHTS.0, WIDTHS.1, HEIGHTS.1
-                    )),
+                    None => problems.push(tr!("The size must be between {min_width}x{min_height} and {max_width}x{max_height}. The height can also be \"auto\".", min_width = WIDTHS.0, min_height = HEIGHTS.0, max_width = WIDTHS.1, max_height = HEIGHTS.1)),
                 },
                 "lang" => match language(value) {
                     Some(tag) => spec.language = Some(tag),
                     None => problems
-                        .push(format!("The language \"{}\" is not available.", quotable(value))),
+                        .push(tr!("The language \"{tag}\" is not available.", tag = quotable(value))),
                 },
                 key if own.get(key).is_some() => {}
                 key => spec.moment.push((key.to_string(), value.to_string())),

@@ -2,6 +2,7 @@
 
 use super::spec::Spec;
 use crate::catalog::find_protocol;
+use crate::language::in_english;
 use crate::link::Link;
 use crate::link::route::Route;
 use crate::render::stage;
@@ -18,7 +19,8 @@ use yew::Renderer;
 use yew::platform::pinned::oneshot;
 use yew::prelude::*;
 
-/// None if the moment cannot be opened; the preview says why.
+/// The stills of a moment, or `None` if it cannot be opened. They are in English, because the studio's language may not cover
+/// what it embeds.
 pub async fn stills(spec: &Spec) -> Option<Stills> {
     let address = spec.frame();
     let (_, query) = address.split_once('?').unwrap_or_default();
@@ -36,8 +38,10 @@ pub async fn stills(spec: &Spec) -> Option<Stills> {
     };
     load_protocols(text.words()).await.ok()?;
     let mut state = LabState::new(open_session(&set_up).ok()?);
-    state.open_text(&text, &link, Vec::new());
-    Some(Stills::of(state.run.session()))
+    in_english(|| {
+        state.open_text(&text, &link, Vec::new());
+        Some(Stills::of(state.run.session()))
+    })
 }
 
 /// Opens a page outside of the document, and waits until it has made its own picture.

@@ -1,6 +1,5 @@
 //! Parts of the page that are drawn again only when their value has changed.
 
-use crate::web::language::translated;
 use std::any::Any;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -52,7 +51,7 @@ impl Component for MemoComponent {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        translated(ctx.props().part.draw())
+        ctx.props().part.draw()
     }
 }
 

@@ -1,11 +1,11 @@
 //! The buttons that save or copy a still. Share, the studio and Multi-Raft all show them.
 
+use crate::language::tr;
 use crate::render::stylesheet::with_fixed_theme;
 use crate::render::{mermaid, still};
 use crate::session::Session;
 use crate::web::browser;
 use crate::web::browser::{files, png};
-use crate::web::language::translated;
 use yew::prelude::*;
 
 /// A static picture of a run, for slides and for pages without scripts.
@@ -80,7 +80,7 @@ impl Component for StillButtons {
             Message::SavePng => {
                 let saved = png::save(format!("{stem}.png"), fixed());
                 ctx.link().send_future(async {
-                    let failed = "The browser could not render the PNG. Save the SVG instead.";
+                    let failed = tr!("The browser could not render the PNG. Save the SVG instead.");
                     Message::Done(if saved.await { "" } else { failed })
                 });
             }
@@ -91,9 +91,10 @@ impl Component for StillButtons {
             Message::Copy => {
                 let copied = png::copy(fixed());
                 ctx.link().send_future(async {
-                    let failed =
-                        "The browser did not allow the image to be copied. Save the PNG instead.";
-                    Message::Done(if copied.await { "Image copied." } else { failed })
+                    let failed = tr!(
+                        "The browser did not allow the image to be copied. Save the PNG instead."
+                    );
+                    Message::Done(if copied.await { tr!("Image copied.") } else { failed })
                 });
             }
             Message::Done(outcome) => self.outcome = outcome,
@@ -108,14 +109,14 @@ impl Component for StillButtons {
                     onclick={ctx.link().callback(move |_| message)}>{ label }</button>
             }
         };
-        translated(html! {
+        html! {
             <div class="still-buttons">
-                { button("Copy as image", Message::Copy) }
-                { button("Save as PNG", Message::SavePng) }
-                { button("Save as SVG", Message::SaveSvg) }
-                if ctx.props().diagram.is_some() { { button("Save as Mermaid", Message::SaveDiagram) } }
+                { button(tr!("Copy as image"), Message::Copy) }
+                { button(tr!("Save as PNG"), Message::SavePng) }
+                { button(tr!("Save as SVG"), Message::SaveSvg) }
+                if ctx.props().diagram.is_some() { { button(tr!("Save as Mermaid"), Message::SaveDiagram) } }
                 <span role="status">{ self.outcome }</span>
             </div>
-        })
+        }
     }
 }

@@ -7,7 +7,7 @@ use quorarium::fleet::options::Options;
 use quorarium::lesson::course::{COURSE, lessons};
 use quorarium::presets::PRESETS;
 use quorarium::protocol::erased::AnyProtocol;
-use quorarium::protocol::rule::Rule;
+use quorarium::protocol::rule::{Rule, Switch};
 use quorarium::scenario::parse::parse_statement;
 use quorarium::scenario::statement::AnnotationKind;
 use quorarium::session::fleet::presets as fleet_presets;
@@ -144,7 +144,10 @@ fn add_protocol(sections: &mut Sections, protocol: &'static dyn AnyProtocol) {
     let session = open_scenario(&format!("cluster {name} 3")).unwrap().session;
     sections.add("options", session.options().iter().map(|(option, _)| option.description));
     let prose = format!("{name}-rules");
-    sections.add(&prose, own.iter().map(|rule| rule.says));
+    for rule in own {
+        let costs = if let Switch::Efficiency { costs } = rule.switch { Some(costs) } else { None };
+        sections.add(&prose, [rule.says].into_iter().chain(costs));
+    }
     for invariant in session.invariants() {
         sections.add(&prose, source(invariant.section).into_iter().chain([invariant.says]));
     }
@@ -161,9 +164,11 @@ fn add_content(sections: &mut Sections) {
     sections.add("titles", catalog::entries().flat_map(|entry| [entry.title, entry.description]));
     sections.add("titles", lessons().map(|it| it.title));
     for preset in PRESETS {
-        sections.add("titles", [preset.title()]);
+        sections.add("titles", [preset.title(), preset.about()]);
         sections.add(&format!("{}-captions", preset.protocol), captions(preset.text));
     }
+    sections.add("titles", COMPARISONS.iter().flat_map(|it| <[&str; 2]>::from(it.asks())));
+    sections.add("titles", fleet_presets::PRESETS.iter().map(|it| it.title()));
     sections.add("compare-page", COMPARISONS.iter().flat_map(|it| captions(it.text)));
     for path in
         files(Path::new("content/experiments")).iter().filter(|it| it.ends_with(".scenario"))

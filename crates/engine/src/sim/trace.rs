@@ -91,10 +91,10 @@ impl TraceLine {
         let found = all().find(decides).or_else(|| all().rfind(|it| reasoned(it) && !is_aside(it)));
         let found = found.or_else(|| all().rfind(reasoned));
         let Some(it) = found.or_else(|| all().rfind(said)) else {
-            return ("", "", SIMULATION);
+            return ("", "", lookup(SIMULATION));
         };
         let why = it.why.find(". ").map_or(&*it.why, |end| &it.why[..=end]);
-        (&it.what, why, it.rule.map_or(SIMULATION, |rule| rule.section))
+        (&it.what, why, lookup(it.rule.map_or(SIMULATION, |rule| rule.section)))
     }
 
     /// All sentences, each with its reason.

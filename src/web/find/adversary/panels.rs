@@ -3,6 +3,7 @@
 use super::{Adversary, Command, Tries};
 use crate::find::counterexample::Figure;
 use crate::find::undecided::Hand;
+use crate::language::tr;
 use crate::protocol::value::grouped;
 use crate::render::hue;
 use crate::session::scene::{MessageEnd, MessageScene, NodeScene};
@@ -32,7 +33,7 @@ impl Adversary {
                 html! {
                     <button type="button" class={classes!("message", hue(it.epoch), it.is_reply.then_some("reply"))} disabled={now.chosen().is_some()} data-do={Command::Deliver(number)}>
                         <b>{ it.kind }</b><span>{ it.epoch.to_string() }</span>
-                        if is_late { <small>{ "too late" }</small> }
+                        if is_late { <small>{ tr!("too late") }</small> }
                     </button>
                 }
             };
@@ -51,7 +52,7 @@ impl Adversary {
         html! {
             <>
                 <h2>{ now.hand.description() }</h2>
-                <p class="dim">{ "In each row, the message closest to the node arrives first. Click a message to deliver it now." }</p>
+                <p class="dim">{ tr!("In each row, the message closest to the node arrives first. Click a message to deliver it now.") }</p>
                 <ul>{ for scene.nodes.iter().enumerate().map(row) }</ul>
             </>
         }
@@ -59,20 +60,21 @@ impl Adversary {
 
     pub(super) fn chance(&self) -> Html {
         let now = self.run.at(self.step);
-        let steps =
-            |steps: u64| if steps == 1 { "1 step".to_string() } else { format!("{steps} steps") };
+        let steps = |steps: u64| {
+            if steps == 1 { tr!("1 step").to_string() } else { tr!("{steps} steps", steps) }
+        };
         html! {
             <>
                 <dl>
-                    <div><dt>{ "age of oldest message" }</dt><dd>{ steps(adversary::longest_wait(&now.world)) }</dd></div>
-                    <div><dt>{ "longest delay so far" }</dt><dd>{ steps(now.longest_wait) }</dd></div>
+                    <div><dt>{ tr!("age of oldest message") }</dt><dd>{ steps(adversary::longest_wait(&now.world)) }</dd></div>
+                    <div><dt>{ tr!("longest delay so far") }</dt><dd>{ steps(now.longest_wait) }</dd></div>
                 </dl>
                 if self.run.hand == Hand::Adversary {
-                    <button type="button" class="btn pri" data-do={Command::Randomize}>{ "Randomize order" }</button>
+                    <button type="button" class="btn pri" data-do={Command::Randomize}>{ tr!("Randomize order") }</button>
                 } else {
-                    <button type="button" class="btn pri" data-do={Command::Rewind}>{ "Rewind to the adversary" }</button>
+                    <button type="button" class="btn pri" data-do={Command::Rewind}>{ tr!("Rewind to the adversary") }</button>
                 }
-                { self.tries.as_ref().map_or_else(|| html! { <p class="about">{ "Basic Paxos is always safe, but it cannot guarantee termination, because messages might keep arriving in the order shown here. If you randomize the order, the simulator picks each step at random." }</p> }, histogram) }
+                { self.tries.as_ref().map_or_else(|| html! { <p class="about">{ tr!("Basic Paxos is always safe, but it cannot guarantee termination, because messages might keep arriving in the order shown here. If you randomize the order, the simulator picks each step at random.") }</p> }, histogram) }
             </>
         }
     }
@@ -96,7 +98,7 @@ fn histogram(tries: &Tries) -> Html {
             <>
                 <rect x={x.clone()} y={(70 - height).to_string()} width="23" height={height.to_string()} />
                 if bar % 5 == 0 {
-                    <text {x} y="86">{ if bar == 0 { "0 steps".to_string() } else { (bar * BAR).to_string() } }</text>
+                    <text {x} y="86">{ if bar == 0 { tr!("0 steps").to_string() } else { (bar * BAR).to_string() } }</text>
                 }
             </>
         }
@@ -106,7 +108,7 @@ fn histogram(tries: &Tries) -> Html {
             <svg class="bars" viewBox="0 0 400 90" aria-hidden="true">
                 { for counts.iter().enumerate().map(bar) }
             </svg>
-            <figcaption class="about">{ format!("A value was chosen in {chosen} of {all} random runs. In half of those runs, it was chosen within {median} steps.") }</figcaption>
+            <figcaption class="about">{ tr!("A value was chosen in {chosen} of {all} random runs. In half of those runs, it was chosen within {median} steps.", chosen, all, median) }</figcaption>
         </figure>
     }
 }

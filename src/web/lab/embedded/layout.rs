@@ -1,7 +1,7 @@
 //! The layout of an embedded lab: the headline, the picture, and one bar.
 
 use super::host::EmbedHost;
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::link::View;
 use crate::web::embed::bar::{self, Progress};
 use crate::web::embed::options::Panel;
@@ -15,11 +15,11 @@ pub fn lay_out(frame: &EmbedHost, state: &LabState, parts: &LabParts) -> Html {
     let unread = state.sharing.is_opening && options.is_packed();
     html! {
         <>
-            <h1 class="sr">{ state.run.session().heading().unwrap_or(state.run.title()).to_string() }</h1>
+            <h1 class="sr">{ state.run.session().heading().map(lookup).unwrap_or(state.run.title()).to_string() }</h1>
             { parts.notices() }
             if options.has(Panel::Caption) { { caption(state, parts) } }
             if state.view_options.view == View::Stage {
-                <section class={if unread { "stagebox unread" } else { "stagebox" }} aria-label="Cluster">
+                <section class={if unread { "stagebox unread" } else { "stagebox" }} aria-label={tr!("Cluster")}>
                     { parts.picture() }
                     <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
                 </section>
@@ -38,7 +38,7 @@ fn caption(state: &LabState, parts: &LabParts) -> Html {
         <div class="caption">
             { parts.words() }
             if let Some(remark) = state.run.session().caption() {
-                <p class="mid">{ remark.to_string() }</p>
+                <p class="mid">{ lookup(remark).to_string() }</p>
             }
         </div>
     }

@@ -1,7 +1,9 @@
 //! How an embedded lab carries out the parent's commands, and what it reports.
 
 use super::host::EmbedHost;
+use crate::language::{in_english, is_translating};
 use crate::sim::history::Record;
+use crate::sim::trace::TraceLine;
 use crate::web::action::UiAction;
 use crate::web::browser::{self, location};
 use crate::web::embed::command::EmbedCommand;
@@ -101,7 +103,7 @@ fn report(state: &LabState) -> Report<'_> {
     let session = state.run.session();
     Report {
         protocol: session.protocol(),
-        title: session.heading().unwrap_or(state.run.title()),
+        title: session.heading().unwrap_or(session.protocol_title()),
         step: state.run.step(),
         last: state.run.shown.last_step,
         time: session.now().0 as f64 / 1_000.0,
@@ -113,14 +115,25 @@ fn report(state: &LabState) -> Report<'_> {
 
 /// Reports a step, and the notable events since the last report.
 fn tell_step(state: &LabState, last_told: u64) {
-    report(state).post_step(state.run.shown.words());
+    let line = english_line(state, state.run.step());
+    let words = line.as_ref().map(|it| (&*it.says, &*it.why, &*it.section));
+    report(state).post_step(words.unwrap_or_else(|| in_english(|| state.run.shown.words())));
     let from = last_told.max(state.run.step().saturating_sub(TOLD_MAX)) + 1;
     for step in from..=state.run.step() {
         if let Some(kind) = state.run.session().record(step).as_ref().and_then(kind) {
-            let line = state.run.shown.lines.iter().find(|line| line.trace.event.step == step);
-            let says = line.map_or("", |line| &line.trace.says);
+            let line = english_line(state, step);
+            let says = line.as_ref().map_or("", |line| &line.says);
             post(&Event::Event { kind, step, says });
         }
+    }
+}
+
+/// The line of a step near the current one. It is in English even if the embed is not, because a program reads it.
+fn english_line(state: &LabState, step: u64) -> Option<TraceLine> {
+    let shown = state.run.shown.line_of(step)?;
+    match is_translating() {
+        true => in_english(|| state.run.session().tell(step, step).pop()),
+        false => Some(shown.clone()),
     }
 }
 

@@ -1,6 +1,7 @@
 //! The caption that an audience reads at a moment: a step, the title of a part, a question, or its answer.
 
 use super::PresenterState;
+use crate::language::{lookup, tr};
 use crate::web::lab::host::{Lecture, LectureQuestion};
 use crate::web::lab::state::LabState;
 use crate::web::present::slides::{Round, Slide};
@@ -32,9 +33,11 @@ pub(super) fn caption<'a>(
         (Some(Slide::Title), Some(lecture)) => {
             Caption::Words(lecture.title.clone(), lecture.place.clone(), String::new())
         }
-        (Some(Slide::Goals), Some(lecture)) => {
-            Caption::Words("Try it yourself.".to_string(), lecture.goals.join(" "), String::new())
-        }
+        (Some(Slide::Goals), Some(lecture)) => Caption::Words(
+            tr!("Try it yourself.").to_string(),
+            lecture.goals.join(" "),
+            String::new(),
+        ),
         (Some(Slide::Ask(block, round)), _) => {
             asked(block).map_or_else(|| step(state, now), |it| Caption::Question(it, round))
         }
@@ -60,7 +63,7 @@ fn step<'a>(state: &LabState, now: &PresenterState) -> Caption<'a> {
     let note = stop.map(|stop| stop.note.clone()).unwrap_or_default();
     let empty = String::new;
     if let Some(heading) = session.heading().filter(|_| state.run.step() == 0) {
-        return Caption::Words(heading.to_string(), note, empty());
+        return Caption::Words(lookup(heading).to_string(), note, empty());
     }
     let headline = if note.is_empty() { state.run.shown.scene.headline.clone() } else { note };
     match state.run.shown.line() {

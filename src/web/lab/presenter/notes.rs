@@ -1,6 +1,7 @@
 //! What the speaker notes say about a lab or a lesson.
 
 use super::PresenterState;
+use crate::language::{lookup, tr};
 use crate::lesson::player::Pending;
 use crate::presets;
 use crate::web::lab::host::{Lecture, LectureQuestion};
@@ -21,7 +22,7 @@ pub(super) fn notes_update(
     let (says, why, section) = state.run.shown.words();
     let step = state.run.step();
     let update = NotesUpdate {
-        place: format!("Step {step} of {}", state.run.shown.last_step),
+        place: tr!("Step {step} of {last}", step, last = state.run.shown.last_step),
         says: says.to_string(),
         why: format!("{why} {section}"),
         ahead: ahead(state, lecture, now, is_frozen),
@@ -48,9 +49,9 @@ pub(super) fn notes_update(
         .map(|line| format!("{}. {}", line.trace.event.step, line.trace.says))
         .collect();
     let stop = now.story.present(step);
-    let presets = presets::of(session.protocol()).map(|preset| preset.title());
+    let presets = presets::of(session.protocol()).map(|preset| lookup(&preset.title()).to_string());
     NotesUpdate {
-        title: session.heading().unwrap_or(session.protocol_title()).to_string(),
+        title: lookup(session.heading().unwrap_or(session.protocol_title())).to_string(),
         notes: stop
             .into_iter()
             .flat_map(|it| [&it.note].into_iter().chain(&it.asides))
@@ -72,7 +73,7 @@ fn ahead(
     let recorded = || {
         let next = state.run.step() + 1;
         let line = state.run.shown.lines.iter().find(|line| line.trace.event.step == next);
-        line.map_or("The simulation advances by one step.".to_string(), |line| {
+        line.map_or(tr!("The simulation advances by one step.").to_string(), |line| {
             line.trace.says.clone()
         })
     };
@@ -80,23 +81,23 @@ fn ahead(
         return match now.story.ahead(state.run.step()) {
             _ if now.story.is_empty() || state.run.bookmark.is_some() => recorded(),
             Some(stop) => stop.note.clone(),
-            None => "The scenario ends.".to_string(),
+            None => tr!("The scenario ends.").to_string(),
         };
     };
     if !trail.is_last() {
-        return "The next click goes to a slide that you have already shown.".to_string();
+        return tr!("The next click goes to a slide that you have already shown.").to_string();
     }
     let asked = |block: usize| lecture.questions.iter().find(|asked| asked.block == block);
     match lecture.stop {
         Pending::Question(block) if let Some(round) = trail.round(block) => {
-            round.next().map_or("The next click reveals the answer.", Round::says).to_string()
+            round.next().map_or(tr!("The next click reveals the answer."), Round::says).to_string()
         }
         Pending::Question(block) => asked(block).map_or(String::new(), |asked| asked.ask.clone()),
-        Pending::Moves(_) => "The run continues.".to_string(),
+        Pending::Moves(_) => tr!("The run continues.").to_string(),
         Pending::Goals if trail.page() != Slide::Goals => lecture.goals.join(" "),
         Pending::Goals | Pending::Nothing if is_frozen => {
-            "The next part starts after you unfreeze the picture.".to_string()
+            tr!("The next part starts after you unfreeze the picture.").to_string()
         }
-        Pending::Goals | Pending::Nothing => format!("Next: {}", lecture.after.1),
+        Pending::Goals | Pending::Nothing => tr!("Next: {title}", title = lecture.after.1),
     }
 }

@@ -81,7 +81,7 @@ fn words(said: &Caption, lang: Option<String>) -> Html {
                 <div class={format!("said fit-{size}")}>
                     <h1 class="big">{ says }</h1>
                     <p class="why right" {lang}>
-                        <span class="sign">{ icon(icon::TICK) }</span><span class="sr">{ "Correct answer: " }</span>
+                        <span class="sign">{ icon(icon::TICK) }</span><span class="sr">{ tr!("Correct answer: ") }</span>
                         <b>{ format!("{number}. {}:", answer.trim_end_matches('.')) }</b>{ " " }{ *why }
                     </p>
                 </div>
@@ -100,7 +100,7 @@ fn question(asked: &LectureQuestion, lang: Option<String>) -> Html {
         html! {
             <li class={is_chosen.then_some("on")}>
                 <span class="number">{ place + 1 }</span>
-                <span>{ says }if is_chosen { <span class="sr">{ " (selected)" }</span> }</span>
+                <span>{ says }if is_chosen { <span class="sr">{ tr!(" (selected)") }</span> }</span>
             </li>
         }
     };
@@ -124,12 +124,12 @@ fn invariants(state: &LabState) -> Html {
     match broken.is_empty() {
         true => html! {
             <p class="hold">{ icon(icon::TICK) }{ match lines.len() {
-                1 => "1 invariant holds".to_string(),
-                count => format!("{count} invariants hold"),
+                1 => tr!("1 invariant holds").to_string(),
+                count => tr!("{count} invariants hold", count),
             } }</p>
         },
         false => html! {
-            <p class="hold bad">{ icon(icon::CROSS) }{ format!("{} violated", broken.join(", ")) }</p>
+            <p class="hold bad">{ icon(icon::CROSS) }{ tr!("{invariants} violated", invariants = broken.join(", ")) }</p>
         },
     }
 }

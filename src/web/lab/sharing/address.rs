@@ -1,5 +1,6 @@
 //! The address of the present moment: a link that leads another reader to the same state.
 
+use crate::language::msg;
 use crate::link::{Link, View};
 use crate::web::action::Sheet;
 use crate::web::lab::state::LabState;
@@ -8,7 +9,8 @@ use crate::web::lab::state::LabState;
 const PACKED_MAX: usize = 60_000;
 
 /// Why a history has no link.
-pub const TOO_LONG: &str = "This run is too long to fit in a link. Save it to a file instead.";
+pub const TOO_LONG: &str =
+    msg!("This run is too long to fit in a link. Save it to a file instead.");
 
 /// The address, made when the reader rests.
 #[derive(Default)]

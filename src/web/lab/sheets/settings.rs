@@ -1,5 +1,6 @@
 //! Cluster, network, disk, timers and rules: every option with its default and the way back to it.
 
+use crate::language::{lookup, tr};
 use crate::protocol::options::{OptionKind, OptionSpec, OptionValue};
 use crate::protocol::rule::{Rule, Switch};
 use crate::web::lab::state::LabState;
@@ -12,17 +13,17 @@ pub fn settings(state: &LabState) -> Html {
     let session = state.run.session();
     html! {
         <>
-            <h3>{ "Cluster" }</h3>
-            <p class="dim">{ "Changing these settings starts a new run." }</p>
+            <h3>{ tr!("Cluster") }</h3>
+            <p class="dim">{ tr!("Changing these settings starts a new run.") }</p>
             { super::cluster::size_and_seed(state) }
-            <h3>{ "Network, disk and timers" }</h3>
-            <p class="dim">{ "Changes to these settings take effect at the current step." }</p>
-            { manual("network", "Deliver messages manually", state.run.shown.scene.network_manual) }
-            { manual("timers", "Trigger timers manually", state.run.shown.scene.timers_manual) }
+            <h3>{ tr!("Network, disk and timers") }</h3>
+            <p class="dim">{ tr!("Changes to these settings take effect at the current step.") }</p>
+            { manual("network", tr!("Deliver messages manually"), state.run.shown.scene.network_manual) }
+            { manual("timers", tr!("Trigger timers manually"), state.run.shown.scene.timers_manual) }
             { for session.options().iter().map(|(choice, setting)| option(choice, setting, session.default_of(choice))) }
             { locals(state) }
-            <h3>{ "Rules" }</h3>
-            <p class="dim">{ "Turning a rule off disables it on every node. Each rule has a note that explains what can go wrong without it." }</p>
+            <h3>{ tr!("Rules") }</h3>
+            <p class="dim">{ tr!("Turning a rule off disables it on every node. Each rule has a note that explains what can go wrong without it.") }</p>
             { for session.rules().iter().filter(|(rule, _)| rule.can_be_off()).map(|(it, on)| rule(it, *on)) }
         </>
     }
@@ -37,8 +38,8 @@ fn locals(state: &LabState) -> Html {
     let known = state.run.session().local_options().into_iter();
     html! {
         <>
-            <h3>{ "Per-link and per-node settings" }</h3>
-            <p class="dim">{ "For example, type \"latency A-B 46ms\", \"disk B 5ms\" or \"region B east-us\"." }</p>
+            <h3>{ tr!("Per-link and per-node settings") }</h3>
+            <p class="dim">{ tr!("For example, type \"latency A-B 46ms\", \"disk B 5ms\" or \"region B east-us\".") }</p>
             <div class="locals">
                 { field("set".to_string(), "do set {}".to_string(), String::new()) }
                 { for known.map(|(option, value)| field(option.to_string(), format!("do set {option} {{}}"), value)) }
@@ -85,12 +86,12 @@ fn option(choice: &'static OptionSpec, setting: &OptionValue, default: &str) -> 
         <div class="option">
             <label for={name}><code>{ name }</code></label>
             { control }
-            <p class="mid">{ choice.description }</p>
+            <p class="mid">{ lookup(choice.description) }</p>
             if is_default {
-                <span class="dim">{ "default" }</span>
+                <span class="dim">{ tr!("default") }</span>
             } else {
                 <button type="button" class="btn" data-do={format!("do set {name} {default}")}>
-                    { format!("Reset to {default}") }
+                    { tr!("Reset to {default}", default) }
                 </button>
             }
         </div>
@@ -100,10 +101,12 @@ fn option(choice: &'static OptionSpec, setting: &OptionValue, default: &str) -> 
 fn rule(rule: &'static Rule, is_on: bool) -> Html {
     let next = if is_on { "off" } else { "on" };
     let breaks = match rule.switch {
-        Switch::Safety { breaks, .. } => format!("Without this rule, {breaks} can be violated."),
-        Switch::Efficiency { costs } => format!("Without this rule, {costs}."),
+        Switch::Safety { breaks, .. } => {
+            tr!("Without this rule, {breaks} can be violated.", breaks)
+        }
+        Switch::Efficiency { costs } => tr!("Without this rule, {costs}.", costs = lookup(costs)),
         Switch::Liveness { .. } => {
-            "Without this rule, the cluster may never make progress.".to_string()
+            tr!("Without this rule, the cluster may never make progress.").to_string()
         }
         Switch::Fixed => String::new(),
     };
@@ -111,7 +114,7 @@ fn rule(rule: &'static Rule, is_on: bool) -> Html {
         <label class={if is_on { "row" } else { "row off" }}>
             <input type="checkbox" checked={is_on} data-do={format!("do rule {next} {}", rule.id)} />
             <span>
-                { rule.says }{ " " }<span class="cite">{ rule.section }</span>
+                { lookup(rule.says) }{ " " }<span class="cite">{ lookup(rule.section) }</span>
                 <span class="dim">{ format!(" {breaks}") }</span>
             </span>
         </label>
