@@ -92,16 +92,7 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
             format!("{tag}\n<div>{}</div>", element(still.html())),
             None,
         ),
-        Tool::MdBook => (
-            tr!("Paste this into a chapter."),
-            block(spec),
-            Some((
-                tr!(
-                    "Download mdbook-quorarium from a Quorarium release, put it on your PATH, and add this once to book.toml:"
-                ),
-                format!("[preprocessor.quorarium]\npage = \"{folder}/\""),
-            )),
-        ),
+        Tool::MdBook => (tr!("Paste this into a chapter."), block(spec), Some(book_setup(folder))),
         Tool::Docusaurus => (
             tr!("Paste this into a Markdown (MDX) page."),
             element(still.markdown()),
@@ -169,6 +160,16 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
         ),
     };
     Snippet { once, place, lines }
+}
+
+/// The one-time setup of mdBook's preprocessor, with its instruction.
+fn book_setup(folder: &str) -> (&'static str, String) {
+    (
+        tr!(
+            "Download mdbook-quorarium from a Quorarium release, put it on your PATH, and add this once to book.toml:"
+        ),
+        format!("[preprocessor.quorarium]\npage = \"{folder}/\""),
+    )
 }
 
 /// The fallback image, for readers without scripts, for slow networks and for paper.
