@@ -86,7 +86,7 @@ impl Page {
 
     /// Writes a script into the sheet, and runs it.
     async fn run_script(&self, text: &str) -> WebDriverResult<()> {
-        self.reach_control("form.editor textarea", "").await?;
+        self.reach_control("form.editor button", "Run").await?;
         let script = "const field = document.querySelector('form.editor textarea');
             field.value = arguments[0];
             field.dispatchEvent(new Event('input', { bubbles: true }))";

@@ -84,7 +84,8 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         page.until("ten proposals", &format!("{proposals} >= 10")).await?;
         page.press_button("coffee in").await?;
         page.sees("h1", "coffee is chosen").await?;
-        page.until("the choice in the address", "location.hash.includes('moves=')").await?;
+        let is_current = "location.hash.endsWith('k=' + document.querySelector('.slider').value)";
+        page.until("the last step in the address", is_current).await?;
         page.refresh().await?;
         page.sees("h1", "coffee is chosen").await?;
         page.press_button("Rewind to the adversary").await?;

@@ -52,7 +52,7 @@ fn a_still_is_saved_and_copied_as_a_png() {
 
         page.open("#/multi-raft?theme=light").await?;
         page.press_button("Share").await?;
-        assert_eq!(save_png(page, "multi-raft", "multi-raft.png").await?, (1_440, 0xFF));
+        assert_eq!(save_png(page, "multi-raft", "multi-raft.png").await?, (2_360, 0xFF));
         page.assert_no_console_errors().await
     });
 }
