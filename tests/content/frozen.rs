@@ -66,6 +66,14 @@ fn a_language_file_still_translates_steps_and_headlines() {
     assert_eq!(english(texts), [""; 0]);
 }
 
+#[test]
+fn a_language_file_of_format_2_keeps_every_row() {
+    let text = include_str!("../data/frozen/de-format-2.toml");
+    let rows = File::read(text).unwrap().rows();
+    assert_eq!(rows.len(), written_keys(text).len());
+    assert!(rows.iter().any(|(_, it)| it == "{one} und {other} sind über {key} uneins."));
+}
+
 /// The keys of a language file as they are written, without migration.
 fn written_keys(text: &str) -> Vec<String> {
     let file: toml::Table = text.parse().unwrap();
