@@ -196,8 +196,8 @@ impl Page {
         self.driver.screenshot(&shots.join(format!("{name}.png"))).await
     }
 
-    /// The violations that axe-core finds: the rule and the elements, a line each. An element that is partly under
-    /// a sheet, a panel or the dock, or right next to one, does not count as too small, because the reader would scroll first.
+    /// The violations that axe-core finds: the rule and the elements, a line each. An element that lies half under a
+    /// sheet, a panel or the dock is not for pressing there, and has no size that is too small.
     pub async fn accessibility_violations(&self) -> WebDriverResult<Vec<String>> {
         let file = site::root().join("tests/browser/node_modules/axe-core/axe.min.js");
         let axe = fs::read_to_string(&file).unwrap_or_else(|error| {
@@ -211,8 +211,7 @@ impl Page {
             const isCovered = node => {
                 const it = document.querySelector(node.target[0]);
                 const { left, top, right, bottom } = it.getBoundingClientRect();
-                // Axe wants 12 pixels of space around a small target.
-                const corners = [top - 12, top + 1, bottom - 1, bottom + 12].flatMap(y => [[left + 1, y], [right - 1, y]]);
+                const corners = [[left + 1, top + 1], [right - 1, top + 1], [left + 1, bottom - 1], [right - 1, bottom - 1]];
                 return corners.some(([x, y]) => {
                     const over = document.elementFromPoint(x, y)?.closest('.sheet, .panel, .dock');
                     return over && !over.contains(it);

@@ -11,8 +11,8 @@ pub const STYLE: &str = include_str!("../../../static/sheets.css");
 
 /// The elements that can take the focus when a sheet opens, in order of preference.
 const FIRST_IN_SHEET: &[&str] = &[
-    ".sheet .links a",
     ".sheet .body :is(input,select,textarea)",
+    ".sheet .links a",
     ".sheet .body button",
     ".sheet button",
 ];
