@@ -1,9 +1,9 @@
-//! A lab: a session on a stage, with everything that a reader can do to it.
+//! A lab: an interactive view of a simulation session.
 //!
-//! [`state::LabState`] is the one reducer: actions go in, and the component draws what came of them. Each part of the
-//! state has one owner: [`run`] the session and what is read of it, [`playback`] the clock on the screen,
-//! [`view_options`] the reader's choice of what is shown, [`sharing`] links, files, branches and search. What a press or
-//! a key means depends on all of them, and changes none ([`input`]).
+//! [`state::LabState`] is the only reducer. It applies actions, and the component draws the result. Each part of the state
+//! has one owner: [`run`] owns the session and its view model, [`playback`] the displayed clock, [`view_options`] the
+//! display options, and [`sharing`] links, files, branches and search. [`input`] reads all of them to interpret a click or
+//! a key, but changes none.
 
 pub(crate) mod drag;
 pub mod explained;

@@ -1,4 +1,4 @@
-//! The three acts that fit the moment: what a reader would most likely do now, each a statement of the scenario language.
+//! Suggests up to three actions that the reader is most likely to want in the current state.
 
 use super::state::LabState;
 use crate::language::tr;
@@ -10,13 +10,12 @@ use crate::session::scene::{MessageScene, NodeScene, Scene};
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
-/// The most acts that are offered.
 const MOST: usize = 3;
 
-/// An act: its icon, its label and its action.
+/// A suggested action: its icon, its label and its `data-do` text.
 type Act = (&'static str, String, String);
 
-/// The buttons.
+/// Draws a button for each suggested action.
 pub fn acts(state: &LabState) -> Html {
     let scene = &state.run.shown.scene;
     let all = [
@@ -38,7 +37,7 @@ pub fn acts(state: &LabState) -> Html {
         .collect()
 }
 
-/// Where messages wait to be delivered: the first of them.
+/// Suggests delivering the first message, if messages are delivered manually.
 fn deliver(scene: &Scene) -> Option<Act> {
     let MessageScene { number, from, to, .. } =
         scene.messages.first().filter(|_| scene.network_manual)?;
@@ -46,7 +45,7 @@ fn deliver(scene: &Scene) -> Option<Act> {
     Some((icon::DELIVER, label, format!("do deliver #{number}")))
 }
 
-/// Where timers wait to be fired, and nothing else is left to happen: the one that is due first.
+/// Suggests firing the earliest timer, if timers are manual and no message is in flight.
 fn time_out(scene: &Scene) -> Option<Act> {
     let waits = scene.timers_manual && scene.messages.is_empty();
     let timers =
@@ -61,7 +60,7 @@ fn time_out(scene: &Scene) -> Option<Act> {
     ))
 }
 
-/// A new command for the leader, or a new value.
+/// Suggests sending a client request or proposing a value.
 fn write(scene: &Scene, command: &str) -> Option<Act> {
     if matches!(scene.workload, Workload::Proposals(_)) {
         return Some((
@@ -90,7 +89,8 @@ fn write(scene: &Scene, command: &str) -> Option<Act> {
     Some((icon::CLIENT, label, format!("do request {command} to {}", to.name)))
 }
 
-/// The next thing in the life of a lock: three clients ask for it, and then the holder lets go.
+/// Suggests the next action in a lock demo: resume a paused node, request the lock while at least three clients are idle,
+/// or release the lock.
 fn lock(scene: &Scene) -> Option<Act> {
     let view = scene
         .recipes()
@@ -122,7 +122,7 @@ fn restart(scene: &Scene) -> Option<Act> {
     Some((icon::RESET, tr!("Restart {name}", name), format!("do restart {name}")))
 }
 
-/// The node that leads or asks to, otherwise any.
+/// Suggests crashing a running node, preferably a leader or a candidate.
 fn crash(scene: &Scene) -> Option<Act> {
     let rank = |node: &&NodeScene| match node.view.as_ref()?.glyph {
         Glyph::Hexagon => Some(0),

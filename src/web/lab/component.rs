@@ -1,4 +1,4 @@
-//! The component of a lab: hands actions to the reducer, and keeps what is drawn from it.
+//! The lab's Yew component. It passes actions to the reducer and caches the pictures drawn from the state.
 
 use super::drawing::Drawing;
 use super::focus::Focus;
@@ -30,15 +30,14 @@ use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct LabProps {
-    /// The protocol's name in scenarios.
     pub protocol: AttrValue,
     pub page: Page,
-    /// The host that opens the lab and lays it out; without one it is a lab on its own page.
+    /// The host that opens the lab and lays it out. A lab without a host fills its own page.
     #[prop_or_default]
     pub host: Option<HostProp>,
 }
 
-/// News from outside the state.
+/// An event that the component handles.
 pub enum Message {
     Opened,
     /// A control asked for an action.
@@ -48,18 +47,17 @@ pub enum Message {
     Task(Task),
     Visited(String),
     Pointer(web_sys::Event),
-    /// A tick: the browser draws, at this time in milliseconds.
+    /// An animation frame, with its timestamp in milliseconds.
     Frame(f64),
     Resized,
-    /// The sources have come, or are not coming.
+    /// The download of the rules' source code succeeded or failed.
     Sources(rule_source::File),
-    /// The pointer is over this place of the timeline, or over none.
+    /// The pointer's x position over the timeline, or `None` if the pointer has left it.
     Hover(Option<i32>),
 }
 
-/// The component: the state, and what is drawn from it.
 pub struct Lab {
-    /// The state, or why there is none; the words are empty after it was handed over.
+    /// The state, or an error message. The message is empty after the state has been handed to another page.
     pub state: Result<LabState, String>,
     pub chunks: Chunks,
     /// The host while the lab is shown to an audience.
@@ -211,7 +209,7 @@ impl Lab {
         state.apply(action);
     }
 
-    /// The action of a key: the host's own meaning comes first.
+    /// Maps a key to an action. The host's bindings take priority.
     fn key_action(&self, ctx: &Context<Self>, event: &web_sys::Event) -> Option<UiAction> {
         let state = self.state.as_ref().ok()?;
         let name = event.dyn_ref::<KeyboardEvent>()?.key();
@@ -223,14 +221,14 @@ impl Lab {
         own.or_else(|| keys::action(key.as_key()))
     }
 
-    /// Hands the state over to another place; this lab is left without one.
+    /// Hands the state to another page, which leaves this lab without one.
     fn leave(&mut self, ctx: &Context<Self>, destination: Destination) {
         if let Ok(state) = std::mem::replace(&mut self.state, Err(String::new())) {
             ctx.props().page.hand_over(destination, state);
         }
     }
 
-    /// Begins all that follows from a change: the address, frames, files that are needed now.
+    /// Starts the work that follows a state change: updating the URL, requesting a frame and fetching the files now needed.
     fn settle(&mut self, ctx: &Context<Self>) {
         let host = self.host(ctx);
         let Ok(state) = &mut self.state else { return };

@@ -1,29 +1,29 @@
-//! Dragging: a message along its way is delayed and off its way dropped; a line drawn around nodes makes a partition.
+//! The geometry of drag gestures. Dragging a message along its path delays or delivers it, and dragging it off the path
+//! drops it. Drawing a line around nodes creates a partition.
 
 use crate::protocol::time::Micros;
 use crate::render::Point;
 use crate::render::layout::length;
 
-/// A drag shorter than this many tenths of a pixel is a press.
+/// A drag shorter than this many tenths of a pixel counts as a click.
 pub const LEAST: i32 = 80;
 
-/// A message this far off its way, in tenths of a pixel, is dropped.
+/// A message is dropped if it is dragged farther than this from its path, in tenths of a pixel.
 const OFF: i32 = 600;
 
 /// The effect of dragging a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dragged {
-    /// It is lost.
+    /// The message is dropped.
     Drop,
-    /// It arrives so much later.
+    /// The message is delayed by this long.
     Delay(Micros),
-    /// It was dragged to where it goes: it arrives now.
+    /// The message was dragged toward its recipient, so it is delivered now.
     Deliver,
-    /// Nothing changes.
     Nothing,
 }
 
-/// The effect of dragging a message by so much, on the way between two places that it travels in this time.
+/// Returns the effect of dragging a message by the offset `by`. The message takes `travels` to get from `from` to `to`.
 pub fn capsule(by: Point, from: Point, to: Point, travels: Micros) -> Dragged {
     let (x, y) = (i64::from(to.x.0 - from.x.0), i64::from(to.y.0 - from.y.0));
     let whole = i64::from(length(to.x.0 - from.x.0, to.y.0 - from.y.0).max(1));
@@ -42,7 +42,7 @@ pub fn capsule(by: Point, from: Point, to: Point, travels: Micros) -> Dragged {
     }
 }
 
-/// For each of these places, true if it lies inside a closed line, by the even-odd rule.
+/// Returns whether each point lies inside the closed line, using the even-odd rule.
 pub fn inside(line: &[Point], places: &[Point]) -> Vec<bool> {
     let crosses = |place: &Point| {
         let edges = line.iter().zip(line.iter().cycle().skip(1));
@@ -51,7 +51,7 @@ pub fn inside(line: &[Point], places: &[Point]) -> Vec<bool> {
     places.iter().map(crosses).collect()
 }
 
-/// True if a ray from the place to the right meets the edge.
+/// True if a ray cast to the right from the point crosses the edge.
 fn is_left_of_edge(place: Point, a: Point, b: Point) -> bool {
     if (a.y.0 > place.y.0) == (b.y.0 > place.y.0) {
         return false;
@@ -61,7 +61,7 @@ fn is_left_of_edge(place: Point, a: Point, b: Point) -> bool {
     i64::from(place.x.0) < x
 }
 
-/// The path of a line drawn by hand.
+/// Converts a freehand line to SVG path data.
 pub fn path(line: &[Point]) -> String {
     let points: Vec<String> = line.iter().map(Point::to_string).collect();
     format!("M{}", points.join("L"))

@@ -1,4 +1,4 @@
-//! The pictures of a lab, and what they were drawn from: each is drawn anew only when that has changed.
+//! Caches a lab's pictures together with their inputs, so that a picture is redrawn only when its inputs change.
 
 use super::host::LabHost;
 use super::pointer::Pointer;
@@ -14,15 +14,13 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::NodeRef;
 
-/// The pictures.
 pub struct Drawing {
-    /// The element of the stage.
     pub stage: NodeRef,
-    /// The size of the stage, in pixels of its own.
+    /// The size of the stage in pixels, before zooming.
     pub frame: Frame,
     /// The nodes and the messages.
     pub shapes: Rc<Vec<Shape>>,
-    /// What the nodes have, and what counts.
+    /// The shapes next to the nodes, such as their logs and the quorum count.
     pub beside: Rc<Vec<Shape>>,
     beside_of: Option<(Rc<Scene>, Frame, Option<Target>)>,
     /// The timeline and the views other than the stage.
@@ -30,8 +28,8 @@ pub struct Drawing {
     room: Option<Room>,
 }
 
-/// What the size of the stage depends on, but for the window: the view and whether its code is here, the height of the
-/// timeline, a caption, a panel, and a presenter.
+/// Everything except the window that affects the stage's size: the view, whether the views' code is loaded, the timeline's
+/// height, and whether there is a caption, a panel and a presenter.
 type Room = (View, bool, u32, bool, bool, bool);
 
 impl Default for Drawing {
@@ -49,7 +47,7 @@ impl Default for Drawing {
 }
 
 impl Drawing {
-    /// Measures the stage, which is shown so many times as large as it is laid out; true if something has another size.
+    /// Measures the stage, which is magnified by `zoom`. Returns true if the stage or the timeline changed size.
     pub fn measure(&mut self, zoom: f64) -> bool {
         let frame = self.stage.cast::<Element>().map(|stage| {
             let bounds = stage.get_bounding_client_rect();
@@ -61,7 +59,7 @@ impl Drawing {
         self.views.measure() || is_other
     }
 
-    /// True if the stage may have another size since this was asked last.
+    /// True if the stage may have changed size since the last call.
     pub fn has_other_room(
         &mut self,
         state: &LabState,
@@ -75,7 +73,7 @@ impl Drawing {
         self.room.replace(room) != Some(room)
     }
 
-    /// Nodes and messages change with every tick, what the nodes have with a step.
+    /// Redraws the nodes and messages on every frame, and the shapes next to them only when they may have changed.
     pub fn draw(
         &mut self,
         state: &mut LabState,
@@ -89,7 +87,7 @@ impl Drawing {
         }
         self.views.draw(state);
         let options = &state.view_options;
-        // Only the node that the panel is about is marked.
+        // A node is marked as selected only while the panel is open.
         let selected = options.panel.map(|_| options.inspected_node);
         let (scene, clock) = state.on_stage();
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
@@ -102,10 +100,10 @@ impl Drawing {
         }
         self.shapes = Rc::new(shapes);
         let key = (scene.clone(), self.frame, options.selected);
-        // A host may light other targets without a step.
+        // A host can change its highlights even if the step stays the same.
         let may_be_lit = host.is_some() && !state.playback.is_moving();
         if may_be_lit || self.beside_of.as_ref() != Some(&key) {
-            // While it plays, the scene that was drawn last is the one before.
+            // During playback the view model has no previous scene, so the scene that was drawn last is used instead.
             let drawn = self.beside_of.as_ref().map(|(scene, ..)| scene);
             let before = state.run.shown.before.as_ref().or(drawn);
             let before = before.filter(|before| before.step + 1 == scene.step);
@@ -120,7 +118,7 @@ impl Drawing {
         }
     }
 
-    /// The place of a target on the stage.
+    /// The position of a target on the stage.
     pub fn place(&self, target: Target) -> Option<Point> {
         let key = target.to_string();
         Some(self.shapes.iter().find(|shape| shape.key == key)?.at)

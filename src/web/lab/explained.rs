@@ -1,4 +1,4 @@
-//! Why the selected target is as it is; asked of the session only while the reader wants to know.
+//! Explains the selected target's state. The explanation is computed only while the reader has asked to see it.
 
 use super::run::LabRun;
 use crate::render::target::Target;
@@ -6,19 +6,19 @@ use crate::session::scene::Scene;
 use crate::session::why::{About, Quorum, Why};
 use std::rc::Rc;
 
-/// The answers, and what they answer.
+/// The cached explanation, and the query that it answers.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Explained {
-    /// Why the selected target is as it is, otherwise why the present step happened; none while nobody asks.
+    /// The explanation of the selected target, or else of the current step. It is `None` unless the reader asked for it.
     pub why: Option<Rc<Why>>,
-    /// The quorums that elected and committed.
+    /// The quorums that elected a leader or committed an entry.
     pub quorums: Rc<Vec<Quorum>>,
     question: Option<(Rc<Scene>, Option<About>, bool)>,
 }
 
 impl LabRun {
-    /// Brings the answers up to date: why a target is as it is, or why the present step happened, and with `asks_who`
-    /// the quorums. The past is searched only if the question changed.
+    /// Updates the explanation of a target or of the current step. The quorums are computed along with it, or alone if only
+    /// `asks_who` is set. The history is searched only if the query has changed.
     pub fn explain(&mut self, asked: Option<Option<Target>>, asks_who: bool) {
         let scene = &self.shown.scene;
         let about = asked.map(|target| match target {
@@ -33,7 +33,7 @@ impl LabRun {
         if self.explained.question.as_ref().is_some_and(is_same) {
             return;
         }
-        // Without the entry or variable at this step the step itself is explained.
+        // If the entry or variable does not exist at this step, the step itself is explained.
         let session = self.session();
         let why = about
             .and_then(|about| session.why(about).or_else(|| session.why(About::Step(scene.step))));

@@ -1,20 +1,20 @@
-//! The keyboard's focus: with a target that it moved to, into what opened, and back to the control that opened it.
+//! Manages keyboard focus. The focus follows the selection, enters a sheet or panel that opens, and returns when it closes.
 
 use super::state::LabState;
 use crate::web::action::UiAction;
 use crate::web::browser;
 use crate::web::widgets::sheet::{follow_opener, follow_sheet};
 
-/// Where the focus is and where it goes next; controls and targets are given as selectors.
+/// The current focus and its pending moves. Controls and targets are stored as CSS selectors.
 #[derive(Default)]
 pub struct Focus {
     /// The control that opened the open sheet.
     sheet_from: Option<String>,
-    /// The target that the keyboard opened the panel of.
+    /// The target whose panel was opened with the keyboard.
     panel_from: Option<String>,
-    /// The focus goes into the panel once it is drawn.
+    /// Whether to focus the panel after the next render.
     enters_panel: bool,
-    /// The focus goes to the selected target once it is drawn.
+    /// Whether to focus the selected target after the next render.
     has_moved: bool,
     /// The target that has the focus.
     held: Option<String>,
@@ -24,24 +24,24 @@ pub struct Focus {
 const IN_PANEL: &[&str] = &[".panel .act", ".panel button"];
 
 impl Focus {
-    /// A key does this: the focus may go with the selection.
+    /// Records whether the focus should move as a result of this keyboard action.
     pub fn follow_key(&mut self, action: &UiAction) {
         self.has_moved |= matches!(
             action,
             UiAction::MoveSelection(_) | UiAction::MoveSelectionDown(_) | UiAction::Letter('l')
         );
-        // A press with the pointer leaves the focus where it is.
+        // Only keys move the focus into the panel. A click leaves the focus where it is.
         self.enters_panel |= matches!(action, UiAction::Open(_) | UiAction::OpenSelected);
     }
 
-    /// After a form was sent its field is focused anew, so that typing replaces the text in it.
+    /// Refocuses the request form's field after a submit, so that typing replaces its text.
     pub fn ask_anew(&mut self) {
         if browser::find(".sheet.request input:focus").is_some() {
             self.sheet_from = None;
         }
     }
 
-    /// Moves the focus to where it belongs, now that all is drawn.
+    /// Applies the pending focus moves. Called after each render.
     pub fn lead(&mut self, state: &LabState) {
         let options = &state.view_options;
         if std::mem::take(&mut self.has_moved)
@@ -55,7 +55,7 @@ impl Focus {
         self.sheet_from = follow_sheet(options.sheet, self.sheet_from.take());
         self.stay_on_stage(had_sheet && options.sheet.is_none() && browser::has_lost_focus());
         let panel = match options.panel {
-            // A pointer that opens it, or goes on to another target, moves no focus.
+            // The focus stays put if the pointer opened the panel or selected another target.
             Some(_) if !self.enters_panel => return,
             Some(_) => options.selected.map(|target| format!("[data-key=\"{target}\"]")),
             None => None,
@@ -67,7 +67,7 @@ impl Focus {
         self.enters_panel = self.panel_from != panel;
     }
 
-    /// Keeps the focus on the stage if the target that had it is gone, as a message that arrived.
+    /// Keeps the focus on the stage if the focused target disappears, for example when a message is delivered.
     fn stay_on_stage(&mut self, is_lost: bool) {
         if is_lost {
             browser::focus(".stage [tabindex=\"0\"]");

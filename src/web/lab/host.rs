@@ -1,5 +1,5 @@
-//! The host of a lab: the start page, a lesson, the presenter or an embed. It opens the history, lays out what is seen,
-//! gets every action first, and looks at what came of it. The lab knows no more of it than this.
+//! The interface between a lab and its host: the start page, a lesson, the presenter or an embed. The host opens the run,
+//! lays out the page, gets the first chance to handle each action, and observes the result.
 
 use super::LabParts;
 use super::state::LabState;
@@ -13,33 +13,33 @@ use crate::web::player::page::Destination;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A host. It keeps its state in cells of its own.
+/// A lab's host. The methods take `&self`, so a host keeps its mutable state in cells.
 pub trait LabHost {
-    /// The history to begin with.
+    /// Creates the lab's initial state.
     fn open(&self) -> Result<LabState, String>;
-    /// The moment to go to after opening, as the address of a lab; none to stay there.
+    /// The lab URL to go to after opening, or `None` to keep the initial state.
     fn moment(&self) -> Option<String> {
         None
     }
-    /// The element that the lab is.
+    /// The HTML tag of the lab's root element.
     fn tag(&self) -> &'static str {
         "main"
     }
     /// The CSS classes of the lab.
     fn class(&self) -> String;
-    /// Puts the parts of the lab in their places, among its own.
+    /// Lays out the lab's parts together with the host's own content.
     fn view(&self, state: &LabState, parts: &LabParts) -> Html;
-    /// The action of a key here, before it means anything else.
+    /// Maps a key to an action, overriding the lab's own bindings.
     fn key_action(&self, _key: &Key) -> Option<UiAction> {
         None
     }
-    /// Does an action, or passes it on.
+    /// Handles an action or passes it on to the lab.
     fn apply(&self, state: &mut LabState, action: UiAction) -> Handled;
-    /// Looks at the history after every change.
+    /// Called after every change to the state.
     fn after_update(&self, _state: &mut LabState) {}
     /// Called when [`LabHost::view`] is on the screen.
     fn after_render(&self) {}
-    /// The lecture; none where nothing is lectured on.
+    /// The lesson content for presenter mode, or `None` if the host is not a lesson.
     fn lecture(&self) -> Option<Lecture> {
         None
     }
@@ -47,22 +47,21 @@ pub trait LabHost {
     fn zoom(&self) -> f64 {
         1.0
     }
-    /// What stands beside the nodes.
+    /// Selects what is drawn next to the nodes.
     fn beside(&self) -> Beside {
         Beside::All
     }
-    /// Lights the targets that the text speaks of, and dims the others.
+    /// Highlights the targets that the text refers to, and dims the others.
     fn highlight(&self, _state: &LabState, _shapes: &mut [Shape]) {}
 }
 
 /// What a host did with an action.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Handled {
-    /// It is done.
     Done,
-    /// This action is left to the lab.
+    /// The lab should apply this action.
     Pass(UiAction),
-    /// The lab goes to another place.
+    /// The lab should hand its state to another page.
     Leave(Destination),
 }
 
@@ -89,43 +88,43 @@ commands! {
     }
 }
 
-/// A part of a lesson as a lecturer needs it.
+/// The content of a lesson's part that presenter mode needs.
 pub struct Lecture {
-    /// The language of its author.
+    /// The language that the lesson is written in.
     pub lang: String,
     pub title: String,
-    /// The lesson, and which part of it this is.
+    /// The lesson's title and this part's position in it.
     pub place: String,
     /// The questions that were reached, in order.
     pub questions: Vec<LectureQuestion>,
     /// The goals of the blocks that were reached.
     pub goals: Vec<String>,
-    /// Their buttons, each with its words and its action.
+    /// The label and action of each goal's buttons.
     pub buttons: Vec<(String, String)>,
     /// The lecturer's notes.
     pub notes: Vec<String>,
     /// The next stop of the lesson.
     pub stop: Pending,
-    /// The address of the part before.
+    /// The URL of the previous part.
     pub before: Option<String>,
-    /// The address and the title of what follows.
+    /// The URL and title of the next page.
     pub after: (String, String),
 }
 
 /// A question of a lesson.
 pub struct LectureQuestion {
-    /// The block that it stands in.
+    /// The index of the block that contains the question.
     pub block: usize,
     pub ask: String,
     /// The answers, each with why it is right or wrong.
     pub choices: Vec<(String, String)>,
     /// The answer that was picked.
     pub chosen: Option<usize>,
-    /// The answer that came true.
+    /// The answer that the run showed to be correct.
     pub right: Option<usize>,
 }
 
-/// A host as a property: two are the same if they are one.
+/// Wraps a host as a Yew property. Hosts are compared by pointer.
 #[derive(Clone)]
 pub struct HostProp(pub Rc<dyn LabHost>);
 

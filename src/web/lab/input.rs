@@ -1,4 +1,4 @@
-//! The meaning of a press or a key for what is on the stage: another action, the same that a button would name.
+//! Translates a click or a key into the concrete action that a button would send, based on what is on the stage.
 
 use super::run::LabRun;
 use super::state::LabState;
@@ -8,7 +8,7 @@ use crate::scenario::word::Word;
 use crate::sim::history::Record;
 use crate::web::action::UiAction;
 
-/// The action that an action stands for here; none if it stands for nothing.
+/// Resolves a context-dependent action. Returns `None` if the action has no effect in the current state.
 pub fn resolve(lab: &LabState, action: UiAction) -> Option<UiAction> {
     let selected = lab.view_options.selected;
     let inspected = lab.view_options.inspected_node;
@@ -46,13 +46,13 @@ pub fn resolve(lab: &LabState, action: UiAction) -> Option<UiAction> {
     }
 }
 
-/// A press shows what can be done to a target, and another one hides it again.
+/// Handles a click on a target. For most targets, a click toggles the target's panel.
 fn press(lab: &LabState, target: Target) -> Option<UiAction> {
     match target {
         Target::Step(step) => Some(UiAction::Seek(step)),
         Target::Branch(place) => switch(&lab.run, place),
         _ if lab.view_options.is_about(target) => Some(UiAction::Close),
-        // Who presses a terminal wants to type.
+        // A reader who clicks the kubectl terminal wants to type a command.
         Target::Node(place) if lab.run.shown.scene.kubectl() == Some(place) => {
             Some(UiAction::OpenRequest(place))
         }
@@ -103,8 +103,7 @@ fn on_node(lab: &LabState, letter: char, place: usize) -> Option<UiAction> {
     Some(UiAction::Statement(statement))
 }
 
-/// The targets on the stage in the order in which the keyboard goes through them: nodes, messages, clients, links, the
-/// cut ones before the others.
+/// Lists the stage's targets in keyboard order: nodes, messages, clients, cut links, and then the other links.
 pub fn targets(run: &LabRun) -> Vec<Target> {
     let scene = &run.shown.scene;
     let mut targets: Vec<Target> = (0..scene.nodes.len())
@@ -130,14 +129,14 @@ fn next_target(run: &LabRun, selected: Option<Target>, by: i32) -> Option<UiActi
     targets.get(next).copied().map(UiAction::Select)
 }
 
-/// Selects the entry at this index, or the first or last of the log; nothing if the log is empty.
+/// Selects the log entry at this index, clamped to the log's bounds. Returns `None` if the log is empty.
 fn cell(run: &LabRun, place: usize, index: u64) -> Option<UiAction> {
     let log = &run.node(place)?.view.as_ref()?.log;
     let (first, last) = log.first().zip(log.last())?;
     Some(UiAction::Select(Target::Cell(place, index.clamp(first.index, last.index))))
 }
 
-/// Goes to the nearest step in a direction for which this holds, if there is one.
+/// Seeks to the nearest step in the given direction that matches the predicate, if there is one.
 fn nearest(run: &LabRun, by: i32, is_it: impl Fn(&Record) -> bool) -> Option<UiAction> {
     let session = run.session();
     let present = session.position();

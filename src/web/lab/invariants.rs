@@ -1,11 +1,11 @@
-//! The invariants: how many hold, and in red those that broke, each with its step.
+//! The invariant status shown in the dock.
 
 use crate::language::{lookup, tr};
 use crate::session::InvariantStatus;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
-/// The strip: the number that hold, and the names of those that broke.
+/// Shows how many invariants hold or are violated, and names each violated one with the step of its violation.
 pub fn invariants(lines: &[InvariantStatus]) -> Html {
     let broken: Vec<_> =
         lines.iter().filter_map(|line| Some((line, line.broken.as_ref()?.0))).collect();

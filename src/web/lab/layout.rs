@@ -56,7 +56,7 @@ pub struct LabParts<'a> {
 }
 
 impl LabParts<'_> {
-    /// A lab on its own page.
+    /// Lays out a lab that has its own page.
     fn whole(&self) -> Html {
         html! {
             <>
@@ -68,12 +68,11 @@ impl LabParts<'_> {
         }
     }
 
-    /// A callback that does an action.
     pub fn dispatch(&self) -> Callback<UiAction> {
         self.ctx.link().callback(Message::Do)
     }
 
-    /// Transport, clock, invariants and timeline; the acts that fit the moment where a reader is to act.
+    /// Draws the playback controls, the clock and the invariants, and optionally the suggested actions and the timeline.
     pub fn dock(&self, has_acts: bool, has_timeline: bool) -> Html {
         html! {
             <footer class="dock">
@@ -87,8 +86,8 @@ impl LabParts<'_> {
         timeline(self.state, &self.lab.drawing.views, self.ctx.link().callback(Message::Hover))
     }
 
-    /// The picture: what the nodes have changes with a step, nodes and messages with every frame, so these lie in a
-    /// drawing of their own above the other.
+    /// Draws the cluster in two layers, because nodes and messages change on every frame while the shapes next to them
+    /// change only once per step.
     pub fn picture(&self) -> Html {
         let (scene, _) = self.state.on_stage();
         let drawing = &self.lab.drawing;
@@ -103,7 +102,7 @@ impl LabParts<'_> {
         }
     }
 
-    /// What is true now, and below it what the last step did.
+    /// Draws the headline, with the description of the last step below it.
     pub fn words(&self) -> Html {
         let headline = &self.state.on_stage().0.headline;
         let class = match headline.chars().count() {
@@ -119,9 +118,9 @@ impl LabParts<'_> {
         }
     }
 
-    /// What the last step did, the number that decided, and the section, which opens the panel of the reasons.
+    /// Describes the last step and its reason, and cites the paper's section as a button that opens the Why panel.
     pub fn brief(&self) -> Html {
-        // While a step crosses the stage, all of it is still what it was before.
+        // During a step's animation, the text still describes the scene on the stage.
         let step = self.state.on_stage().0.step;
         let Some(line) = self.state.run.shown.line_of(step) else {
             return html! { <p class="brief">{ self.state.run.advice() }</p> };
@@ -182,7 +181,7 @@ impl LabParts<'_> {
         }
     }
 
-    /// The notice about a link or a file, or that it is being opened.
+    /// Draws the notice about a link or file, and the loading message.
     pub fn notices(&self) -> Html {
         let sharing = &self.state.sharing;
         let restore = html! {

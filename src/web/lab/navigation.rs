@@ -1,4 +1,4 @@
-//! Addresses, files that are dropped on the page, and other tasks of a lab.
+//! Handles URL changes and starts the lab's tasks.
 
 use super::component::{Lab, Message};
 use super::presenting::own_host;
@@ -9,8 +9,8 @@ use crate::web::browser::location;
 use yew::prelude::*;
 
 impl Lab {
-    /// If the address of a new lab asks for a moment, nothing is shown before it is there. A part of a lesson may be
-    /// presented from its start.
+    /// Handles the URL of a new lab. If the URL names a run or a step, the lab waits for it to load. The URL can also open
+    /// a lesson's part directly in presenter mode.
     pub(super) fn arrive(&mut self, ctx: &Context<Self>) {
         let Ok(state) = &mut self.state else { return };
         let address = location::fragment();
@@ -34,7 +34,7 @@ impl Lab {
         }
     }
 
-    /// Begins a task. A lab with a host has no address of its own unless it is an embed, and takes no files.
+    /// Starts a task. A hosted lab ignores dropped files, and also ignores URL tasks unless it is an embed.
     pub(super) fn run(&mut self, ctx: &Context<Self>, task: Task) {
         let Ok(state) = &mut self.state else { return };
         let is_hosted = ctx.props().host.is_some();
@@ -50,13 +50,13 @@ impl Lab {
         }
     }
 
-    /// Follows an address, from its `#` on.
+    /// Navigates to a URL fragment, given with its `#`.
     pub(super) fn visit(&mut self, ctx: &Context<Self>, fragment: String) {
         let set_up = fresh_text(&ctx.props().protocol, SEED, &[]);
         self.run(ctx, Task::Visit(fragment, set_up));
     }
 
-    /// Makes the address at once if a sheet shows it.
+    /// Builds the share link immediately if an open sheet displays it.
     pub(super) fn address_now(&mut self, ctx: &Context<Self>) {
         if let Ok(state) = &self.state
             && state.wants_address()
@@ -68,7 +68,8 @@ impl Lab {
     }
 }
 
-/// The address that the page went to. The address bar may have followed the step before in the meantime.
+/// Reads the new fragment from a `hashchange` event, because the lab may already have overwritten the address bar with the
+/// previous step's URL.
 pub fn visited(event: &web_sys::Event) -> String {
     let address = js_sys::Reflect::get(event, &"newURL".into()).ok();
     let address = address.and_then(|address| address.as_string()).unwrap_or_default();

@@ -1,4 +1,4 @@
-//! The panel beside the picture: a target, the reasons, or the steps. It is there when somebody asks.
+//! The side panel, which shows the selected target, an explanation or the list of steps.
 
 pub mod past;
 pub mod steps;
@@ -21,10 +21,10 @@ use target::target_panel;
 use why::WhyPanel;
 use yew::prelude::*;
 
-/// The open panel, with the list that the lab scrolls to the present step.
+/// Draws the open panel. The lab uses `list` to scroll the list of steps to the current step.
 pub fn panel(state: &LabState, views: &ViewCache, sources: &Sources, list: &NodeRef) -> Html {
     let Some(open) = state.view_options.panel else {
-        // In the space-time view the causal past of the present event stands there otherwise.
+        // With no panel open, the space-time view uses the space for the current event's causal past.
         let past = views.known.clone().filter(|_| state.view_options.view == View::SpaceTime);
         return past.map_or_else(Html::default, |past| {
             html! { <aside class="panel">{ memo(past) }</aside> }
@@ -56,7 +56,7 @@ fn tab(panel: Panel, is_on: bool) -> Html {
         Panel::Why => tr!("Why"),
         Panel::Steps => tr!("Steps"),
     };
-    // The one that is open stays open: the cross closes it.
+    // Clicking the open tab does nothing, because the panel has a separate close button.
     let action = (!is_on).then(|| format!("panel {}", panel.name()));
     html! {
         <button type="button" class={if is_on { "on" } else { "" }} aria-pressed={is_on.to_string()} data-do={action}>
@@ -80,7 +80,7 @@ fn steps(state: &LabState, list: &NodeRef) -> Steps {
     }
 }
 
-/// The last command of each client, each once.
+/// Lists each client's last command, without duplicates.
 fn commands(scene: &Scene) -> Vec<String> {
     let mut commands: Vec<String> = Vec::new();
     for command in scene.clients.iter().map(|client| written(&client.command)) {

@@ -8,38 +8,37 @@ use crate::web::crash;
 use crate::web::pace::{Advance, Pace, Speed};
 use std::rc::Rc;
 
-/// The most steps in a tick, whatever the speed: the page stays responsive.
+/// The maximum number of steps per frame at any speed, which keeps the page responsive.
 const STEPS_A_FRAME_MAX: usize = 64;
 
-/// The number of last steps of a replay that cross the stage one by one.
+/// How many steps at the end of a replay are animated individually.
 const SLOW_STEPS: u64 = 6;
 
-/// The number of ticks in which the steps before them pass, about.
+/// Controls how fast a replay skips its earlier steps: each frame skips the remaining steps divided by this number.
 const FAST_FRAMES: u64 = 30;
 
-/// The real milliseconds between two steps that are read out while it plays.
+/// The minimum real time between two screen reader announcements during playback, in milliseconds.
 const NARRATION_MS: f64 = 2_000.0;
 
-/// The state of the clock.
 pub struct Playback {
     pace: Pace,
     transition: Option<Transition>,
-    /// The last step of a replay, while it runs.
+    /// The final step of the replay in progress.
     replay_to: Option<u64>,
-    /// The flights that will change something, and the shortest that there can be.
+    /// The send and arrival times of the in-flight messages that will have an effect, and the network's minimum latency.
     flights: (Vec<(Micros, Micros)>, Micros),
-    /// The simulation plays.
+    /// Whether the simulation is playing.
     pub is_playing: bool,
-    /// The instant on the screen: at or after the present step, and before the next.
+    /// The displayed time, which is at or after the current step and before the next one.
     pub clock: Micros,
-    /// The reader wants less motion: every step is a cut.
+    /// Whether the reader prefers reduced motion, in which case steps are not animated.
     pub reduced_motion: bool,
-    /// The text to read out: the sentence of the present step, when the reader took it.
+    /// The text for screen readers, usually the description of the step that the reader just took.
     pub narration: String,
 }
 
 impl Playback {
-    /// Stands at an instant.
+    /// Creates a paused clock at the given time.
     pub fn new(clock: Micros) -> Playback {
         Playback {
             pace: Pace::new(),
@@ -53,34 +52,31 @@ impl Playback {
         }
     }
 
-    /// Stands at an instant of another run.
+    /// Resets the clock for another run, keeping the speed and the motion preference.
     pub fn reset(&mut self, clock: Micros) {
         let (speed, reduced_motion) = (self.speed(), self.reduced_motion);
         *self = Playback { reduced_motion, ..Playback::new(clock) };
         self.set_speed(speed);
     }
 
-    /// The speed of playing.
     pub fn speed(&self) -> Speed {
         self.pace.speed
     }
 
-    /// Sets the speed of playing.
     pub fn set_speed(&mut self, speed: Speed) {
         self.pace.speed = speed;
     }
 
-    /// True if ticks are wanted: it plays, replays, or a transition runs.
+    /// True if animation frames are needed for playback, a replay or a transition.
     pub fn is_moving(&self) -> bool {
         self.is_playing || self.transition.is_some() || self.replay_to.is_some()
     }
 
-    /// True during a replay.
     pub fn is_replaying(&self) -> bool {
         self.replay_to.is_some()
     }
 
-    /// The scene on the stage and its instant: during a transition it is still the one before.
+    /// The scene on the stage and its time. During a transition, this is the scene before the step.
     pub fn on_stage<'r>(&'r self, run: &'r LabRun) -> (&'r Rc<Scene>, Micros) {
         match &self.transition {
             Some(transition) => (&transition.scene, transition.clock),
@@ -88,7 +84,7 @@ impl Playback {
         }
     }
 
-    /// Shows the run as it stands, at once.
+    /// Jumps to the run's current state without animation.
     pub fn cut_to(&mut self, run: &mut LabRun) {
         self.transition = None;
         self.clock = run.session().now();
@@ -96,13 +92,13 @@ impl Playback {
         self.narration = run.sentence();
     }
 
-    /// The same, and stops.
+    /// Pauses and jumps to the run's current state.
     pub fn stop_at(&mut self, run: &mut LabRun) {
         self.is_playing = false;
         self.cut_to(run);
     }
 
-    /// Begins or stops playing.
+    /// Starts or pauses playback.
     pub fn toggle(&mut self, run: &mut LabRun) {
         self.transition = None;
         self.is_playing = !self.is_playing;
@@ -111,8 +107,8 @@ impl Playback {
         self.pace.start();
     }
 
-    /// Takes one step forward. The stage shows the transition; all else shows the step at once. False if nothing is
-    /// left to happen by itself.
+    /// Takes one step forward. The stage animates the step, while the rest of the page updates immediately. Returns false
+    /// if no event is pending.
     pub fn step(&mut self, run: &mut LabRun) -> bool {
         let (scene, clock) = (run.shown.scene.clone(), self.clock);
         if !run.take_step() {
@@ -126,7 +122,7 @@ impl Playback {
         true
     }
 
-    /// Goes to a recorded step; the one before the present is shown as the present one undone.
+    /// Goes to a recorded step. Going back by exactly one step is animated in reverse.
     pub fn seek(&mut self, run: &mut LabRun, step: u64) {
         let clock = self.clock;
         let is_back = step + 1 == run.session().position();
@@ -137,15 +133,14 @@ impl Playback {
         }
     }
 
-    /// Goes to the next headline, or to the one before; what happens on the way is seen.
+    /// Goes to the next or previous headline. Going forward replays the steps in between.
     pub fn go_to_headline(&mut self, run: &mut LabRun, is_forward: bool) {
         let from = run.session().position();
         run.go_to_headline(is_forward);
         self.replay_from(run, from);
     }
 
-    /// Replays what was done to the session since a step; of a long replay only the last steps cross the stage one by
-    /// one.
+    /// Replays the steps after `from`. A long replay animates only its last few steps.
     pub fn replay_from(&mut self, run: &mut LabRun, from: u64) {
         let last = run.session().position();
         run.forget_after(0);
@@ -156,7 +151,7 @@ impl Playback {
         self.stop_at(run);
     }
 
-    /// Ends a replay at once; false if there was none.
+    /// Skips to the end of the replay. Returns false if no replay was in progress.
     pub fn end_replay(&mut self, run: &mut LabRun) -> bool {
         let last = self.replay_to.take();
         if let Some(last) = last {
@@ -180,7 +175,7 @@ impl Playback {
         }
     }
 
-    /// A tick, with its time in milliseconds.
+    /// Advances by one animation frame. `at` is the frame's timestamp in milliseconds.
     pub fn tick(&mut self, run: &mut LabRun, at: f64) {
         if let Some(transition) = &mut self.transition {
             if transition.tick(at) {
@@ -198,7 +193,7 @@ impl Playback {
         match self.pace.tick(at, self.reduced_motion) {
             Advance::Time(passed) => self.pass(run, passed, at),
             Advance::Step => {
-                // Steps that change nothing are no pictures of their own.
+                // Steps that change nothing are skipped rather than shown separately.
                 for _ in 0..STEPS_A_FRAME_MAX {
                     self.is_playing = run.take_step();
                     let flights = run.session().telling_flights();
@@ -221,7 +216,7 @@ impl Playback {
         }
     }
 
-    /// The simulated microseconds that pass in a real millisecond now.
+    /// The current playback rate, in simulated microseconds per real millisecond.
     pub fn rate(&self, run: &LabRun) -> f64 {
         let (flights, least) = &self.flights;
         let under_way = flights.iter().filter(|(_, due)| *due > self.clock);
@@ -230,7 +225,8 @@ impl Playback {
         self.pace.rate(shortest, *least, next.saturating_sub(run.session().now()))
     }
 
-    /// Lets real milliseconds pass, with everything that is due in them; steps of one instant wait a while for each other.
+    /// Advances by `passed` real milliseconds and takes the steps that fall due. Steps with the same simulated time are
+    /// spaced out so that the reader can follow them.
     fn pass(&mut self, run: &mut LabRun, mut passed: f64, at: f64) {
         for _ in 0..STEPS_A_FRAME_MAX {
             let (now, position) = (run.session().now(), run.session().position());
@@ -258,7 +254,7 @@ impl Playback {
         }
     }
 
-    /// While it plays only elections, commits and interventions are read out, one in two seconds.
+    /// Announces elections, commits and manual actions during playback, at most once every two seconds.
     fn narrate(&mut self, run: &LabRun, before: u64, at: f64) {
         if !self.pace.may_speak(at, NARRATION_MS) {
             return;

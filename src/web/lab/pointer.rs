@@ -1,4 +1,4 @@
-//! Dragging on the stage: a message, or with Shift a line around nodes; a finger's swipe.
+//! Handles pointer gestures: dragging a message, Shift-dragging a line around nodes, and swiping.
 
 use super::drag::{self, Dragged};
 use super::drawing::Drawing;
@@ -10,27 +10,26 @@ use crate::web::dom_events;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, PointerEvent};
 
-/// The pointer.
 #[derive(Default)]
 pub struct Pointer {
     drag: Option<Drag>,
     touch: Option<Touch>,
-    /// A drag has ended: the click that the browser makes of it means nothing.
+    /// Set when a drag ends, so that the click event that the browser sends next is ignored.
     ignores_click: bool,
 }
 
-/// A pointer that is down on the stage, and its way since.
+/// A drag in progress, and the path that the pointer has taken.
 struct Drag {
-    /// The message under it, if it does not draw a line.
+    /// The message being dragged, or `None` if the pointer is drawing a line.
     message: Option<u64>,
     line: Vec<Point>,
 }
 
-/// The place of a finger that went down on the sentence of a step, in pixels of the window.
+/// Where a touch began on the step's description, in window pixels.
 #[derive(Clone, Copy)]
 struct Touch(i32, i32);
 
-/// The least length of a swipe, and the most that it may stray, in pixels.
+/// The minimum horizontal length and the maximum vertical drift of a swipe, in pixels.
 const SWIPE: i32 = 40;
 
 impl Touch {
@@ -42,7 +41,7 @@ impl Touch {
             .then(|| Touch(pointer.client_x(), pointer.client_y()))
     }
 
-    /// The action of the finger, now that it is lifted: a swipe is a step.
+    /// Ends the touch. A swipe steps forward or back.
     fn end(self, pointer: &PointerEvent) -> Option<UiAction> {
         let (right, down) = (pointer.client_x() - self.0, pointer.client_y() - self.1);
         let is_swipe = right.abs() >= SWIPE && down.abs() < SWIPE;
@@ -58,14 +57,15 @@ impl Drag {
         }
     }
 
-    /// True if it never left the place where it began; a closed line comes back to it.
+    /// True if the pointer never left its starting point. Every point is checked, because a closed line also ends where it
+    /// began.
     fn is_press(&self) -> bool {
         let Some(first) = self.line.first() else { return true };
         let far = |at: &Point| (at.x.0 - first.x.0).abs().max((at.y.0 - first.y.0).abs());
         self.line.iter().all(|at| far(at) < drag::LEAST)
     }
 
-    /// Moves the capsule with the pointer, or draws the line.
+    /// Moves the dragged message with the pointer, or draws the line.
     fn show(&self, shapes: &mut Vec<Shape>) {
         let Some(number) = self.message else {
             let form = Form::Path { data: drag::path(&self.line) };
@@ -79,14 +79,13 @@ impl Drag {
     }
 }
 
-/// What a pointer's event comes to.
+/// The result of a pointer event.
 #[derive(Debug, PartialEq)]
 pub enum Pointed {
-    /// Nothing that is seen.
+    /// Nothing visible changed.
     Nothing,
     /// The dragged shape moves.
     Moved,
-    /// An action.
     Action(UiAction),
 }
 
@@ -98,12 +97,12 @@ impl Pointer {
         }
     }
 
-    /// True if the click that comes now is the end of a drag.
+    /// True if the current click only marks the end of a drag and should be ignored.
     pub fn takes_click(&mut self) -> bool {
         std::mem::take(&mut self.ignores_click)
     }
 
-    /// The pointer went down, moved or went up over a drawing, which is shown so many times as large as it is laid out.
+    /// Handles a pointer down, move or up event. The drawing is magnified by `zoom`.
     pub fn point(&mut self, event: &Event, drawing: &Drawing, zoom: f64, scene: &Scene) -> Pointed {
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return Pointed::Nothing };
         match event.type_().as_str() {
@@ -151,7 +150,7 @@ fn begin(pointer: &PointerEvent, drawing: &Drawing, zoom: f64) -> Option<Drag> {
     Some(Drag { message, line: vec![place(pointer, drawing, zoom)?] })
 }
 
-/// The place of the pointer on the stage.
+/// The pointer's position in stage coordinates.
 fn place(pointer: &PointerEvent, drawing: &Drawing, zoom: f64) -> Option<Point> {
     let stage = drawing.stage.cast::<Element>()?.get_bounding_client_rect();
     let tenths = |pixels: f64| (pixels / zoom * 10.0) as i32;
@@ -160,7 +159,7 @@ fn place(pointer: &PointerEvent, drawing: &Drawing, zoom: f64) -> Option<Point> 
 }
 
 impl Drag {
-    /// The statement that the drag stands for.
+    /// Converts the drag to a scenario statement.
     fn statement(&self, drawing: &Drawing, scene: &Scene) -> Option<String> {
         match self.message {
             Some(number) => self.of_message(number, drawing, scene),
@@ -168,7 +167,7 @@ impl Drag {
         }
     }
 
-    /// The statement that a dragged capsule stands for.
+    /// Converts a message drag to a scenario statement.
     fn of_message(&self, number: u64, drawing: &Drawing, scene: &Scene) -> Option<String> {
         let is_it = |message: &&MessageScene| message.number == number;
         let message = scene.messages.iter().find(is_it)?;
@@ -190,7 +189,7 @@ impl Drag {
         }
     }
 
-    /// The partition that a line around nodes stands for; none if it parts nobody.
+    /// Converts a line around nodes to a `partition` statement. Returns `None` if all nodes are on the same side.
     fn partition(&self, drawing: &Drawing, scene: &Scene) -> Option<String> {
         let nodes = &scene.nodes;
         let places: Vec<Point> =

@@ -40,7 +40,7 @@ pub fn presenter(inner: Option<Rc<dyn LabHost>>, act: Callback<UiAction>) -> Rc<
 }
 
 struct Presenter {
-    /// The host that the lab has when it is not presented.
+    /// The lab's host outside of presenter mode.
     inner: Option<Rc<dyn LabHost>>,
     now: RefCell<PresenterState>,
     presentation: RefCell<Presentation>,
@@ -62,14 +62,14 @@ impl Presenter {
         self.inner.as_ref()?.lecture()
     }
 
-    /// True if the next step of the history is the next stop of the lesson.
+    /// True if the lesson is waiting to continue, so that stepping forward should go to its next stop.
     fn waits(&self, state: &LabState) -> bool {
         let stop = self.lecture().map(|lecture| lecture.stop);
         state.run.bookmark.is_none()
             && matches!(stop, Some(Pending::Moves(_) | Pending::Question(_)))
     }
 
-    /// Goes to the next slide of a lesson or the next stop of a story, or to the one before.
+    /// Goes to the next or previous slide of a lesson, or stop of a scenario.
     fn turn(&self, state: &mut LabState, is_on: bool, stride: Stride) -> Handled {
         let now = &mut *self.now.borrow_mut();
         if state.run.bookmark.is_some() {
@@ -260,7 +260,8 @@ enum Stride {
     Page,
 }
 
-/// A click in a lab: to a note, and what happens on the way is seen. Without notes, to a headline or a step.
+/// Handles a presenter's click in a lab by going to the next or previous note. Going forward replays the steps in between.
+/// If the scenario has no notes, the click goes to a headline or a step.
 fn tell(story: &mut Story, state: &mut LabState, is_on: bool, stride: Stride) -> Handled {
     if story.is_empty() {
         return Handled::Pass(match stride {
@@ -276,7 +277,8 @@ fn tell(story: &mut Story, state: &mut LabState, is_on: bool, stride: Stride) ->
     Handled::Done
 }
 
-/// A click on a detour: a clicker goes on to what comes of it, or back to the stop; other keys go by steps.
+/// Handles a presenter's click on a detour. The page keys go forward to the outcome or back to the bookmarked stop, and
+/// other keys move by one step.
 fn explore(state: &mut LabState, is_on: bool, stride: Stride) -> Handled {
     if is_on && (stride == Stride::Page || state.run.session().next_due().is_none()) {
         let_run(state);

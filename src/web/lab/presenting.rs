@@ -1,4 +1,4 @@
-//! The present host of a lab: the one that it was opened with, or the presenter.
+//! Chooses a lab's current host: the presenter while presenting, and otherwise the host that opened the lab.
 
 use super::component::{Lab, Message, load};
 use super::host::LabHost;
@@ -7,7 +7,6 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 impl Lab {
-    /// The present host.
     pub(super) fn host(&self, ctx: &Context<Lab>) -> Option<Rc<dyn LabHost>> {
         self.presenter.clone().or_else(|| own_host(ctx))
     }
@@ -17,7 +16,7 @@ impl Lab {
         self.presenter.as_ref().map_or(1.0, |host| host.zoom())
     }
 
-    /// Begins or ends presenting, as the reader wants. The code for it is fetched when it is first wanted.
+    /// Starts or stops presenter mode to match the view options. The presenter's code is fetched on first use.
     pub(super) fn present(&mut self, ctx: &Context<Lab>) {
         let host = own_host(ctx);
         let is_wanted = self.state.as_ref().is_ok_and(|state| state.view_options.is_presenting);

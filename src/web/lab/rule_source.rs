@@ -1,4 +1,4 @@
-//! Our source for a protocol's rules: a file beside the page, fetched when the reader asks for it.
+//! The source code that implements a protocol's rules. It is in a separate file that is fetched on demand.
 
 use crate::language::tr;
 use crate::web::browser::files;
@@ -9,21 +9,20 @@ use wasm_bindgen::JsValue;
 /// A part of a source file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Excerpt {
-    /// The file, and the number of its first line that is shown.
+    /// The file name and the number of the excerpt's first line.
     pub place: String,
-    /// The line, from 0, that cites the rule.
+    /// The zero-based index of the line that cites the rule.
     pub cites: usize,
-    /// The lines.
     pub text: String,
 }
 
-/// The excerpts of a file, by the rules' ids, or why they are not here.
+/// A protocol's excerpts by rule id, or the error from loading them.
 pub type File = Result<JsValue, String>;
 
 /// A file that is being fetched.
 pub type Fetch = Pin<Box<dyn Future<Output = File>>>;
 
-/// Fetches the file of a protocol.
+/// Fetches a protocol's excerpts.
 pub fn fetch(protocol: &str) -> Fetch {
     let address = format!("./sources/{protocol}.json");
     Box::pin(async move {
@@ -33,30 +32,30 @@ pub fn fetch(protocol: &str) -> Fetch {
     })
 }
 
-/// The file, being fetched or here.
+/// The download state of the excerpts.
 #[derive(Default)]
 pub struct Sources {
-    /// The reader asked for our source of a rule.
+    /// Whether the reader has just asked for a rule's source code.
     pub is_wanted: bool,
     is_coming: bool,
     file: Option<File>,
 }
 
 impl Sources {
-    /// True if the file is to be fetched now: the reader has just asked for it and it is shown, and it is neither here
-    /// nor being fetched.
+    /// True if the download should start now: the reader has just opened a rule's source code, and the file is neither
+    /// loaded nor loading.
     pub fn need(&mut self, is_shown: bool) -> bool {
         let is_here = matches!(self.file, Some(Ok(_)));
         let is_needed = std::mem::take(&mut self.is_wanted) && is_shown && !is_here;
         is_needed && !std::mem::replace(&mut self.is_coming, true)
     }
 
-    /// The file came, or did not.
+    /// Stores the result of the download.
     pub fn came(&mut self, file: File) {
         (self.is_coming, self.file) = (false, Some(file));
     }
 
-    /// The source for a rule, or why it cannot be shown; none while it is being fetched.
+    /// Returns a rule's excerpt or an error message, or `None` while the file is loading.
     pub fn of(&self, rule: &str) -> Option<Result<Excerpt, String>> {
         let file = match self.file.as_ref()? {
             Ok(file) => file,

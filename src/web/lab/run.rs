@@ -1,4 +1,4 @@
-//! The run that a lab shows: its session, and what is read of it at the present step.
+//! The run that a lab shows: its session and the view model of the current step.
 
 use super::explained::Explained;
 use super::view_model::{TraceCache, ViewModel};
@@ -9,27 +9,25 @@ use crate::session::Session;
 use crate::session::bookmark::{Bookmark, BranchPoint};
 use crate::session::scene::NodeScene;
 
-/// The most steps that pass before the next headline.
+/// The maximum number of steps to take in search of the next headline.
 const HEADLINE_STEPS: usize = 200;
 
-/// A run.
 pub struct LabRun {
     session: Session,
     trace_cache: TraceCache,
-    /// The session that another one replaced.
+    /// The previous session, kept so that the reader can restore it.
     stashed: Option<Box<Session>>,
-    /// The number of earlier steps that have sentences, beyond those that always have.
+    /// How many extra earlier steps to describe, beyond the default window.
     pub earlier: u64,
-    /// The place to come back to after exploring.
+    /// The position to return to after a detour.
     pub bookmark: Option<Bookmark>,
-    /// The view model of the present step.
+    /// The view model of the current step.
     pub shown: ViewModel,
-    /// Why the present step happened, while the reader asks.
+    /// The explanation that the reader has asked for, if any.
     pub explained: Explained,
 }
 
 impl LabRun {
-    /// The run of a session.
     pub fn new(session: Session) -> LabRun {
         let mut trace_cache = TraceCache::default();
         let shown = trace_cache.read(&session, false, 0);
@@ -37,37 +35,35 @@ impl LabRun {
         LabRun { session, trace_cache, stashed: None, earlier: 0, bookmark: None, shown, explained }
     }
 
-    /// The session.
     pub fn session(&self) -> &Session {
         &self.session
     }
 
-    /// The session, to act on; [`LabRun::refresh`] reads what came of it.
+    /// Returns the session for modification. Call [`LabRun::refresh`] afterward to update the view model.
     pub fn session_mut(&mut self) -> &mut Session {
         &mut self.session
     }
 
-    /// The stage of its protocol.
+    /// The stage that draws this run's protocol.
     pub fn stage(&self) -> &'static Stage {
         stage::of(&self.shown.scene)
     }
 
-    /// The protocol's name in prose.
+    /// The protocol's display name.
     pub fn title(&self) -> &'static str {
         lookup(self.session.protocol_title())
     }
 
-    /// The present step.
     pub fn step(&self) -> u64 {
         self.shown.scene.step
     }
 
-    /// The present branch and step.
+    /// The current branch and step.
     pub fn place(&self) -> Bookmark {
         Bookmark { branch: self.shown.branch().to_string(), step: self.session.position() }
     }
 
-    /// The node at a place among all.
+    /// The node at this index.
     pub fn node(&self, place: usize) -> Option<&NodeScene> {
         self.shown.scene.nodes.get(place)
     }
@@ -84,19 +80,19 @@ impl LabRun {
         self.refresh(false);
     }
 
-    /// Forgets the sentences of the steps after this one, since others follow it now.
+    /// Discards the cached descriptions after this step, because the later steps have changed.
     pub fn forget_after(&mut self, step: u64) {
         self.trace_cache.forget_after(step);
     }
 
-    /// Takes one step, and records its sentence. False if nothing is left to happen by itself.
+    /// Takes one step and caches its description. Returns false if no event is pending.
     pub fn take_step(&mut self) -> bool {
         let Some(line) = self.session.step_traced() else { return false };
         self.trace_cache.go_on(line);
         true
     }
 
-    /// Goes on to the next step with another headline, or back to the first step of the one before.
+    /// Goes forward to the next step with a different headline, or back to the first step of the previous headline.
     pub fn go_to_headline(&mut self, is_forward: bool) {
         if !is_forward {
             self.go_to_start_of_headline();
@@ -122,7 +118,7 @@ impl LabRun {
         self.note().map_or_else(|| self.session.scene().headline, str::to_string)
     }
 
-    /// The author's note on this moment; on a detour it would be untrue.
+    /// The author's note for the current step. It is hidden on a detour, where it would no longer be true.
     pub fn note(&self) -> Option<&str> {
         self.session.caption().filter(|_| self.bookmark.is_none()).map(lookup)
     }
@@ -137,7 +133,7 @@ impl LabRun {
         }
     }
 
-    /// Shows another session, and returns the present one.
+    /// Switches to another session and returns the old one.
     pub fn replace(&mut self, session: Session) -> Session {
         let stashed = self.stashed.take();
         let old = std::mem::replace(self, LabRun { stashed, ..LabRun::new(session) });
@@ -149,7 +145,7 @@ impl LabRun {
         self.stashed = Some(Box::new(session));
     }
 
-    /// The stashed session, which is stashed no more.
+    /// Removes and returns the stashed session.
     pub fn take_stashed(&mut self) -> Option<Session> {
         self.stashed.take().map(|session| *session)
     }
@@ -159,8 +155,8 @@ impl LabRun {
         self.stashed.is_some()
     }
 
-    /// Begins a detour for a statement, so that the present branch stays as it is, and bookmarks the place.
-    /// Returns the name of the branch.
+    /// Bookmarks the current position and starts a detour branch, so that the next statement leaves the current branch
+    /// unchanged. Returns the new branch's name.
     pub fn begin_detour(&mut self) -> Option<String> {
         let here = self.place();
         let from = BranchPoint::of(&self.session);
@@ -169,7 +165,7 @@ impl LabRun {
         Some(name)
     }
 
-    /// Deletes the detour again, since the statement could not be performed on it.
+    /// Deletes the detour after its statement has failed, and returns to the bookmark.
     pub fn drop_detour(&mut self, name: &str) {
         if let Some(bookmark) = self.bookmark.take() {
             let _ = self.session.perform(&bookmark.statement());
@@ -177,7 +173,7 @@ impl LabRun {
         }
     }
 
-    /// The words above the picture, to be read out: what is true now, and what the present step did.
+    /// The headline and the description of the current step, for screen readers.
     pub fn sentence(&self) -> String {
         match self.shown.line() {
             Some(line) => {
@@ -199,7 +195,7 @@ impl LabRun {
         }
     }
 
-    /// Why nothing happens, and what to do.
+    /// Explains that no event is pending, and suggests what to do.
     pub fn needs_request(&self) -> String {
         let ask = match self.shown.scene.workload {
             Workload::Requests => tr!("Send a request or trigger a timeout"),
@@ -208,7 +204,7 @@ impl LabRun {
         tr!("Nothing will happen on its own. {ask}.", ask)
     }
 
-    /// The invariants that are broken at the present step, in sentences.
+    /// Describes the invariants that have been violated up to the current step.
     pub fn alarm(&self) -> String {
         let broken = self.shown.invariants.iter().filter_map(|line| {
             let (step, seen) = line.broken.as_ref()?;

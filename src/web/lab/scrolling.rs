@@ -1,4 +1,4 @@
-//! The lists that follow the present step: each is scrolled once, and after that the reader may scroll away.
+//! Scrolls the panels to follow the current step. A panel scrolls only once per change, so the reader can scroll away.
 
 use super::state::LabState;
 use crate::session::why::Why;
@@ -7,18 +7,18 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::NodeRef;
 
-/// What was scrolled to last.
+/// Remembers what each panel was last scrolled to.
 #[derive(Default)]
 pub struct Scrolling {
     /// The list of steps.
     pub steps: NodeRef,
-    /// The step last scrolled into sight, and the height of the list.
+    /// The step that was last scrolled into view, and the height of the list.
     in_sight: (u64, i32),
     answered: Option<Rc<Why>>,
 }
 
 impl Scrolling {
-    /// Scrolls to the present step, and another answer in this panel to its beginning.
+    /// Scrolls the list to the current step, and scrolls the Why panel to the top if its explanation has changed.
     pub fn follow(&mut self, state: &LabState, reasons: &NodeRef) {
         let height = self.steps.cast::<Element>().map_or(0, |list| list.client_height());
         let in_sight = (state.run.step(), height);

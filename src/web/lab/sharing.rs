@@ -1,6 +1,6 @@
-//! Links, files and presets; and the branches of a history, named, deleted, compared and searched.
+//! Handles links, files and presets, and renames, deletes, compares and searches branches.
 //!
-//! Work that only the browser can do, such as copying, is handed back as a [`BrowserEffect`].
+//! Work that only the browser can do, such as copying, is returned as a [`BrowserEffect`].
 
 pub mod address;
 pub mod branch_edits;
@@ -42,65 +42,61 @@ commands! {
 /// The state of links, files, branches and search.
 #[derive(Default)]
 pub struct Sharing {
-    /// The page is an embed: its address stays what it was.
+    /// Whether the page is an embed, in which case its URL is never updated.
     pub is_embedded: bool,
-    /// The lesson that the history comes from, if it was handed over by one.
+    /// The lesson that handed over this run, if any.
     pub from_lesson: Option<FromLesson>,
     /// The address of the page that the run was opened from.
     pub from: Option<String>,
     /// The URL that Share offers instead of a link to the run, if the lab is part of another page.
     pub host_address: Option<String>,
-    /// The preset or the file that the history began as.
+    /// The preset or file that the run was loaded from.
     pub origin: Option<Origin>,
-    /// A scenario is being opened: the page is quiet until it is here.
+    /// Whether a scenario is still loading.
     pub is_opening: bool,
-    /// The link that was followed last: the text of an earlier one comes too late.
+    /// The most recently followed link. Downloads that finish for earlier links are ignored.
     pub followed: Option<Link>,
     /// The notice about what was opened.
     pub notice: String,
-    /// The whole history as text, when the reader asked for it.
+    /// The whole run as scenario text, once it has been requested.
     pub text: Option<String>,
     /// The outcome of the last action in a sheet.
     pub outcome: String,
-    /// The address of the present moment.
+    /// The link to the current step.
     pub address: Address,
-    /// The changes of branches.
     pub branches: BranchEdits,
-    /// The search for events.
     pub search: Search,
 }
 
-/// A lesson that lent its history to a lab, to come back to.
+/// A lesson that handed its run to the lab, and that the reader can return to.
 #[derive(Clone)]
 pub struct FromLesson {
-    /// The address of its part, from the `#` on.
+    /// The URL fragment of the lesson's part, including the `#`.
     pub address: String,
-    /// Its title.
     pub title: String,
-    /// The player of the part, as it was left.
+    /// The part's player, in the state that the reader left it in.
     pub player: Player,
 }
 
 /// Work that only the browser can do.
 #[derive(Clone, Debug, PartialEq)]
 pub enum BrowserEffect {
-    /// Nothing.
     Nothing,
     /// Copies a text to the clipboard.
     Copy(String),
-    /// Saves a text as a file of this name.
+    /// Saves a file with this name and text.
     Save(String, String),
     /// Reads the file that was chosen.
     Read,
-    /// Makes a deletion final after a while.
+    /// Removes the button that undoes a deletion, after a delay.
     Forget,
-    /// Goes on with the search after a pause.
+    /// Continues the search after yielding to the browser.
     GoOn,
 }
 
 impl Sharing {
-    /// The state for another history in the same place: its address is a new entry in the browser's history, so that
-    /// the browser's Back leads to the one before.
+    /// Creates the sharing state for a new run in the same lab. The new run gets its own entry in the browser's history, so
+    /// that the Back button returns to the previous run.
     pub(super) fn of_another_history(&self) -> Sharing {
         Sharing {
             is_embedded: self.is_embedded,
@@ -112,7 +108,7 @@ impl Sharing {
         }
     }
 
-    /// Clears what another sheet left.
+    /// Clears the state left by the previous sheet.
     pub(super) fn begin_sheet(&mut self) {
         self.outcome.clear();
         self.branches.renaming = None;
@@ -170,13 +166,13 @@ impl LabState {
         BrowserEffect::Nothing
     }
 
-    /// The name under which the history is saved.
+    /// The file name to save the run under.
     pub fn file_name(&self) -> String {
         let usual = || format!("{}.scenario", self.run.session().protocol());
         self.sharing.origin.as_ref().map_or_else(usual, |origin| origin.name.clone())
     }
 
-    /// The whole history, in its author's words as far as these go.
+    /// The whole run as scenario text. The author's original text is kept where possible.
     fn file_text(&self) -> String {
         let session = self.run.session();
         let kept = self.sharing.origin.as_ref().and_then(|it| session.continued(&it.written));

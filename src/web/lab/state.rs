@@ -1,4 +1,4 @@
-//! The one reducer: an action changes the run, the clock on the screen, or what the reader sees of them.
+//! The lab's reducer. An action changes the run, the displayed clock or the view options.
 
 use super::input;
 use super::playback::Playback;
@@ -25,12 +25,11 @@ pub const SEED: u32 = 7;
 /// The number of nodes in a new lab.
 const SIZE: u8 = 5;
 
-/// The number of steps by which the events go further back each time.
+/// How many more earlier steps each click on "Show more" adds.
 const EARLIER: u64 = 40;
 
-/// The state of a lab.
 pub struct LabState {
-    /// The session, and what is read of it.
+    /// The session and its view model.
     pub run: LabRun,
     /// The clock on the screen.
     pub playback: Playback,
@@ -38,7 +37,7 @@ pub struct LabState {
     pub view_options: ViewOptions,
     /// Links, files, branches and search.
     pub sharing: Sharing,
-    /// Why the last action was not done.
+    /// The reason why the last action was rejected.
     pub refusal: String,
     /// The command or the value that a lesson asks for.
     pub asked_for: Option<String>,
@@ -96,27 +95,27 @@ impl LabState {
         self.asked_for.clone().unwrap_or_else(|| format!("x={}", sent + 1))
     }
 
-    /// The scene on the stage and its instant: during a transition it is still the one before.
+    /// The scene on the stage and its time. During a transition, this is the scene before the step.
     pub fn on_stage(&self) -> (&Rc<Scene>, Micros) {
         self.playback.on_stage(&self.run)
     }
 
-    /// The spacing of the steps in the space-time view. If every message waits to be delivered by hand, all steps may
-    /// be of one instant, so they stand evenly.
+    /// The spacing of the steps in the space-time view. With manual delivery, all steps may have the same timestamp, so the
+    /// default is to space them evenly.
     pub fn spacing(&self) -> Spacing {
         let is_manual = self.run.shown.scene.network_manual;
         let usual = if is_manual { Spacing::Steps } else { Spacing::Time };
         self.view_options.spacing.unwrap_or(usual)
     }
 
-    /// A tick, with its time in milliseconds.
+    /// Advances by one animation frame. `at` is the frame's timestamp in milliseconds.
     pub fn tick(&mut self, at: f64) {
         if !crash::has_panicked() {
             self.playback.tick(&mut self.run, at);
         }
     }
 
-    /// Does an action, and updates the view model.
+    /// Applies an action and updates the view model.
     pub fn apply(&mut self, action: UiAction) {
         if crash::has_panicked() {
             return;
@@ -148,7 +147,7 @@ impl LabState {
             UiAction::Select(target) => options.select(target),
             UiAction::Open(target) => {
                 options.open(target);
-                // A message would be gone before it is read.
+                // Playback pauses, or the message would be delivered before the reader could inspect it.
                 playback.is_playing &= !matches!(target, Target::Message(_));
             }
             UiAction::OpenRequest(place) => options.open_request(place),
@@ -159,7 +158,7 @@ impl LabState {
             UiAction::Sheet(sheet) => {
                 options.toggle_sheet(sheet);
                 self.sharing.begin_sheet();
-                // A link leads to one moment.
+                // A link points to a single step, so playback pauses while the sheet shows one.
                 playback.is_playing &= !sheet.needs_address();
             }
             UiAction::HideHeartbeats(hides) => options.hides_heartbeats = hides,
@@ -190,7 +189,7 @@ impl LabState {
                 options.is_presenting ^= options.can_present;
                 (options.panel, options.sheet) = (None, None);
             }
-            // `resolve` made others of the first of these; the rest are the page's, not the lab's.
+            // `resolve` has already translated the first of these actions. The component or the host handles the rest.
             UiAction::Press(_)
             | UiAction::OpenSelected
             | UiAction::MoveSelection(_)
@@ -223,8 +222,8 @@ impl LabState {
         }
     }
 
-    /// Performs a statement. Before an audience one that changes something leaves the branch that is presented as it
-    /// is: it is performed on a detour.
+    /// Performs a statement. In presenter mode, a statement that changes the run is performed on a detour, so that the
+    /// presented branch stays unchanged.
     pub(super) fn perform(&mut self, statement: &Statement) {
         let (run, playback) = (&mut self.run, &mut self.playback);
         let scenario = run.session().to_scenario();
@@ -233,8 +232,8 @@ impl LabState {
         let is_detour =
             self.view_options.is_presenting && run.bookmark.is_none() && changes(statement);
         let detour = if is_detour { run.begin_detour() } else { None };
-        // The reader acts on what is seen: between two steps the clock moves on first. In the past that would begin
-        // another branch, so there the action happens in the instant of the step.
+        // The action should happen at the displayed time, so the simulation first catches up with the clock. At an earlier
+        // step, catching up would start a new branch, so the action happens at the step's own time.
         let waited = playback.clock.saturating_sub(run.session().now());
         if position == run.session().last_step() && waited > Micros::ZERO {
             let _ = run.session_mut().perform(&Statement::Run(waited));
@@ -242,7 +241,7 @@ impl LabState {
         match run.session_mut().perform(statement) {
             Ok(()) => {
                 run.forget_after(position);
-                // The picture behind the sheet shows what comes of it.
+                // The sheet closes so that the reader can watch the result.
                 if matches!(statement, Statement::Request { .. } | Statement::Propose { .. }) {
                     self.view_options.sheet = None;
                 }
@@ -259,11 +258,12 @@ impl LabState {
                 }
             }
         }
-        // A refused action leaves the clock alone, unless something happened before it was refused.
+        // A rejected action leaves the clock alone, unless it took some steps before it was rejected.
         if self.refusal.is_empty() || run.session().position() != position {
             playback.cut_to(run);
         }
-        // An order that the leader refuses is a step, and soon gone if time runs on.
+        // If the leader rejects a command, the rejection is a step. It is also shown as an error, because playback would
+        // soon move past it.
         if let Some(line) = run.shown.line_of(position + 1)
             && line.event.kind == EventKind::Refuse
         {
@@ -271,7 +271,7 @@ impl LabState {
             self.refusal = format!("{says} {why}");
         }
         crash::note(Notes { scenario: run.session().to_scenario(), action: String::new() });
-        // Another target in its place would have other actions under the same finger.
+        // The panel closes when its message is gone. Otherwise another target's buttons would appear under the pointer.
         let (options, scene) = (&mut self.view_options, &self.run.shown.scene);
         if let Some(Target::Message(number)) = options.selected
             && scene.messages.iter().all(|message| message.number != number)
@@ -297,7 +297,7 @@ impl LabState {
         }
     }
 
-    /// Shows another session, with the options that still mean something. Returns the old one.
+    /// Switches to another session, keeping the view options that still apply. Returns the old session.
     pub fn replace(&mut self, session: Session) -> Session {
         crash::note(Notes { scenario: session.set_up().to_string(), action: String::new() });
         crash::note_step(session.position());
@@ -329,12 +329,12 @@ impl LabState {
         self.playback.replay_from(&mut self.run, from);
     }
 
-    /// The text that is read out when there is time for it: a refusal, or what happened.
+    /// The text for the screen reader's status region: the last error, or else what happened.
     pub fn spoken(&self) -> &str {
         if self.refusal.is_empty() { &self.playback.narration } else { &self.refusal }
     }
 
-    /// Brings the reasons up to date, as far as the reader asks for them.
+    /// Updates the explanation and the quorums, if the reader has asked to see them.
     pub fn explain(&mut self) {
         let options = &self.view_options;
         let target = match options.selected {
@@ -345,7 +345,8 @@ impl LabState {
     }
 }
 
-/// True if a statement changes what happens: not if it only lets time pass, or goes to another branch.
+/// True if a statement changes the course of the run, rather than only advancing time, changing branches, annotating or
+/// checking.
 fn changes(statement: &Statement) -> bool {
     !matches!(
         statement,

@@ -19,35 +19,34 @@ use gloo_timers::future::TimeoutFuture;
 use std::pin::Pin;
 use web_sys::File;
 
-/// A task.
 pub enum Task {
-    /// A task as a button names it.
+    /// A task in the text form that buttons use.
     Words(String),
-    /// The address changed: the part after its `#`, and the set-up of a lab without a history.
+    /// The URL changed. The fields are the new fragment and the setup of a new lab.
     Visit(String, String),
     /// A file was dropped on the page.
     Dropped(File),
-    /// The moment that the address shows has changed.
+    /// The position that the URL should point to has changed.
     MomentChanged,
-    /// The reader rests: the address follows, unless the number of the last change is another now.
+    /// The reader has paused, so the URL should be updated unless this revision is out of date.
     MakeAddress(u64),
-    /// A link was packed for the change with this number, or cannot be.
+    /// Compressing the link for this revision succeeded or failed.
     Packed(u64, Result<Link, &'static str>),
-    /// The text of a link has come.
+    /// Loading a link's scenario succeeded or failed.
     Came(Link, Vec<String>, Result<ScenarioText, String>),
-    /// A file has come, or a text that was handed to the lab; or why there is none.
+    /// The text of a file or a text passed to the lab, or the error from reading it.
     Read(Result<ScenarioText, String>),
-    /// The time in which a deletion can be undone by its button is over.
+    /// The time to undo the deletion of this branch has run out.
     Forget(String),
     /// The outcome of an action in a sheet.
     Done(&'static str),
-    /// The search goes on.
+    /// The search should process its next batch.
     GoOn,
-    /// The code of a protocol did not come; the protocol's name in prose.
+    /// The code of the protocol with this display name failed to load.
     Failed(&'static str),
 }
 
-/// The task that follows.
+/// A future that resolves to the next task.
 pub type Next = Pin<Box<dyn Future<Output = Task>>>;
 
 fn then(next: impl Future<Output = Task> + 'static) -> Option<Next> {
@@ -61,7 +60,7 @@ fn after(ms: u32, next: Task) -> Option<Next> {
     })
 }
 
-/// Does a task, and returns the one that follows, if any.
+/// Runs a task and returns the next one, if any.
 pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
     match task {
         Task::Words(words) => {
@@ -70,7 +69,7 @@ pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
         }
         Task::Visit(fragment, set_up) => visit(state, &fragment, &set_up),
         Task::Dropped(file) => read(file),
-        // The search is for the present branch.
+        // The search covers the current branch, so it has to catch up first.
         Task::MomentChanged if state.sharing.search.go_on(&state.run) == BrowserEffect::GoOn => {
             after(0, Task::MomentChanged)
         }
@@ -133,7 +132,7 @@ fn lacking(text: &str) -> Option<&'static ProtocolEntry> {
     missing_protocols(text).pop()
 }
 
-/// Fetches the code of a protocol, and then does the same task again.
+/// Fetches a protocol's code and then retries the task.
 fn fetched(entry: &'static ProtocolEntry, again: Task) -> Option<Next> {
     then(async move {
         match stage::fetch(entry).await {
@@ -171,7 +170,7 @@ fn run_effect(state: &mut LabState, effect: BrowserEffect) -> Option<Next> {
     }
 }
 
-/// Opens what an address names.
+/// Opens the run that a URL fragment refers to.
 fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
     let Route::Lab { protocol, query } = Route::parse(fragment) else { return None };
     if !set_up.starts_with(&format!("cluster {protocol} ")) {
@@ -191,7 +190,7 @@ fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
     }
     state.sharing.address.revision += 1;
     state.sharing.followed = Some(link.clone());
-    // The address may have followed the step before in the meantime.
+    // The lab may have overwritten the address bar with the previous step's URL in the meantime.
     if !state.sharing.is_embedded {
         location::set_address(fragment, false);
     }
@@ -208,7 +207,7 @@ fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
     None
 }
 
-/// Unpacks the text of a link, or fetches the one that it names.
+/// Decompresses the scenario in a link, or fetches the file that the link names.
 pub async fn text_of(protocol: &str, source: Source) -> Result<ScenarioText, String> {
     let text = match source {
         Source::Packed(bytes) => unpack(&bytes).await.map(ScenarioText::Packed),
@@ -231,7 +230,7 @@ fn read(file: File) -> Option<Next> {
     })
 }
 
-/// Makes the address of the present moment.
+/// Builds the URL of the current step.
 fn make_address(state: &mut LabState, changes: u64) -> Option<Next> {
     let is_late = changes != state.sharing.address.revision || state.sharing.address.text.is_some();
     if is_late || state.playback.is_playing || state.sharing.is_opening {

@@ -1,4 +1,4 @@
-//! The timeline in the dock: its picture, a slider over the recorded steps, and the sentence of the step pointed at.
+//! The timeline in the dock: its picture, a slider over the recorded steps, and the description of the hovered step.
 
 use super::state::LabState;
 use super::views::ViewCache;
@@ -6,7 +6,7 @@ use crate::language::tr;
 use crate::web::widgets::memo::memo;
 use yew::prelude::*;
 
-/// The timeline; `hover` gets the place of the pointer over it.
+/// Draws the timeline. `hover` receives the pointer's x position.
 pub fn timeline(state: &LabState, views: &ViewCache, hover: Callback<Option<i32>>) -> Html {
     let (step, last_step) = (state.run.step(), state.run.shown.last_step);
     let sentence = state.run.shown.line().map_or("", |line| &line.says);

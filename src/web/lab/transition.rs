@@ -1,11 +1,11 @@
-//! One step crossing the stage: the clock runs to the event, and then the event is shown.
+//! Animates one step: the clock runs to the event's time, and then the event is shown.
 
 use crate::protocol::time::Micros;
 use crate::session::scene::Scene;
 use crate::web::pace::Tween;
 use std::rc::Rc;
 
-/// The scene on the stage until the step has arrived, and how far its clock is.
+/// The scene and time that the stage shows until the animation ends.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Transition {
     pub scene: Rc<Scene>,
@@ -14,17 +14,17 @@ pub(super) struct Transition {
 }
 
 impl Transition {
-    /// Forward: the state before the step, while its clock runs to the event.
+    /// Shows the state before the step while the clock runs forward to the event.
     pub fn forward(scene: Rc<Scene>, from: Micros, to: Micros) -> Transition {
         Transition { scene, clock: from, passage: Tween::forward(from, to) }
     }
 
-    /// Back: the state before the step, while its clock runs back from the event.
+    /// Shows the state before the step while the clock runs back from the event.
     pub fn back(scene: Rc<Scene>, from: Micros, to: Micros) -> Transition {
         Transition { scene, clock: from, passage: Tween::back(from, to) }
     }
 
-    /// A tick at this time in milliseconds; true if the step has arrived.
+    /// Advances to the frame at `at` milliseconds. Returns true when the animation has finished.
     pub fn tick(&mut self, at: f64) -> bool {
         let (clock, has_arrived) = self.passage.tick(at);
         self.clock = clock;

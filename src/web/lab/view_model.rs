@@ -1,4 +1,4 @@
-//! The view model of a step, read anew when the step changes.
+//! The view model of a step, which is rebuilt whenever the step changes.
 
 use crate::language::tr;
 use crate::session::scene::{BranchSummary, Scene};
@@ -8,60 +8,56 @@ use crate::sim::trace::TraceLine;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// The steps around the present one that get sentences: more than are listed at first, since some are left out when
-/// heartbeats are hidden or the list is filtered.
+/// How many steps before and after the current one get descriptions. This is more than the panel lists initially, because
+/// the filters may hide some.
 const TOLD_BEFORE: u64 = 40;
 const TOLD_AFTER: u64 = 15;
 
-/// A step with its sentence.
+/// A step with its description.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StepLine {
-    /// The step and its sentence.
     pub trace: Rc<TraceLine>,
     /// A heartbeat, or a reply to one, that changed nothing.
     pub is_idle_heartbeat: bool,
 }
 
-/// The timer of every protocol's leaders, by its name in scenarios.
+/// The name of the leader's heartbeat timer, which is the same in every protocol.
 const HEARTBEAT: &str = "heartbeat";
 
 /// Everything that the page reads from the session at a step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ViewModel {
-    /// The scene.
     pub scene: Rc<Scene>,
-    /// The scene one step before, while it does not play: a changed value is shown with the old one.
+    /// The previous step's scene, used to show the old value of a changed variable. It is `None` during playback.
     pub before: Option<Rc<Scene>>,
-    /// The steps around it with their sentences, in order.
+    /// The surrounding steps with their descriptions, in order.
     pub lines: Rc<Vec<StepLine>>,
     /// The last recorded step.
     pub last_step: u64,
-    /// The branches.
     pub branches: Rc<Vec<BranchSummary>>,
-    /// The invariants.
     pub invariants: Rc<Vec<InvariantStatus>>,
     /// The fingerprint of the world.
     pub fingerprint: u64,
 }
 
 impl ViewModel {
-    /// The line of the present step; none at the start.
+    /// The line of the current step, or `None` at step 0.
     pub fn line(&self) -> Option<&TraceLine> {
         self.line_of(self.scene.step)
     }
 
-    /// The line of a step near the present one.
+    /// The line of a step near the current one.
     pub fn line_of(&self, step: u64) -> Option<&TraceLine> {
         self.lines.iter().find(|line| line.trace.event.step == step).map(|line| &*line.trace)
     }
 
-    /// The name of the present branch.
+    /// The name of the current branch.
     pub fn branch(&self) -> &str {
         let present = self.branches.iter().find(|branch| branch.is_current);
         present.map_or("", |branch| &branch.name)
     }
 
-    /// The sentence of the present step, its reason, and the section of the paper.
+    /// The current step's description, its reason, and the section of the paper.
     pub fn words(&self) -> (&str, &str, &str) {
         match self.line() {
             Some(line) => (&line.says, &line.why, &line.section),
@@ -70,19 +66,19 @@ impl ViewModel {
     }
 }
 
-/// Lines already made: consecutive steps of the present branch.
+/// Caches the lines of consecutive steps of the current branch.
 #[derive(Default)]
 pub(super) struct TraceCache(VecDeque<StepLine>);
 
 impl TraceCache {
-    /// Forgets the lines after a step, since other steps follow it now.
+    /// Discards the lines after this step, because the later steps have changed.
     pub fn forget_after(&mut self, step: u64) {
         while self.0.back().is_some_and(|line| line.trace.event.step > step) {
             self.0.pop_back();
         }
     }
 
-    /// Reads the view model, with so many `earlier` steps; only steps that have no line yet are replayed.
+    /// Builds the view model with `earlier` extra steps before the default window. Only uncached steps are replayed.
     pub fn read(&mut self, session: &Session, is_playing: bool, earlier: u64) -> ViewModel {
         let (position, last_step) = (session.position(), session.last_step());
         let from = position.saturating_sub(TOLD_BEFORE + earlier).max(1);
@@ -115,7 +111,7 @@ impl TraceCache {
         session.tell(last + 1, to).into_iter().for_each(|line| self.add(line));
     }
 
-    /// Adds a step that follows the last line; any other gets its line in [`TraceCache::read`].
+    /// Caches a line if it directly follows the last cached one. Otherwise [`TraceCache::read`] rebuilds it when needed.
     pub fn go_on(&mut self, line: TraceLine) {
         if self.0.back().is_some_and(|last| last.trace.event.step + 1 == line.event.step) {
             self.add(line);

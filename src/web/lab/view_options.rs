@@ -5,7 +5,7 @@ use crate::render::target::Target;
 pub use crate::web::action::{EventFilter, Panel, Sheet, Spacing};
 
 impl Panel {
-    /// The panel that says most about a target.
+    /// The most informative panel for a target.
     fn of(target: Target) -> Panel {
         match target {
             Target::Cell(..) | Target::Variable(..) => Panel::Why,
@@ -14,16 +14,14 @@ impl Panel {
     }
 }
 
-/// All choices.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ViewOptions {
-    /// The view.
     pub view: View,
     /// The spacing of the steps in the space-time view, if the reader chose one.
     pub spacing: Option<Spacing>,
-    /// The node that the panel is about.
+    /// The index of the node that the panel shows.
     pub inspected_node: usize,
-    /// The target last pressed.
+    /// The most recently selected target.
     pub selected: Option<Target>,
     /// The panel, if it is open.
     pub panel: Option<Panel>,
@@ -31,17 +29,17 @@ pub struct ViewOptions {
     pub sheet: Option<Sheet>,
     /// The node that the client's request is for, if it is not the leader.
     pub request_to: Option<usize>,
-    /// Heartbeats that change nothing are left out of the events.
+    /// Whether the list of steps hides heartbeats that change nothing.
     pub hides_heartbeats: bool,
-    /// The filter of the events.
+    /// The filter on the list of steps.
     pub event_filter: Option<EventFilter>,
-    /// Single keys act.
+    /// Whether single-key shortcuts are enabled.
     pub has_keys: bool,
-    /// The stage shows the quorums that elected and committed.
+    /// Whether the stage shows the quorums that elected a leader or committed an entry.
     pub shows_quorums: bool,
     /// The rule whose source is shown, by its id.
     pub source_rule: Option<String>,
-    /// The lab is shown to an audience.
+    /// Whether the lab is in presenter mode.
     pub is_presenting: bool,
     /// Whether the lab can be presented. The one on the start page cannot.
     pub can_present: bool,
@@ -68,7 +66,7 @@ impl ViewOptions {
         }
     }
 
-    /// Selects a target. A panel about another one follows.
+    /// Selects a target. If the panel shows another target, it switches to this one.
     pub fn select(&mut self, target: Target) {
         if let Target::Node(place) | Target::Cell(place, _) | Target::Variable(place, _) = target {
             self.inspected_node = place;
@@ -91,13 +89,14 @@ impl ViewOptions {
         (self.selected, self.panel) == (Some(target), Some(Panel::of(target)))
     }
 
-    /// Opens a panel, or closes it. Asked for by its name, the one of the reasons is about the present step.
+    /// Opens or closes a panel. Opening the Why panel this way deselects any entry or variable, so that the panel explains
+    /// the current step.
     pub fn toggle_panel(&mut self, panel: Panel) {
         let of_thing = self.selected.take_if(|it| panel == Panel::Why && Panel::of(*it) == panel);
         self.panel = (self.panel != Some(panel) || of_thing.is_some()).then_some(panel);
     }
 
-    /// Opens the sheet for a client's request to the node at this place.
+    /// Opens the request sheet for the node at this index.
     pub fn open_request(&mut self, place: usize) {
         self.request_to = Some(place);
         self.sheet = Some(Sheet::Request);
@@ -109,18 +108,18 @@ impl ViewOptions {
         self.sheet = (self.sheet != Some(sheet)).then_some(sheet);
     }
 
-    /// Shows our source for a rule, or hides it.
+    /// Shows or hides a rule's source code.
     pub fn toggle_source(&mut self, rule: String) {
         let is_shown = self.source_rule.as_ref() == Some(&rule);
         self.source_rule = (!is_shown).then_some(rule);
     }
 
-    /// True if the reader asks why.
+    /// True if the Why panel is open.
     pub fn asks_why(&self) -> bool {
         self.panel == Some(Panel::Why)
     }
 
-    /// Forgets everything that points into the history: another one takes its place.
+    /// Clears everything that refers to the current run, because another run is replacing it.
     pub fn forget_targets(&mut self) {
         let fresh = ViewOptions::new();
         self.selected = fresh.selected;
@@ -130,7 +129,7 @@ impl ViewOptions {
         self.source_rule = fresh.source_rule;
     }
 
-    /// Closes the sheet, or the panel, or ends the selection.
+    /// Closes the sheet if one is open, or else the panel, or else clears the selection.
     pub fn close(&mut self) {
         if self.sheet.take().is_none() && self.panel.take().is_none() {
             self.selected = None;

@@ -1,4 +1,4 @@
-//! The views other than the stage, and the timeline: drawn anew when the step or the room changes.
+//! The timeline and the views other than the stage. They are redrawn when the step or the available space changes.
 
 pub mod space_time;
 pub mod tables;
@@ -24,21 +24,20 @@ use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// The number of steps that are listed of a causal past.
+/// How many steps of a causal past are listed.
 const LISTED: usize = 7;
 
-/// The functions that are called from outside.
+/// The entry points of this lazily loaded chunk.
 #[derive(Clone, Copy)]
 pub struct Look {
     /// Brings the pictures and the explanation up to date.
     pub prepare: fn(&mut ViewCache, &mut LabState, Frame, Beside),
-    /// The space-time view or the tables; the diagram's room is measured through the node.
+    /// Draws the space-time view or the tables. The `NodeRef` is used to measure the space for the diagram.
     pub view: fn(&ViewCache, &LabState, Frame, &NodeRef, Html) -> Html,
-    /// The panel, if it is open; the lab scrolls the list through the node.
+    /// Draws the panel if it is open. The `NodeRef` is used to scroll the list of steps.
     pub panel: fn(&LabState, &ViewCache, &Sources, &NodeRef) -> Html,
 }
 
-/// The styles.
 pub const STYLE: &str = include_str!("../../../static/views.css");
 
 lazy!(CODE: Look, views, STYLE, Look { prepare, view, panel: panels::panel });
@@ -74,22 +73,22 @@ fn view(views: &ViewCache, state: &LabState, frame: Frame, room: &NodeRef, words
     }
 }
 
-/// The pictures beside the stage, and what they were drawn from.
+/// The cached pictures other than the stage, and the inputs that they were drawn from.
 pub struct ViewCache {
-    /// The box of the timeline.
+    /// The timeline's container element.
     pub track: NodeRef,
-    /// The slider over it.
+    /// The slider on top of the timeline.
     pub scrub: NodeRef,
     timeline: Timeline,
     shapes: Rc<Vec<Shape>>,
     timeline_of: Option<(Rc<Scene>, u32)>,
     diagram: Rc<Vec<Shape>>,
     title: String,
-    /// What the node of the present event could know.
+    /// The causal past of the current event.
     pub known: Option<PastPanel>,
-    /// The shapes below those of the stage: the quorums that elected and committed.
+    /// The quorum outlines, which are drawn behind the stage's shapes.
     pub quorums: Vec<Shape>,
-    /// The panel of the reasons, which begins at its top with each answer.
+    /// The Why panel's element, which is scrolled to the top for each new explanation.
     pub reasons: NodeRef,
     diagram_of: Option<(Rc<Scene>, Frame, Spacing)>,
     width: u32,
@@ -153,8 +152,7 @@ impl ViewCache {
         self.known = known(state, &space_time, &past);
     }
 
-    /// The pointer is over this place of the timeline, in pixels, or over none. True if another sentence is shown for
-    /// it.
+    /// Records the pointer's x position over the timeline, in pixels. Returns true if the hovered step has changed.
     pub fn hover(&mut self, state: &LabState, x: Option<i32>) -> bool {
         let step = x.map(|x| self.timeline.scale.step(x * 10)).filter(|step| *step > 0);
         if step == self.hovered.as_ref().map(|(step, _)| *step) {
@@ -164,7 +162,7 @@ impl ViewCache {
         true
     }
 
-    /// Lays the slider over the steps that are recorded. Its thumb is sixteen pixels wide, half of it on either side.
+    /// Positions the slider over the recorded steps. Its thumb is 16 pixels wide, so it extends 8 pixels past each end.
     pub fn place(&self) {
         let Some(scrub) = self.scrub.cast::<HtmlElement>() else { return };
         let scale = &self.timeline.scale;
@@ -191,7 +189,7 @@ impl ViewCache {
         Picture { shapes: self.shapes.clone(), frame, label, role: "group" }
     }
 
-    /// The step that is pointed at, otherwise the present one, and its sentence.
+    /// The hovered step, or else the current one, and its description.
     pub fn told<'s>(&'s self, state: &'s LabState) -> (u64, &'s str) {
         match &self.hovered {
             Some((step, says)) => (*step, says),
@@ -206,7 +204,7 @@ impl ViewCache {
     }
 }
 
-/// The sentence of a step.
+/// The description of a step.
 fn says(state: &LabState, step: u64) -> String {
     let shown = state.run.shown.lines.iter().find(|line| line.trace.event.step == step);
     match shown {

@@ -1,4 +1,4 @@
-//! The host of an embedded lab: opens it at its moment, lays it out small, and talks to the parent.
+//! The host of an embedded lab. It opens the run at the requested step, uses a compact layout and talks to the parent page.
 
 use super::{layout, messages};
 use crate::language::tr;
@@ -20,34 +20,34 @@ use yew::prelude::*;
 /// An embed around a lab, or around another host.
 pub struct EmbedHost {
     pub(super) options: Options,
-    /// The problems of its address.
+    /// The errors found in the embed's URL.
     pub(super) problems: RefCell<Vec<String>>,
     within: Option<HostProp>,
     fresh: RefCell<Option<LabState>>,
-    /// The step, the last step and the fingerprint that were reported last; none before it is ready.
+    /// The step, last step and fingerprint most recently reported to the parent. This is `None` until the embed is ready.
     pub(super) told: Cell<Option<(u64, u64, u64)>>,
     /// The notice that was reported last.
     pub(super) notice: RefCell<String>,
-    /// The parent asked for the history as text.
+    /// Whether the parent is waiting for the run as scenario text.
     pub(super) wants_text: Cell<bool>,
-    /// Another place replaces this one.
+    /// Whether another embed is about to replace this one.
     pub(super) is_leaving: Cell<bool>,
-    /// Wakes the lab; handed over when the lab is drawn.
+    /// The callback that wakes the lab. It is passed to the mailbox after the first render.
     wake: RefCell<Option<Callback<UiAction>>>,
     is_attended: Cell<bool>,
-    /// The last step of the story that was opened; 0 for a cluster that begins here.
+    /// The last step of the scenario that was opened, or 0 for a new cluster.
     pub(super) end: Cell<u64>,
     /// The keys that would do nothing now.
     idle_keys: RefCell<Vec<&'static str>>,
 }
 
 impl EmbedHost {
-    /// An embed around a lab.
+    /// Creates an embed that shows a lab.
     pub fn new(options: Options, problems: Vec<String>, fresh: LabState) -> EmbedHost {
         EmbedHost { fresh: RefCell::new(Some(fresh)), ..EmbedHost::empty(options, problems) }
     }
 
-    /// An embed around another host.
+    /// Creates an embed that wraps another host.
     pub fn around(options: Options, problems: Vec<String>, within: HostProp) -> EmbedHost {
         EmbedHost { within: Some(within), ..EmbedHost::empty(options, problems) }
     }
@@ -71,12 +71,13 @@ impl EmbedHost {
         }
     }
 
-    /// The host inside.
+    /// The wrapped host, if there is one.
     pub(super) fn inner(&self) -> Option<&dyn LabHost> {
         self.within.as_ref().map(|host| &*host.0)
     }
 
-    /// Escape where nothing is open, and the keys that would step beyond an end of the story. A lesson turns pages with those.
+    /// Returns the keys that would do nothing: Escape if nothing is open, and the keys that would step past either end of
+    /// the scenario. A lesson keeps the step keys, because it uses them to change parts.
     fn idle_keys(&self, state: &LabState) -> Vec<&'static str> {
         let (options, session) = (&state.view_options, state.run.session());
         if options.sheet.is_some() || options.panel.is_some() {
@@ -96,7 +97,7 @@ impl EmbedHost {
         keys
     }
 
-    /// A reader's action where faults are switched off; none if it would be one.
+    /// Filters a reader's action when faults are disabled. Returns `None` if the action could inject a fault.
     fn tamed(state: &mut LabState, action: UiAction) -> Option<UiAction> {
         match action {
             UiAction::Press(Target::Link(..)) => None,

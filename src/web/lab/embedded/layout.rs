@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 pub fn lay_out(frame: &EmbedHost, state: &LabState, parts: &LabParts) -> Html {
     let options = &frame.options;
-    // The nodes are not known before a packed history is read.
+    // The nodes are unknown until the compressed scenario in the URL has been read.
     let unread = state.sharing.is_opening && options.is_packed();
     html! {
         <>
@@ -32,7 +32,7 @@ pub fn lay_out(frame: &EmbedHost, state: &LabState, parts: &LabParts) -> Html {
     }
 }
 
-/// The headline, with what the last step did below it, and the scenario's own words.
+/// Draws the headline, the description of the last step, and the scenario's own caption.
 fn caption(state: &LabState, parts: &LabParts) -> Html {
     html! {
         <div class="caption">

@@ -1,4 +1,4 @@
-//! How an embedded lab carries out the parent's commands, and what it reports.
+//! Runs the parent page's commands in an embedded lab, and reports events back to the parent.
 
 use super::host::EmbedHost;
 use crate::language::{in_english, is_translating};
@@ -13,14 +13,14 @@ use crate::web::lab::host::Handled;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
 
-/// The refusal of a text in a lesson.
+/// The error for an attempt to load scenario text into a lesson.
 const IN_A_LESSON: &str =
     "Can't load scenario text while the embed shows a lesson. Load a scenario by name first.";
 
-/// The most steps that are searched at once for events to report.
+/// The maximum number of steps that one report scans for notable events.
 const TOLD_MAX: u64 = 2_000;
 
-/// Does an action for the parent.
+/// Applies an action on behalf of the parent.
 fn carry_out(frame: &EmbedHost, state: &mut LabState, action: UiAction) {
     let handled = match frame.inner() {
         Some(host) => host.apply(state, action),
@@ -31,7 +31,7 @@ fn carry_out(frame: &EmbedHost, state: &mut LabState, action: UiAction) {
     }
 }
 
-/// Does the next command, or passes on what only the lab can do of it.
+/// Runs the next command in the mailbox, or returns an action for the lab if only the lab can run it.
 pub fn obey(frame: &EmbedHost, state: &mut LabState) -> Handled {
     let Some(command) = mailbox::next() else { return Handled::Done };
     state.refusal.clear();
@@ -52,7 +52,7 @@ pub fn obey(frame: &EmbedHost, state: &mut LabState) -> Handled {
             return Handled::Pass(UiAction::Text(text));
         }
         EmbedCommand::Open(_) => state.refusal = IN_A_LESSON.to_string(),
-        // The embed that replaces this one answers.
+        // The embed that replaces this one sends the reply.
         EmbedCommand::Show(wanted) => {
             let (name, query) = wanted.split_once('?').unwrap_or((&wanted, ""));
             frame.is_leaving.set(true);
@@ -67,7 +67,7 @@ pub fn obey(frame: &EmbedHost, state: &mut LabState) -> Handled {
     Handled::Done
 }
 
-/// Reports what happened since the last call, and answers the commands that are done.
+/// Reports what has happened since the last call, and replies to the commands that have finished.
 pub fn look(frame: &EmbedHost, state: &mut LabState) {
     if frame.is_leaving.get() || state.sharing.is_opening {
         return;

@@ -1,4 +1,4 @@
-//! The causal past of the present event as a list: all that its node could know.
+//! Lists the causal past of the current event, which is everything that its node could know.
 
 use crate::language::tr;
 use crate::protocol::epoch::Epoch;
@@ -6,20 +6,19 @@ use crate::render::hue;
 use crate::web::widgets::memo::Memo;
 use yew::prelude::*;
 
-/// The past of an event.
 #[derive(Clone, PartialEq)]
 pub struct PastPanel {
-    /// The name of its node.
+    /// The name of the node where the event happened.
     pub node: String,
-    /// Its step.
+    /// The event's step.
     pub step: u64,
-    /// The node's term, ballot or epoch after it.
+    /// The node's term, ballot or epoch after the event.
     pub epoch: Epoch,
-    /// The latest events of the past, from the latest down: step, term and sentence.
+    /// The step, term and description of the most recent events in the causal past, newest first.
     pub known: Vec<(u64, Epoch, String)>,
-    /// The number of events before them.
+    /// The number of older events that are not listed.
     pub earlier: usize,
-    /// The latest event elsewhere that is not in the past.
+    /// The latest event on another node that is not in the causal past.
     pub unknown: Option<(u64, String)>,
 }
 

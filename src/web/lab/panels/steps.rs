@@ -1,4 +1,4 @@
-//! The steps: the sentence of each, its reason, and the section of the paper.
+//! The Steps panel, which lists each step's description, reason and section of the paper.
 
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
@@ -10,31 +10,28 @@ use crate::web::widgets::memo::{Memo, memo_keyed};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The numbers of earlier and later steps that are listed at first: a little more than a panel has room for. Each line
-/// that is listed costs time whenever the step changes.
+/// How many earlier and later steps are listed initially. This is only slightly more than fits in the panel, because every
+/// listed line adds rendering time when the step changes.
 const BEFORE: usize = 12;
 const AFTER: usize = 6;
 
-/// The steps around the present one.
+/// The steps around the current one.
 #[derive(Clone, PartialEq)]
 pub struct Steps {
-    /// The steps with their sentences, in order; consecutive steps of the branch.
+    /// Consecutive steps of the branch with their descriptions, in order.
     pub lines: Rc<Vec<Told>>,
-    /// Heartbeats that change nothing are left out.
+    /// Whether to hide heartbeats that change nothing.
     pub hides_quiet: bool,
-    /// The filter.
     pub only: Option<EventFilter>,
     /// The names of the nodes, to filter by.
     pub names: Vec<String>,
-    /// The number of earlier steps that are listed, beyond those listed at first.
+    /// How many extra earlier steps the reader has asked to see.
     pub earlier: u64,
     /// The last commands of the clients, to filter by.
     pub commands: Vec<String>,
-    /// The present step.
     pub step: u64,
-    /// The last recorded step.
     pub last_step: u64,
-    /// The list, which the lab scrolls to the present step.
+    /// The list element, which the lab scrolls to the current step.
     pub list: NodeRef,
 }
 
@@ -45,7 +42,7 @@ impl Memo for Steps {
         let present = shown.partition_point(|line| step_of(line) < self.step);
         let from = present.saturating_sub(BEFORE + self.earlier as usize);
         let to = (present + 1 + AFTER).min(shown.len());
-        // Steps that are not listed lie before the list or after it; gaps within it are left on purpose.
+        // Only the steps before and after the list are reported as hidden. Gaps within the list come from the filters.
         let first = if from > 0 { shown.get(from) } else { None };
         let first = first.copied().or(self.lines.first()).map_or(1, step_of);
         let last = if to < shown.len() { to.checked_sub(1) } else { None };
@@ -91,7 +88,7 @@ impl Memo for Steps {
 }
 
 impl Steps {
-    /// The present step is always shown.
+    /// True if a line passes the filters. The current step always passes.
     fn shows(&self, line: &Told) -> bool {
         let event = &line.trace.event;
         let is_about = match &self.only {
@@ -119,7 +116,8 @@ impl Steps {
         html! {
             <label>
                 <span class="sr">{ tr!("Filter steps") }</span>
-                // Other buttons change it too, and Firefox does not follow the options then.
+                // The value is set explicitly because other buttons also change the filter, and Firefox then ignores
+                // `selected` on the options.
                 <select class="field" data-do="only {}" ~value={present}>
                     <option value="all" selected={self.only.is_none()}>{ tr!("All steps") }</option>
                     { for nodes.chain(commands).map(|(only, name)| html! {
@@ -131,7 +129,7 @@ impl Steps {
     }
 }
 
-/// The position of a step, seen from the present one.
+/// The position of a step relative to the current one.
 #[derive(Clone, Copy, PartialEq)]
 enum Time {
     Past,
@@ -184,7 +182,7 @@ impl Memo for Line {
     }
 }
 
-/// What was done and why; the last sentence of a step ends with the section of the paper.
+/// Draws what happened and why. A step's last sentence also cites the section of the paper.
 fn sentence(sentence: &Sentence, section: Option<&str>) -> Html {
     html! {
         <>

@@ -1,5 +1,4 @@
-//! The panel of a target: what can be done to it, and what it holds. Every button is a statement of the scenario
-//! language.
+//! The panel that shows a target's state and the actions available on it. Most buttons run a scenario statement.
 
 use super::variables::Variables;
 use crate::language::{lookup, tr};
@@ -26,7 +25,7 @@ struct Menu {
     facts: Html,
 }
 
-/// The panel of the selected target; if that is gone, of the node that was selected last.
+/// Draws the panel of the selected target, or of the last selected node if that target no longer exists.
 pub fn target_panel(state: &LabState) -> Html {
     let (scene, options) = (&state.run.shown.scene, &state.view_options);
     let place = options.inspected_node;
@@ -37,7 +36,7 @@ pub fn target_panel(state: &LabState) -> Html {
         <section class="target" aria-label={tr!("Actions")}>
             <h2 class="what">{ menu.head }</h2>
             <div class="acts">
-                // With its place as key a button keeps the focus when what can be done has changed.
+                // Buttons are keyed by position, so that a button keeps the focus when its action changes.
                 { for menu.acts.into_iter().enumerate().map(|(place, Act(data, name, key, action))| html! {
                     <button type="button" class="act" key={place} data-do={action}>
                         { icon(data) }<span>{ name }</span>
@@ -142,7 +141,7 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
     }
 }
 
-/// What the program of a client can be told, and whether the resource checks its token.
+/// The actions for a client's recipe, and the switch for fencing.
 fn recipe(scene: &Scene, place: usize, node: &NodeScene) -> Vec<Act> {
     let Some((view, column)) = scene.recipes().and_then(|view| Some((view, view.column(place)?)))
     else {
@@ -171,7 +170,7 @@ fn recipe(scene: &Scene, place: usize, node: &NodeScene) -> Vec<Act> {
     acts
 }
 
-/// What an operator can do: the leader takes new members, others can lead, vote or leave.
+/// An operator's actions on a node: change the membership, transfer leadership or take a snapshot.
 fn administration(scene: &Scene, place: usize, node: &NodeScene) -> Vec<Act> {
     let name = &node.name;
     let leader = scene.leader().and_then(|leader| scene.nodes[leader].view.as_ref());

@@ -1,4 +1,4 @@
-//! The variables of one node, by the paper's names and under its headings.
+//! Shows one node's variables, with the names and headings that the paper uses.
 
 use crate::language::{lookup, tr};
 use crate::render::target::Target;
@@ -7,15 +7,14 @@ use crate::sim::world::queries::NodeVariable;
 use crate::web::widgets::memo::Memo;
 use yew::prelude::*;
 
-/// The variables of a node.
 #[derive(Clone, PartialEq)]
 pub struct Variables {
-    /// Its place.
+    /// The node's index.
     pub place: usize,
     pub node: NodeScene,
     /// The same node one step before, if that is known.
     pub before: Option<NodeScene>,
-    /// The present step: what it wrote is marked.
+    /// The current step. The variables that it changed are highlighted.
     pub step: u64,
 }
 
@@ -31,7 +30,7 @@ impl Memo for Variables {
     }
 }
 
-/// The variables as the paper groups them; the names in a group come in its order.
+/// Splits the variables into the paper's groups, keeping their order.
 fn groups(variables: &[NodeVariable]) -> Vec<&[NodeVariable]> {
     variables.chunk_by(|one, other| one.group == other.group).collect()
 }
@@ -56,13 +55,13 @@ impl Variables {
         groups(&self.node.variables).into_iter().map(group).collect()
     }
 
-    /// A variable, which is explained when it is pressed; a value that the present step changed stands beside the old
-    /// one.
+    /// Draws a variable, which the reader can click for an explanation. If the current step changed the value, the old
+    /// value is shown next to it.
     fn row(&self, variable: &NodeVariable, target: Target) -> Html {
         let value = variable.value.abridged();
         let mut before = self.before.iter().flat_map(|node| &node.variables);
         let was = before.find(|it| it.name == variable.name);
-        // A crash and a restart write all variables, most of them as they were.
+        // A crash or a restart writes every variable, but leaves most values unchanged.
         let is_written = self.step > 0 && variable.written_in == self.step;
         let is_new = is_written && was.is_none_or(|was| was.value != variable.value);
         html! {

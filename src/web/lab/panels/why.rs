@@ -1,4 +1,4 @@
-//! The reasons for the present step or the selected target, and the rules that were carried out.
+//! The Why panel, which explains the current step or the selected target and quotes the rules that were applied.
 
 use crate::language::{lookup, tr};
 use crate::protocol::fact::Citation;
@@ -13,25 +13,24 @@ use crate::web::widgets::memo::Memo;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// An explanation.
 #[derive(Clone, PartialEq)]
 pub struct WhyPanel {
-    /// The explanation; none if nothing has happened yet.
+    /// The explanation, or `None` if nothing has happened yet.
     pub why: Option<Rc<Why>>,
-    /// It explains an entry or a variable, not the present step.
+    /// True if the explanation is about an entry or a variable rather than the current step.
     pub is_of_thing: bool,
-    /// The panel, which the lab scrolls back to its top.
+    /// The panel's element, which the lab scrolls to the top.
     pub panel: NodeRef,
     /// The names of all nodes.
     pub names: Vec<String>,
-    /// True if the stage shows quorums; none if there is none to show.
+    /// Whether the stage shows quorums, or `None` if there are no quorums to show.
     pub quorum: Option<bool>,
-    /// The rule whose source is shown, and the source; none while it is being fetched.
+    /// The id of the rule whose source code is shown, and the excerpt, which is `None` while it loads.
     pub source: Option<(String, Option<Result<Excerpt, String>>)>,
 }
 
 impl WhyPanel {
-    /// The reasons for the selected target.
+    /// Builds the panel for the selected target or the current step.
     pub fn of(state: &LabState, views: &ViewCache, sources: &Sources) -> WhyPanel {
         let (explained, source) = (&state.run.explained, &state.view_options.source_rule);
         let thing = state.view_options.selected;
@@ -138,7 +137,7 @@ impl WhyPanel {
     }
 }
 
-/// Lines of code, with the marked one.
+/// Draws lines of code and highlights the marked line.
 fn lines<'a>(all: impl Iterator<Item = &'a str>, marked: Option<usize>) -> Html {
     let line = |(number, words): (usize, &str)| {
         let class = if marked == Some(number) { "line fired" } else { "line" };

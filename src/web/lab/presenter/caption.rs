@@ -1,4 +1,4 @@
-//! The caption that an audience reads at a moment: a step, the title of a part, a question, or its answer.
+//! The caption that the audience sees: a step, the title of a part, a question, or its answer.
 
 use super::PresenterState;
 use crate::language::{lookup, tr};
@@ -6,17 +6,16 @@ use crate::web::lab::host::{Lecture, LectureQuestion};
 use crate::web::lab::state::LabState;
 use crate::web::present::slides::{Round, Slide};
 
-/// A caption.
 pub enum Caption<'a> {
     /// A sentence, its reason and its section.
     Words(String, String, String),
     /// A question, while its answer is hidden.
     Question(&'a LectureQuestion, Round),
-    /// The headline, the number of the answer that came true, that answer, and why.
+    /// The headline, and the number, text and explanation of the correct answer.
     Answer(String, usize, &'a str, &'a str),
 }
 
-/// The caption of the present slide.
+/// The caption of the current slide.
 pub(super) fn caption<'a>(
     state: &LabState,
     lecture: Option<&'a Lecture>,
@@ -55,8 +54,8 @@ pub(super) fn caption<'a>(
     }
 }
 
-/// What the lecturer wrote here, otherwise what is true now; below it what the step did. At the start of a recorded
-/// history that is its title.
+/// Builds a step's caption from the lecturer's note, or else the headline, followed by the step's description. At step 0,
+/// the caption is the scenario's title if it has one.
 fn step<'a>(state: &LabState, now: &PresenterState) -> Caption<'a> {
     let session = state.run.session();
     let stop = now.story.present(state.run.step()).filter(|_| state.run.bookmark.is_none());

@@ -12,7 +12,7 @@ use crate::web::present::slides::{Round, Slide};
 /// The number of recent events that the notes of a lab list.
 const EVENTS: usize = 8;
 
-/// The update for the present moment.
+/// Builds the speaker notes for the current state.
 pub(super) fn notes_update(
     state: &LabState,
     lecture: Option<&Lecture>,
@@ -63,7 +63,7 @@ pub(super) fn notes_update(
     }
 }
 
-/// The effect of the next click, in words.
+/// Describes what the next click will do.
 fn ahead(
     state: &LabState,
     lecture: Option<&Lecture>,

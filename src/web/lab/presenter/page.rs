@@ -70,7 +70,7 @@ pub fn address(state: &LabState) -> String {
     location::page() + &query.address(path)
 }
 
-/// `lang` is the language of the lesson, in which questions and answers are.
+/// Draws the caption. `lang` is the language of the lesson's questions and answers.
 fn words(said: &Caption, lang: Option<String>) -> Html {
     let letters = |text: &str| text.chars().count();
     match said {
@@ -112,7 +112,7 @@ fn question(asked: &LectureQuestion, lang: Option<String>) -> Html {
     }
 }
 
-/// The number of invariants that hold, or the one that is broken.
+/// Shows how many invariants hold, or names the violated ones.
 fn invariants(state: &LabState) -> Html {
     let lines = &state.run.shown.invariants;
     let is_broken = |step: &u64| *step <= state.run.step();

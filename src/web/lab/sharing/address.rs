@@ -1,48 +1,47 @@
-//! The address of the present moment: a link that leads another reader to the same state.
+//! Builds the link that takes another reader to the current state.
 
 use crate::language::msg;
 use crate::link::{Link, View};
 use crate::web::action::Sheet;
 use crate::web::lab::state::LabState;
 
-/// The most bytes of a text that is packed into a link; what is longer would not become short enough.
+/// The maximum size of a scenario to compress into a link, in bytes. A longer one would not compress enough to fit.
 const PACKED_MAX: usize = 60_000;
 
-/// Why a history has no link.
+/// The error for a run that does not fit in a link.
 pub const TOO_LONG: &str =
     msg!("This run is too long to fit in a link. Save it to a file instead.");
 
-/// The address, made when the reader rests.
+/// The link to the current step, which is rebuilt when the reader pauses.
 #[derive(Default)]
 pub struct Address {
-    /// The address, or why there is none; nothing while it is made.
+    /// The URL or an error message, or `None` while the URL is being built.
     pub text: Option<Result<String, &'static str>>,
-    /// Counts the changes that an address shows; work begun for an older one is dropped.
+    /// Counts the changes that affect the URL, so that work started for an older revision can be discarded.
     pub revision: u64,
-    /// The branch of the last address.
+    /// The branch that the last URL pointed to.
     branch: Option<String>,
-    /// The moment of the last change.
+    /// The position at the last change.
     moment: Option<Moment>,
 }
 
-/// The facts that an address shows of the present moment, short of the history itself: the branch, the step, the last
-/// step, the fingerprint and the view.
+/// What a URL records apart from the scenario itself: the branch, step, last step, fingerprint and view.
 type Moment = (String, u64, u64, u64, View);
 
 impl Address {
-    /// The address of another history is a new entry of the browser's history.
+    /// Creates the state for a new run, whose URL will be a new entry in the browser's history.
     pub(super) fn of_another_history(&self) -> Address {
         Address { revision: self.revision + 1, branch: Some(String::new()), ..Address::default() }
     }
 
-    /// Forgets the moment, so that the next one counts as another.
+    /// Forgets the last position, so that the next update counts as a change.
     pub(crate) fn forget_moment(&mut self) {
         self.moment = None;
     }
 }
 
 impl LabState {
-    /// Notes whether the moment changed, which makes the address stale. Called after every action.
+    /// Marks the URL as stale and returns true if the position has changed. Called after every action.
     pub fn update_moment(&mut self) -> bool {
         if self.playback.is_playing || self.sharing.is_opening {
             return false;
@@ -64,14 +63,15 @@ impl LabState {
         (branch, self.run.step(), shown.last_step, shown.fingerprint, view)
     }
 
-    /// The present moment has its address already: it was opened by it.
+    /// Records that the URL already matches the current position, because the run was opened from that URL.
     pub(super) fn moment_is_addressed(&mut self) {
         let moment = self.moment();
         self.sharing.address.branch = Some(moment.0.clone());
         self.sharing.address.moment = Some(moment);
     }
 
-    /// The link to the present moment, and the text to pack into it if it names no preset and no file.
+    /// Returns the link to the current step, and the scenario text to compress into it unless the link names a preset or a
+    /// file.
     pub fn link(&self) -> (Link, Option<String>) {
         let shown = &self.run.shown;
         let link = Link {
@@ -91,13 +91,13 @@ impl LabState {
         }
     }
 
-    /// True if a text is short enough to pack.
+    /// True if a text is short enough to compress into a link.
     pub fn may_be_packed(text: &str) -> bool {
         text.len() <= PACKED_MAX
     }
 
-    /// The address of the present moment was made, or could not be. Returns whether it begins a new entry of the
-    /// browser's history, and the part after the `#`.
+    /// Stores the finished link or its error. Returns whether the link needs a new entry in the browser's history, and its
+    /// URL fragment.
     pub fn addressed(
         &mut self,
         page: &str,
@@ -114,7 +114,7 @@ impl LabState {
         Some((before.is_some_and(|before| before != branch), fragment))
     }
 
-    /// True if an address is needed at once, and not only when the reader has come to rest.
+    /// True if an open sheet needs the link immediately, rather than when the reader next pauses.
     pub fn wants_address(&self) -> bool {
         self.view_options.sheet.is_some_and(Sheet::needs_address)
             && self.sharing.address.text.is_none()

@@ -1,4 +1,4 @@
-//! The changes of branches: renamed, deleted, restored and compared.
+//! Renames, deletes, restores and compares branches.
 
 use super::BrowserEffect;
 use crate::scenario::diagnostic::Diagnostic;
@@ -7,32 +7,30 @@ use crate::sim::history::Comparison;
 use crate::web::lab::run::LabRun;
 use crate::web::lab::state::LabState;
 
-/// The time in which a deletion can be undone by its button, in milliseconds.
+/// How long the Undo button is shown after a deletion, in milliseconds.
 pub const UNDO_MS: u32 = 8_000;
 
-/// What is being done to branches.
+/// The branch edits in progress.
 #[derive(Default)]
 pub struct BranchEdits {
     /// The branch that was deleted last, while that can be undone.
     pub deleted: Option<String>,
-    /// The branch that is being renamed, by its place.
+    /// The index of the branch that is being renamed.
     pub renaming: Option<usize>,
     compared: Option<Compared>,
 }
 
 /// Two branches side by side.
 pub struct Compared {
-    /// The name of the first.
     pub one: String,
-    /// The name of the other.
     pub other: String,
-    /// Their common part, or why they cannot be compared.
+    /// The comparison, or the reason why the branches cannot be compared.
     pub found: Result<Comparison, String>,
     last_steps: Vec<(String, u64)>,
 }
 
 impl BranchEdits {
-    /// Compares two branches, given by their places.
+    /// Compares two branches, given as indexes separated by a space.
     pub fn compare(&mut self, run: &LabRun, places: &str) {
         let (one, other) = places.split_once(' ').unwrap_or((places, ""));
         let (one, other) =
@@ -42,7 +40,7 @@ impl BranchEdits {
         self.compared = Some(Compared { one, other, found, last_steps });
     }
 
-    /// The comparison, while the branches are as they were when it was made.
+    /// Returns the comparison, unless the branches have changed since it was made.
     pub fn compared(&self, run: &LabRun) -> Option<&Compared> {
         let is_fresh =
             |compared: &&Compared| compared.last_steps == last_steps(&run.shown.branches);
@@ -78,7 +76,7 @@ impl LabState {
         self.branches_changed(undone);
     }
 
-    /// Updates everything after the branches changed: the present one may be another, or have another name.
+    /// Refreshes the lab after a branch edit, which may have switched or renamed the current branch.
     fn branches_changed(&mut self, outcome: Result<(), Diagnostic>) {
         self.refusal = outcome.err().map(|refusal| refusal.message).unwrap_or_default();
         self.sharing.search.forget();

@@ -1,4 +1,4 @@
-//! Opens a scenario in place of the present history, or says in a sentence why it cannot be opened.
+//! Replaces the current run with a scenario, or explains why the scenario cannot be opened.
 
 use super::LabState;
 use crate::catalog::find_protocol;
@@ -9,31 +9,31 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::session::{Session, Written, open};
 use crate::web::crash::{self, Notes};
 
-/// A text to open, by its origin, which decides the step that it opens at.
+/// A scenario text, tagged with its origin. The origin determines the step that it opens at.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ScenarioText {
     /// A preset, with its name: it opens at its first note.
     Preset(String, String),
-    /// The text of a link: it opens where the address says, otherwise where the text does.
+    /// The text from a link. It opens at the link's step, or else where the text ends.
     Packed(String),
-    /// A lab without a history: its set-up.
+    /// The setup of a new lab.
     SetUp(String),
-    /// A file of the reader, with its name: it opens at its beginning.
+    /// The name and text of a local file. It opens at step 0.
     File(String, String),
-    /// A file of the page's host, with its address: likewise.
+    /// The URL and text of a file on the page's server. It opens at step 0.
     Hosted(String, String),
     /// A text that was typed, or that the parent of an embed sent: it opens where it ends.
     Given(String),
 }
 
 impl ScenarioText {
-    /// A set-up that has run by itself up to the step of a link.
+    /// Builds a scenario that runs a new cluster up to the link's step.
     pub fn fresh(set_up: &str, link: &Link) -> ScenarioText {
         let steps = link.step.filter(|step| *step > 0).map(|step| format!("step {step}\n"));
         ScenarioText::SetUp(format!("{set_up}{}", steps.unwrap_or_default()))
     }
 
-    /// The scenario.
+    /// The scenario text.
     pub fn words(&self) -> &str {
         match self {
             ScenarioText::Preset(_, text)
@@ -46,13 +46,13 @@ impl ScenarioText {
     }
 }
 
-/// The text of an author that a history began as.
+/// The preset or file that a run was loaded from.
 pub struct Origin {
-    /// The name of its file.
+    /// The file name.
     pub name: String,
-    /// How a link names it; a file of the reader has no address.
+    /// How a link refers to the file, or `None` for a local file.
     pub source: Option<Source>,
-    /// The text, and how much of the history it tells.
+    /// The original text, and how much of the run it covers.
     pub written: Written,
 }
 
@@ -73,7 +73,7 @@ impl Origin {
 }
 
 impl LabState {
-    /// The file of a preset; an error if there is no such preset.
+    /// Returns a preset's file path, or an error if there is no such preset.
     pub fn preset_file(protocol: &str, name: &str) -> Result<String, String> {
         let all: Vec<_> = presets::names(protocol).collect();
         if all.contains(&name) {
@@ -88,7 +88,8 @@ impl LabState {
         ))
     }
 
-    /// Opens a text at the moment of a link. Problems go into the notice; a text that cannot be opened changes nothing.
+    /// Opens a scenario at the link's position and shows any problems in the notice. If the scenario cannot be opened, the
+    /// current run is kept.
     pub fn open_text(&mut self, text: &ScenarioText, link: &Link, mut problems: Vec<String>) {
         self.sharing.is_opening = false;
         let words = text.words();
@@ -139,14 +140,14 @@ impl LabState {
         }
         problems.extend(correction.map(str::to_string));
         self.sharing.notice = [missed, problems].concat().join(" ");
-        // A file has no address yet: it gets an entry of its own in the browser's history.
+        // A local file or a given text has no URL yet, so it will get its own entry in the browser's history.
         if !matches!(text, ScenarioText::File(..) | ScenarioText::Given(_)) {
             self.moment_is_addressed();
         }
         crash::note(Notes { scenario: self.run.session().to_scenario(), action: String::new() });
     }
 
-    /// A link could not be followed: the lab stays as it is, with a notice.
+    /// Shows a notice that a link or file could not be opened, and keeps the current run.
     pub fn not_opened(&mut self, problem: String) {
         self.view_options.sheet = None;
         self.sharing.is_opening = false;
@@ -167,8 +168,8 @@ fn correction(protocol: &str) -> Option<&'static str> {
     }
 }
 
-/// Goes to the moment of a link, or to the nearest one that the history has, and returns sentences about any
-/// difference. `is_intact` is false if a line of the scenario failed, which then explains a different state.
+/// Goes to the link's position, or the nearest one in the run, and returns a sentence for each mismatch. `is_intact` is
+/// false if a line of the scenario failed, which would explain a different state.
 fn go_to(session: &mut Session, text: &ScenarioText, link: &Link, is_intact: bool) -> Vec<String> {
     let mut missed = Vec::new();
     let branches = session.branches();
@@ -189,7 +190,7 @@ fn go_to(session: &mut Session, text: &ScenarioText, link: &Link, is_intact: boo
             session.seek(*step);
             session.caption().is_some()
         }),
-        // A file that goes back into its past at its end was saved there.
+        // A file opens at step 0, unless it ends by rewinding to the step at which it was saved.
         (None, ScenarioText::File(..) | ScenarioText::Hosted(..))
             if session.position() == session.last_step() =>
         {

@@ -1,40 +1,39 @@
-//! The search for events of the present branch by their sentences, which are made a few at a time.
+//! Searches the descriptions of the current branch's events. The descriptions are generated in batches.
 
 use super::BrowserEffect;
 use crate::web::lab::run::LabRun;
 
-/// The most steps of a branch whose sentences are searched.
+/// The maximum number of steps to search.
 pub const SEARCHED_MAX: u64 = 2_000;
 
-/// The number of sentences made at once, so that the page stays responsive.
+/// The batch size, which is small enough to keep the page responsive.
 const SEARCHED_AT_ONCE: u64 = 250;
 
-/// The search.
 #[derive(Default)]
 pub struct Search {
     /// The text that is searched for.
     pub query: String,
-    /// The sentences that are searched, with their steps.
+    /// The steps and descriptions generated so far.
     pub lines: Vec<(u64, String)>,
-    /// These are all that are searched.
+    /// Whether all the descriptions to search have been generated.
     pub is_whole: bool,
     branch: String,
     last_step: u64,
 }
 
 impl Search {
-    /// Searches for another text.
+    /// Starts a search for a new query.
     pub fn find(&mut self, run: &LabRun, query: &str) -> BrowserEffect {
         self.query = query.to_string();
         self.go_on(run)
     }
 
-    /// Forgets the sentences: the branches are others now.
+    /// Discards the descriptions, because the branches have changed.
     pub fn forget(&mut self) {
         *self = Search { query: std::mem::take(&mut self.query), ..Search::default() };
     }
 
-    /// Makes a few more sentences of the present branch, while there is a search.
+    /// Generates the next batch of descriptions, unless the query is empty.
     pub fn go_on(&mut self, run: &LabRun) -> BrowserEffect {
         if self.query.is_empty() {
             return BrowserEffect::Nothing;

@@ -6,7 +6,7 @@ use crate::protocol::design_choice::DesignChoice;
 use crate::web::lab::state::LabState;
 use yew::prelude::*;
 
-/// The protocol in a sentence, and each point with what is done here.
+/// Draws the protocol's one-sentence description and our design choices.
 pub fn about(state: &LabState) -> Html {
     let entry = find_protocol(state.run.session().protocol());
     html! {

@@ -1,4 +1,4 @@
-//! The branches of the history: go to one, rename it, delete it, compare two.
+//! The Branches sheet, where the reader can switch, rename, delete and compare branches.
 
 use super::compare::compare;
 use crate::language::tr;
@@ -11,7 +11,7 @@ use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
 use yew::prelude::*;
 
-/// The list, a new branch, and the comparison.
+/// Draws the list of branches, the form for a new branch, and the comparison.
 pub fn branches(state: &LabState) -> Html {
     let branches = &state.run.shown.branches;
     let step = state.run.step();
@@ -90,7 +90,7 @@ fn line(state: &LabState, place: usize, branch: &BranchSummary) -> Html {
     }
 }
 
-/// `from step 12`, or with a number behind it if that is taken.
+/// Returns a name such as `from step 12`, with a number appended if that name is taken.
 fn free_name(branches: &[BranchSummary], step: u64) -> String {
     let usual = format!("from step {step}");
     let mut name = usual.clone();

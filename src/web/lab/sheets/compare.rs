@@ -1,4 +1,4 @@
-//! Two branches of the history side by side, with the step where they part and the first difference.
+//! Compares two branches side by side, showing the step where they diverge and their first difference.
 
 use crate::language::tr;
 use crate::scenario::statement::Statement;
@@ -12,7 +12,7 @@ use crate::web::lab::sharing::branch_edits::Compared;
 use crate::web::lab::state::LabState;
 use yew::prelude::*;
 
-/// The most pieces of the strip: more could not be told apart.
+/// The maximum number of columns in the strip. More would be too narrow to tell apart.
 const PIECES: usize = 200;
 
 /// The choice of two branches, and their comparison.
@@ -92,7 +92,7 @@ fn found(compared: &Compared) -> Html {
     }
 }
 
-/// The event on one of them, and the button that goes there.
+/// Draws one branch's event, with a button that goes to it.
 fn side(name: &str, step: u64, line: &TraceLine) -> Html {
     let way = Statement::Switch { name: Word::new(name), at: Some(step) };
     html! {
@@ -107,7 +107,7 @@ fn side(name: &str, step: u64, line: &TraceLine) -> Html {
     }
 }
 
-/// The strip: a column for each step or for a few, filled where the states are the same, hollow where they differ.
+/// Draws a column for each step or group of steps. A column is filled if the states match and hollow if they differ.
 fn strip(comparison: &Comparison) -> Html {
     let same = &comparison.same;
     if same.is_empty() {
@@ -122,7 +122,7 @@ fn strip(comparison: &Comparison) -> Html {
         alike,
         all = same.len()
     );
-    // Neighbours that are alike are drawn as one.
+    // Adjacent columns of the same kind are merged.
     let mut columns = Vec::new();
     let mut from = 0;
     for run in pieces.chunk_by(|one, other| one == other) {

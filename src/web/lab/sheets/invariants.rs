@@ -1,4 +1,4 @@
-//! The invariants: each with its text, and with the state that broke it.
+//! The Invariants sheet, which describes each invariant and any state that violated it.
 
 use crate::language::{lookup, tr};
 use crate::session::InvariantStatus;

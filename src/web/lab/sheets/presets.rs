@@ -1,4 +1,4 @@
-//! Accidents: recorded histories to step through and to change.
+//! The Scenarios sheet, which lists recorded runs that the reader can step through and change.
 
 use crate::language::{lookup, tr};
 use crate::presets;
@@ -6,7 +6,7 @@ use crate::web::lab::state::LabState;
 use crate::web::player::share::save;
 use yew::prelude::*;
 
-/// A card each; they are links, so that the browser's Back leads to the present history again.
+/// Draws a card for each scenario. The cards are links, so that the browser's Back button returns to the current run.
 pub fn presets(state: &LabState) -> Html {
     let protocol = state.run.session().protocol();
     html! {

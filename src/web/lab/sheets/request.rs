@@ -12,7 +12,7 @@ use crate::web::widgets::field::Field;
 use crate::web::widgets::memo::memo;
 use yew::prelude::*;
 
-/// A line of text, a choice of node, a client and a button.
+/// Draws the request form, with fields for the command, the node and the client.
 pub fn request(state: &LabState) -> Html {
     let proposers = state.run.session().proposers();
     if !proposers.is_empty() {
@@ -40,7 +40,7 @@ pub fn request(state: &LabState) -> Html {
                 <label>
                     <span>{ tr!("Node") }</span>
                     <select name="to" class="field">
-                        // Options are inserted from the last on, and the browser chooses the first that it sees.
+                        // Options are inserted last to first, and by default the browser selects the first one inserted.
                         if leads {
                             <option value="" selected={asked.is_none()}>{ usual }</option>
                         }
@@ -92,7 +92,7 @@ fn kubectl(state: &LabState, place: usize) -> Html {
     }
 }
 
-/// The commands of a service's client, each of which is sent by a press.
+/// Draws a service's example commands as buttons that send them.
 fn examples(program: &Program, action: &dyn Fn(&str) -> String) -> Html {
     let values = [("key", "x"), ("value", "1"), ("number", "2"), ("revision", "2")];
     let commands = program.commands.iter().map(|command| fill(command, values.into_iter()));
@@ -117,7 +117,7 @@ fn examples(program: &Program, action: &dyn Fn(&str) -> String) -> Html {
     }
 }
 
-/// A value and its proposer, where no client sends commands.
+/// Draws the form for proposing a value, for protocols that have no clients.
 fn proposal(state: &LabState, proposers: &[String]) -> Html {
     let asked =
         state.view_options.request_to.and_then(|place| state.run.shown.scene.nodes.get(place));

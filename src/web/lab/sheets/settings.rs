@@ -1,4 +1,4 @@
-//! Cluster, network, disk, timers and rules: every option with its default and the way back to it.
+//! The Settings sheet for the cluster, network, disk, timers and rules. Each option can be reset to its default.
 
 use crate::language::{lookup, tr};
 use crate::protocol::options::{OptionKind, OptionSpec, OptionValue};
@@ -8,7 +8,7 @@ use crate::web::widgets::field::Field;
 use crate::web::widgets::memo::memo;
 use yew::prelude::*;
 
-/// All settings. Those of the cluster start the history anew; all others are moves, and can be undone by stepping back.
+/// Draws all settings. Changing the cluster starts a new run. Any other change is a step, so stepping back undoes it.
 pub fn settings(state: &LabState) -> Html {
     let session = state.run.session();
     html! {
@@ -29,7 +29,7 @@ pub fn settings(state: &LabState) -> Html {
     }
 }
 
-/// What differs for one link or one node, and a field for more.
+/// Draws the per-link and per-node overrides, and a field for adding more.
 fn locals(state: &LabState) -> Html {
     let field = |label: String, action: String, value: String| {
         let field = memo(Field { action: Some(action), value, is_code: true, ..Field::default() });

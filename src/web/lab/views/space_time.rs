@@ -1,4 +1,4 @@
-//! The space-time view: its signs, the spacing of its steps, and the diagram.
+//! The space-time view: the legend, the choice of step spacing, and the diagram.
 
 use crate::language::{lookup, msg, tr};
 use crate::web::lab::view_options::Spacing;
@@ -6,7 +6,7 @@ use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
 use yew::prelude::*;
 
-/// The signs, each with its outline in a box of 26 by 14, its class and its meaning.
+/// The legend's symbols. Each has an SVG path in a 26 by 14 box, a CSS class and a label.
 const SIGNS: [(&str, &str, &str); 6] = [
     ("M1 7H18M18 3.500l7 3.500-7 3.500z", "sign head", msg!("request")),
     ("M1 7h4m4 0h4m4 0h1M18 3.500l7 3.500-7 3.500z", "sign head", msg!("reply")),
@@ -16,7 +16,7 @@ const SIGNS: [(&str, &str, &str); 6] = [
     ("M13 0a7 7 0 1 0 .1 0zM9.500 7l2.500 2.700 4.500-5.200", "sign tick", msg!("commit")),
 ];
 
-/// The view, below the words about the moment. The box of the diagram is measured through `room`.
+/// Draws the view below the step's description. `room` is used to measure the space for the diagram.
 pub fn space_time(diagram: Picture, spacing: Spacing, room: &NodeRef, words: Html) -> Html {
     html! {
         <section class="viewbox" aria-label={tr!("Space-time")}>

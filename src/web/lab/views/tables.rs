@@ -11,21 +11,18 @@ use crate::web::widgets::memo::Memo;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most log entries that are shown: the last ones.
+/// The maximum number of log entries to show. Older entries are omitted.
 const ENTRIES_MAX: u64 = 64;
 
-/// The tables of a step.
 #[derive(Clone, PartialEq)]
 pub struct Tables {
-    /// The scene.
     pub scene: Rc<Scene>,
     /// The scene of the step before, if it is known.
     pub before: Option<Rc<Scene>>,
-    /// The invariants.
     pub invariants: Rc<Vec<InvariantStatus>>,
 }
 
-/// A table as a value: all tables are laid out in one place.
+/// The content of a table, kept as data so that one function can lay out all tables.
 struct Table {
     class: &'static str,
     caption: String,
@@ -33,20 +30,19 @@ struct Table {
     rows: Vec<Row>,
 }
 
-/// A row; without cells it is a heading over those that follow.
+/// A table row. A row without cells is a heading for the rows that follow.
 struct Row {
     head: String,
     cells: Vec<Cell>,
 }
 
-/// A cell.
 #[derive(Default)]
 struct Cell {
     class: String,
     text: String,
-    /// The meaning of its colours, for screen readers.
+    /// What the cell's colors mean, for screen readers.
     words: String,
-    /// The present step wrote it.
+    /// Whether the current step changed the value.
     is_new: bool,
 }
 
@@ -156,7 +152,7 @@ fn variables(scene: &Scene, before: Option<&Scene>) -> Table {
     }
 }
 
-/// The headings and names of all variables that some node has: nodes of other member roles have others.
+/// Lists the heading and name of every variable on any node. Nodes with different roles have different variables.
 fn names_of_variables(scene: &Scene) -> Vec<(&'static str, &'static str)> {
     let mut names = Vec::new();
     for variable in
