@@ -1,5 +1,5 @@
-//! The lessons: their list, and each as a page with its prose beside a live cluster. All of it is fetched when it is
-//! first opened, and each lesson is a file of its own.
+//! The list of lessons, and the lesson page with its text next to a live cluster. This code is fetched on first use, and
+//! each lesson is a separate file.
 
 mod article;
 mod course;
@@ -39,7 +39,6 @@ use lesson::LabLesson;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The styles.
 pub const STYLE: &str = concat!(
     include_str!("../../static/learn.css"),
     include_str!("../../static/start.css"),
@@ -63,17 +62,17 @@ pub struct LearnProps {
     query: AttrValue,
 }
 
-/// News from outside.
+/// An event that the component handles.
 pub enum Message {
-    /// All that the address with this name and query needs has come, or why it did not.
+    /// Loading the content for this name and query succeeded or failed.
     Came((AttrValue, AttrValue), Result<Needed, String>),
-    /// The reader tries again to fetch what did not come.
+    /// The reader retries a failed download.
     Again,
 }
 
-/// What an address needs.
+/// The content that a URL refers to.
 pub enum Needed {
-    /// The list of a course, and its folder.
+    /// A course's folder and its outline.
     Course(String, Outline),
     /// A part of a lesson, and the code that it runs on.
     Part(fleet::PartOf, Code),
@@ -85,12 +84,11 @@ pub enum Code {
     Fleet(FleetLessons, &'static str),
 }
 
-/// The component.
 pub struct Learn {
     lesson: Option<(LessonSource, Rc<Lesson>)>,
     /// The part or the list that is shown.
     part: Option<Html>,
-    /// The styles of the fleet, once a part has had one.
+    /// The Multi-Raft styles, once a part has needed them.
     style: Option<StyleSheet>,
     problem: String,
 }
@@ -155,13 +153,13 @@ impl Component for Learn {
 }
 
 impl Learn {
-    /// Shows this in place of a lesson, and reports it to the parent of an embed.
+    /// Shows an error in place of the lesson, and reports it to the parent of an embed.
     fn fail(&mut self, problem: String) {
         post(&Event::Error { id: None, message: &problem });
         self.problem = problem;
     }
 
-    /// Follows the address. What it names is fetched, unless it is here.
+    /// Loads the content that the URL refers to, reusing the current lesson if it is the same.
     fn arrive(&mut self, ctx: &Context<Self>) {
         self.problem.clear();
         self.part = None;
@@ -270,7 +268,7 @@ async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
     Ok(Code::Fleet(loaded.code, loaded.style))
 }
 
-/// The stills of a part as it begins, by the name and the query of its address.
+/// Renders the stills of a part's initial state, given the name and query of its URL.
 pub async fn stills(name: &str, query: &str) -> Option<Stills> {
     match needed(name, query, None, false).await.ok()? {
         Needed::Part((lesson, _, part), Code::Fleet(pages, _)) => {
@@ -283,7 +281,7 @@ pub async fn stills(name: &str, query: &str) -> Option<Stills> {
     }
 }
 
-/// The parts in the order in which this reader meets them: only lessons that were begun are asked about.
+/// The order of the parts for this reader, who gets review questions only on lessons that they have started.
 fn order(lesson: &Lesson) -> Vec<usize> {
     let progress = storage::load_progress();
     lesson.order(|known| progress.count(known) > 0)

@@ -24,13 +24,13 @@ const EYE: &str = "M3 12s3.500-6 9-6 9 6 9 6-3.500 6-9 6-9-6-9-6zM12 9.500a2.500
 const BULB: &str =
     "M9.500 17.500c0-2-3-3.500-3-7.300a5.500 5.500 0 1 1 11 0c0 3.800-3 5.300-3 7.300zM10 20.500h4";
 
-/// What the text has to know of the run beside it.
+/// The state of the run that the lesson's text depends on.
 pub struct RunState<'a> {
     pub facts: &'a dyn Facts,
     pub options: Vec<(&'static OptionSpec, OptionValue)>,
-    /// The picture shows a moment before the last.
+    /// Whether the picture shows an earlier step than the last one.
     pub is_past: bool,
-    /// It is on its way to the last.
+    /// Whether a replay is in progress.
     pub is_replaying: bool,
 }
 
@@ -86,7 +86,7 @@ impl LessonPart {
         }
     }
 
-    /// The prose so far.
+    /// Draws the lesson's text up to the point that the reader has reached.
     pub(super) fn story(&self, state: &RunState, act: &Callback<UiAction>) -> Html {
         let now = self.now.borrow();
         let page = self.lesson.parts.get(self.at).map_or("", |page| &page.title);
@@ -185,7 +185,7 @@ impl LessonPart {
         }
     }
 
-    /// Words of the lesson's author.
+    /// Marks up text as being in the lesson's language.
     fn own(&self, words: &str) -> Html {
         authored(&self.lesson.lang, words.into())
     }
@@ -197,7 +197,7 @@ impl LessonPart {
     fn inlines(&self, at: usize, text: &Text, act: &Callback<UiAction>) -> Html {
         let mut is_after_link = false;
         let part = |part: &Inline| {
-            // A button is a word of its own, and its full stop would begin the next line.
+            // A line can break after a button, so a word joiner keeps the following punctuation on the same line.
             let is_kept = std::mem::replace(&mut is_after_link, matches!(part, Inline::Link(..)));
             match part {
                 Inline::Words(words)
@@ -257,7 +257,7 @@ impl LessonPart {
             Inline::Link(text, LinkTarget::Lesson(id)) => {
                 html! { <a class="web" href={self.source.in_course(Some(id))}>{ inside(text) }</a> }
             }
-            // A tab of its own, so that the lesson stays where it is.
+            // The link opens in a new tab, so that the reader keeps their place in the lesson.
             Inline::Link(text, LinkTarget::Find(name)) => {
                 html! { <a class="btn finds" href={crate::find::address(name)} target="_blank">{ icon(icon::SEARCH) }{ inside(text) }</a> }
             }
@@ -440,7 +440,7 @@ fn is_set(moves: &str, state: &RunState) -> bool {
     })
 }
 
-/// The button that goes on with the moves that wait.
+/// Draws the button that performs the lesson's pending actions.
 fn go_on(says: &'static str) -> Html {
     html! {
         <p class="go">
@@ -468,7 +468,7 @@ fn chevron(data: &'static str) -> Html {
     icon(data)
 }
 
-/// A text with a capital at its beginning and a full stop at its end.
+/// Capitalizes a text and ends it with a period, unless it already ends with a period or a question mark.
 fn sentence(words: &str) -> String {
     let words = crate::protocol::headline::capitalised(words);
     if words.ends_with(['.', '?']) { words } else { format!("{words}.") }

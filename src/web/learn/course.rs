@@ -1,5 +1,4 @@
-//! The course: the path of its lessons on the start page, and the whole list with its glossary and the reader's
-//! progress.
+//! The course overview on the start page, and the full list of lessons with the glossary and the reader's progress.
 
 use super::storage;
 use crate::language::{ENGLISH, lookup, tr};
@@ -14,7 +13,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The link to the lesson to go on with.
+/// Draws the link to the reader's next lesson.
 pub fn continue_link() -> Html {
     let progress = storage::load_progress();
     let (address, says) = match present(&progress) {
@@ -30,7 +29,7 @@ pub fn continue_link() -> Html {
     html! { <a class="btn lg" href={address}>{ says }</a> }
 }
 
-/// The path of the course.
+/// Draws the course as a path of lessons.
 pub fn course_overview() -> Html {
     let progress = storage::load_progress();
     let present = present(&progress);
@@ -68,7 +67,7 @@ fn leg(part: &CoursePart, progress: &Progress, present: Option<&Entry>) -> Html 
     }
 }
 
-/// The progress of a lesson on the path: its class, its sign, and the same in words.
+/// Returns the CSS class, icon and screen reader text for a lesson's progress.
 fn sign(
     entry: &Entry,
     progress: &Progress,
@@ -85,12 +84,12 @@ fn is_done(entry: &Entry, progress: &Progress) -> bool {
     progress.count(entry.id) >= usize::from(entry.parts)
 }
 
-/// The lesson to go on with: the first that is not done.
+/// The first lesson that the reader has not completed.
 fn present(progress: &Progress) -> Option<&'static Entry> {
     lessons().find(|entry| !is_done(entry, progress))
 }
 
-/// The first part of a lesson that is not done; before the first there are questions from earlier lessons.
+/// The URL of a lesson's first incomplete part. Part 1 gets the lesson's own URL, so that review questions come first.
 fn address(entry: &Entry, progress: &Progress) -> String {
     let parts = usize::from(entry.parts);
     match (0..parts).find(|part| !progress.has(entry.id, *part)) {
@@ -186,7 +185,7 @@ pub fn List() -> Html {
     }
 }
 
-/// The page of somebody else's course.
+/// Draws the lesson list of a third-party course.
 pub fn outline(folder: &str, outline: &Outline) -> Html {
     let progress = storage::load_progress();
     let lesson = |it: &Listed| {

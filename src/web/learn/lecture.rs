@@ -1,4 +1,4 @@
-//! A part of a lesson as a lecturer needs it: its questions, its goals and its notes as plain words.
+//! Extracts a part's questions, goals and notes as plain text for presenter mode.
 
 use super::lesson::LessonPart;
 use crate::language::is_translating;
@@ -8,7 +8,7 @@ use crate::lesson::prose::{Prose, plain};
 use crate::web::lab::host::{Lecture, LectureQuestion, LessonCommand};
 
 impl LessonPart {
-    /// The lecture of a part, as far as it was played.
+    /// Builds the lecture for a part, up to the player's current position.
     pub(super) fn lectured(&self, player: &Player) -> Lecture {
         let parts = &self.lesson.parts;
         let page = parts.get(self.at);

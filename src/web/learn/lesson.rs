@@ -1,4 +1,4 @@
-//! A part of a lesson as far as its reader has come, and as the host of a lab, over whose session it is played.
+//! Tracks the reader's progress through a part of a lesson, and hosts the lab that the part is played in.
 
 use super::article::RunState;
 use super::score::{self, Grader};
@@ -36,33 +36,33 @@ pub struct LessonPart {
     page: Page,
     pub(super) lesson: Rc<Lesson>,
     pub(super) source: LessonSource,
-    /// Grades on the kind of simulation that this part has.
+    /// The grader for this part's kind of simulation.
     grade: Grader,
     pub(super) at: usize,
-    /// All parts, in the order in which this reader meets them.
+    /// The indexes of the parts, in the order that this reader sees them.
     order: Vec<usize>,
     pub(super) now: RefCell<ReaderState>,
 }
 
-/// The reader's position in it.
+/// The reader's position in the part.
 pub(super) struct ReaderState {
     /// The player, which may be ahead of [`ReaderState::drawn`].
     pub player: Player,
-    /// The player as far as it is shown.
+    /// The player's state as currently displayed.
     pub drawn: Player,
-    /// The targets that are lit.
+    /// The highlighted targets.
     lit: Vec<Target>,
     /// The targets that stay bright while all others are dimmed.
     focus: Vec<Target>,
-    /// The link target that is explained, and the block that it stands in.
+    /// The index of the block with an open explanation, and the link target that it explains.
     pub opened: Option<(usize, LinkTarget)>,
-    /// Why an action could not be done.
+    /// The reason why the last action failed.
     pub problem: String,
-    /// The steps at which the reader went on.
+    /// The steps at which the reader clicked Continue.
     stops: Vec<u64>,
-    /// The newest parts of the page, as selectors: each is scrolled to.
+    /// CSS selectors for newly added content, to scroll to after the next render.
     new: &'static [&'static str],
-    /// The number of goals that were reached, and the file with the moves that did so.
+    /// The number of goals reached, and the solution file with the actions that reached them.
     pub solution: (usize, Option<String>),
     /// The progress in all lessons.
     pub progress: Progress,
@@ -93,7 +93,7 @@ impl LessonPart {
         LessonPart { page: page.clone(), lesson, source, grade, at, order, now: RefCell::new(now) }
     }
 
-    /// Its address.
+    /// The address of this part.
     pub fn address(&self) -> String {
         self.address_of(self.at)
     }
@@ -114,12 +114,12 @@ impl LessonPart {
         self.order.get(here.checked_sub(1)?).copied()
     }
 
-    /// The address after this one: the next part, the next lesson, or the list.
+    /// The address and title of what comes next: the next part, the next lesson, or the list of lessons.
     pub(super) fn next(&self) -> (String, String) {
         let here = self.order.iter().position(|part| *part == self.at);
         let next = self.order.get(here.map_or(0, |here| here + 1)).copied();
         if let Some((part, page)) = next.and_then(|at| Some((at, self.lesson.parts.get(at)?))) {
-            // The title of the lesson that is asked about would say what the question is about.
+            // A review question's title is hidden, because it names the earlier lesson and would give away the topic.
             let title = match self.lesson.recalled_in(part) {
                 Some(_) => tr!("a review question"),
                 None => &page.title,
@@ -128,7 +128,7 @@ impl LessonPart {
         }
         let next = self.lesson.place.as_ref().and_then(|place| place.next.as_ref());
         match next.and_then(|(id, title)| Some((id, title, self.source.sibling(id)?))) {
-            // An embed knows no reader, so nothing earlier is asked there.
+            // An embed does not know the reader's earlier progress, so it skips the review questions.
             Some((_, title, source)) if self.address_outside().is_some() => {
                 (self.page.lesson_address(&source, 0), lookup(title).to_string())
             }
@@ -137,7 +137,7 @@ impl LessonPart {
         }
     }
 
-    /// The place in the lesson, in words.
+    /// The position in the lesson, such as "Part 2 of 5".
     pub(super) fn place(&self) -> String {
         match self.lesson.recalled_in(self.at) {
             Some(_) => tr!("Review").to_string(),
@@ -145,12 +145,12 @@ impl LessonPart {
         }
     }
 
-    /// True if a later part explains something, so that it is not shown yet.
+    /// True if this part hides a detail because a later part introduces it.
     pub(super) fn hides(&self, detail: Detail) -> bool {
         self.lesson.parts.get(self.at).is_some_and(|part| part.hides.contains(&detail))
     }
 
-    /// Does what changes only the text.
+    /// Runs the commands that do not affect the simulation.
     pub(super) fn command(&self, now: &mut ReaderState, command: LessonCommand) {
         match command {
             LessonCommand::Choose(answer) => now.player.choose(answer),
@@ -169,7 +169,8 @@ impl LessonPart {
         }
     }
 
-    /// A student must not learn from the lecturer's table that the file does not count.
+    /// Grades the solution before saving it, so that a student finds out now if it will not count, rather than from the
+    /// lecturer's results.
     fn save_solution(&self, now: &mut ReaderState) {
         let text = now.solution.1.clone().unwrap_or_default();
         now.problem = match Solution::read(&text)
@@ -212,7 +213,7 @@ impl LessonPart {
         Some(command.into())
     }
 
-    /// Shows the text as far as the player has come, and records a part that is done.
+    /// Updates the displayed text to match the player, and records the part if it is complete.
     pub(super) fn catch_up(&self, now: &mut ReaderState, session: &dyn Simulation) {
         let reached = now.player.goals().filter(|(_, goal)| goal.is_reached).count();
         if reached != now.solution.0 {
@@ -221,7 +222,8 @@ impl LessonPart {
         }
         if now.drawn.seen() != now.player.seen() {
             if now.drawn.pending() != now.player.pending() {
-                // All of it if there is room, and if not, the beginning.
+                // Scrolling to the end and then to the new section shows all of the section if it fits, and otherwise its
+                // start.
                 now.new = &[".story .end", ".story section:last-of-type"];
             }
 
@@ -252,12 +254,12 @@ pub(super) fn button(player: &Player, block: usize, button: usize) -> &str {
 pub struct LabLesson {
     pub part: LessonPart,
     entry: &'static ProtocolEntry,
-    /// The history that waits to be opened.
+    /// The initial state, held until the lab opens it.
     fresh: RefCell<Option<LabState>>,
 }
 
 impl LabLesson {
-    /// Enters a part, or goes on with it if the reader comes back from a lab.
+    /// Starts a part, or resumes it if the reader is returning from a lab.
     pub fn enter(
         page: &Page,
         lesson: Rc<Lesson>,
@@ -293,10 +295,10 @@ impl LabLesson {
         })
     }
 
-    /// Makes the moves that wait, or takes the step that answers a question.
+    /// Performs the lesson's pending actions, or takes the step that answers a question.
     fn go_on(&self, state: &mut LabState, now: &mut ReaderState) {
         let from = state.run.session().position();
-        // A question is about the end of the branch.
+        // The position is saved so that Back can return to it.
         now.stops.push(from);
         now.problem = match now.player.go_on(state.run.session_mut()) {
             Ok(()) => String::new(),
@@ -305,7 +307,7 @@ impl LabLesson {
         state.replay_from(from);
     }
 
-    /// True if the reader's next step is the lesson's own.
+    /// True if stepping forward should continue the lesson rather than just the simulation.
     fn waits(&self, state: &LabState, now: &ReaderState) -> bool {
         matches!(now.player.pending(), Pending::Moves(_) | Pending::Question(_))
             && state.run.bookmark.is_none()
@@ -335,7 +337,7 @@ impl LabLesson {
             }
             LessonCommand::Look(target) => {
                 let found = resolve_target(&target, &state.run.session().scene());
-                // A variable stands in no picture: its node does.
+                // The picture does not show variables, so their node is highlighted instead.
                 now.lit = found.into_iter().map(of_picture).collect();
                 // Log entries are marked as selected.
                 state.view_options.selected = found.filter(|it| matches!(it, Target::Cell(..)));
@@ -385,7 +387,7 @@ impl LabHost for LabLesson {
     fn class(&self) -> String {
         let hidden = Detail::ALL.into_iter().filter(|detail| self.part.hides(*detail));
         let hidden: String = hidden.map(|detail| format!(" no-{}", detail.name())).collect();
-        // What the picture says of a number would answer a question about it.
+        // The picture hides some numbers while a question is open, because they could give away the answer.
         let is_asking = matches!(self.part.now.borrow().drawn.pending(), Pending::Question(_));
         let asking = if is_asking { " asking" } else { "" };
         format!("app lab led {}{hidden}{asking}", self.entry.name)
@@ -409,7 +411,7 @@ impl LabHost for LabLesson {
                 { self.part.story(&run, &parts.dispatch()) }
                 { parts.view() }
                 if !self.part.hides(Detail::Clock) {
-                    // There is something to be done, so the acts are at hand.
+                    // The dock suggests actions only while the reader has a goal to reach.
                     { parts.dock(has_goals, !self.part.hides(Detail::Timeline)) }
                 }
             </>
@@ -434,9 +436,9 @@ impl LabHost for LabLesson {
             {
                 self.run_command(state, LessonCommand::Continue)
             }
-            // From the start of the part, not of the cluster.
+            // Reset returns to the start of the part, not to the start of the run.
             UiAction::Reset => self.run_command(state, LessonCommand::Restart),
-            // Nothing is left to be seen here.
+            // The part is finished and no event is pending, so stepping forward goes to the next part.
             UiAction::StepBy(1)
                 if self.part.now.borrow().player.pending() == Pending::Nothing
                     && state.run.session().next_due().is_none() =>
@@ -491,12 +493,12 @@ impl LabHost for LabLesson {
     }
 }
 
-/// True if the picture outlines the groups that elected and committed.
+/// True if the picture should outline the quorums that elected a leader or committed an entry.
 fn outlines_quorums(player: &Player) -> bool {
     player.seen().contains(&ShownBlock::Plain(Block::Quorums))
 }
 
-/// The target that stands for another in a picture.
+/// Maps a variable or a log entry to the node that represents it in the picture.
 fn of_picture(target: Target) -> Target {
     match target {
         Target::Variable(node, _) | Target::Cell(node, _) => Target::Node(node),
@@ -504,7 +506,7 @@ fn of_picture(target: Target) -> Target {
     }
 }
 
-/// The target that a shape belongs to: names, timers and badges are their node's, a trail is its message's.
+/// The target that a shape belongs to. Captions, timers and badges belong to their node, and a trail to its message.
 fn shown_by(key: &str) -> Option<Target> {
     if let Ok(target) = key.parse() {
         return Some(target);

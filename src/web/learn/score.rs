@@ -1,7 +1,7 @@
-//! The score of an embedded lesson, reported to a course system with SPLICE messages.
+//! Reports an embedded lesson's score to a learning management system (LMS) with SPLICE messages.
 //!
-//! The score is the share of the goals that solutions reach. The system keeps these as the state, and what it hands back
-//! is graded anew. A frame is one exercise, so only its first lesson is scored.
+//! The score is the fraction of the goals that the reader's solutions reach. The LMS stores the solutions as the state, and
+//! they are graded again when it sends them back. A frame is one exercise, so only its first lesson is scored.
 
 use super::{Code, code, storage};
 use crate::lesson::Lesson;
@@ -19,13 +19,13 @@ pub type Grader = fn(&Solution, Rc<Lesson>) -> Grade;
 
 struct Score {
     lesson: Rc<Lesson>,
-    /// The goals that count, by part and place.
+    /// The goals reached so far, as part and goal indexes.
     reached: Vec<(usize, usize)>,
     /// The solutions that reach them.
     solutions: Vec<String>,
 }
 
-/// What the course system keeps.
+/// The state that the LMS stores.
 #[derive(Serialize, Deserialize)]
 struct State {
     progress: String,
@@ -50,7 +50,7 @@ fn message(subject: &'static str) -> Message {
     Message { subject, message_id: message_id(), score: None, state: None }
 }
 
-/// A lesson was opened: asks for its state, if it is the first of an embed.
+/// Starts scoring a lesson and requests its saved state, if it is the first lesson opened in an embed.
 pub fn begin(lesson: &Rc<Lesson>) {
     if !location::is_embed() || SCORE.with_borrow(Option::is_some) {
         return;
@@ -73,7 +73,7 @@ async fn restore(lesson: Rc<Lesson>, state: State) {
         match code(&lesson, solution.part).await {
             Ok(Code::Cluster(_)) => _ = count(text, Solution::grade::<Session>),
             Ok(Code::Fleet(pages, _)) => _ = count(text, pages.grade),
-            // It may be a good one, and a report without it would lose it.
+            // The solution may be valid even though its code failed to load, and reporting without it would erase it.
             Err(_) if solution.part < lesson.parts.len() => return,
             Err(_) => {}
         }
@@ -82,7 +82,7 @@ async fn restore(lesson: Rc<Lesson>, state: State) {
     report(&lesson.id);
 }
 
-/// Counts what a solution reaches; true if some of that is new.
+/// Grades a solution and records the goals that it reaches. Returns true if any of them is new.
 fn count(text: &str, grade: Grader) -> bool {
     SCORE.with_borrow_mut(|score| {
         let (Some(score), Ok(solution)) = (score, Solution::read(text)) else { return false };
@@ -96,14 +96,14 @@ fn count(text: &str, grade: Grader) -> bool {
     })
 }
 
-/// The reader has reached a goal.
+/// Submits a solution, and reports the score if the solution reaches a new goal.
 pub fn hand_in(text: &str, grade: Grader) {
     if count(text, grade) {
         report(&Solution::read(text).map(|it| it.lesson).unwrap_or_default());
     }
 }
 
-/// Reports the score, if this is the lesson that has one. Without goals its parts count.
+/// Reports the score if this is the lesson being scored. A lesson without goals is scored by its completed parts.
 pub fn report(id: &str) {
     SCORE.with_borrow(|score| {
         let Some(Score { lesson, reached, solutions }) =

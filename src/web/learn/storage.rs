@@ -8,11 +8,11 @@ use std::cell::RefCell;
 const KEPT: &str = "quorarium-progress";
 
 thread_local! {
-    /// An embed stores nothing, and still goes from part to part.
+    /// Progress is also kept in memory, because an embed has no storage but still moves from part to part.
     static OF_THIS_VISIT: RefCell<Progress> = RefCell::default();
 }
 
-/// The progress in all lessons, as far as this browser has it.
+/// Loads the progress in all lessons that this browser has recorded.
 pub fn load_progress() -> Progress {
     let mut all: Progress = files::stored(KEPT).parse().unwrap_or_default();
     OF_THIS_VISIT.with_borrow(|done| all.merge(done));
@@ -21,7 +21,7 @@ pub fn load_progress() -> Progress {
 
 /// Stores the progress.
 pub fn save_progress(progress: &Progress) {
-    // Another tab may have gone on meanwhile.
+    // The stored progress is merged in, because another tab may have added to it.
     let mut all = load_progress();
     all.merge(progress);
     files::store(KEPT, &all.to_string());
