@@ -90,7 +90,7 @@ fn title(preset: &Preset) -> &'static str {
 }
 
 impl Item {
-    /// True if a choice shows this item, at whatever step and in whatever view.
+    /// True if a choice shows this item, regardless of its step and view.
     pub fn is_shown_by(&self, spec: &Spec) -> bool {
         let mut own = spec.clone();
         own.choose(&self.address);

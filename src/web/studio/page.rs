@@ -1,4 +1,4 @@
-//! The page of the studio: a form at the left, the embed at its size beside it, and the lines to copy below.
+//! The studio page: a form on the left, a preview at actual size next to it, and the code to copy below.
 
 use super::form::form;
 use super::snippets::{Tool, snippet};
@@ -20,12 +20,11 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlIFrameElement, MessageEvent};
 use yew::prelude::*;
 
-/// The styles.
 pub const STYLE: &str = include_str!("../../../static/studio.css");
 
 lazy!(CODE: fn(&Page, &str, &str) -> Html, studio, STYLE, page);
 
-/// The page at an address.
+/// Draws the studio for a URL's name and query.
 pub fn page(page: &Page, name: &str, query: &str) -> Html {
     document(page, "", html! { <Studio name={name.to_string()} query={query.to_string()} /> })
 }
@@ -38,37 +37,36 @@ pub struct StudioProps {
 }
 
 impl StudioProps {
-    /// The choice that the address makes, and its problems.
+    /// Parses the choice from the URL, along with any problems.
     fn read(&self) -> (Spec, Vec<String>) {
         let (spec, problems) = Spec::parse(&self.name, &self.query);
         (Spec { language: spec.language.or_else(|| language(&present())), ..spec }, problems)
     }
 }
 
-/// News from outside.
+/// An event that the component handles.
 pub enum Message {
-    /// The form has another choice.
+    /// The reader changed the form.
     Chosen(Box<Spec>),
-    /// The stills of the moment with this address were made, or cannot be.
+    /// Rendering the stills for this URL succeeded or failed.
     Drawn(String, Option<Stills>),
     /// The reader chose another tool.
     Tool(Tool),
-    /// This text is to be copied.
+    /// The reader asked to copy this text.
     Copy(String),
-    /// The text was copied, or not.
+    /// Copying succeeded or failed.
     Copied(bool),
-    /// The embed shows this step, and this is the last one.
+    /// The embed reported its current and last steps.
     Step(u64, u64),
     /// The embed's content has this height.
     Height(u32),
 }
 
-/// The component.
 pub struct Studio {
     spec: Spec,
     problems: Vec<String>,
     tool: Tool,
-    /// The address of the moment whose stills were asked for, and these once they are made.
+    /// The URL that stills were last requested for, and the stills once they are ready.
     stills: (String, Option<Stills>),
     /// The step that the embed shows, and the last one.
     seen: Option<(u64, u64)>,
@@ -175,7 +173,7 @@ impl Component for Studio {
 }
 
 impl Studio {
-    /// The embed. Its address differs from that of the page around it, since browsers refuse a page inside itself.
+    /// Draws the embed. Its URL must differ from the studio's, because browsers refuse to load a page inside itself.
     fn preview(&self) -> Html {
         if !location::has_folder() {
             return self.still_preview();
@@ -201,7 +199,7 @@ impl Studio {
         }
     }
 
-    /// The stills of the present choice, once they are drawn.
+    /// The stills of the current choice, once they are drawn.
     fn stills(&self) -> Option<&Stills> {
         self.stills.1.as_ref().filter(|_| self.stills.0 == self.spec.outside())
     }
@@ -257,7 +255,7 @@ impl Studio {
     }
 }
 
-/// The address under which others reach the page: its own, unless it is the page in one file.
+/// The page's public URL. The single-file page uses the URL configured at build time instead of its own.
 fn public_page() -> String {
     let own = location::page();
     match location::has_folder() {
@@ -275,7 +273,7 @@ enum Heard {
     Resize { height: u32 },
 }
 
-/// Reads a message of the embed, and of nobody else.
+/// Parses a message from the preview frame, ignoring other windows.
 fn heard(event: &web_sys::Event, frame: &NodeRef) -> Option<Message> {
     let event = event.dyn_ref::<MessageEvent>()?;
     let frame = frame.cast::<HtmlIFrameElement>()?.content_window()?;

@@ -1,39 +1,32 @@
-//! The lines that put an embed into a page, for each tool that makes pages.
+//! Generates the code that adds an embed to a page, for each supported publishing tool.
 
 use super::spec::{Size, Spec};
 use crate::find::undecided::Undecided;
 use crate::language::tr;
 use crate::link::{Kind, Query};
 
-/// A tool that makes pages.
+/// A publishing tool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {
-    /// Any page: the custom element.
+    /// Any HTML page, using the custom element.
     Html,
-    /// Any page that takes no script: a plain iframe.
+    /// A page that does not allow scripts, using a plain iframe.
     Iframe,
-    /// mdBook.
     MdBook,
-    /// Docusaurus.
     Docusaurus,
-    /// MkDocs.
     MkDocs,
-    /// VitePress.
     VitePress,
-    /// Sphinx.
     Sphinx,
-    /// Hugo.
     Hugo,
-    /// Jupyter.
     Jupyter,
-    /// Slides of reveal.js.
+    /// A reveal.js slide deck.
     Reveal,
     /// Markdown where no script runs, as on GitHub.
     Readme,
 }
 
 impl Tool {
-    /// All of them, with their names.
+    /// Every tool, with its display name.
     pub const ALL: [(Tool, &str); 11] = [
         (Tool::Html, "HTML"),
         (Tool::Iframe, "iframe"),
@@ -49,25 +42,24 @@ impl Tool {
     ];
 }
 
-/// The lines to copy, and the set-up that is done once.
+/// The code to copy, and any one-time setup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snippet {
-    /// The set-up of the whole site: a sentence, and its lines.
+    /// The instruction and code for the site's one-time setup.
     pub once: Option<(&'static str, String)>,
-    /// The place where the lines go.
+    /// The instruction that says where to paste the code.
     pub place: &'static str,
-    /// The lines.
     pub lines: String,
 }
 
 /// The longest address that a still links to. With the element's own copy of it, the markup stays under 2 KB.
 const LINKED_MAX: usize = 600;
 
-/// The styles of a deck: a figure as wide as its still, and without scripts the slides one below the other.
+/// The styles for a reveal.js deck. They make the embed as wide as its still, and stack the slides if scripts are disabled.
 const DECK: &str = "<style>.reveal quorarium-stage { display: block; width: 720px; margin: auto }</style>\n\
     <noscript><style>.reveal .slides, .reveal .slides > section { display: block; position: static } .reveal { overflow: auto }</style></noscript>";
 
-/// The lines for a tool. `page` is the address of our page, up to the `#`; `caption` says what the still shows.
+/// Generates the snippet for a tool. `page` is our page's URL up to the `#`, and `caption` describes the still.
 pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
     let folder = page.rsplit_once('/').map_or("", |(folder, _)| folder);
     let script = format!("{folder}/embed.js");
@@ -117,7 +109,7 @@ pub fn snippet(tool: Tool, spec: &Spec, page: &str, caption: &str) -> Snippet {
                 ),
             )),
         ),
-        // The picture is a directive of its own, so that Sphinx copies it, and has it in PDF and EPUB too.
+        // The image gets its own directive, so that Sphinx copies the file and includes it in PDF and EPUB output.
         Tool::Sphinx => (
             tr!("Paste this into a reStructuredText page."),
             format!(
@@ -176,7 +168,7 @@ fn book_setup(folder: &str) -> (&'static str, String) {
 struct Still {
     file: String,
     caption: String,
-    /// The live moment, unless its address is too long.
+    /// The link to the interactive page, unless the URL is too long.
     link: Option<String>,
 }
 
@@ -253,7 +245,7 @@ fn written(spec: &Spec, escape: fn(&str) -> String) -> String {
     pairs.map(|(name, value)| format!(" {name}=\"{}\"", escape(&value))).collect()
 }
 
-/// The file with which Hugo makes an element from a shortcode, with every attribute that is given.
+/// Generates the Hugo layout that turns the shortcode into the element, passing on each attribute that is set.
 fn layout(tag: &str) -> String {
     let given =
         |name: &&str| format!("{{{{ with .Get \"{name}\" }}}} {name}=\"{{{{ . }}}}\"{{{{ end }}}}");
@@ -291,7 +283,7 @@ fn block(spec: &Spec) -> String {
 
 fn iframe(spec: &Spec, page: &str) -> String {
     let Size { width, height } = spec.size;
-    // Without the element nothing follows the height.
+    // A plain iframe cannot resize to fit its content, so it needs a fixed height.
     let height = height.unwrap_or(TALL);
     let address = spec.localized(page) + &without_fit(spec).frame();
     format!(
@@ -301,7 +293,7 @@ fn iframe(spec: &Spec, page: &str) -> String {
     )
 }
 
-/// One output in two forms: a notebook shows the frame, and its PDF the picture.
+/// Generates one output in two formats: the notebook shows the iframe, and its PDF export shows the image.
 fn jupyter(spec: &Spec, page: &str, still: &str) -> String {
     let frame = iframe(spec, page).replace(['\\', '\''], "");
     format!(
@@ -309,7 +301,7 @@ fn jupyter(spec: &Spec, page: &str, still: &str) -> String {
     )
 }
 
-/// The height of an embed that does not follow its content, in pixels.
+/// The default height of an iframe, in pixels.
 const TALL: u32 = 480;
 
 fn without_fit(spec: &Spec) -> Spec {

@@ -10,7 +10,7 @@ use crate::web::embed::options::{Controls, Options, Panel, Subject, is_lesson};
 pub struct Size {
     /// In whole pixels.
     pub width: u32,
-    /// In whole pixels; none if it follows the content.
+    /// In whole pixels, or `None` to fit the content.
     pub height: Option<u32>,
 }
 
@@ -27,7 +27,7 @@ pub const SIZES: [Size; 4] = [
     Size { width: 1_200, height: Some(700) },
 ];
 
-/// What the form has chosen.
+/// The choices made in the form.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Spec {
     /// The name of the content: the part after `#/embed/`, up to the `?`.
@@ -36,14 +36,13 @@ pub struct Spec {
     pub moment: Vec<(String, String)>,
     /// The options of the embed.
     pub options: Options,
-    /// The size.
     pub size: Size,
     /// The tag of the embed's language. Without one, the studio uses its own.
     pub language: Option<&'static str>,
 }
 
 impl Spec {
-    /// Reads the part after `#/studio/`, and the part after the `?`. Problems are listed in sentences.
+    /// Parses the path after `#/studio/` and the query. Also returns a sentence for each problem.
     pub fn parse(name: &str, query: &str) -> (Spec, Vec<String>) {
         let name = if name.is_empty() { "raft/figure-8" } else { name };
         let (options, mut problems) = Options::parse(name, query);
@@ -75,12 +74,12 @@ impl Spec {
         (spec, problems)
     }
 
-    /// The value of a parameter of the moment.
+    /// The value of a parameter in `moment`.
     pub fn parameter(&self, key: &str) -> Option<&str> {
         self.moment.iter().find(|(known, _)| known == key).map(|(_, value)| value.as_str())
     }
 
-    /// Sets a parameter of the moment, or removes it.
+    /// Sets or removes a parameter in `moment`.
     pub fn set_parameter(&mut self, key: &str, value: Option<String>) {
         self.moment.retain(|(known, _)| known != key);
         self.moment.extend(value.map(|value| (key.to_string(), value)));
@@ -133,12 +132,12 @@ impl Spec {
         self.name.contains('/') && self.parameter("s").is_none()
     }
 
-    /// True if it is a lesson.
+    /// True if the content is a lesson.
     pub fn is_lesson(&self) -> bool {
         is_lesson(&self.name)
     }
 
-    /// The address of the embed, from its `#` on, without the defaults.
+    /// The embed's URL fragment, without the options that have default values.
     pub fn frame(&self) -> String {
         let defaults = Query::parse(&Options::parse(&self.name, "").0.own(""));
         let mut own = Query::parse(&self.options.own(""));
@@ -151,7 +150,7 @@ impl Spec {
         parameters.fold(Query::default(), Query::and)
     }
 
-    /// The address of the same moment outside of a frame, from its `#` on.
+    /// The URL fragment that shows the same content and position outside an embed.
     pub fn outside(&self) -> String {
         let (path, query) =
             match Options::parse(&self.name, &self.moment_query().to_string()).0.subject {
@@ -162,7 +161,7 @@ impl Spec {
         Query::parse(&query).address(&format!("#/{path}"))
     }
 
-    /// The name of the file of its still.
+    /// The file name of the still.
     pub fn still(&self) -> String {
         // A lab has one still for all of its views.
         let view = self.parameter("v").filter(|_| self.kind() != Kind::Lab);

@@ -19,8 +19,8 @@ use yew::Renderer;
 use yew::platform::pinned::oneshot;
 use yew::prelude::*;
 
-/// The stills of a moment, or `None` if it cannot be opened. They are in English, because the studio's language may not cover
-/// what it embeds.
+/// Renders the stills of a choice, or returns `None` if its content cannot be opened. They are in English, because the
+/// studio's language may not cover what it embeds.
 pub async fn stills(spec: &Spec) -> Option<Stills> {
     let address = spec.frame();
     let (_, query) = address.split_once('?').unwrap_or_default();
