@@ -1,7 +1,7 @@
-//! Panics of the simulation: the last good step stays on the screen, with a report to copy.
+//! Handles panics. The last good step stays on the screen, with a report that the reader can copy.
 //!
-//! A panic can come in the middle of anything, with the session and half of Yew borrowed. So nothing here asks either
-//! of them: the facts of a report are noted beforehand, and the banner is put into the document by hand.
+//! A panic can happen while the session and Yew's state are borrowed, so this module uses neither. The facts for the report
+//! are recorded in advance, and the banner is added directly to the DOM.
 
 #[cfg(target_arch = "wasm32")]
 pub mod banner;
@@ -23,7 +23,7 @@ thread_local! {
     static HAS_PANICKED: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Notes the history so far, and the action that is about to be done.
+/// Records the run so far and the action that is about to be applied.
 pub fn note(notes: Notes) {
     NOTES.with(|kept| {
         if let Ok(mut kept) = kept.try_borrow_mut() {
@@ -42,7 +42,7 @@ pub fn has_panicked() -> bool {
     HAS_PANICKED.with(Cell::get)
 }
 
-/// True if this is the first panic: from now on no value of the program may be used.
+/// Records a panic, and returns true if it is the first. The program's state must not be used afterward.
 pub fn first_panic() -> bool {
     !HAS_PANICKED.with(|flag| flag.replace(true))
 }

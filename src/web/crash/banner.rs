@@ -1,4 +1,4 @@
-//! The banner over the last good step.
+//! The error banner that is shown over the last good step after a panic.
 
 use crate::language::tr;
 use crate::web::browser::files;
@@ -7,7 +7,7 @@ use gloo_utils::document;
 use std::panic::PanicHookInfo;
 use web_sys::{Document, Element};
 
-/// Answers the first panic with a banner, and every panic with a line on the console.
+/// Installs a panic hook that logs every panic to the console and shows a banner for the first.
 pub fn watch() {
     yew::set_custom_panic_hook(Box::new(|info| {
         let message = words(info);
@@ -20,7 +20,7 @@ pub fn watch() {
     }));
 }
 
-/// The banner over the last good step. Its button copies the report; the text can be copied by hand too.
+/// Builds the banner. The reader can copy the report with the button or select it manually.
 pub fn banner(document: &Document, step: u64, report: String) -> Option<Element> {
     let make = |tag: &str, class: &str, text: &str| {
         let element = document.create_element(tag).ok()?;
@@ -41,7 +41,7 @@ pub fn banner(document: &Document, step: u64, report: String) -> Option<Element>
     text.set_attribute("aria-label", tr!("Error report")).ok()?;
     let button = copy.clone();
     let on_copy = EventListener::new(&copy, "click", move |_| {
-        // The browser may refuse: the text beside the button stays.
+        // If the browser denies clipboard access, the reader can still copy the text next to the button.
         let (copied, button) = (files::copy(&report), button.clone());
         yew::platform::spawn_local(async move {
             if copied.await {
@@ -57,7 +57,7 @@ pub fn banner(document: &Document, step: u64, report: String) -> Option<Element>
 }
 
 fn show(document: &Document, step: u64, report: String) {
-    // The rest of the program must not be called again, so nothing in the page can be pressed.
+    // The rest of the program must not be called again, so the page is made inert.
     if let Some(app) = document.get_element_by_id("app") {
         let _ = app.set_attribute("inert", "");
     }
