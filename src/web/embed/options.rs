@@ -1,67 +1,64 @@
-//! The options of an embed, as its address gives them: `#/embed/raft/figure-8?k=20&controls=step`.
+//! The options of an embed, parsed from a URL such as `#/embed/raft/figure-8?k=20&controls=step`.
 
 use crate::language::tr;
 use crate::link::route::Route;
 use crate::link::{Parameter, Query, few, quotable};
 
-/// A part of the embed beside the stage.
+/// An optional part of the embed, shown next to the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Panel {
-    /// The logs.
     Logs,
     /// The headline, and what the last step did.
     Caption,
-    /// The steps, to drag along.
+    /// The timeline slider.
     Timeline,
 }
 
 impl Panel {
-    /// All of them, with their names in addresses.
+    /// Every panel, with its name in URLs.
     pub const ALL: [(Panel, &str); 3] =
         [(Panel::Logs, "logs"), (Panel::Caption, "caption"), (Panel::Timeline, "timeline")];
 }
 
-/// The buttons.
+/// The playback buttons that an embed shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Controls {
-    /// All of them.
+    /// All buttons.
     #[default]
     Full,
-    /// One step on, one step back.
+    /// Only the buttons that step forward and back.
     Step,
-    /// None: the parent steps.
+    /// No buttons. The parent page controls playback.
     None,
 }
 
 impl Controls {
-    /// All of them, with their names in addresses.
+    /// Every choice, with its name in URLs.
     pub const ALL: [(Controls, &str); 3] =
         [(Controls::Full, "full"), (Controls::Step, "step"), (Controls::None, "none")];
 }
 
-/// Light or dark.
+/// The color theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
-    /// As the reader's system is.
+    /// Follows the reader's system setting.
     #[default]
     Auto,
-    /// Light.
     Light,
-    /// Dark.
     Dark,
 }
 
 impl Theme {
-    /// All of them, with their names in addresses.
+    /// Every theme, with its name in URLs.
     pub const ALL: [(Theme, &str); 3] =
         [(Theme::Auto, "auto"), (Theme::Light, "light"), (Theme::Dark, "dark")];
 
-    /// The one with this name.
+    /// Finds a theme by name.
     pub fn parse(name: &str) -> Option<Theme> {
         named(&Theme::ALL, name)
     }
 
-    /// True if dark, false if light; none if the address does not decide.
+    /// Whether the theme is dark, or `None` if it follows the system setting.
     pub fn is_dark(self) -> Option<bool> {
         match self {
             Theme::Auto => None,
@@ -76,16 +73,16 @@ impl Theme {
 pub enum Subject {
     /// A lab.
     Lab {
-        /// The protocol's name; there may be no such protocol.
+        /// The protocol's name, which has not been validated.
         protocol: String,
-        /// The parameters that name the history and the moment, as in the address of a lab.
+        /// The parameters that select the run and the step, as in a lab's URL.
         query: String,
     },
     /// A part of a lesson.
     Lesson {
         /// The lesson's name, and after a `/` the number of the part.
         lesson: String,
-        /// The parameters that name its file, if it is none of ours.
+        /// The parameters that locate the lesson's file, if the lesson is not built in.
         query: String,
     },
     /// Multi-Raft, a comparison, an experiment, a counterexample or the adversary.
@@ -107,7 +104,7 @@ impl Subject {
         }
     }
 
-    /// The address of that page, from its `#` on.
+    /// The URL fragment of that page, including the `#`.
     pub fn address(&self) -> String {
         let (path, query) = match self {
             Subject::Lab { protocol, query } => (format!("lab/{protocol}"), query),
@@ -121,23 +118,20 @@ impl Subject {
 /// All options of an embed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Options {
-    /// Its content.
     pub subject: Subject,
-    /// The parts beside the stage.
+    /// The panels to show next to the stage.
     pub panels: Vec<Panel>,
-    /// Its buttons.
     pub controls: Controls,
-    /// The reader may cause faults.
+    /// Whether the reader may inject faults.
     pub has_faults: bool,
-    /// Light or dark.
     pub theme: Theme,
-    /// It is as high as its content, and not as high as the frame.
+    /// Whether the embed takes its height from its content rather than from the frame.
     pub fits_content: bool,
 }
 
 impl Options {
-    /// Reads the part after `#/embed/`, and the part after the `?`. Problems are listed in sentences, and shown in the
-    /// embed; unknown parameters are left to the lab or the lesson.
+    /// Parses the path after `#/embed/` and the query. Also returns a sentence for each problem, which the embed displays.
+    /// Unknown parameters are left for the lab or the lesson.
     pub fn parse(name: &str, query: &str) -> (Options, Vec<String>) {
         let mut problems = Vec::new();
         let mut options = Options {
@@ -211,7 +205,7 @@ impl Options {
             Panel::ALL.map(|(known, _)| known).into_iter().filter(|it| has(*it)).collect();
     }
 
-    /// The address of the moment in a lab; none for a lesson, and for a lab without a moment.
+    /// The lab URL to open, or `None` if the content is not a lab or has no parameters.
     pub fn moment(&self) -> Option<String> {
         match &self.subject {
             Subject::Lab { protocol, query } if !query.is_empty() => {
@@ -221,22 +215,22 @@ impl Options {
         }
     }
 
-    /// True if the address itself holds the history.
+    /// True if the URL itself contains the compressed scenario.
     pub fn is_packed(&self) -> bool {
         matches!(&self.subject, Subject::Lab { query, .. } if Query::parse(query).get("s").is_some())
     }
 
-    /// The address of this embed with other content: the part after `#/embed/` and the content's query.
+    /// The URL of an embed with the same options but other content. `name` is the path after `#/embed/`.
     pub fn elsewhere(&self, name: &str, query: &str) -> String {
         format!("#/embed/{name}?{}", Query::parse(query).and(Query::parse(&self.own(query))))
     }
 
-    /// The parameters of a query that are the embed's own, as they were given.
+    /// Extracts the embed's own parameters from a query, unchanged.
     pub fn own_pairs(query: &str) -> String {
         Query::parse(query).take(&is_option).to_string()
     }
 
-    /// The parameters that are the embed's own, but for those that a query gives.
+    /// Formats the embed's options as parameters, omitting any that `query` already sets.
     pub fn own(&self, query: &str) -> String {
         let own = [
             ("theme", name_of(&Theme::ALL, self.theme)),
@@ -261,7 +255,7 @@ fn is_option(parameter: &Parameter) -> bool {
 const SWITCH: [(bool, &str); 2] = [(true, "on"), (false, "off")];
 const FIT: [(bool, &str); 2] = [(false, "frame"), (true, "content")];
 
-/// True if a name is that of a lesson.
+/// True if a name refers to a lesson.
 pub fn is_lesson(name: &str) -> bool {
     name.split('/').next() == Some(LESSONS)
 }
@@ -284,7 +278,7 @@ fn subject(name: &str, rest: Query) -> Subject {
     }
 }
 
-/// The beginning of a lesson's address.
+/// The first path segment of a lesson's URL.
 pub const LESSONS: &str = "learn";
 
 fn named<T: Copy>(all: &[(T, &str)], name: &str) -> Option<T> {

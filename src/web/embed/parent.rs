@@ -1,4 +1,4 @@
-//! The page around an embed: what it sends, and what it is told. Other windows are not heard.
+//! Exchanges messages with the page that contains an embed. Messages from other windows are ignored.
 
 use super::command::VERSION;
 use crate::web::browser;
@@ -10,18 +10,18 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, MessageEvent, ResizeObserver, Window};
 
-/// The namespace of all messages, which tells them from those of others.
+/// The namespace that distinguishes our messages from other scripts' messages.
 const NAMESPACE: &str = "quorarium";
 
 /// A message to the parent.
 #[derive(Serialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
 pub enum Event<'a> {
-    /// The embed can be used.
+    /// The embed is ready for commands.
     Ready { protocol: &'a str, title: &'a str, step: u64, last: u64 },
-    /// The embed is as high as this, in pixels.
+    /// The embed's height in pixels.
     Resize { height: u32 },
-    /// Another step is shown.
+    /// The current step has changed.
     Step {
         step: u64,
         last: u64,
@@ -34,11 +34,11 @@ pub enum Event<'a> {
     },
     /// A notable event.
     Event { kind: &'a str, step: u64, says: &'a str },
-    /// The embed has no use for this key, and has given the keyboard back.
+    /// The embed did not use this key, and has returned the focus to the parent.
     Key { key: &'a str },
-    /// A part of a lesson is done; its number counts from 1.
+    /// The reader completed a part of a lesson. Parts are numbered from 1.
     Checkpoint { lesson: &'a str, part: usize },
-    /// The answer to a message.
+    /// The reply to a command.
     State {
         id: &'a MessageId,
         protocol: &'a str,
@@ -52,7 +52,7 @@ pub enum Event<'a> {
         #[serde(skip_serializing_if = "Option::is_none")]
         scenario: Option<&'a str>,
     },
-    /// Something could not be done.
+    /// A command or a load failed.
     Error {
         #[serde(skip_serializing_if = "Option::is_none")]
         id: Option<&'a MessageId>,
@@ -60,7 +60,8 @@ pub enum Event<'a> {
     },
 }
 
-/// The id of a message, which its answer carries. Anything but a text or a number is no id: it would be handed back.
+/// A message's id, which is echoed in the reply. Only strings and numbers are accepted, so that arbitrary objects are never
+/// sent back.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(untagged)]
 pub enum MessageId {
@@ -82,12 +83,12 @@ fn parent() -> Option<Window> {
     (location::is_embed() && parent != window()).then_some(parent)
 }
 
-/// Sends the parent a message; without a parent nothing is sent.
+/// Sends an event to the parent, if there is one.
 pub fn post(event: &Event) {
     send(&Envelope { ns: NAMESPACE, v: VERSION, event });
 }
 
-/// The same in anybody's words.
+/// Sends a message to the parent without our envelope, for other protocols such as SPLICE.
 pub fn send(message: &impl Serialize) {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     if let (Some(parent), Ok(message)) = (parent(), message.serialize(&serializer)) {
@@ -95,12 +96,12 @@ pub fn send(message: &impl Serialize) {
     }
 }
 
-/// Gives the keyboard back to the parent, with the key that was pressed.
+/// Returns the keyboard focus to the parent, and tells it which key was pressed.
 pub fn hand_back(key: &str) {
     let Some(parent) = parent() else { return };
     let _ = parent.focus();
     post(&Event::Key { key });
-    // The deck of reveal.js listens for calls of its own methods, as JSON in a text.
+    // reveal.js accepts calls to its methods as JSON strings.
     let method = match key {
         "ArrowRight" | "PageDown" => "next",
         "ArrowLeft" | "PageUp" => "prev",
@@ -109,7 +110,7 @@ pub fn hand_back(key: &str) {
     send(&format!("{{\"method\":\"{method}\",\"args\":[]}}"));
 }
 
-/// Calls back with every message of the parent that is an object, as long as the page is open.
+/// Calls `take` with every object that the parent sends, for as long as the page is open.
 pub fn overhear(mut take: impl FnMut(&JsValue) + 'static) {
     let heard = browser::on(&window(), "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
@@ -121,14 +122,14 @@ pub fn overhear(mut take: impl FnMut(&JsValue) + 'static) {
     heard.forget();
 }
 
-/// The same with those in our namespace.
+/// Like [`overhear`], but only for messages in our namespace.
 pub fn listen(mut take: impl FnMut(&JsValue) + 'static) {
     overhear(move |message| {
         if get(message, "ns").as_string().as_deref() == Some(NAMESPACE) {
             take(message);
         }
     });
-    // Links that lead out of the embed open a window of their own.
+    // Links that lead out of the embed open in a new tab.
     let options = EventListenerOptions::run_in_capture_phase();
     let pressed = EventListener::new_with_options(&document(), "click", options, |event| {
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
@@ -163,7 +164,7 @@ pub(crate) fn message_id() -> String {
     format!("quorarium-{}", js_sys::Math::random())
 }
 
-/// Tells the parent how high an element is, now and whenever that changes.
+/// Reports an element's height to the parent, now and whenever it changes.
 pub fn report_height(selector: &'static str) {
     let Some(element) = browser::find(selector) else { return };
     let measured = element.clone();
