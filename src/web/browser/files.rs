@@ -1,4 +1,4 @@
-//! Files of the page's host and of the reader, the clipboard, and what the browser keeps for the page.
+//! Access to files on the page's server, local files, the clipboard and local storage.
 
 use super::location;
 use crate::language::tr;
@@ -13,7 +13,7 @@ use js_sys::{Promise, Uint8Array};
 use wasm_bindgen::prelude::*;
 use web_sys::{File, HtmlElement, HtmlInputElement, Response, Storage, Url};
 
-/// The bytes of a file of the page's own host, or why they do not come.
+/// Fetches a file from the page's own origin.
 pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
     let base = document().base_uri().ok().flatten().unwrap_or_default();
     let url = Url::new_with_base(address, &base).map_err(|error| message(&error))?;
@@ -33,7 +33,7 @@ pub async fn fetch(address: &str) -> Result<Vec<u8>, String> {
     bytes.map(|bytes| Uint8Array::new(&bytes).to_vec()).map_err(|error| message(&error))
 }
 
-/// The same as a text; the error is a sentence.
+/// Like [`fetch`], but decodes the file as text. The error is a full sentence.
 pub async fn fetch_text(address: &str) -> Result<String, String> {
     let text =
         |bytes: Vec<u8>| decode(&bytes).map_err(|_| tr!("it is not a text file").to_string());
@@ -50,26 +50,26 @@ pub fn message(error: &JsValue) -> String {
 pub fn chosen() -> Option<File> {
     let field = browser::find(".sheet input[type=file]")?.dyn_into::<HtmlInputElement>().ok()?;
     let file = field.files()?.get(0);
-    // So that the same file can be chosen again.
+    // The field is cleared so that the same file can be chosen again.
     field.set_value("");
     file
 }
 
-/// The text of a file of at most so many bytes.
+/// Reads a text file of at most `most` bytes.
 pub async fn text(file: &File, most: usize) -> Result<String, Unreadable> {
     if file.size() > most as f64 {
         return Err(Unreadable::TooLong);
     }
-    // A folder can be dropped too, and a file can be gone by now.
+    // Reading fails if the reader dropped a folder, or if the file no longer exists.
     let bytes = JsFuture::from(file.array_buffer()).await.map_err(|_| Unreadable::Damaged)?;
     decode(&Uint8Array::new(&bytes).to_vec()).map_err(|_| Unreadable::Damaged)
 }
 
-/// Why a file or packed bytes give no text.
+/// The reason why a file or compressed data could not be read as text.
 pub enum Unreadable {
-    /// They are none.
+    /// The data is unreadable or is not valid text.
     Damaged,
-    /// The text is longer than the most.
+    /// The text exceeds the size limit.
     TooLong,
 }
 
@@ -86,18 +86,18 @@ pub fn save_blob(name: &str, blob: Blob) {
     let _ = link.set_attribute("href", &url);
     let _ = link.set_attribute("download", name);
     link.click();
-    // The browser reads it when it gets there.
+    // The browser starts the download asynchronously, so the URL has to stay valid for a while.
     yew::platform::spawn_local(async move {
         TimeoutFuture::new(10_000).await;
         drop(url);
     });
 }
 
-/// Copies a text to the clipboard; false if the browser does not let the page. It begins at once, since a browser lets
-/// the page only while it answers a click.
+/// Copies text to the clipboard, and resolves to false if the browser denies access. The copy starts before the future is
+/// polled, because browsers allow it only while a click is being handled.
 pub fn copy(text: &str) -> impl Future<Output = bool> + use<> {
     let clipboard = window().navigator().clipboard();
-    // A page that did not come by a safe connection has none.
+    // The clipboard API is available only in a secure context.
     let copied = (!clipboard.is_undefined()).then(|| clipboard.write_text(text));
     async move {
         match copied {
@@ -107,7 +107,7 @@ pub fn copy(text: &str) -> impl Future<Output = bool> + use<> {
     }
 }
 
-/// The storage of the reader's browser; none in a browser that stores nothing, and in an embed.
+/// The browser's local storage, or `None` if it is unavailable or the page is an embed.
 fn storage() -> Option<Storage> {
     if location::is_embed() {
         return None;
@@ -127,8 +127,8 @@ pub fn stored(name: &str) -> String {
     storage().and_then(|storage| storage.get_item(name).ok().flatten()).unwrap_or_default()
 }
 
-/// What there are no bindings for: the browser's own packing, and `fetch` by its bare name, under which a page in one
-/// file has one that looks in that file.
+/// JavaScript imports for the browser's compression and for `fetch`. `fetch` is imported by its bare name so that the
+/// single-file page can substitute a version that reads from that file.
 mod scripts {
     use super::*;
 
@@ -144,12 +144,12 @@ mod scripts {
     }
 }
 
-/// A text as raw deflate; none if this browser cannot pack.
+/// Compresses text with raw DEFLATE. Returns `None` if the browser does not support it.
 pub async fn pack(text: &str) -> Option<Vec<u8>> {
     JsFuture::from(scripts::pack(text)).await.ok().map(|bytes| Uint8Array::new(&bytes).to_vec())
 }
 
-/// The text that was packed.
+/// Decompresses text of at most `most` bytes.
 pub async fn unpack(bytes: &[u8], most: usize) -> Result<String, Unreadable> {
     let text = JsFuture::from(scripts::unpack(bytes, most)).await;
     let text = text.map_err(|_| Unreadable::Damaged)?;

@@ -1,5 +1,5 @@
-//! Where long work runs: in a worker, which is this same program without a document. Where none starts, as in a page that is
-//! opened from a disk, it runs in the page, with pauses.
+//! Runs long jobs in a web worker, which is this same program without a document. If no worker can start, for example on a
+//! page opened from disk, the job runs on the main thread and yields regularly.
 
 use crate::web::browser;
 use gloo_events::EventListener;
@@ -10,30 +10,31 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker, WorkerOptions, WorkerType};
 use yew::Callback;
 
-/// Work that reports as it goes.
+/// A job that reports its progress.
 pub trait Job: Serialize + DeserializeOwned + 'static {
-    /// The name of its worker, by which that knows which chunk to fetch.
+    /// The worker's name, which tells the worker which chunk to fetch.
     const WORKER: &str;
 
-    /// News of it.
+    /// A progress report.
     type Report: Serialize + DeserializeOwned + 'static;
 
-    /// Does the work for as long as `tell` says that somebody listens. In the page it has to pause now and then.
+    /// Runs the job until it finishes or `tell` returns false. If `pauses` is set, the job is on the main thread and must
+    /// yield regularly.
     async fn run(self, tell: &dyn Fn(Self::Report) -> bool, pauses: bool);
 }
 
-/// Hears a report; or none, if the worker did not start or broke down.
+/// Receives each report, or `None` if the worker failed to start or crashed.
 pub type Hear<J> = Callback<Option<<J as Job>::Report>>;
 
-/// A job under way; dropping it stops it.
+/// A running job. Dropping it cancels the job.
 pub struct Running<J: Job> {
     worker: Option<(Worker, [EventListener; 2])>,
-    /// A job in the page goes on for as long as this is there.
+    /// A job on the main thread holds only a weak reference to this callback, and stops once it is dropped.
     _hear: Rc<Hear<J>>,
 }
 
 impl<J: Job> Running<J> {
-    /// Starts a job: in a worker if that is to be tried and there can be one, otherwise in the page.
+    /// Starts a job in a worker if `tries_worker` is set and a worker can be created, and otherwise on the main thread.
     pub fn start(job: J, hear: Hear<J>, tries_worker: bool) -> Running<J> {
         let worker = tries_worker.then(|| Self::in_worker(&job, &hear)).flatten();
         let hear = Rc::new(hear);
@@ -79,12 +80,12 @@ fn scope() -> DedicatedWorkerGlobalScope {
     js_sys::global().unchecked_into()
 }
 
-/// In a worker: its name.
+/// The current worker's name. Call this only inside a worker.
 pub fn name() -> String {
     scope().name()
 }
 
-/// In a worker: does the job that its script has left.
+/// Runs the job that the worker's script stored in the global scope. Call this only inside a worker.
 pub fn work<J: Job>() {
     let Some(job) = Reflect::get(&scope(), &"job".into()).ok().and_then(|it| decoded::<J>(&it))
     else {
