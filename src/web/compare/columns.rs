@@ -1,5 +1,5 @@
-//! A run of the comparison: as a column with a small picture, the leaders over time and the answer; or as a row on the
-//! common clock.
+//! Draws one run of a comparison, either as a column with a small cluster, the leaders over time and the outcome, or as a
+//! row on the shared timeline.
 
 use super::page::{Command, ComparePage};
 use crate::compare::report::{milliseconds, status};
@@ -18,7 +18,7 @@ use crate::web::widgets::svg::Picture;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The room for a run.
+/// The layout and size available to a run.
 #[derive(Clone, Copy)]
 pub enum Room {
     /// A column with a stage of this size.
@@ -30,24 +30,24 @@ pub enum Room {
 /// The picture of a run at an instant.
 pub struct Column {
     stage: Picture,
-    /// The leaders over time; on the common clock with the copies of the watched command.
+    /// The leaders over time. On the shared timeline, this also shows the replication of the watched command.
     band: Picture,
     epoch: Epoch,
     word: &'static str,
     sent: u64,
     is_safe: bool,
-    /// The event of its present step, unless the clock runs.
+    /// The event of the current step, or `None` while the clock is running.
     happens: Option<TraceLine>,
 }
 
 impl Column {
-    /// The sentence of its present step, if that is of this very instant.
+    /// The description of the current step, if that step happened at exactly this time.
     pub fn happens_at(&self, at: Micros) -> Option<&str> {
         let line = self.happens.as_ref().filter(|line| line.event.time == at);
         line.map(|line| line.says.as_str())
     }
 
-    /// Draws a run, whose session stands at the instant.
+    /// Draws a run whose session has already been moved to the time `at`.
     pub fn new(
         comparison: &Comparison,
         run: &Run,
@@ -95,7 +95,7 @@ fn still(shapes: Vec<Shape>, frame: Frame, label: String) -> Picture {
     Picture { shapes: Rc::new(shapes), frame, label, role: "img" }
 }
 
-/// The epoch of the leader; without one, the highest of all nodes.
+/// The leader's epoch, or the highest epoch of any node if there is no leader.
 fn epoch(scene: &Scene) -> Epoch {
     let views = || scene.nodes.iter().filter_map(|node| node.view.as_ref());
     let leading = views().filter(|view| view.leads).map(|view| view.epoch).max();
@@ -129,7 +129,7 @@ fn band_words(comparison: &Comparison, run: &Run, names: &[String]) -> String {
 }
 
 impl ComparePage {
-    /// The column on the page.
+    /// Lays out a run as a column.
     pub(super) fn column(&self, comparison: &Comparison, place: usize, column: &Column) -> Html {
         let Some(run) = comparison.runs.get(place) else { return Html::default() };
         let first = if place == 0 { self.stage.node.clone() } else { NodeRef::default() };
@@ -150,7 +150,7 @@ impl ComparePage {
         }
     }
 
-    /// The row on the page.
+    /// Lays out a run as a row.
     pub(super) fn row(&self, comparison: &Comparison, place: usize, column: &Column) -> Html {
         let Some(run) = comparison.runs.get(place) else { return Html::default() };
         let safe = run.fate.as_ref().and_then(|fate| fate.committed.as_ref());

@@ -25,7 +25,7 @@ impl ComparePage {
         }
     }
 
-    /// The events at this instant, for screen readers; while it plays, nothing is read out.
+    /// Describes the events at the current time for screen readers. Nothing is announced during playback.
     fn spoken(&self, comparison: &Comparison) -> String {
         if self.playback.is_moving() {
             return String::new();
@@ -70,10 +70,10 @@ impl ComparePage {
     }
 }
 
-/// The distance that an arrow key moves the slider, in microseconds; a pointer moves it as finely as it can.
+/// The distance that an arrow key moves the slider, in microseconds.
 const STEP: u64 = 500;
 
-/// The number of columns in which every invariant holds.
+/// Reports that all invariants hold, or names the runs that violate one.
 fn holds(comparison: &Comparison) -> Html {
     let runs = &comparison.runs;
     let broken: Vec<&str> =

@@ -1,4 +1,4 @@
-//! The numbers: the cost of each command in each column, as a table.
+//! The Numbers view, a table of each command's cost in each run.
 
 use crate::compare::report::{MEASURES, spread, verdict};
 use crate::compare::{Comparison, Run};
