@@ -28,25 +28,25 @@ const SPEEDS: [u32; 7] = [10, 250, 1_000, 4_000, 16_000, 60_000, 1_000_000];
 enum Motion {
     Still,
     Playing,
-    /// The clock replays the past at this speed, and stops at the end.
+    /// The clock replays recorded history at this speed, and stops at the end.
     Replaying(u64),
 }
 
 pub struct Clock {
-    /// The instant that is shown, if it is not the last.
+    /// The displayed time, if it is earlier than the end of the run.
     pub past: Option<Micros>,
     pub speed: u64,
-    /// The speed that was reached in the last second, if that was less.
+    /// The actual speed over the last second, if it fell well short of the chosen speed.
     pub reached: Option<f64>,
     pub shows_whole: bool,
     window: Window,
     motion: Motion,
     last_frame: Option<f64>,
-    /// The instant up to which the fleet should have run.
+    /// The simulated time that the cluster should have reached.
     due: Micros,
-    /// The real time and the instant at which the present second began.
+    /// The real and simulated times at which the current one-second measurement began.
     lap: (f64, Micros),
-    /// The steps of all busy frames, and the milliseconds that they took.
+    /// The total steps simulated in busy frames, and the milliseconds that they took.
     work: (f64, f64),
 }
 
@@ -124,7 +124,7 @@ impl Clock {
             Some(at.max(session.fleet().history().begins)).filter(|it| *it < session.fleet().now());
     }
 
-    /// Shows what happened from an instant on, in at most four seconds.
+    /// Replays the run from the given time, in at most four seconds.
     pub fn replay(&mut self, session: &FleetSession, from: Micros) {
         let now = session.fleet().now();
         self.pause();
@@ -208,7 +208,7 @@ impl Clock {
             Motion::Replaying(speed) => speed,
         };
         let (now, last) = (session.fleet().now(), self.last_frame.replace(real));
-        // A hidden page has no frames, and no time passes in it.
+        // A hidden tab gets no frames, so the gap is capped to keep simulated time from jumping.
         let passed =
             Micros((last.map_or(0.0, |last| (real - last).min(100.0)) * speed as f64) as u64);
         if last.is_none() || self.past.is_some() {

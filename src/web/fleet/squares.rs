@@ -12,10 +12,10 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub squares: Rc<Vec<(RangeId, Square)>>,
-    /// The number that there has to be room for, which is the same in all stores.
+    /// The number of squares to make room for, which is the same for every store.
     pub most: u32,
     pub selected: Option<RangeId>,
-    /// Another number once size or theme may have changed.
+    /// A counter that changes whenever the size or the theme may have changed.
     pub looks: u32,
     pub label: AttrValue,
     pub act: Callback<UiAction>,
@@ -25,10 +25,10 @@ pub struct Props {
 pub struct Squares {
     canvas: NodeRef,
     grid: Grid,
-    /// For each kind of square its fill and its edge.
+    /// The fill and edge colors of each kind of square.
     colors: Vec<(String, String)>,
     painted: Vec<Square>,
-    /// What these were made for: the looks, the room, and the place of the ring.
+    /// The inputs that the canvas was prepared for: `looks`, `most` and the index of the selected square.
     made_for: Option<(u32, u32, Option<usize>)>,
 }
 
@@ -67,7 +67,7 @@ impl Component for Squares {
 }
 
 impl Squares {
-    /// Gives the canvas the pixels and the colors that the style sheet has for it, and so empties it.
+    /// Resizes the canvas and reads its colors from the style sheet. Resizing also clears the canvas.
     fn prepare(&mut self, canvas: &HtmlCanvasElement, most: u32) -> Option<()> {
         let (window, bounds) = (gloo_utils::window(), canvas.get_bounding_client_rect());
         let [width, height] = [bounds.width(), bounds.height()]
@@ -101,7 +101,7 @@ impl Squares {
             .filter(|it| self.painted.get(*it) != Some(&squares[*it].1))
             .collect();
         for (kind, (fill, edge)) in Square::ALL.into_iter().zip(&self.colors) {
-            // The smallest squares are all edge.
+            // The smallest squares have no room for a fill, so they are painted in the edge color.
             let layers: &[_] = if edge.is_empty() {
                 &[(fill, 0.0)]
             } else if side < 4.0 {

@@ -17,28 +17,28 @@ use crate::web::widgets::icon;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most replicas of a store that are buttons with names.
+/// Replicas are drawn as labeled buttons if no store has more than this many.
 const NAMED_MAX: usize = 24;
-/// The rows of a page of ranges.
+/// The number of rows on each page of the Ranges view.
 const ROWS: usize = 12;
-/// A screen narrower than this has no room for more than so many ranges.
+/// A screen width in pixels, and the maximum number of ranges that fit on a narrower screen.
 const NARROW: (u32, usize) = (668, 2_400);
 
 worded! {
-    /// A way to look at it.
+    /// A view of the cluster.
     #[derive(Default)]
     View {
         /// A square for each replica.
         #[default]
         Stores = "stores",
-        /// A table.
+        /// A table of the ranges in key order.
         Ranges = "ranges",
-        /// Bars.
+        /// Bar charts of each store's leaders, replicas and load.
         Balance = "balance",
     }
 }
 
-/// What takes a pass over all ranges to compute, and is therefore recomputed only when a range has changed.
+/// Cached data that takes a pass over all ranges to compute, so it is recomputed only when a range has changed.
 #[derive(Default)]
 pub struct Drawn {
     made_for: Option<(u64, Option<Micros>, View)>,
@@ -78,7 +78,7 @@ impl Drawn {
     }
 }
 
-/// Something that stores have more or less of.
+/// A quantity that is counted per store, such as leaders or replicas.
 struct Measure<'a> {
     noun: &'static str,
     counts: &'a [u32],
@@ -174,7 +174,7 @@ impl FleetPage {
         }
     }
 
-    /// The page of ranges that has the selected one, or else the busiest.
+    /// Draws the page of the table that contains the selected range, or else the first hot range.
     fn ranges(&self, moment: &Moment) -> Html {
         let all = &self.drawn.by_key;
         let requests = |range: &RangeId| moment.range(*range).map_or(0, |it| it.requests);
