@@ -1,4 +1,4 @@
-//! The strip above the plots: the chosen run of the first one, and its write played slowly.
+//! The strip above the plots, which shows the run selected in the first plot and can play its write in slow motion.
 
 use super::figure::{Figure, Message};
 use crate::experiment::strip::Strip;
@@ -13,17 +13,18 @@ use gloo_render::AnimationFrame;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How many times slower than in the run a write is played.
+/// The slow-motion factor for playing a write.
 const SLOWER: f64 = 1_000.0;
 
-/// The pixels of a drag from one value to the next. The strip keeps its width, so the grip cannot follow the pointer.
+/// The drag distance between adjacent values, in pixels. The strip has a fixed width, so the handle cannot follow the
+/// pointer.
 const PITCH: i32 = 24;
 
 /// A write that is being played.
 pub struct Playing {
     /// The time of its first frame.
     began: Option<f64>,
-    /// The milliseconds of the run since then.
+    /// The simulated milliseconds since the first frame.
     now: f64,
     _frame: AnimationFrame,
 }
@@ -33,7 +34,7 @@ impl Playing {
         Playing { began: None, now: 0.0, _frame: browser::next_frame(ctx, Message::Frame) }
     }
 
-    /// The same at the time of a frame; none once it is over.
+    /// Advances to the frame at `time`. Returns `None` once the write has finished.
     pub fn at(self, ctx: &Context<Figure>, time: f64, strip: &Strip) -> Option<Playing> {
         let began = self.began.unwrap_or(time);
         let now = (time - began) / SLOWER;
