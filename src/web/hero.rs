@@ -1,4 +1,4 @@
-//! The cluster of the start page: how it begins, and its picture for the time before the program is here.
+//! The start page's cluster: its initial state, and a static picture to show until the program has loaded.
 
 use super::lab::state::{LabState, SEED};
 use crate::catalog::find_protocol;
@@ -11,17 +11,17 @@ use crate::render::{Form, Frame, Shape, svg};
 use crate::session::scene::Scene;
 use crate::sim::event::EventKind;
 
-/// Its protocol.
+/// The protocol that the start page runs.
 pub const HERO: &str = "raft";
 
-/// The writes that it has when it is shown, and the most steps until then.
+/// How many writes the cluster runs before it is shown, and the maximum number of steps to spend on them.
 const WRITES: u64 = 6;
 const STEPS_MAX: u64 = 600;
 
-/// The simulated time between two requests of its client.
+/// The simulated time between the client's requests.
 const ASK_EVERY: Micros = Micros::from_millis(120);
 
-/// The cluster with a leader, while a write is on its way.
+/// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<LabState, String> {
     let protocol = find_protocol(HERO).and_then(ProtocolEntry::protocol);
     let protocol = protocol.ok_or_else(|| format!("Unknown protocol {HERO}."))?;
@@ -40,7 +40,7 @@ pub fn open() -> Result<LabState, String> {
     Ok(state)
 }
 
-/// A client sends the leader a request when nothing else is going on.
+/// Sends the leader the next client request if it is due and the cluster is playing at the end of its run.
 pub fn send_request(state: &mut LabState) {
     let session = state.run.session();
     let is_at_the_end = session.position() == session.last_step();
@@ -49,7 +49,7 @@ pub fn send_request(state: &mut LabState) {
     }
 }
 
-/// Sends the next request if it is due; true if it did.
+/// Sends the next request if it is due. Returns true if a request was sent.
 fn ask(state: &mut LabState) -> bool {
     let scene = state.run.session().scene();
     let asked = scene.requests;
@@ -60,23 +60,21 @@ fn ask(state: &mut LabState) -> bool {
         && state.run.session_mut().request(Operation::Put { key, value }).is_ok()
 }
 
-/// True once somebody has done something to it.
+/// True once the reader has intervened in the run.
 pub fn is_disturbed(state: &LabState) -> bool {
     let records = state.run.session().records();
     let mut records = records.iter().flat_map(|piece| piece.iter());
     records.any(|record| record.is_intervention() && record.kind != EventKind::Request)
 }
 
-/// How large the stage is in the windows that most people have, and the class that shows a picture of that size there:
-/// see home.css.
+/// The stage's size in the most common windows, each with the class in home.css that shows the picture of that size.
 const FRAMES: [(&str, Frame); 3] = [
     ("wide", Frame { width: 744, height: 470 }),
     ("small", Frame { width: 640, height: 470 }),
     ("narrow", Frame { width: 358, height: 300 }),
 ];
 
-/// The cluster as the program shows it first, as it stands in index.html. Nothing is on its way yet: that is for the
-/// program to move.
+/// Renders the initial cluster for index.html. Messages are omitted, because they cannot move until the program loads.
 pub fn first_picture() -> Result<String, String> {
     let state = open()?;
     let (scene, clock) = state.on_stage();
@@ -88,11 +86,11 @@ pub fn first_picture() -> Result<String, String> {
         let picture = svg::document(&shapes.collect::<Vec<_>>(), frame, "");
         format!("<div class=\"stage {class}\">{picture}</div>")
     });
-    // The words beside it say the same to those who do not see it.
+    // The picture is hidden from screen readers, because the text next to it says the same thing.
     Ok(format!("<div class=\"first-picture\" aria-hidden=\"true\">{}</div>", pictures.concat()))
 }
 
-/// What of a shape can be seen; the rest is there to be pressed, or to be heard of.
+/// Keeps only the visible parts of a shape, dropping click areas, focus rings and screen reader labels.
 fn seen(mut shape: Shape) -> Option<Shape> {
     if ["hit", "focusring"].contains(&&*shape.class) {
         return None;

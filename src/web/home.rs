@@ -1,4 +1,4 @@
-//! The start page: a live cluster that can be broken at once, and the ways on.
+//! The start page: a live cluster that the reader can break right away, and links to the rest of the site.
 
 use super::action::UiAction;
 use super::browser;
@@ -17,7 +17,7 @@ use crate::lesson::course::lessons;
 use crate::render::layout::Beside;
 use yew::prelude::*;
 
-/// Its styles, beyond those in index.html.
+/// The start page's styles, in addition to those in index.html.
 pub const STYLE: &str = concat!(
     include_str!("../../static/start.css"),
     include_str!("../../static/cards.css"),
@@ -50,7 +50,7 @@ impl LabHost for Hero {
         Beside::Writes
     }
 
-    /// The bar, what to do, and the cluster.
+    /// Lays out the header, the introduction and the cluster.
     fn view(&self, state: &LabState, parts: &LabParts) -> Html {
         html! {
             <>
@@ -66,7 +66,7 @@ impl LabHost for Hero {
         }
     }
 
-    /// What is done here is seen at once: the page plays on.
+    /// Resumes playback after a statement, so that the reader sees its effect immediately.
     fn apply(&self, state: &mut LabState, action: UiAction) -> Handled {
         if !matches!(action, UiAction::Statement(_)) {
             return Handled::Pass(action);
@@ -83,7 +83,7 @@ impl LabHost for Hero {
     }
 }
 
-/// What to do; once somebody has done something, what is true now.
+/// Shows the introduction, or the current headline once the reader has intervened.
 fn told(state: &LabState, parts: &LabParts) -> Html {
     if !hero::is_disturbed(state) {
         return html! {
@@ -96,7 +96,7 @@ fn told(state: &LabState, parts: &LabParts) -> Html {
     html! { <><h1 class="state">{ state.on_stage().0.headline.clone() }</h1>{ parts.brief() }</> }
 }
 
-/// The leader can be crashed, and a node that is down started again.
+/// Draws a button that restarts a crashed node, or else crashes the leader.
 fn acts(state: &LabState) -> Html {
     let scene = &state.run.shown.scene;
     let (nodes, leader) = (&scene.nodes, scene.leader());
@@ -148,7 +148,7 @@ pub fn page(page: &Page, hero: &HostProp) -> Html {
     }
 }
 
-/// A question or a claim that leads to a place.
+/// Draws a link whose text is a question or a claim.
 fn way(address: &'static str, says: &'static str, place: &str) -> Html {
     html! { <li><a href={address}><b>{ says }</b><span>{ place }{ icon(icon::ONWARD) }</span></a></li> }
 }
