@@ -16,22 +16,21 @@ use crate::link::View;
 use crate::render::target::Target;
 use crate::session::bookmark::Bookmark;
 
-/// An action.
 #[derive(Clone, Debug, PartialEq)]
 pub enum UiAction {
-    /// Goes so many steps forward, or back.
+    /// Moves by this many steps. A negative number moves back.
     StepBy(i64),
     /// Goes to a step.
     Seek(u64),
-    /// Goes on until something else is true than now, or back to where something else was.
+    /// Goes to the next headline if true, or to the previous one if false.
     Headline(bool),
     /// Goes to the last recorded step.
     End,
-    /// Begins or stops playing.
+    /// Starts or pauses playback.
     TogglePlay,
     /// Sets the speed.
     Speed(Speed),
-    /// Goes so many speeds up or down.
+    /// Moves this many entries up or down the list of speeds.
     Faster(i32),
     /// Selects a target.
     Select(Target),
@@ -41,19 +40,19 @@ pub enum UiAction {
     Open(Target),
     /// Opens the panel of the selected target.
     OpenSelected,
-    /// Selects the target so many places further on the stage.
+    /// Moves the selection by this many targets on the stage.
     MoveSelection(i32),
-    /// Selects the cell so many logs further down.
+    /// Moves the selection down by this many logs, keeping the log index.
     MoveSelectionDown(i32),
-    /// Goes to the next event of the selected node, or the one before.
+    /// Goes to the selected node's next or previous event.
     OfNode(i32),
-    /// Goes to the next election, commit or intervention, or the one before.
+    /// Goes to the next or previous election, commit or intervention.
     Notable(i32),
-    /// Does what a letter means for the selected target.
+    /// Runs a letter's shortcut on the selected target.
     Letter(char),
-    /// Opens the sheet for a client's request to the node at this place.
+    /// Opens the request sheet for the node at this index.
     OpenRequest(usize),
-    /// Closes the sheet or the panel, or ends the selection.
+    /// Closes the sheet or the panel, or clears the selection.
     Close,
     /// Shows another view.
     View(View),
@@ -65,51 +64,51 @@ pub enum UiAction {
     Spacing(Spacing),
     /// Opens or closes a sheet.
     Sheet(Sheet),
-    /// Leaves heartbeats that change nothing out of the events, or not.
+    /// Hides or shows the heartbeats that change nothing in the list of steps.
     HideHeartbeats(bool),
-    /// Lists the steps that a filter lets through, or all.
+    /// Sets or clears the filter on the list of steps.
     FilterEvents(Option<EventFilter>),
     /// Lists earlier events too.
     Earlier,
     /// Opens or closes a panel.
     Panel(Panel),
-    /// Shows or hides the quorums that elected and committed.
+    /// Shows or hides the quorums that elected a leader or committed an entry.
     Quorum,
-    /// Shows or hides our source for a rule, by the rule's id.
+    /// Shows or hides the source code of the rule with this id.
     Source(String),
     /// Performs a statement.
     Statement(String),
-    /// Starts again, with nothing recorded.
+    /// Restarts the run with an empty history.
     Reset,
     /// Restores the stashed history.
     BringBack,
-    /// Starts another cluster: the line with its size or its seed.
+    /// Starts a new cluster with this setup line, which changes its size or its seed.
     SetUp(String),
-    /// Turns single keys on or off.
+    /// Turns single-key shortcuts on or off.
     Keys(bool),
-    /// Fetches again the files that did not come.
+    /// Retries the downloads that failed.
     Fetch,
     /// A task about links, files, branches or search.
     Task(String),
-    /// Opens the text of a scenario in place of the present history.
+    /// Replaces the current run with this scenario text.
     Text(String),
     /// A command that only the host of the lab understands.
     HostCommand(String),
-    /// Begins or ends presenting; with words, a command that only the presenter understands.
+    /// Toggles presenter mode if the text is empty. Otherwise the text is a command for the presenter.
     Present(String),
-    /// Hands the history back to its lesson.
+    /// Hands the run back to its lesson.
     ToLesson,
     /// Switches between light and dark.
     Theme,
 }
 
 impl UiAction {
-    /// Goes to a place in the history, whatever branch it is on.
+    /// Creates the action that goes to a bookmark on any branch.
     pub fn go_to(place: &Bookmark) -> UiAction {
         UiAction::Statement(place.statement().to_string())
     }
 
-    /// Reads an action; none if the text is none.
+    /// Parses an action, or returns `None` if the text is not a valid action.
     pub fn parse(text: &str) -> Option<UiAction> {
         // Leading blank lines are kept, because errors refer to line numbers.
         if let Some(scenario) = text.strip_prefix("text ") {
@@ -166,7 +165,7 @@ impl UiAction {
     }
 }
 
-/// The text of an action with the values of its controls in the places of their names.
+/// Replaces the placeholders in an action's text with the values of its controls.
 pub fn fill<'v>(action: &str, values: impl Iterator<Item = (&'v str, &'v str)>) -> String {
     values.fold(action.to_string(), |action, (name, value)| {
         action.replace(&format!("{{{name}}}"), value)

@@ -5,12 +5,12 @@ use super::keys::Key;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DragEvent, Element, Event, EventTarget, File, KeyboardEvent};
 
-/// The action of a click: that of the element, or of the target that it shows.
+/// The action of a click: the element's `data-do` action, or else a press on the target that the element shows.
 pub fn click_action(event: &Event) -> Option<UiAction> {
     let target = element(event.target())?;
     let found = target.closest("[data-do],[data-key]").ok()??;
     match found.get_attribute("data-do") {
-        // Controls act when their value changes, and forms when they are sent.
+        // Controls act when their value changes, and forms when they are submitted.
         Some(_) if is_control(&found) || found.tag_name() == "FORM" => None,
         Some(text) => UiAction::parse(&text),
         None => Some(UiAction::Press(found.get_attribute("data-key")?.parse().ok()?)),
@@ -24,7 +24,7 @@ pub fn context_menu_action(event: &Event) -> Option<UiAction> {
     Some(UiAction::Open(thing))
 }
 
-/// Selects the target that the keyboard has come to; a pointer selects by its click.
+/// Selects the target that received keyboard focus. A pointer selects by clicking instead.
 pub fn focus_action(event: &Event) -> Option<UiAction> {
     if !element(event.target())?.matches(":focus-visible").unwrap_or_default() {
         return None;
@@ -33,11 +33,11 @@ pub fn focus_action(event: &Event) -> Option<UiAction> {
     Some(UiAction::Select(key.parse().ok()?))
 }
 
-/// The action of a control's new value. The timeline acts while it moves, all others when they are left.
+/// The action for a control's new value. Search fields and most sliders act on `input`, and other controls on `change`.
 pub fn change_action(event: &Event) -> Option<UiAction> {
     let control = element(event.target())?;
     let text = control.get_attribute("data-do").filter(|_| is_control(&control))?;
-    // A slider whose every value would be a step of the history acts when it is let go.
+    // A slider that runs a statement acts only on release, or every intermediate value would become a step.
     let acts_at_once = matches!(control.get_attribute("type").as_deref(), Some("range" | "search"))
         && !text.starts_with("do ");
     if acts_at_once != (event.type_() == "input") {
@@ -73,7 +73,7 @@ impl Pressed {
     }
 }
 
-/// A key as it was pressed, unless it is part of a chord or belongs to a text field.
+/// Reads a key press. Returns `None` if it uses Ctrl, Meta or Alt, was already handled, or belongs to a text field.
 pub fn key(event: &Event) -> Option<Pressed> {
     let event = event.dyn_ref::<KeyboardEvent>()?;
     let is_chord = event.ctrl_key() || event.meta_key() || event.alt_key();
@@ -83,7 +83,7 @@ pub fn key(event: &Event) -> Option<Pressed> {
     let target = element(event.target());
     let tag = target.as_ref().map(Element::tag_name).unwrap_or_default();
     let kind = target.and_then(|target| target.get_attribute("type"));
-    // The arrows go through the answers of a question, as through a slider.
+    // Radio buttons are treated like sliders, because the arrow keys move between a question's answers.
     let on_slider = matches!(kind.as_deref(), Some("range" | "radio"));
     let is_text = is_field(&tag) && !on_slider && kind.as_deref() != Some("checkbox");
     let name = event.key();
@@ -98,7 +98,7 @@ pub fn key(event: &Event) -> Option<Pressed> {
     Some(Pressed { name, key })
 }
 
-/// A press with the pointer leaves the keyboard where it is, so that Space goes on playing after it.
+/// Stops a click from moving the focus, so that Space still toggles playback afterward.
 pub fn keep_focus(event: &Event) {
     let is_pressed = |it: Element| it.closest("button, [data-key]").is_ok_and(|it| it.is_some());
     if element(event.target()).is_some_and(is_pressed) {
@@ -106,7 +106,7 @@ pub fn keep_focus(event: &Event) {
     }
 }
 
-/// The key of the shape that an event happened to.
+/// The `data-key` of the shape that received an event.
 pub fn key_of(target: Option<EventTarget>) -> Option<String> {
     element(target)?.closest("[data-key]").ok()??.get_attribute("data-key")
 }

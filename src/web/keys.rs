@@ -4,7 +4,7 @@ use super::action::UiAction;
 use crate::language::msg;
 use crate::render::target::Target;
 
-/// The keys and their effects, as the sheet of keys lists them.
+/// The keys and their effects, as listed in the keyboard shortcuts sheet.
 pub const KEYS: &[(&str, &str)] = &[
     (". ,", msg!("step forward or back")),
     ("Space", msg!("play or pause, or click the focused item")),
@@ -52,24 +52,24 @@ pub const KEYS: &[(&str, &str)] = &[
     ("?", msg!("show these shortcuts")),
 ];
 
-/// A key as it was pressed.
+/// A key press and its context.
 #[derive(Clone, Copy, Debug)]
 pub struct Key<'a> {
-    /// Its name, as browsers give it.
+    /// The key's name, from `KeyboardEvent.key`.
     pub name: &'a str,
-    /// Shift was down.
+    /// Whether Shift was held.
     pub shift: bool,
-    /// The digit on the key, whatever it writes with Shift on this keyboard.
+    /// The digit on the physical key, regardless of what the key types with Shift.
     pub digit: Option<usize>,
     /// The target on the stage that has the focus.
     pub on: Option<Target>,
-    /// A button or a link has the focus, and wants Space and Enter for itself.
+    /// Whether a button or a link has the focus, in which case it handles Space and Enter itself.
     pub on_button: bool,
-    /// The timeline has the focus, and wants Home, End and the arrows for itself.
+    /// Whether a slider or a radio button has the focus, in which case it handles Home, End and the arrow keys itself.
     pub on_slider: bool,
 }
 
-/// The action of a key; none if it has none here.
+/// Maps a key to its action, or returns `None` if it has no action in this context.
 pub fn action(key: Key<'_>) -> Option<UiAction> {
     let arrow = |by: i32| match (key.on, key.shift) {
         (_, true) => UiAction::StepBy(i64::from(by) * 10),
@@ -134,7 +134,7 @@ fn letter(name: &str) -> Option<UiAction> {
     })
 }
 
-/// True for a single key, which readers of other keyboards may want to switch off.
+/// True for a single-character shortcut, which the reader can turn off.
 pub fn is_single(name: &str) -> bool {
     name.chars().count() == 1 && name != " "
 }

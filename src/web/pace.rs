@@ -4,20 +4,20 @@ use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::session::watching;
 
-/// Real milliseconds that a simulated one takes at single speed where several runs share a clock.
+/// Real milliseconds per simulated millisecond at 1× speed, when several runs share a clock.
 const REAL_MS_A_SIMULATED: f64 = 12.0;
 
-/// A tick that took longer is ignored: the tab was hidden, or the machine was asleep.
+/// The maximum real time that one frame counts for. A longer gap means that the tab was hidden or the machine was asleep.
 const FRAME_MS_MAX: f64 = 100.0;
 
-/// Real milliseconds between two steps for readers who want less motion.
+/// Real milliseconds between steps for readers who prefer reduced motion.
 const STILL_MS: f64 = 900.0;
 
-/// Real milliseconds at single speed before a step that takes no simulated time, so that a history of moves can be
-/// followed.
+/// The real delay at 1× speed before a step that takes no simulated time, in milliseconds. It lets the reader follow a
+/// series of manual actions.
 const MOVE_MS: f64 = 600.0;
 
-/// The speed of playing, in quarters of single speed.
+/// The playback speed, in quarters of normal speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Speed(pub u32);
 
@@ -25,7 +25,7 @@ impl Speed {
     /// The speeds that the reader can choose from.
     pub const ALL: [Speed; 6] = [Speed(1), Speed(2), Speed(4), Speed(8), Speed(16), Speed(64)];
 
-    /// The speed so many places further on, as far as they go.
+    /// The speed `by` entries further along the list, clamped to its ends.
     pub fn further(self, by: i32) -> Speed {
         let place = Speed::ALL.iter().position(|speed| *speed == self).unwrap_or_default();
         let wanted = i32::try_from(place).unwrap_or_default() + by;
@@ -43,27 +43,27 @@ impl Speed {
     }
 }
 
-/// The progress in a tick.
+/// How far playback advances in one frame.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Advance {
-    /// So many real milliseconds have passed.
+    /// This many real milliseconds have passed.
     Time(f64),
     /// One step is due.
     Step,
-    /// Nothing yet.
+    /// No step is due yet.
     Nothing,
 }
 
-/// Real milliseconds that a step takes, however far apart in simulated time the two states are.
+/// The duration of a step's animation in real milliseconds, regardless of the simulated time that it covers.
 const FORWARD_MS: f64 = 420.0;
 
-/// A step back takes less: the reader has seen it.
+/// A step back is animated faster, because the reader has already seen the step.
 const BACK_MS: f64 = 200.0;
 
-/// The clock of a transition, from one instant to another.
+/// Interpolates the simulated time during a step's animation.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Tween {
-    /// The instant at its end.
+    /// The simulated time at the end of the animation.
     pub to: Micros,
     from: Micros,
     length: f64,
@@ -71,17 +71,17 @@ pub struct Tween {
 }
 
 impl Tween {
-    /// Forward to an event.
+    /// Animates forward to an event.
     pub fn forward(from: Micros, to: Micros) -> Tween {
         Tween { to, from, length: FORWARD_MS, began: None }
     }
 
-    /// Back from an event.
+    /// Animates back from an event.
     pub fn back(from: Micros, to: Micros) -> Tween {
         Tween { to, from, length: BACK_MS, began: None }
     }
 
-    /// A tick at this time in milliseconds: the instant, and whether it is the last.
+    /// Returns the simulated time for the frame at `at` milliseconds, and whether the animation has finished.
     pub fn tick(&mut self, at: f64) -> (Micros, bool) {
         let began = *self.began.get_or_insert(at);
         let share = ((at - began) / self.length).clamp(0.0, 1.0);
@@ -90,10 +90,9 @@ impl Tween {
     }
 }
 
-/// The pace of playing, from one tick to the next.
+/// The timing state of playback, carried from frame to frame.
 #[derive(Clone, Debug)]
 pub struct Pace {
-    /// The speed.
     pub speed: Speed,
     last: Option<f64>,
     waited: f64,
@@ -102,39 +101,40 @@ pub struct Pace {
 }
 
 impl Pace {
-    /// At single speed.
+    /// Creates a pace at 1× speed.
     pub fn new() -> Pace {
         Pace { speed: Speed(4), last: None, waited: 0.0, spoken: None, stepped: None }
     }
 
-    /// Forgets the time of the last tick: playing begins.
+    /// Resets the frame timing when playback starts.
     pub fn start(&mut self) {
         (self.last, self.waited, self.stepped) = (None, 0.0, None);
     }
 
-    /// True if a step may come that is due in the same instant as the one before it.
+    /// True if enough real time has passed to show another step that has the same simulated time as the last.
     pub fn may_follow(&self, at: f64) -> bool {
         let least = MOVE_MS * 4.0 / f64::from(self.speed.0);
         self.stepped.is_none_or(|stepped| at - stepped >= least)
     }
 
-    /// A step is shown now.
+    /// Records that a step was shown at this time.
     pub fn stepped(&mut self, at: f64) {
         self.stepped = Some(at);
     }
 
-    /// True if so many milliseconds have passed since something was read out.
+    /// True if at least `apart` milliseconds have passed since the last screen reader announcement.
     pub fn may_speak(&self, at: f64, apart: f64) -> bool {
         self.spoken.is_none_or(|spoken| at - spoken >= apart)
     }
 
-    /// Something is read out now.
+    /// Records a screen reader announcement at this time.
     pub fn spoke(&mut self, at: f64) {
         self.spoken = Some(at);
     }
 
-    /// The simulated microseconds that pass in a real millisecond: so few that a flight can be watched, or many while
-    /// nothing changes. Slower speeds stretch everything, faster ones shorten only the silence.
+    /// The playback rate in simulated microseconds per real millisecond. It is low while a message is in flight, so that
+    /// the reader can watch it, and high while the cluster is idle. Speeds below 1× slow everything down, but speeds above
+    /// 1× shorten only the idle periods.
     pub fn rate(&self, flight: Option<Micros>, least: Micros, silence: Micros) -> f64 {
         let speed = f64::from(self.speed.0) / 4.0;
         match flight {
@@ -145,7 +145,7 @@ impl Pace {
         }
     }
 
-    /// So much simulated time passes in so many real milliseconds on the common clock of several runs.
+    /// Converts real milliseconds to simulated time at the constant rate used when several runs share a clock.
     pub fn evenly(&self, passed: f64) -> Micros {
         Micros((passed * f64::from(self.speed.0) / 4.0 * 1_000.0 / REAL_MS_A_SIMULATED) as u64)
     }
@@ -160,7 +160,7 @@ impl Pace {
         steps
     }
 
-    /// The progress since the last tick; `at` is the browser's time of this one, in milliseconds.
+    /// Returns how far to advance since the last frame. `at` is this frame's timestamp in milliseconds.
     pub fn tick(&mut self, at: f64, is_still: bool) -> Advance {
         let passed = (at - self.last.replace(at).unwrap_or(at)).clamp(0.0, FRAME_MS_MAX);
         if !is_still {
@@ -192,7 +192,7 @@ pub(crate) fn clock(Micros(micros): Micros) -> String {
 
 /// A rate in words: "Speed: 1 ms per 4 s", "Speed: 150 ms per second".
 pub fn in_words(rate: f64) -> String {
-    // Whole numbers only: to print others takes a good part of the download.
+    // This formats only integers, because float formatting would add a lot to the download size.
     let tenths = |number: f64| match (number * 10.0) as u64 {
         tenths if tenths < 95 && tenths % 10 > 0 => format!("{}.{}", tenths / 10, tenths % 10),
         tenths => format!("{}", (tenths + 5) / 10),
