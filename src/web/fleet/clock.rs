@@ -1,6 +1,7 @@
 //! The clock of the Multi-Raft page: the time that is shown, and how much of each frame the simulation gets.
 //!
-//! No event is ever skipped. If the events need more than their share of a frame, simulated time falls behind, and the page says so.
+//! No event is ever skipped. If the events need more than their share of a frame, simulated time falls behind,
+//! and the page says so.
 
 use crate::fleet::SECOND;
 use crate::language::tr;
