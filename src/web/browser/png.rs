@@ -1,6 +1,7 @@
 //! Turns a still into a PNG with the browser's own SVG renderer, to save or to copy.
 
 use super::files;
+use gloo_timers::future::TimeoutFuture;
 use gloo_utils::{document, window};
 use js_sys::futures::{JsFuture, future_to_promise};
 use js_sys::{Array, Object, Promise, Reflect};
@@ -9,6 +10,10 @@ use web_sys::{CanvasRenderingContext2d, ClipboardItem, HtmlCanvasElement, HtmlIm
 
 /// A PNG has twice the resolution of its still, so that it stays sharp on a slide.
 const SCALE: u32 = 2;
+
+/// An image starts to decode its fonts when it is first drawn, and no event says when they are ready. It is drawn again
+/// after this delay. On a machine that needs longer, `font-display:swap` shows the text in a system font.
+const FONT_DELAY_MS: u32 = 250;
 
 /// The font families of a still, and their files. Of two files for one family, a browser tries the later one first.
 const FONTS: [(&str, &str); 3] = [
@@ -59,7 +64,13 @@ async fn draw(svg: String) -> Result<JsValue, JsValue> {
     let context = canvas.get_context("2d")?.ok_or(JsValue::NULL)?;
     let context: CanvasRenderingContext2d = context.dyn_into()?;
     let (width, height) = (width.into(), height.into());
-    context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)?;
+    let paint = || {
+        context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height)
+    };
+    paint()?;
+    TimeoutFuture::new(FONT_DELAY_MS).await;
+    context.clear_rect(0.0, 0.0, width, height);
+    paint()?;
     let encoded = Promise::new(&mut |resolve, reject| {
         if let Err(error) = canvas.to_blob(&resolve) {
             let _ = reject.call1(&JsValue::NULL, &error);
@@ -77,7 +88,7 @@ async fn with_fonts(svg: &str) -> String {
                 .btoa(&bytes.into_iter().map(char::from).collect::<String>())
                 .unwrap_or_default();
             faces += &format!(
-                "@font-face{{font-family:'{family}';font-weight:400 700;src:url(data:font/woff2;base64,{base64})}}"
+                "@font-face{{font-family:'{family}';font-weight:400 700;font-display:swap;src:url(data:font/woff2;base64,{base64})}}"
             );
         }
     }
