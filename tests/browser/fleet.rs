@@ -36,7 +36,9 @@ fn a_store_dies_its_leaders_return_and_a_square_opens_as_a_lab() {
         page.viewport(1440, 900).await?;
         page.open("#/multi-raft?scenario=losing-a-store").await?;
         page.sees("h1", "s4 is down").await?;
-        page.act("do run 3.8s").await?;
+        page.keys(Key::PageDown + "").await?;
+        page.sees(".clock", "13.0 s").await?;
+        page.act("do run 2.8s").await?;
         page.sees("h1", "One store down: 1/6 of ranges fail over.").await?;
         assert!(page.is_true(&format!("{YELLOW} === 5")).await?);
         press(page, "canvas").await?;
@@ -87,6 +89,10 @@ fn a_store_dies_its_leaders_return_and_a_square_opens_as_a_lab() {
         press(page, "[data-do='task open']").await?;
         page.sees(".top", &format!("Range {} at 27.81 s", range.expect("a range"))).await?;
         assert_eq!(page.fingerprint().await?, format!("{:016x}", lab.fingerprint()));
+        page.press_button("Back to Multi-Raft").await?;
+        page.sees(".top .branch", "1 of 2").await?;
+        press(page, "[data-do='task open']").await?;
+        page.sees(".top", "Range r").await?;
         page.refresh().await?;
         page.sees(".top", "Range r").await?;
         assert_eq!(page.fingerprint().await?, format!("{:016x}", lab.fingerprint()));

@@ -175,6 +175,8 @@ impl Clock {
             UiAction::StepBy(steps) => {
                 Micros(at.0.saturating_add_signed(steps.saturating_mul(STEP.0 as i64)))
             }
+            // At the end of the run there is no further action to stop at, so the run goes on.
+            UiAction::Headline(true) if at == now => now + SECOND,
             UiAction::Headline(true) => actions().find(|it| *it > at).unwrap_or(now),
             UiAction::Headline(false) => actions().rfind(|it| *it < at).unwrap_or_default(),
             UiAction::Speed(Speed(thousandths)) => return self.speed = thousandths.into(),

@@ -18,6 +18,7 @@ use crate::web::browser::location;
 use crate::web::lab::state::LabState;
 use crate::web::player::address::in_lab;
 use crate::web::player::page::{Destination, Mode};
+use std::cell::Cell;
 
 /// Why a run is being simulated without being drawn.
 pub enum Purpose {
@@ -32,9 +33,22 @@ pub enum Purpose {
 }
 
 /// A branch. Only the current one has a session, so the others are kept as text.
+#[derive(Clone)]
 pub struct Branch {
     pub name: String,
     saved: Wanted,
+}
+
+/// The branches of the page that the reader left for the lab. An address holds only one of them.
+struct Left {
+    /// The fingerprint of the current branch, by which the page recognizes the way back.
+    fingerprint: u64,
+    branches: Vec<Branch>,
+    current: usize,
+}
+
+thread_local! {
+    static LEFT: Cell<Option<Left>> = const { Cell::new(None) };
 }
 
 impl FleetPage {
@@ -109,8 +123,10 @@ impl FleetPage {
                     self.handle.notify(tr!("This state differs from the one that was shared. Either the run was stopped early, or this version of Quorarium simulates the run differently."));
                     self.handle.notify(tr!("Older links may replay differently because PreVote, CheckQuorum, failover and leadership transfers now work as they do in CockroachDB and TiKV."));
                 }
+                let main = Branch { name: "main".to_string(), saved: Wanted::default() };
+                let left = LEFT.take().filter(|it| it.fingerprint == session.fingerprint());
                 (self.branches, self.branch) =
-                    (vec![Branch { name: "main".to_string(), saved: Wanted::default() }], 0);
+                    left.map_or((vec![main], 0), |it| (it.branches, it.current));
                 self.show_at(session, wanted);
                 replaced.into_iter().for_each(|replaced| self.handle.keep(replaced.snapshot()));
             }
@@ -180,6 +196,8 @@ impl FleetPage {
         if let Some(range) = self.selected.filter(exists)
             && let Some(session) = self.session.take()
         {
+            let (branches, current) = (self.branches.clone(), self.branch);
+            LEFT.set(Some(Left { fingerprint: session.fingerprint(), branches, current }));
             self.open_range(&session, range);
             self.session = Some(session);
         }
