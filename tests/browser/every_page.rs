@@ -183,7 +183,11 @@ fn the_header_leads_from_any_page_to_any_other() {
         }
 
         page.viewport(390, 844).await?;
+        page.press(".brand").await?;
+        page.sees("h1", "An interactive guide").await?;
         page.press_labeled(".top button", "Menu").await?;
+        page.reach_control(".sheet button", "Toggle dark mode").await?;
+        assert!(page.is_true("[...document.querySelectorAll('.sheet, .sheet .body')].every(it => it.scrollWidth <= it.clientWidth)").await?);
         page.press_labeled(".sheet .links b", "Raft").await?;
         page.press_labeled(".top button", "Raft, 5 nodes").await?;
         page.press(".sheet select").await?;
