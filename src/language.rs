@@ -68,3 +68,9 @@ pub fn translate_if_covered(subjects: &[&str]) -> bool {
     FIND.set((covers(&INTERFACE) && subjects.iter().all(covers)).then_some(find));
     is_translating()
 }
+
+/// Turns the installed language off until the next call of [`translate_if_covered`].
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn stop_translating() {
+    FIND.set(None);
+}

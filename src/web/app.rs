@@ -211,6 +211,7 @@ fn chunk(route: &Route) -> Option<Lazy<Draw>> {
 fn subjects(route: &Route) -> Option<Vec<&'static str>> {
     let own: &[&str] = match route {
         Route::Learn { lesson, query } if !(lesson.is_empty() && query.is_empty()) => return None,
+        Route::Learn { .. } => &["course-page"],
         Route::Compare { .. } => &["compare-page", "raft", "multi-paxos", "zab"],
         Route::Speed { .. } => &["speed-page"],
         Route::Find { .. } => &["find-page"],

@@ -2,7 +2,8 @@
 
 use super::browser::files;
 use crate::language::{
-    ENGLISH, INSTALLED, LANGUAGES, install, is_translating, msg, translate_if_covered,
+    ENGLISH, INSTALLED, LANGUAGES, install, is_translating, msg, stop_translating,
+    translate_if_covered,
 };
 use crate::web::browser::lazy::lazy;
 use gloo_utils::document_element;
@@ -30,6 +31,12 @@ fn shown() -> &'static str {
 pub fn show(subjects: &[&str]) {
     translate_if_covered(subjects);
     let _ = document_element().set_attribute("lang", shown());
+}
+
+/// Shows the current page in English, because its own text has not been translated.
+pub fn show_english() {
+    stop_translating();
+    let _ = document_element().set_attribute("lang", ENGLISH);
 }
 
 /// The notice, in the reader's language, for a page that this language does not cover.

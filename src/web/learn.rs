@@ -21,7 +21,7 @@ use super::player::document;
 use super::player::page::Page;
 use super::widgets::still_buttons::Stills;
 use crate::catalog::find_protocol;
-use crate::language::{in_english, tr};
+use crate::language::{ENGLISH, in_english, tr};
 use crate::lesson::course::Outline;
 use crate::lesson::player::Player;
 use crate::lesson::{Block, Lesson};
@@ -113,10 +113,13 @@ impl Component for Learn {
         match message {
             Message::Came(address, _) if (&address.0, &address.1) != (name, query) => return false,
             Message::Came(_, needed) => {
-                language::show(&match &needed {
-                    Ok(Needed::Part((lesson, ..), _)) => subjects(lesson),
-                    _ => Vec::new(),
-                });
+                match &needed {
+                    Ok(Needed::Part((lesson, ..), _)) if lesson.lang == ENGLISH => {
+                        language::show_english()
+                    }
+                    Ok(Needed::Part((lesson, ..), _)) => language::show(&subjects(lesson)),
+                    _ => language::show(&[]),
+                }
                 match needed.and_then(|needed| self.show(page, query, needed)) {
                     Ok(part) => self.part = Some(part),
                     Err(problem) => self.fail(problem),

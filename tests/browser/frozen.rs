@@ -175,7 +175,7 @@ fn stored_progress_is_counted() {
                 .map(row => [row.querySelector('.name').hash.split('/')[2], +row.querySelector('.dim').textContent.match(/\\d+/g)[1]])
                 .filter(([, done]) => done))";
             assert_eq!(page.evaluate(done).await?.json(), &sample["partsDone"], "{file}");
-            let settings = "return [document.documentElement.dataset.theme, document.documentElement.lang]";
+            let settings = "return [document.documentElement.dataset.theme, document.documentElement.dataset.lang ?? 'en']";
             let [theme, language]: [String; 2] = page.evaluate(settings).await?.convert()?;
             for (key, value) in [("quorarium-theme", theme), ("quorarium-lang", language)] {
                 let stored = sample["localStorage"].get(key);

@@ -82,11 +82,16 @@ fn a_page_that_the_language_does_not_cover_is_english_and_says_so() {
         page.sees(".untranslated", "Nur auf Englisch").await?;
         page.sees(".top", "Share").await?;
         assert!(page.is_true("document.documentElement.lang === 'en'").await?);
-        for (address, tag, share) in
-            [("#/lab/raft", "de", "Teilen"), ("#/compare/lost-leader", "en", "Share")]
-        {
+        for (address, tag, words) in [
+            ("#/lab/raft", "de", "Teilen"),
+            ("#/learn/raft-roles/1", "en", "Part 1"),
+            ("#/learn/why-agree/1", "de", "Teil 1"),
+            ("#/learn", "en", "Learn"),
+            ("#/", "de", "Lernen"),
+            ("#/compare/lost-leader", "en", "Share"),
+        ] {
             page.evaluate(&format!("location.hash = '{address}'")).await?;
-            page.sees(".top", share).await?;
+            page.sees(".top", words).await?;
             assert!(page.is_true(&format!("document.documentElement.lang === '{tag}'")).await?);
             assert_eq!(page.is_true("document.querySelector('.untranslated')").await?, tag == "en");
         }

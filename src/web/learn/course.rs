@@ -1,7 +1,7 @@
 //! The course overview on the start page, and the full list of lessons with the glossary and the reader's progress.
 
 use super::storage;
-use crate::language::{ENGLISH, lookup, tr};
+use crate::language::{lookup, tr};
 use crate::lesson::course::{
     ABOUT, COURSE, CoursePart, Entry, Listed, Outline, TERMS, headword, lessons,
 };
@@ -131,7 +131,7 @@ pub fn List() -> Html {
                     <a class="name" href={address(entry, &progress)}>
                         { lookup(entry.title) }<span class="sr">{ says }</span>
                     </a>
-                    <p lang={ENGLISH}>{ *about }</p>
+                    <p>{ lookup(about) }</p>
                     <p class="dim">
                         { tr!("{minutes} minutes, {count} of {parts} parts completed", minutes = entry.minutes, count, parts = entry.parts) }
                     </p>
@@ -161,9 +161,9 @@ pub fn List() -> Html {
             { for COURSE.iter().map(part) }
             <section aria-labelledby="terms">
                 <h2 id="terms">{ tr!("Glossary") }</h2>
-                <dl class="terms" lang={ENGLISH}>
+                <dl class="terms">
                     { for glossary.iter().map(|(name, says)| html! {
-                        <><dt>{ headword(name) }</dt><dd>{ *says }</dd></>
+                        <><dt>{ headword(lookup(name)) }</dt><dd>{ lookup(says) }</dd></>
                     }) }
                 </dl>
             </section>

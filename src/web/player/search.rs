@@ -1,7 +1,7 @@
 //! The search for pages, lessons, scenarios and terms.
 
 use super::site;
-use crate::language::{lookup, tr};
+use crate::language::{is_translating, lookup, tr};
 use crate::lesson::course::{ABOUT, ASKED, TERMS, headword, lessons};
 use crate::presets::PRESETS;
 use crate::web::action::CommonTask;
@@ -35,6 +35,11 @@ pub fn search(query: &str, events: Option<Html>) -> Html {
     }
 }
 
+/// True if the page is in another language, which lacks this text. The search also lists what belongs to other pages.
+fn is_untranslated(text: &str) -> bool {
+    is_translating() && lookup(text) == text
+}
+
 fn results(query: &str, events: Option<Html>) -> Html {
     let link = |address: String, name: &str, description: &str| {
         html! { <li><a href={address} data-do="close"><b>{ name }</b><span>{ description }</span></a></li> }
@@ -43,7 +48,8 @@ fn results(query: &str, events: Option<Html>) -> Html {
     let lessons: Vec<Html> = lessons
         .filter(|((entry, about), asked)| finds(query, &format!("{} {about} {asked}", entry.title)))
         .map(|((entry, about), _)| {
-            link(format!("#/learn/{}", entry.id), lookup(entry.title), lookup(about))
+            let about = if is_untranslated(about) { "" } else { lookup(about) };
+            link(format!("#/learn/{}", entry.id), lookup(entry.title), about)
         })
         .collect();
     let pages = [site::labs(), site::tools(), site::teaching()].into_iter().flatten();
@@ -64,8 +70,9 @@ fn results(query: &str, events: Option<Html>) -> Html {
             }
             if !terms.is_empty() {
                 <h3>{ tr!("Glossary") }</h3>
+                if terms.iter().any(|(_, definition)| is_untranslated(definition)) { <p class="dim">{ tr!("Only in English") }</p> }
                 <dl class="terms">
-                    { for terms.iter().map(|(name, definition)| html! { <><dt>{ headword(name) }</dt><dd>{ *definition }</dd></> }) }
+                    { for terms.iter().map(|(name, definition)| html! { <><dt>{ headword(lookup(name)) }</dt><dd>{ lookup(definition) }</dd></> }) }
                 </dl>
             }
             if !pages.is_empty() {

@@ -4,7 +4,7 @@ use quorarium::catalog;
 use quorarium::compare::COMPARISONS;
 use quorarium::find::Case;
 use quorarium::fleet::options::Options;
-use quorarium::lesson::course::{COURSE, lessons};
+use quorarium::lesson::course::{ABOUT, COURSE, TERMS, lessons};
 use quorarium::presets::PRESETS;
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::rule::{Rule, Switch};
@@ -163,6 +163,8 @@ fn add_content(sections: &mut Sections) {
     sections.add("titles", COURSE.iter().flat_map(|part| [part.title, part.says]));
     sections.add("titles", catalog::entries().flat_map(|entry| [entry.title, entry.description]));
     sections.add("titles", lessons().map(|it| it.title));
+    sections.add("course-page", ABOUT);
+    sections.add("course-page", TERMS.iter().flat_map(|(name, definition)| [*name, *definition]));
     for preset in PRESETS {
         sections.add("titles", [preset.title(), preset.about()]);
         sections.add(&format!("{}-captions", preset.protocol), captions(preset.text));
