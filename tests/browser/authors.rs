@@ -216,7 +216,7 @@ fn a_package_of_scorm_keeps_its_score_and_its_place() {
         page.find(By::Css("#other-lesson button")).await?.click().await?;
         page.until("no notice", "document.querySelector('#other-lesson').hidden").await?;
         enter(page, ".story").await?;
-        page.sees(".ends .count", "Part 6 of").await
+        page.sees(".top .count", "Part 6 of").await
     });
 }
 
