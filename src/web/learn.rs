@@ -65,9 +65,9 @@ pub struct LearnProps {
 /// An event that the component handles.
 pub enum Message {
     /// Loading the content for this name and query succeeded or failed.
-    Came((AttrValue, AttrValue), Result<Needed, String>),
+    Loaded((AttrValue, AttrValue), Result<Needed, String>),
     /// The reader retries a failed download.
-    Again,
+    Retry,
 }
 
 /// The content that a URL refers to.
@@ -99,20 +99,22 @@ impl Component for Learn {
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut learn = Learn { lesson: None, part: None, style: None, problem: String::new() };
-        learn.arrive(ctx);
+        learn.load(ctx);
         learn
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &LearnProps) -> bool {
-        self.arrive(ctx);
+        self.load(ctx);
         true
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         let LearnProps { page, name, query } = ctx.props();
         match message {
-            Message::Came(address, _) if (&address.0, &address.1) != (name, query) => return false,
-            Message::Came(_, needed) => {
+            Message::Loaded(address, _) if (&address.0, &address.1) != (name, query) => {
+                return false;
+            }
+            Message::Loaded(_, needed) => {
                 match &needed {
                     Ok(Needed::Part((lesson, ..), _)) if lesson.lang == ENGLISH => {
                         language::show_english()
@@ -125,7 +127,7 @@ impl Component for Learn {
                     Err(problem) => self.fail(problem),
                 }
             }
-            Message::Again => self.arrive(ctx),
+            Message::Retry => self.load(ctx),
         }
         true
     }
@@ -137,7 +139,7 @@ impl Component for Learn {
                     <h1>{ tr!("Couldn't open this lesson") }</h1>
                     <p role="alert">{ &self.problem }</p>
                     <p>
-                        <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Again)}>{ tr!("Try again") }</button>
+                        <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Retry)}>{ tr!("Try again") }</button>
                     </p>
                     <p><a href="#/learn">{ tr!("See all lessons") }</a></p>
                 </main>
@@ -163,7 +165,7 @@ impl Learn {
     }
 
     /// Loads the content that the URL refers to, reusing the current lesson if it is the same.
-    fn arrive(&mut self, ctx: &Context<Self>) {
+    fn load(&mut self, ctx: &Context<Self>) {
         self.problem.clear();
         self.part = None;
         let (name, query) = (ctx.props().name.clone(), ctx.props().query.clone());
@@ -171,7 +173,7 @@ impl Learn {
             let known = self.lesson.clone();
             ctx.link().send_future(async move {
                 let needed = needed(&name, &query, known, true).await;
-                Message::Came((name, query), needed)
+                Message::Loaded((name, query), needed)
             });
         }
     }
