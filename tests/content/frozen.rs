@@ -68,7 +68,7 @@ fn a_language_file_still_translates_steps_and_headlines() {
 
 #[test]
 fn a_language_file_of_format_2_keeps_every_row() {
-    let text = include_str!("../data/frozen/de-format-2.toml");
+    let text = include_str!("../data/frozen/de-format2.toml");
     let rows = File::read(text).unwrap().rows();
     assert_eq!(rows.len(), written_keys(text).len());
     assert!(rows.iter().any(|(_, it)| it == "{one} und {other} sind über {key} uneins."));
