@@ -67,8 +67,8 @@ pub fn lesson(id: &str) -> Rc<Lesson> {
     course().into_iter().find(|lesson| lesson.id == id).expect("a lesson of the course")
 }
 
-/// an action that reaches a goal, or helps to.
-struct Deed {
+/// An action of the learner that works toward a goal.
+struct UserAction {
     /// The key of the thing that is pressed.
     thing: String,
     /// The beginning of the action of a button in its panel.
@@ -79,13 +79,13 @@ struct Deed {
     statement: String,
 }
 
-impl Deed {
+impl UserAction {
     /// The action for a line of a solution; none if the picture has nothing to press for it.
-    fn of(line: &str, scene: &Scene) -> Option<Deed> {
+    fn of(line: &str, scene: &Scene) -> Option<UserAction> {
         let place = |name: &str| scene.nodes.iter().position(|node| node.name == name);
         let on = |name: &str, button: String| {
             let thing = format!("node-{}", place(name)?);
-            Some(Deed { thing, button, typed: None, statement: line.to_owned() })
+            Some(UserAction { thing, button, typed: None, statement: line.to_owned() })
         };
         let words: Vec<&str> = line.split(' ').collect();
         match words[..] {
@@ -96,7 +96,7 @@ impl Deed {
             ["cut", ends] => {
                 let (from, to) = ends.split_once('-')?;
                 let thing = format!("link-{}-{}", place(from)?, place(to)?);
-                Some(Deed {
+                Some(UserAction {
                     thing,
                     button: format!("do {line}"),
                     typed: None,
@@ -105,11 +105,11 @@ impl Deed {
             }
             ["propose", name, value] => {
                 let action = on(name, format!("ask {}", place(name)?))?;
-                Some(Deed { typed: Some(value.to_owned()), ..action })
+                Some(UserAction { typed: Some(value.to_owned()), ..action })
             }
             ["request", command, "to", name] => {
                 let action = on(name, format!("ask {}", place(name)?))?;
-                Some(Deed { typed: Some(command.to_owned()), ..action })
+                Some(UserAction { typed: Some(command.to_owned()), ..action })
             }
             ["deliver", way, kind] => {
                 let (from, to) = way.split_once("->")?;
@@ -120,7 +120,7 @@ impl Deed {
                 let (number, None) = (fitting.next()?.number, fitting.next()) else { return None };
                 let statement = format!("deliver #{number}");
                 let (thing, button) = (format!("message-{number}"), format!("do {statement}"));
-                Some(Deed { thing, button, typed: None, statement })
+                Some(UserAction { thing, button, typed: None, statement })
             }
             _ => None,
         }
@@ -352,7 +352,7 @@ impl Learner {
             }
             return Ok(true);
         }
-        let Some(action) = Deed::of(line, &session.scene()) else { return Ok(false) };
+        let Some(action) = UserAction::of(line, &session.scene()) else { return Ok(false) };
         let thing = format!(".stage [data-key={}]", action.thing);
         if page.count(&thing).await? == 0 {
             return Ok(false);
