@@ -100,6 +100,11 @@ impl Part {
     pub fn goals(&self) -> usize {
         self.blocks.iter().filter(|block| matches!(block, Block::Do(_))).count()
     }
+
+    /// True if it begins by setting up a new cluster.
+    fn sets_up(&self) -> bool {
+        matches!(self.blocks.first(), Some(Block::Scenario(text)) if has_cluster(text))
+    }
 }
 
 /// An element of the interface that stays hidden until a part introduces it.
@@ -317,8 +322,7 @@ impl Lesson {
 
     /// The part whose `cluster` line set up the cluster of a part.
     pub fn set_up_of(&self, part: usize) -> Option<usize> {
-        let begins = |part: &Part| matches!(part.blocks.first(), Some(Block::Scenario(text)) if has_cluster(text));
-        self.parts.iter().take(part + 1).rposition(begins)
+        self.parts.iter().take(part + 1).rposition(Part::sets_up)
     }
 }
 

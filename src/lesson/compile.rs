@@ -5,7 +5,7 @@ mod lint;
 
 use super::markdown;
 use super::prose::{LinkTarget, plain};
-use super::{Block, FORMAT, GlossaryTerm, Lesson, Part, has_cluster};
+use super::{FORMAT, GlossaryTerm, Lesson};
 use crate::language::{ENGLISH, is_tag};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::text::{is_invisible, normalize, straighten_toml};
@@ -140,8 +140,7 @@ pub fn read(text: &str) -> Result<Source, Vec<Diagnostic>> {
         parts.push(part);
         lines_of_parts.push(lines);
     }
-    let begins = |part: &Part| matches!(part.blocks.first(), Some(Block::Scenario(text)) if has_cluster(text));
-    if let Some(part) = parts.first().filter(|part| !begins(part)) {
+    if let Some(part) = parts.first().filter(|part| !part.sets_up()) {
         let line = lines_of_parts.first().map_or(first, |lines| lines.heading);
         let message =
             format!("\"{}\" must begin with a scenario block that has a cluster line", part.title);

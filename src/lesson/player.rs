@@ -73,7 +73,7 @@ impl Player {
         let mut session: S = set_up(&lesson, from)?;
         for before in from..part {
             let mut player = Player::begin(lesson.clone(), before, &mut session)?;
-            player.follow(&mut session)?;
+            while player.follow_script(&mut session)? {}
         }
         let player = Player::begin(lesson, part, &mut session)?;
         Ok((player, session))
@@ -90,8 +90,8 @@ impl Player {
         session.set_goals(Vec::new());
         // Actions directly below the heading produce the part's starting state.
         if let Some(Block::Scenario(text)) = player.blocks().first() {
-            let (text, lesson) = (text.clone(), player.lesson.clone());
-            if lesson.set_up_of(part) != Some(part) {
+            let text = text.clone();
+            if !player.lesson.parts[part].sets_up() {
                 perform(session, &text).map_err(|error| PlayError {
                     part,
                     block: Some(0),
@@ -104,15 +104,29 @@ impl Player {
         Ok(player)
     }
 
-    /// Runs the author's script to the end of the part.
-    fn follow(&mut self, session: &mut dyn Simulation) -> Result<(), PlayError> {
-        loop {
-            match self.pending() {
-                Pending::Moves(_) | Pending::Question(_) => self.go_on(session)?,
-                Pending::Goals => self.solve(session)?,
-                Pending::Nothing => return Ok(()),
-            }
+    /// Does what the author's script does next. Returns false at the end of the part.
+    pub(crate) fn follow_script(
+        &mut self,
+        session: &mut dyn Simulation,
+    ) -> Result<bool, PlayError> {
+        match self.pending() {
+            Pending::Moves(_) | Pending::Question(_) => self.go_on(session)?,
+            Pending::Goals => self.solve(session)?,
+            Pending::Nothing => return Ok(false),
         }
+        Ok(true)
+    }
+
+    /// Enters the next part on the session on which the script of this part has ended, so that no earlier part is replayed.
+    /// Returns `None` if the next part sets up a new cluster, or if this is the last of the lesson's own parts.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn next_on_same_cluster(
+        &self,
+        session: &mut dyn Simulation,
+    ) -> Option<Result<Player, PlayError>> {
+        let next = self.part + 1;
+        let continues = next < self.lesson.own_parts() && !self.lesson.parts[next].sets_up();
+        continues.then(|| Player::begin(self.lesson.clone(), next, session))
     }
 
     /// The lesson.
