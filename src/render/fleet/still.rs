@@ -8,8 +8,15 @@ use crate::language::tr;
 use crate::render::flow::{Flow, MARGIN};
 use std::fmt::Write;
 
-/// The height of a store's squares.
-const SQUARES: i32 = 200;
+/// The minimum width of a store, and the height of its squares.
+#[derive(Clone, Copy)]
+pub(crate) struct Room {
+    pub width: i32,
+    pub height: i32,
+}
+
+/// The side of the smallest square that is labeled with its range.
+const LABELED: u32 = 26;
 
 fn summary(moment: &Moment, (store, it): (StoreId, StoreStatus)) -> String {
     let leaders = counted(moment.seen.tally.leaders[store.index()], "leader");
@@ -23,8 +30,26 @@ fn summary(moment: &Moment, (store, it): (StoreId, StoreStatus)) -> String {
 
 /// Draws the stores with their replicas, and the timeline below them.
 pub fn picture(moment: &Moment, width: u32, style: &str) -> String {
+    draw(moment, width, style, Room { width: 280, height: 200 })
+}
+
+/// Like [`picture`], but short enough to fit on a screen.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn compact(moment: &Moment, width: u32, style: &str) -> String {
+    draw(moment, width, style, Room { width: 260, height: if width < 560 { 66 } else { 120 } })
+}
+
+fn draw(moment: &Moment, width: u32, style: &str, room: Room) -> String {
     let (headline, why) = moment.claim();
     let mut flow = Flow::still(&headline, &why, width);
+    stores(&mut flow, moment, room);
+    let shapes = timeline::shapes(moment, Window::around(moment.at, 12), width as i32);
+    flow.picture("", -MARGIN, shapes, timeline::HEIGHT);
+    flow.finish("fleet", &headline, style, STYLE)
+}
+
+/// Adds the legend and the stores with their replicas. The still must have the class `fleet`.
+pub(crate) fn stores(flow: &mut Flow, moment: &Moment, Room { width, height }: Room) {
     let (pen, across, mut y) = (&mut flow.pen, flow.width, flow.height + 28);
     for (square, x, says) in [
         (Square::Leader, 0, tr!("leader")),
@@ -34,17 +59,17 @@ pub fn picture(moment: &Moment, width: u32, style: &str) -> String {
         pen.rect(square.name(), (x, y - 10), (11, 11), 2);
         pen.text("lab2", x + 16, y, says);
     }
-    let (columns, all) = ((across / 280).clamp(1, 3), moment.squares(0..usize::MAX));
+    let (columns, all) = ((across / width).clamp(1, 3), moment.squares(0..usize::MAX));
     let room = (across + MARGIN) / columns;
     let grid = Grid::fit(
         all.iter().map(Vec::len).max().unwrap_or_default() as u32,
         (room - MARGIN) as u32,
-        SQUARES as u32,
+        height as u32,
     );
     let top = y + 32;
     for ((place, squares), store) in (0..).zip(&all).zip(moment.stores()) {
         let x = place % columns * room;
-        y = top + place / columns * (SQUARES + 40);
+        y = top + place / columns * (height + 40);
         pen.text("lab1", x, y, &summary(moment, store));
         for kind in Square::ALL {
             let (mut data, side) = (String::new(), grid.side());
@@ -55,11 +80,15 @@ pub fn picture(moment: &Moment, width: u32, style: &str) -> String {
             }
             pen.path(kind.name(), x, y + 10, &data);
         }
+        for (place, (range, kind)) in squares.iter().enumerate().filter(|_| grid.side() >= LABELED)
+        {
+            let ((left, top), half) = (grid.corner(place), grid.side() / 2);
+            let class = format!("range of-{}", kind.name());
+            let (x, y) = (x + (left + half) as i32, y + 14 + (top + half) as i32);
+            pen.centred(&class, x, y, &range.to_string());
+        }
     }
-    flow.height = y + SQUARES + MARGIN;
-    let shapes = timeline::shapes(moment, Window::around(moment.at, 12), width as i32);
-    flow.picture("", -MARGIN, shapes, timeline::HEIGHT);
-    flow.finish("fleet", &headline, style, STYLE)
+    flow.height = y + height + MARGIN;
 }
 
 /// Describes the same instant in plain text.
