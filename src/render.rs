@@ -179,6 +179,18 @@ pub struct Label {
 }
 
 impl Shape {
+    /// Keeps only the visible parts of a shape, dropping click areas, focus rings and screen reader labels.
+    pub(crate) fn inert(mut self) -> Option<Shape> {
+        if ["hit", "focusring"].contains(&&*self.class) {
+            return None;
+        }
+        self.label = None;
+        if let Form::Group { parts } = self.form {
+            self.form = Form::Group { parts: parts.into_iter().filter_map(Shape::inert).collect() };
+        }
+        Some(self)
+    }
+
     /// A decorative shape, which has no label because its text or its group's label describes it.
     pub fn new(key: impl Into<String>, class: impl Into<String>, at: Point, form: Form) -> Shape {
         Shape { key: key.into(), class: class.into(), at, form, label: None }

@@ -35,7 +35,6 @@ pub fn lessons() -> impl Iterator<Item = &'static Entry> {
 
 /// A term as the glossary prints it. In a lowercase name such as `split-vote`, hyphens stand for spaces. A name with a
 /// space or a capital, such as `Multi-Raft`, is printed as it is written.
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) fn headword(name: &str) -> String {
     match name.contains(|letter: char| letter == ' ' || letter.is_uppercase()) {
         true => name.to_string(),

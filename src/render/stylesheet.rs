@@ -38,6 +38,21 @@ pub fn stylesheet(theme: Theme) -> String {
     compact(&parts.concat())
 }
 
+/// The sheet of an HTML document that looks like the page and has a lesson's pictures inline, followed by its own rules.
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) fn of_document(own: &str) -> String {
+    let parts = [
+        between(TOKENS, "@font-face", ":root"),
+        &stylesheet(Theme::Auto),
+        between(TOKENS, "/* focus", "@media (prefers-reduced-motion"),
+        between(SHARED, "*{", "svg text{"),
+        between(include_str!("../../static/header.css"), ".brand{", ".site nav{"),
+        between(include_str!("../../static/learn.css"), "/* What has not been", "@media"),
+        own,
+    ];
+    compact(&parts.concat())
+}
+
 /// The rules for the leader bands and the playhead, which only some stills have.
 pub(crate) fn timeline_rules() -> &'static str {
     between(TIMELINE, "/* ---- timeline ----", ".knob")

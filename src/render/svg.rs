@@ -172,7 +172,8 @@ impl<'s> Node<'s> {
     }
 }
 
-fn escape(words: &str, text: &mut String) {
+/// Appends words to a text, escaped for XML or HTML.
+pub(crate) fn escape(words: &str, text: &mut String) {
     for letter in words.chars() {
         match letter {
             '<' => text.push_str("&lt;"),

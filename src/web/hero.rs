@@ -7,7 +7,7 @@ use crate::protocol::time::Micros;
 use crate::protocols::ProtocolEntry;
 use crate::render::layout::Beside;
 use crate::render::stage::{Seen, StageParams};
-use crate::render::{Form, Frame, Shape, svg};
+use crate::render::{Frame, Shape, svg};
 use crate::session::scene::Scene;
 use crate::sim::event::EventKind;
 
@@ -81,23 +81,15 @@ pub fn first_picture() -> Result<String, String> {
     let scene = Scene { messages: Vec::new(), ..Scene::clone(scene) };
     let pictures = FRAMES.map(|(class, frame)| {
         let params = StageParams { frame, clock, selected: None, beside: Beside::Writes };
-        let shapes =
-            state.run.stage().picture(&scene, Seen::default(), params).into_iter().filter_map(seen);
+        let shapes = state
+            .run
+            .stage()
+            .picture(&scene, Seen::default(), params)
+            .into_iter()
+            .filter_map(Shape::inert);
         let picture = svg::document(&shapes.collect::<Vec<_>>(), frame, "");
         format!("<div class=\"stage {class}\">{picture}</div>")
     });
     // The picture is hidden from screen readers, because the text next to it says the same thing.
     Ok(format!("<div class=\"first-picture\" aria-hidden=\"true\">{}</div>", pictures.concat()))
-}
-
-/// Keeps only the visible parts of a shape, dropping click areas, focus rings and screen reader labels.
-fn seen(mut shape: Shape) -> Option<Shape> {
-    if ["hit", "focusring"].contains(&&*shape.class) {
-        return None;
-    }
-    shape.label = None;
-    if let Form::Group { parts } = shape.form {
-        shape.form = Form::Group { parts: parts.into_iter().filter_map(seen).collect() };
-    }
-    Some(shape)
 }

@@ -1,0 +1,78 @@
+//! Writes questions and goals. On a screen, each answer is folded away below its exercise. Paper cannot unfold anything, so
+//! a printed page lists the answers at its end instead.
+
+use super::prose::{Writer, verbatim};
+use crate::language::tr;
+use crate::lesson::Do;
+use crate::lesson::player::{Outcome, Question, statements};
+
+/// The exercises of a page so far.
+#[derive(Default)]
+pub struct Exercises {
+    questions: usize,
+    goals: usize,
+    answers: String,
+}
+
+impl Exercises {
+    pub fn question(&mut self, writer: &mut Writer, question: &Question) -> String {
+        self.questions += 1;
+        let name = tr!("Question {number}", number = self.questions);
+        let (mut choices, mut right, mut others) = (String::new(), String::new(), String::new());
+        for ((place, choice), letter) in question.predict.choices.iter().enumerate().zip('a'..) {
+            let (says, why) = (writer.text(&choice.says), writer.text(&choice.why));
+            choices += &format!("<li>{says}</li>");
+            if question.outcome == Some(Outcome::Right(place)) {
+                let correct = tr!("Correct: ");
+                right = format!("<p class=\"right\">{correct}({letter}) {says}</p><p>{why}</p>");
+            } else {
+                others += &format!(
+                    "<p class=\"mid\"><b>{}</b> {why}</p>",
+                    tr!("Why not ({letter})?", letter)
+                );
+            }
+        }
+        format!(
+            "<div class=\"exercise\"><h3><small>{name}</small> {}</h3><ol>{choices}</ol>{}</div>\n",
+            writer.text(&question.predict.ask),
+            self.folded(&name, tr!("Show the answer"), &(right + &others))
+        )
+    }
+
+    /// `live` is the address of the part in which the reader can try the goal.
+    pub fn goal(&mut self, writer: &mut Writer, task: &Do, live: &str) -> String {
+        self.goals += 1;
+        let name = tr!("Goal {number}", number = self.goals);
+        let mut help = String::new();
+        for (hint, text) in (1..).zip(&task.hints) {
+            let label = tr!("Hint {hint} of {all}", hint, all = task.hints.len());
+            help += &format!("<p><b>{label}.</b> {}</p>", writer.text(text));
+        }
+        let solution: Vec<&str> = statements(&task.solution).map(|(_, line)| line).collect();
+        help += &format!("<p><b>{}</b></p>", tr!("One solution, as a scenario:"));
+        help += &verbatim(&solution.join("\n"));
+        format!(
+            "<div class=\"exercise\"><h3><small>{name}</small> {}</h3><a class=\"btn\" href=\"{live}\">{}</a>{}</div>\n",
+            writer.text(&task.goal),
+            tr!("Try it in the live lesson"),
+            self.folded(&name, tr!("Show hints and a solution"), &help)
+        )
+    }
+
+    fn folded(&mut self, name: &str, label: &str, answer: &str) -> String {
+        self.answers += &format!("<div><h3>{name}</h3>{answer}</div>\n");
+        format!("<details><summary>{label}</summary>{answer}</details>")
+    }
+
+    /// The section that is only printed.
+    pub fn answer_key(&self) -> String {
+        if self.answers.is_empty() {
+            return String::new();
+        }
+        format!(
+            "<section class=\"answers\"><h2>{}</h2>\n{}</section>\n",
+            tr!("Answers"),
+            self.answers
+        )
+    }
+}

@@ -1,0 +1,160 @@
+//! The pictures of a static page. Each is drawn twice, because a wide picture that is scaled down to fit a phone would be
+//! illegible.
+
+use super::File;
+use super::prose::escaped;
+use crate::compare::{self, Comparison, find_comparison};
+use crate::experiment::measurement::Measurement;
+use crate::experiment::{self, Experiment};
+use crate::language::{lookup, tr};
+use crate::lesson::player::{Pending, Player, ShownBlock};
+use crate::lesson::{Block, Detail};
+use crate::render::fleet::{self, Moment};
+use crate::render::layout::Beside;
+use crate::render::ring::RING;
+use crate::render::stage::{self, Seen, StageParams};
+use crate::render::stylesheet::{Theme, stylesheet};
+use crate::render::{Frame, Shape, quorum, svg};
+use crate::scenario::diagnostic::Diagnostic;
+use crate::session::fleet::FleetSession;
+use crate::session::scene::Scene;
+use crate::session::{Session, Simulation};
+
+/// The two sizes, each with its class in static-pages.css. The wide one is the smallest that has room for the nodes' roles.
+const SIZES: [(&str, Frame); 2] =
+    [("wide", Frame { width: 860, height: 440 }), ("narrow", Frame { width: 400, height: 330 })];
+
+/// The screens that get the narrow size. static-pages.css has the same query.
+const NARROW: &str = "screen and (max-width:699px)";
+
+pub enum Picture {
+    /// A cluster as a `figure`. It is part of the page, so it needs no request and uses the page's fonts.
+    Inline(String),
+    /// A standalone still in both sizes, and its description.
+    Stills([String; 2], String),
+}
+
+/// A simulation that can draw its current state as a lesson shows it.
+pub trait Drawn: Simulation {
+    fn picture(&self, player: &Player) -> Picture;
+}
+
+impl Drawn for Session {
+    fn picture(&self, player: &Player) -> Picture {
+        let (scene, hides) = (self.scene(), &player.lesson().parts[player.part()].hides);
+        let (stage, before) = (stage::of(&scene), self.previous_scene());
+        let has_quorums = player.seen().contains(&ShownBlock::Plain(Block::Quorums));
+        let quorums = if has_quorums { self.quorums() } else { Vec::new() };
+        let sizes = SIZES.map(|(size, frame)| {
+            let beside = beside(&scene, frame, hides);
+            let mut shapes =
+                quorum::shapes(&scene, &quorums, &(stage.layout)(&scene, frame, beside));
+            let params = StageParams { frame, clock: scene.now, selected: None, beside };
+            let seen = Seen { selected: None, before: before.as_ref() };
+            shapes.extend(stage.picture(&scene, seen, params));
+            let shapes: Vec<Shape> = shapes.into_iter().filter_map(Shape::inert).collect();
+            format!("<div class=\"{size}\">{}</div>", svg::document(&shapes, frame, ""))
+        });
+        let hidden: String = hides.iter().map(|it| format!(" no-{}", it.name())).collect();
+        let asking = if matches!(player.pending(), Pending::Question(_)) { " asking" } else { "" };
+        let label = format!(
+            "{}. {}",
+            stage::title(&scene, self.protocol_title()),
+            (stage.describe)(&scene)
+        );
+        Picture::Inline(format!(
+            "<figure><div class=\"stage {}{hidden}{asking}\" role=\"img\" aria-label=\"{}\">{}</div>{}</figure>",
+            self.protocol(),
+            escaped(&label),
+            sizes.concat(),
+            caption(&scene, hides)
+        ))
+    }
+}
+
+/// A narrow ring has room for either its logs or its count with a single entry. Its reader cannot select another entry, so
+/// the logs come first.
+fn beside(scene: &Scene, frame: Frame, hides: &[Detail]) -> Beside {
+    let is_ring = std::ptr::eq(stage::of(scene), &RING);
+    let mut views = scene.nodes.iter().flat_map(|node| &node.view);
+    let is_cramped = frame.is_narrow() && is_ring && views.any(|view| view.log.len() > 1);
+    if is_cramped || hides.contains(&Detail::Count) { Beside::Logs } else { Beside::All }
+}
+
+/// Names what the live lesson shows outside the picture or on hover: violated invariants and the messages in flight.
+fn caption(scene: &Scene, hides: &[Detail]) -> String {
+    let mut caption = String::new();
+    if !scene.broken.is_empty() && !hides.contains(&Detail::Invariants) {
+        let invariants = scene.broken.iter().map(|it| lookup(it)).collect::<Vec<_>>().join(", ");
+        caption += &format!("<b>{}</b> ", escaped(&tr!("{invariants} violated", invariants)));
+    }
+    let mut kinds: Vec<(&str, usize)> = Vec::new();
+    for message in &scene.messages {
+        match kinds.iter_mut().find(|(kind, _)| *kind == message.kind) {
+            Some((_, count)) => *count += 1,
+            None => kinds.push((message.kind, 1)),
+        }
+    }
+    if !kinds.is_empty() {
+        let counted: Vec<_> = kinds.iter().map(|(kind, count)| format!("{count} {kind}")).collect();
+        caption += &escaped(&tr!("In flight: {messages}", messages = counted.join(", ")));
+    }
+    if caption.is_empty() { caption } else { format!("<figcaption>{caption}</figcaption>") }
+}
+
+impl Drawn for FleetSession {
+    fn picture(&self, _: &Player) -> Picture {
+        let moment = Moment::new(self, self.fleet().now());
+        let draw = |width, style: &str| fleet::still::compact(&moment, width, style);
+        Picture::stills(draw, moment.claim().0)
+    }
+}
+
+impl Picture {
+    fn stills(draw: impl Fn(u32, &str) -> String, description: String) -> Picture {
+        let style = stylesheet(Theme::Auto);
+        Picture::Stills(SIZES.map(|(_, frame)| draw(frame.width, &style)), description)
+    }
+
+    /// Runs an experiment, and plots its results.
+    pub fn plot(text: &str) -> Result<Picture, Diagnostic> {
+        let (opened, (title, _)) = (Experiment::open(text)?, experiment::claim(text));
+        let results = Measurement::whole(&opened)?.results();
+        let draw =
+            |width, style: &str| experiment::still::picture(&opened, &results, title, width, style);
+        Ok(Picture::stills(draw, experiment::still::caption(&opened, title)))
+    }
+
+    /// Runs a built-in comparison, and draws its end.
+    pub fn comparison(name: &str) -> Result<Picture, Diagnostic> {
+        let text = find_comparison(name).map_or("", |preset| preset.text);
+        let opened = Comparison::open(text).map_err(|mut errors| errors.remove(0))?;
+        let draw =
+            |width, style: &str| compare::still::picture(&opened, opened.end, false, width, style);
+        Ok(Picture::stills(draw, compare::still::caption(&opened, opened.end)))
+    }
+
+    /// The `figure` element. The files that it needs are added to `files`, with names relative to the page.
+    pub fn figure(self, files: &mut Vec<File>) -> String {
+        let (stills, description) = match self {
+            Picture::Inline(figure) => return figure,
+            Picture::Stills(stills, description) => (stills, escaped(&description)),
+        };
+        let loading = if files.is_empty() { "eager" } else { "lazy" };
+        let [(wide, wide_size), (narrow, narrow_size)] = stills.map(|still| {
+            let (name, size) = (format!("{}.svg", files.len() + 1), size_attributes(&still));
+            files.push((name.clone(), still));
+            (name, size)
+        });
+        format!(
+            "<figure><picture><source media=\"{NARROW}\" srcset=\"{narrow}\"{narrow_size}>\
+             <img src=\"{wide}\"{wide_size} loading=\"{loading}\" alt=\"{description}\"></picture></figure>"
+        )
+    }
+}
+
+/// The `width` and `height` of a still's root element. With them, the text does not move when the still arrives.
+fn size_attributes(still: &str) -> String {
+    let attributes = still.split(' ').skip_while(|it| !it.starts_with("width=")).take(2);
+    attributes.flat_map(|it| [" ", it]).collect()
+}

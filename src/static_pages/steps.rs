@@ -1,0 +1,94 @@
+//! Plays a lesson, and divides each part into steps. A step is the text that the live lesson shows between two clicks,
+//! together with a picture of the state that this text describes.
+
+use super::picture::{Drawn, Picture};
+use crate::lesson::player::{PlayError, Player, ShownBlock};
+use crate::lesson::{Block, Detail, Lesson};
+use crate::session::Session;
+use crate::session::fleet::FleetSession;
+use std::rc::Rc;
+
+/// Some blocks, with their values filled in and their questions answered.
+pub struct Step {
+    pub blocks: Vec<ShownBlock>,
+    pub picture: Picture,
+}
+
+/// The steps of each of the lesson's own parts.
+pub fn play(lesson: &Rc<Lesson>) -> Result<Vec<Vec<Step>>, PlayError> {
+    let mut parts = Vec::new();
+    while parts.len() < lesson.own_parts() {
+        match lesson.has_fleet(parts.len()) {
+            true => play_cluster::<FleetSession>(lesson, &mut parts)?,
+            false => play_cluster::<Session>(lesson, &mut parts)?,
+        }
+    }
+    Ok(parts)
+}
+
+/// Plays the next part, which sets up a cluster, and the parts that continue on that cluster.
+fn play_cluster<S: Drawn>(
+    lesson: &Rc<Lesson>,
+    parts: &mut Vec<Vec<Step>>,
+) -> Result<(), PlayError> {
+    let (mut player, mut session) = Player::enter_on::<S>(lesson.clone(), parts.len())?;
+    loop {
+        parts.push(play_part(&mut player, &mut session)?);
+        match player.next_on_same_cluster(&mut session) {
+            Some(next) => player = next?,
+            None => return Ok(()),
+        }
+    }
+}
+
+fn play_part(player: &mut Player, session: &mut impl Drawn) -> Result<Vec<Step>, PlayError> {
+    let (mut starts, mut shown) = (Vec::new(), 0);
+    loop {
+        let (seen, earlier) = (player.seen(), starts.len());
+        for (at, block) in seen.iter().enumerate().skip(shown) {
+            let picture = match block {
+                ShownBlock::Plain(Block::Experiment(text)) => Picture::plot(text),
+                ShownBlock::Plain(Block::Compare(name)) => Picture::comparison(name),
+                _ if starts.len() == earlier && describes_the_run(block) => {
+                    starts.push((at, session.picture(player)));
+                    continue;
+                }
+                _ => continue,
+            };
+            // A plot or a comparison takes the place of the cluster, from the paragraph that introduces it.
+            let is_introduced =
+                at > shown && matches!(seen[at - 1], ShownBlock::Plain(Block::Prose(_)));
+            let start = at - usize::from(is_introduced);
+            starts.pop_if(|(last, _)| *last == start);
+            let in_block = |error| PlayError { part: player.part(), block: Some(at), error };
+            starts.push((start, picture.map_err(in_block)?));
+        }
+        shown = player.seen().len();
+        if !player.follow_script(session)? {
+            break;
+        }
+    }
+    if let Some(error) = player.wrong().first() {
+        return Err(error.clone());
+    }
+    let ends: Vec<usize> = starts.iter().skip(1).map(|(start, _)| *start).chain([shown]).collect();
+    let step = |((start, picture), end): ((usize, Picture), usize)| Step {
+        blocks: player.seen()[start..end].to_vec(),
+        picture,
+    };
+    Ok(starts.into_iter().zip(ends).map(step).collect())
+}
+
+fn describes_the_run(block: &ShownBlock) -> bool {
+    match block {
+        ShownBlock::Plain(Block::Shows(shown)) => shown.iter().any(|(it, _)| is_drawn(*it)),
+        ShownBlock::Plain(block) => matches!(block, Block::Prose(_)),
+        ShownBlock::Question(_) | ShownBlock::Goal(_) => true,
+        ShownBlock::Moves(_) => false,
+    }
+}
+
+/// False for the controls of the live lesson, which a still does not have.
+pub fn is_drawn(detail: Detail) -> bool {
+    !matches!(detail, Detail::Clock | Detail::Timeline | Detail::Views)
+}
