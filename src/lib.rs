@@ -26,6 +26,9 @@ pub mod render;
 pub mod scenario;
 pub mod services;
 pub mod session;
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod static_pages;
 pub mod text;
 pub mod web;
 

@@ -31,7 +31,7 @@ const LAYERS: Layers = &[
     &["render"],
     &["compare", "experiment", "find"],
     &["lesson", "link"],
-    &["reference.rs"],
+    &["reference.rs", "static_pages"],
     &["web", "cli", "api", "npm", "deprecated", "main.rs", "lib.rs"],
 ];
 

@@ -1,0 +1,21 @@
+//! The built-in course as plain HTML pages, for search engines, printers, and readers whose web app has not loaded yet.
+//!
+//! Each lesson is played as its author's script says, so its values, answers and pictures come from a real run. All paths
+//! here are relative to the folder `learn/` of the site.
+
+mod exercises;
+mod frame;
+mod index;
+mod lesson;
+mod picture;
+mod preview;
+mod prose;
+mod steps;
+
+pub use frame::style;
+pub use index::index;
+pub use lesson::lesson;
+pub use preview::previews;
+
+/// A file's path and its text.
+pub type File = (String, String);

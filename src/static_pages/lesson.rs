@@ -1,0 +1,175 @@
+//! The page of one lesson.
+
+use super::exercises::Exercises;
+use super::frame::{Address, Page};
+use super::prose::{Writer, escaped, term_id};
+use super::steps::{self, Step, is_drawn};
+use super::{File, preview};
+use crate::language::{ENGLISH, LANGUAGES, lookup, tr};
+use crate::lesson::Block;
+use crate::lesson::compile::Source;
+use crate::lesson::course::{self, headword};
+use crate::lesson::player::{PlayError, ShownBlock};
+use crate::link::lesson_source::LessonSource;
+use std::rc::Rc;
+
+/// The page of a lesson or of its translation, and the pictures that it loads. `translations` are the original's.
+pub fn lesson(source: &Source, translations: &[String]) -> Result<Vec<File>, PlayError> {
+    let lesson = &Rc::new(source.lesson.clone());
+    let address = &Address { id: &lesson.id, lang: &lesson.lang };
+    let mut body = Body {
+        writer: Writer { lesson, address, terms: Vec::new() },
+        exercises: Exercises::default(),
+        steps: 0,
+        files: Vec::new(),
+    };
+    let mut main = body.introduction(&source.about);
+    for (part, steps) in steps::play(lesson)?.into_iter().enumerate() {
+        main += &body.part(part, steps);
+    }
+    main += &body.ending();
+    let name = |tag| LANGUAGES.iter().find(|(known, _)| *known == tag).map_or(tag, |it| it.1);
+    let original = (!translations.is_empty()).then_some(ENGLISH);
+    let tags = original.into_iter().chain(translations.iter().map(String::as_str));
+    let page = Page {
+        address,
+        title: &lesson.title,
+        description: &source.about,
+        preview: &preview::of_lesson(&lesson.id),
+        languages: &tags.map(|tag| (tag, name(tag))).collect::<Vec<_>>(),
+        main: &main,
+    };
+    let pictures = body.files.into_iter().map(|(name, still)| (address.folder() + &name, still));
+    Ok(pictures.chain([page.file()]).collect())
+}
+
+/// The `main` element under construction.
+struct Body<'a> {
+    writer: Writer<'a>,
+    exercises: Exercises,
+    /// The number of steps so far, in all parts.
+    steps: usize,
+    files: Vec<File>,
+}
+
+impl Body<'_> {
+    /// The address of a part of the live lesson.
+    fn live(&self, part: usize) -> String {
+        let route = LessonSource::Ours(self.writer.lesson.id.clone()).address(part);
+        self.writer.address.in_app(&route)
+    }
+
+    fn introduction(&self, about: &str) -> String {
+        let lesson = self.writer.lesson;
+        let place = lesson.place.iter();
+        let place = place.map(|it| tr!("Lesson {number} of {of}", number = it.number, of = it.of));
+        let minutes = tr!("{minutes} minutes", minutes = lesson.minutes);
+        let facts: Vec<String> = place.chain([minutes]).chain(lesson.papers.clone()).collect();
+        let parts = (1..=lesson.own_parts()).zip(&lesson.parts).map(|(number, part)| {
+            format!("<li><a href=\"#part-{number}\">{}</a></li>", escaped(&part.title))
+        });
+        format!(
+            "<div class=\"introduction\"><div><p class=\"dim\">{}</p>\n<h1>{}</h1>\n<p class=\"mid\">{}</p></div>\n\
+             <nav aria-label=\"{}\"><a class=\"btn pri lg\" href=\"{}\">{}</a><ol>{}</ol></nav></div>\n",
+            escaped(&facts.join(" · ")),
+            escaped(&lesson.title),
+            escaped(about),
+            tr!("Parts"),
+            self.live(0),
+            tr!("Start the live lesson"),
+            parts.collect::<String>()
+        )
+    }
+
+    fn part(&mut self, part: usize, steps: Vec<Step>) -> String {
+        let (number, title) = (part + 1, escaped(&self.writer.lesson.parts[part].title));
+        let mut html = format!(
+            "<section id=\"part-{number}\"><div class=\"heading\"><h2><span class=\"dim\">{number}</span> {title}</h2>\
+             <a class=\"btn\" href=\"{}\">{}</a></div>\n",
+            self.live(part),
+            tr!("Run this part")
+        );
+        for Step { blocks, picture } in steps {
+            self.steps += 1;
+            let words: String = blocks.iter().map(|block| self.block(block, part)).collect();
+            let (step, figure) = (self.steps, picture.figure(&mut self.files));
+            html += &format!(
+                "<div class=\"step\" id=\"step-{step}\">{figure}\n<div class=\"words\">\n{words}</div></div>\n"
+            );
+        }
+        html + "</section>\n"
+    }
+
+    fn block(&mut self, block: &ShownBlock, part: usize) -> String {
+        let button = |address: &str, label: &str| {
+            format!("<p class=\"go\"><a class=\"btn\" href=\"{address}\">{label}</a></p>\n")
+        };
+        match block {
+            ShownBlock::Plain(Block::Prose(prose)) => self.writer.prose(prose),
+            ShownBlock::Plain(Block::Shows(shown)) => {
+                let drawn = shown.iter().filter(|(detail, _)| is_drawn(*detail));
+                let texts = drawn.map(|(_, says)| self.writer.text(says));
+                texts.map(|it| format!("<p><mark>{}</mark> {it}</p>\n", tr!("New"))).collect()
+            }
+            ShownBlock::Plain(Block::Compare(name)) => button(
+                &self.writer.address.in_app(&format!("#/compare/{name}")),
+                tr!("Open the comparison"),
+            ),
+            // The prose often says "Click Continue", so the page has this button too. It leads to the next picture.
+            ShownBlock::Moves(_) => button(&format!("#step-{}", self.steps + 1), tr!("Continue")),
+            ShownBlock::Question(question) => self.exercises.question(&mut self.writer, question),
+            ShownBlock::Goal(goal) => {
+                let live = self.live(part);
+                self.exercises.goal(&mut self.writer, &goal.task, &live)
+            }
+            // The summary is part of the ending, and notes are for the lecturer.
+            ShownBlock::Plain(_) => String::new(),
+        }
+    }
+
+    fn ending(&mut self) -> String {
+        let mut html = format!("<div class=\"ending\" id=\"step-{}\">\n", self.steps + 1);
+        for block in self.writer.lesson.parts.iter().flat_map(|part| &part.blocks) {
+            if let Block::Remember(lines) = block {
+                let lines = lines.iter().map(|it| format!("<li>{}</li>", self.writer.text(it)));
+                let (title, lines) = (tr!("Summary"), lines.collect::<String>());
+                html += &format!(
+                    "<section class=\"keep\"><h2>{title}</h2><ol>{lines}</ol></section>\n"
+                );
+            }
+        }
+        html + &self.neighbors() + &self.glossary() + "</div>\n" + &self.exercises.answer_key()
+    }
+
+    /// The links to the previous and the next lesson.
+    fn neighbors(&self) -> String {
+        let here = course::lessons().position(|entry| entry.id == self.writer.lesson.id);
+        let link = |offset: isize, rel: &str, label: &str| {
+            let entry = course::lessons().nth(here?.checked_add_signed(offset)?)?;
+            Some(format!(
+                "<a rel=\"{rel}\" href=\"{}\"><small>{label}</small> {}</a>",
+                self.writer.address.of_lesson(entry.id),
+                escaped(lookup(entry.title))
+            ))
+        };
+        let links = [link(-1, "prev", tr!("Previous")), link(1, "next", tr!("Next"))];
+        format!(
+            "<nav class=\"neighbors\" aria-label=\"{}\">{}</nav>\n",
+            tr!("Lesson navigation"),
+            links.into_iter().flatten().collect::<String>()
+        )
+    }
+
+    fn glossary(&mut self) -> String {
+        if self.writer.terms.is_empty() {
+            return String::new();
+        }
+        self.writer.terms.sort_by_key(|term| headword(lookup(&term.name)).to_lowercase());
+        let terms = self.writer.terms.iter().map(|term| {
+            let (name, says) = (escaped(&headword(lookup(&term.name))), escaped(&term.says));
+            format!("<div id=\"{}\"><dt>{name}</dt><dd>{says}</dd></div>\n", term_id(term))
+        });
+        let (title, terms) = (tr!("Glossary"), terms.collect::<String>());
+        format!("<section class=\"glossary\"><h2>{title}</h2><dl>\n{terms}</dl></section>\n")
+    }
+}
