@@ -152,6 +152,10 @@ impl Server {
 fn respond(request: Request, page: &Files, preview: &RwLock<Preview>) {
     let path = request.url().split(['?', '#']).next().unwrap_or_default().to_string();
     let name = path.trim_start_matches('/');
+    if page.contains_key(&format!("{name}/index.html")) {
+        return drop(http::redirect_to_folder(request));
+    }
+    let name = &*if path.ends_with('/') { format!("{name}index.html") } else { name.to_string() };
     let found = {
         let preview = preview.read().unwrap_or_else(PoisonError::into_inner);
         let index = || String::from_utf8(page.get("index.html")?.clone()).ok();

@@ -16,6 +16,11 @@ pub use http::{answer, mime};
 /// Responds to a request for `path`, which is relative to the folder. `more` holds extra header lines to send with a file.
 pub fn respond(request: Request, root: &Path, path: &str, more: &str) -> io::Result<()> {
     let found = locate(root, path);
+    let asked = request.url().split('?').next().unwrap_or_default();
+    let is_index = found.as_ref().is_some_and(|file| file.ends_with("index.html"));
+    if is_index && !asked.ends_with('/') && !asked.ends_with("index.html") {
+        return http::redirect_to_folder(request);
+    }
     match found.and_then(|file| File::open(&file).ok().map(|open| (open, mime(&file)))) {
         Some((mut file, mime)) => {
             let length = file.metadata()?.len();

@@ -30,6 +30,15 @@ pub fn answer(
     writer.flush()
 }
 
+/// Redirects the address of a folder that lacks its final slash, because the relative links of the folder's page need it.
+pub fn redirect_to_folder(request: Request) -> io::Result<()> {
+    let (path, query) =
+        request.url().split_at(request.url().find('?').unwrap_or(request.url().len()));
+    let location =
+        format!("Location: ./{}/{query}\r\n", path.rsplit('/').next().unwrap_or_default());
+    answer(request, "302 Found", "text/plain", &location, 0, &mut io::empty())
+}
+
 /// The type that a browser needs: it compiles wasm while it loads only under its right name.
 pub fn mime(file: &Path) -> &'static str {
     match file.extension().and_then(|extension| extension.to_str()) {
@@ -40,6 +49,7 @@ pub fn mime(file: &Path) -> &'static str {
         Some("svg") => "image/svg+xml",
         Some("json" | "map") => "application/json",
         Some("webmanifest") => "application/manifest+json",
+        Some("xml") => "application/xml",
         Some("png") => "image/png",
         Some("ico") => "image/x-icon",
         Some("woff2") => "font/woff2",

@@ -30,6 +30,19 @@ fn a_preview_has_the_compiled_lessons_and_no_other_file() {
 }
 
 #[test]
+fn a_folder_is_served_by_its_index_with_or_without_the_final_slash() {
+    let page = folder("page-with-folders");
+    written(&page, "index.html", "<head></head>");
+    std::fs::create_dir_all(page.join("learn/quorums")).unwrap();
+    written(&page.join("learn/quorums"), "index.html", "a lesson");
+    let serving = Serving::start(&["serve"], &page.to_string_lossy());
+    for path in ["learn/quorums/", "learn/quorums?from=mail", "learn/quorums/index.html"] {
+        assert_eq!(get(&serving, path), Some(b"a lesson".to_vec()), "{path}");
+    }
+    assert_eq!(get(&serving, "learn/"), None);
+}
+
+#[test]
 fn open_leads_to_the_page_for_its_kind_of_scenario() {
     for (name, place) in [
         ("zab/truncate", "lab/zab"),
