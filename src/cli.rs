@@ -74,6 +74,9 @@ enum Command {
     /// Compile a folder of language files into the format that the web app loads.
     #[command(hide = true)]
     CompileLanguages { folder: PathBuf, out: PathBuf },
+    /// Write the built-in lessons as HTML pages that need no script.
+    #[command(hide = true)]
+    StaticPages(lessons::pages::Arguments),
     /// Create a new lesson from a template.
     NewLesson(lessons::New),
     /// Render one step of a scenario as an image or as text. Exit code 0: success; 1: the scenario failed; 2: invalid input.
@@ -142,6 +145,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::CompileLanguages { folder, out } => {
             languages::compile(&folder, &out, limits).map(|()| 0)
         }
+        Command::StaticPages(arguments) => lessons::pages::write(&arguments, limits),
         Command::NewLesson(arguments) => lessons::create(&arguments),
         Command::Render(arguments) => print(render::render(&arguments, limits)?),
         Command::Explore(arguments) => explore::run(&arguments, limits),

@@ -23,7 +23,8 @@ fn is_language(tag: &str) -> bool {
     is_tag(tag) && tag.split('-').next().is_some_and(|language| language.len() <= 3)
 }
 
-fn read(path: &Path, limits: Limits) -> Result<File, Failure> {
+/// Reads a language file, which must be named after its language.
+pub fn read(path: &Path, limits: Limits) -> Result<File, Failure> {
     let input = Input::read(path, limits.file_size())?;
     let file = File::read(&input.text).map_err(|errors| input.failure(1, &errors))?;
     if !toml_stem(path).is_some_and(|stem| is_language(&stem)) {

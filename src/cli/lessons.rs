@@ -2,6 +2,7 @@
 
 pub mod check;
 pub mod files;
+pub mod pages;
 
 use super::Failure;
 use super::folder::file_name;

@@ -20,6 +20,7 @@ use crate::project::{Project, WASM, describe, printed};
 use crate::single;
 use crate::sources;
 use crate::split::{self, LOADER};
+use crate::static_pages;
 use crate::style;
 
 /// How the wasm is compiled.
@@ -81,6 +82,9 @@ pub fn build(project: &Project, profile: Profile) -> Result<()> {
     dist.written.extend(data::write(project, &dist.folder)?);
     if profile == Profile::Debug {
         page += sources::DEBUG_MARK;
+    } else {
+        let pages = static_pages::write(project, &dist.written)?;
+        dist.written.extend(pages);
     }
     // index.html is written last, so that the old page keeps working until then.
     dist.write(

@@ -64,7 +64,7 @@ fn keep(site: &Path, now: u64, fetch: impl Fn(&str) -> Result<Vec<u8>>) -> Resul
 }
 
 /// Whether a path stays inside the site and ends in a content hash, like `later/raft-0123456789abcdef.bin`.
-fn is_hashed(path: &str) -> bool {
+pub fn is_hashed(path: &str) -> bool {
     let is_plain = |part: &str| {
         !part.is_empty() && part.chars().all(|it| it.is_ascii_alphanumeric() || "-_".contains(it))
     };

@@ -23,6 +23,7 @@ mod package;
 mod project;
 mod project_urls;
 mod public_api;
+mod public_links;
 mod release;
 mod rule_source;
 mod scorm;
@@ -30,6 +31,7 @@ mod serve;
 mod single;
 mod sources;
 mod split;
+mod static_pages;
 mod style;
 mod tags;
 mod test_stages;
@@ -197,7 +199,10 @@ fn run(task: Task) -> Result<()> {
     match task {
         Task::Build(options) => build::build(&Project::find()?, options.profile()),
         Task::Serve { port, options } => serve::serve(&Project::find()?, options.profile(), port),
-        Task::Dist { base, out } => package::package(&Project::find()?, base.as_ref(), &out),
+        Task::Dist { base, out } => {
+            let site = project::public_url()?;
+            package::package(&Project::find()?, base.as_ref(), site.as_deref(), &out)
+        }
         Task::KeepDeployed { out } => keep_deployed::keep_deployed(&out),
         Task::SingleFile { out } => single::single_file(&Project::find()?, &out),
         Task::Npm { out } => {

@@ -1,7 +1,8 @@
 //! The page for a host: `dist/` with further files for hosts and embedding pages, checked before anybody uploads it.
 //!
 //! All addresses of the page are relative, so it runs in any folder of any host. Where the folder is known, two more
-//! things can be written: the page's canonical address, and where a page for wrong addresses leads back to.
+//! things can be written: the page's canonical address, and where a page for wrong addresses leads back to. Where
+//! the whole URL is known, so can a sitemap.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -9,6 +10,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, bail};
 use serde_json::json;
+use size::STATIC_PAGES;
 
 use crate::archive::{self, Entry};
 use crate::base::{Base, addresses, file_of};
@@ -16,13 +18,20 @@ use crate::build;
 use crate::digest::sha384;
 use crate::licenses;
 use crate::project::Project;
+use crate::public_links::{is_listed, sitemap, with_public_urls};
 use crate::tags::tags;
 
 /// The script for pages that embed this one. It keeps its name, since other people's pages name it.
 const EMBED: &str = "embed.js";
 
-/// Builds the page unless it is there, and writes it into a folder as a host wants it.
-pub fn package(project: &Project, base: Option<&Base>, out: &Path) -> Result<()> {
+/// Builds the page unless it is there, and writes it into a folder as a host wants it. `site` is the URL at which
+/// the folder will be published.
+pub fn package(
+    project: &Project,
+    base: Option<&Base>,
+    site: Option<&str>,
+    out: &Path,
+) -> Result<()> {
     build::build_unless_fresh(project)?;
     let weights = size::weigh(&project.dist()).context("could not measure the size of dist/")?;
     print!("{}", size::report(&weights));
@@ -34,6 +43,9 @@ pub fn package(project: &Project, base: Option<&Base>, out: &Path) -> Result<()>
     for weight in &weights {
         package.write(&weight.path, &read(&project.dist().join(&weight.path))?)?;
     }
+    for file in archive::entries(&project.dist().join(STATIC_PAGES), STATIC_PAGES)? {
+        package.write(&file.name, &file.bytes)?;
+    }
     // Without it, GitHub Pages would look the files through for a site to generate.
     package.write(".nojekyll", b"")?;
     for license in licenses::entries(project, "")? {
@@ -44,6 +56,7 @@ pub fn package(project: &Project, base: Option<&Base>, out: &Path) -> Result<()>
         package.place(base)?;
     }
     package.check(base)?;
+    package.link_publicly(base, site)?;
     package.write(size::OFFLINE, &read(&project.dist().join(size::OFFLINE))?)?;
     let (count, place) = (package.written.len(), out.display());
     match base {
@@ -58,7 +71,7 @@ pub fn entries(project: &Project, prefix: &str) -> Result<Vec<Entry>> {
     let folder = project.root.join("target/site");
     // Files of an earlier package would stay.
     let _ = fs::remove_dir_all(&folder);
-    package(project, None, &folder)?;
+    package(project, None, None, &folder)?;
     archive::entries(&folder, prefix)
 }
 
@@ -112,9 +125,22 @@ impl Package {
             .replace("{{style}}", style.trim_start_matches("./"));
         let lost =
             build::with_policy(&lost, &format!("{}; {}", build::NOTHING_ELSE, build::STYLED))?;
-        self.write("404.html", lost.as_bytes())?;
-        let canonical = format!("<link rel=\"canonical\" href=\"{base}\">\n</head>");
-        self.write("index.html", page.replacen("</head>", &canonical, 1).as_bytes())
+        self.write("404.html", lost.as_bytes())
+    }
+
+    /// Writes canonical links and the sitemap. If only the base is known, the start page gets a canonical link without a host.
+    fn link_publicly(&mut self, base: Option<&Base>, site: Option<&str>) -> Result<()> {
+        let Some(site) = site else {
+            let Some(base) = base else { return Ok(()) };
+            let canonical = format!("<link rel=\"canonical\" href=\"{base}\">\n</head>");
+            let page = self.read("index.html")?.replacen("</head>", &canonical, 1);
+            return self.write("index.html", page.as_bytes());
+        };
+        let pages: Vec<String> = self.written.iter().filter(|it| is_listed(it)).cloned().collect();
+        for name in &pages {
+            self.write(name, with_public_urls(site, name, &self.read(name)?)?.as_bytes())?;
+        }
+        self.write("sitemap.xml", sitemap(site, &pages).as_bytes())
     }
 
     /// Checks that every address in the package means a file of the package.
@@ -127,6 +153,8 @@ impl Package {
                 match file_of(base, name, address) {
                     Some(file) if self.written.contains(&file) => {}
                     Some(file) => bail!("{name} refers to {address}, but there is no {file}"),
+                    // A lesson may cite an article. Its page's policy keeps it from loading anything from there.
+                    None if name.starts_with(STATIC_PAGES) && address.starts_with("https://") => {}
                     None => bail!("{name} refers to {address}, which is outside the package"),
                 }
             }
@@ -166,6 +194,37 @@ mod tests {
         // A folder with a page that no package brought may hold somebody's work.
         assert!(refused.unwrap_err().to_string().contains("contains other files"));
         assert!(refuse_what_is_not_ours(&folder).is_ok(), "a folder that does not exist");
+    }
+
+    #[test]
+    fn a_known_url_gives_absolute_links_and_a_sitemap() {
+        let folder = env::temp_dir().join(format!("quorarium-sitemap-{}", process::id()));
+        let mut package = Package { folder: folder.clone(), written: BTreeSet::new() };
+        let lesson = "<meta property=\"og:image\" content=\"../../p.png\">\
+                      <link rel=\"alternate\" hreflang=\"en\" href=\"../../a/\"></head><a href=\"../../a/\">";
+        package.write("index.html", b"</head>").unwrap();
+        package.write("learn/a/de/index.html", lesson.as_bytes()).unwrap();
+        package.write("learn/style.css", b"").unwrap();
+        package.link_publicly(None, None).unwrap();
+        assert_eq!(package.read("learn/a/de/index.html").unwrap(), lesson);
+        assert!(!package.written.contains("sitemap.xml"));
+        package.link_publicly(Some(&"/q/".parse().unwrap()), Some("https://h/q/")).unwrap();
+        let [start, lesson, sitemap] = ["index.html", "learn/a/de/index.html", "sitemap.xml"]
+            .map(|name| package.read(name).unwrap());
+        fs::remove_dir_all(&folder).unwrap();
+        assert_eq!(start.matches("canonical").count(), 1);
+        assert!(start.contains("rel=\"canonical\" href=\"https://h/q/\""), "{start}");
+        for expected in [
+            "\"og:image\" content=\"https://h/q/learn/p.png\"",
+            "\"og:url\" content=\"https://h/q/learn/a/de/\"",
+            "\"en\" href=\"https://h/q/learn/a/\"",
+            "\"canonical\" href=\"https://h/q/learn/a/de/\"",
+            "</head><a href=\"../../a/\">",
+        ] {
+            assert!(lesson.contains(expected), "{expected}: {lesson}");
+        }
+        let urls = sitemap.split("<loc>").skip(1).filter_map(|it| it.split("</loc>").next());
+        assert_eq!(urls.collect::<Vec<_>>(), ["https://h/q/", "https://h/q/learn/a/de/"]);
     }
 
     #[test]

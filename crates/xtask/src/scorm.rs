@@ -29,7 +29,8 @@ pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()
     let front = FrontMatter::read(&text)?;
     // The offline copy stays in: "Open" leads from the lesson to the full page, where Share links to it.
     files.extend(package::entries(project, "")?);
-    files.retain(|file| !file.name.starts_with('.'));
+    // A score needs scripts, so the static pages would only add weight.
+    files.retain(|file| !file.name.starts_with('.') && !file.name.starts_with(size::STATIC_PAGES));
     add_scorm_files(&mut files, &front, is_own);
     let out = out.unwrap_or_else(|| format!("{}-scorm.zip", front.id).into());
     fs::write(&out, archive::zip(&files)?)

@@ -11,7 +11,7 @@ use anyhow::{Context, Result, bail};
 use flate2::Compression;
 use flate2::write::{DeflateEncoder, GzEncoder};
 use serde_json::json;
-use size::{LATER, OFFLINE};
+use size::{LATER, OFFLINE, STATIC_PAGES};
 
 use crate::build;
 use crate::digest::{base64, sha256};
@@ -68,6 +68,9 @@ impl Inlined {
             ("meta", _, Some("Content-Security-Policy")) => {}
             // A page from a disk may start no worker.
             ("meta", ..) if tag.get("name") == Some("worker") => {}
+            // The single file has no static pages beside it, and so no picture for previews.
+            ("meta", ..) if tag.get("property") == Some("og:image") => {}
+            ("a", ..) if href == STATIC_PAGES => self.page += "<a hidden>",
             ("link", Some("stylesheet"), _) => self.style(dist, href)?,
             ("link", Some("icon"), _) => {
                 self.policy.push("img-src data:".to_owned());

@@ -35,6 +35,9 @@ pub const LATER: [&str; 6] =
 /// The page in one file. It lies in the folder to be downloaded, and is no part of the page's weight.
 pub const OFFLINE: &str = "quorarium.html";
 
+/// The place of the lessons as plain pages. The web app never loads them, so they are not weighed.
+pub const STATIC_PAGES: &str = "learn/";
+
 /// The place of our source of each protocol's rules, a file for each.
 const SOURCES: &str = "sources/";
 
@@ -173,7 +176,10 @@ fn visit(folder: &Path, inside: &str, weights: &mut Vec<Weight>) -> io::Result<(
         let entry = entry?;
         let path = format!("{inside}{}", entry.file_name().to_string_lossy());
         if entry.file_type()?.is_dir() {
-            visit(&entry.path(), &format!("{path}/"), weights)?;
+            let inside = format!("{path}/");
+            if inside != STATIC_PAGES {
+                visit(&entry.path(), &inside, weights)?;
+            }
         } else if path != OFFLINE {
             let bytes = fs::read(entry.path())?;
             let brotli = compressed(&bytes)?;

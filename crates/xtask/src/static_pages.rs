@@ -1,0 +1,31 @@
+//! Writes the lessons as plain HTML pages into `learn/`, with the script that downloads the web app behind them.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use anyhow::Result;
+use size::STATIC_PAGES;
+
+use crate::archive;
+use crate::build::{file_name, slim, write_into};
+use crate::keep_deployed::is_hashed;
+use crate::project::{Project, run};
+
+/// Writes the pages, and returns their paths. `built` are the files of the web app.
+pub fn write(project: &Project, built: &BTreeSet<PathBuf>) -> Result<Vec<PathBuf>> {
+    let (dist, folder) = (project.dist(), project.dist().join(STATIC_PAGES));
+    // The page of a lesson that was removed would otherwise stay.
+    let _ = fs::remove_dir_all(&folder);
+    run(project.quorarium().args(["static-pages", "lessons", "content/languages"]).arg(&folder))?;
+    let program = serde_json::to_string(&program_files(&dist, built))?;
+    let script = slim(include_str!("prefetch.js")).replace("[/* program */]", &program);
+    write_into(&folder, "prefetch.js", script.as_bytes())?;
+    Ok(archive::entries(&folder, "")?.iter().map(|file| folder.join(&file.name)).collect())
+}
+
+/// The program with its scripts and its style sheet, which are the hashed files at the top of the folder.
+fn program_files(dist: &Path, built: &BTreeSet<PathBuf>) -> Vec<String> {
+    let names = built.iter().filter(|path| path.parent() == Some(dist)).map(|path| file_name(path));
+    names.filter(|name| is_hashed(name)).collect()
+}

@@ -1,0 +1,73 @@
+//! `quorarium static-pages`: writes the built-in course as HTML pages, for the folder `learn/` of the site.
+
+use super::files::Lessons;
+use crate::cli::input::Limits;
+use crate::cli::{Failure, languages, png};
+use quorarium::language::{ENGLISH, install, translate_if_covered};
+use quorarium::lesson::compile::Source;
+use quorarium::lesson::player::PlayError;
+use quorarium::static_pages;
+use std::path::{Path, PathBuf};
+use std::{fs, panic, thread};
+
+/// The arguments of `static-pages`.
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// The folder of the built-in lessons.
+    lessons: PathBuf,
+    /// The folder of the language files.
+    languages: PathBuf,
+    /// The output folder.
+    out: PathBuf,
+}
+
+/// Writes all pages and their pictures.
+pub fn write(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
+    let course = Lessons::read_valid(std::slice::from_ref(&arguments.lessons), limits)?.collection;
+    for (name, text) in [static_pages::style(), static_pages::index()] {
+        save(&arguments.out.join(name), text.as_bytes())?;
+    }
+    // A thread keeps the language that was installed in it, so every lesson gets a thread of its own.
+    thread::scope(|scope| {
+        let mut threads = Vec::new();
+        for (_, original) in &course.lessons {
+            let translations = &original.lesson.translations;
+            for file in course.all().filter(|(_, it)| it.lesson.id == original.lesson.id) {
+                threads.push(scope.spawn(move || lesson(arguments, file, translations, limits)));
+            }
+        }
+        threads
+            .into_iter()
+            .try_for_each(|it| it.join().unwrap_or_else(|it| panic::resume_unwind(it)))
+    })?;
+    Ok(0)
+}
+
+fn lesson(
+    arguments: &Arguments,
+    (path, source): &(String, Source),
+    translations: &[String],
+    limits: Limits,
+) -> Result<(), Failure> {
+    let failure = |wrong: PlayError| Failure {
+        code: 1,
+        message: format!("{path}: part {}: {}", wrong.part + 1, wrong.error.message),
+    };
+    let lang = &source.lesson.lang;
+    if lang == ENGLISH {
+        for (name, svg) in static_pages::previews(&source.lesson).map_err(failure)? {
+            save(&arguments.out.join(name), &png::encode(&svg, 1).map_err(Failure::invalid)?)?;
+        }
+    } else {
+        let file = arguments.languages.join(format!("{lang}.toml"));
+        install(&languages::read(&file, limits)?.compiled());
+        translate_if_covered(&[]);
+    }
+    let files = static_pages::lesson(source, translations).map_err(failure)?;
+    files.iter().try_for_each(|(name, text)| save(&arguments.out.join(name), text.as_bytes()))
+}
+
+fn save(path: &Path, bytes: &[u8]) -> Result<(), Failure> {
+    let made = path.parent().map_or(Ok(()), fs::create_dir_all);
+    made.and_then(|()| fs::write(path, bytes)).map_err(|error| Failure::of_path(path, error))
+}
