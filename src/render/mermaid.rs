@@ -37,8 +37,15 @@ pub fn sequence(session: &Session, from: u64) -> String {
     diagram.line("accTitle: ", heading(session));
     clients.iter().for_each(|name| diagram.participant("actor", name));
     space_time.names.iter().for_each(|name| diagram.participant("participant", name));
-    for event in &space_time.steps {
-        diagram.step(event);
+    let first = space_time.steps.first().map_or(0, |event| event.step);
+    let mut ended = vec![Vec::new(); space_time.steps.len()];
+    for flight in &space_time.messages {
+        if let Delivery::Arrived(step) | Delivery::Lost(step) = flight.delivery {
+            ended[(step - first) as usize].push(flight);
+        }
+    }
+    for (event, ended) in space_time.steps.iter().zip(&ended) {
+        diagram.step(event, ended);
     }
     for flight in space_time.messages.iter().filter(|flight| flight.delivery == Delivery::Open) {
         diagram.arrow(flight, ")", tr!(", in flight"));
@@ -73,10 +80,10 @@ impl Diagram<'_> {
     }
 
     /// Adds the messages that arrived or were lost in a step, and the step's effects.
-    fn step(&mut self, event: &LaneEvent) {
-        let (space_time, step) = (self.weave, event.step);
+    fn step(&mut self, event: &LaneEvent, ended: &[&MessagePath]) {
+        let step = event.step;
         let ended =
-            |end: Delivery| space_time.messages.iter().filter(move |flight| flight.delivery == end);
+            |end: Delivery| ended.iter().copied().filter(move |flight| flight.delivery == end);
         // A reply that reaches its client immediately is an effect of the step.
         let (answers, asks): (Vec<_>, Vec<_>) = ended(Delivery::Arrived(step))
             .partition(|flight| flight.number == 0 && flight.is_reply);

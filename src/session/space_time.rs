@@ -108,6 +108,7 @@ pub fn space_time(history: &History, from: u64, to: u64) -> SpaceTime {
     if weaver.weave.names.is_empty() {
         weaver.begin(history.world());
     }
+    weaver.weave.messages.splice(0..0, weaver.spoken);
     // The last nodes are clients and their resource. They need no lane if they are idle in this section.
     let SpaceTime { names, before, steps, messages, .. } = &mut weaver.weave;
     let programs = history.world().protocol().profile().programs;
@@ -128,6 +129,10 @@ struct Weaver {
     cuts: Vec<(NodeId, NodeId)>,
     /// The highest number of a message seen so far.
     known: u64,
+    /// The numbers of the messages in flight.
+    open: Vec<u64>,
+    /// The client requests and replies that bypass the network. They are put in front of the other messages at the end.
+    spoken: Vec<MessagePath>,
 }
 
 impl Weaver {
@@ -157,6 +162,7 @@ impl Weaver {
                 _ => Epoch::default(),
             };
             self.known = self.known.max(label.number);
+            self.open.push(label.number);
             let summary = scene::summary(world, &packet.body);
             self.weave
                 .messages
@@ -194,8 +200,7 @@ impl Weaver {
             asked.map(|(id, client)| spoken(id, false, written(&client.operation.to_string())));
         let heard = world.clients().heard_in(event.step).into_iter();
         let heard = heard.map(|(id, reply)| spoken(id, true, scene::heard(reply)));
-        let place = self.weave.messages.partition_point(|flight| flight.number == 0);
-        self.weave.messages.splice(place..place, asked.chain(heard));
+        self.spoken.extend(asked.chain(heard));
     }
 
     fn step(&mut self, world: &World, event: Event) {
@@ -243,18 +248,21 @@ impl Weaver {
 
     /// Records the arrival or the loss of messages that are no longer in flight.
     fn close_flights(&mut self, world: &World, event: &Event) {
-        let in_flight = world.in_flight();
-        for flight in &mut self.weave.messages {
-            let is_gone = || in_flight.iter().all(|packet| packet.number != flight.number);
-            if flight.delivery == Delivery::Open && is_gone() {
-                let is_meant = event.message.as_ref().is_some_and(|it| it.number == flight.number);
-                flight.delivery = if is_meant && event.kind == EventKind::Deliver {
+        let (in_flight, flights) = (world.in_flight(), &mut self.weave.messages);
+        self.open.retain(|number| {
+            if in_flight.binary_search_by_key(number, |packet| packet.number).is_ok() {
+                return true;
+            }
+            let is_meant = event.message.as_ref().is_some_and(|it| it.number == *number);
+            if let Ok(place) = flights.binary_search_by_key(number, |flight| flight.number) {
+                flights[place].delivery = if is_meant && event.kind == EventKind::Deliver {
                     Delivery::Arrived(event.step)
                 } else {
                     Delivery::Lost(event.step)
                 };
             }
-        }
+            false
+        });
     }
 }
 
