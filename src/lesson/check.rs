@@ -11,6 +11,7 @@ use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Simulation;
 
+use std::cell::LazyCell;
 use std::rc::Rc;
 
 /// A summary of a lesson that passed the check.
@@ -76,6 +77,8 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
     let lesson = Rc::new(source.lesson.clone());
     let mut proof = CheckReport::default();
     let mut wrong = Vec::new();
+    // The previous part, if its script reached its end.
+    let mut previous: Option<(Player, Box<dyn Simulation>)> = None;
     // The recall questions about earlier lessons are checked with their own file.
     for (at, part) in lesson.parts.iter().enumerate().take(source.lines.len()) {
         proof.parts += 1;
@@ -87,16 +90,24 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
                 wrong.push(PlayError { part: at, block: Some(block), error });
             }
         }
-        match Player::enter_any(lesson.clone(), at) {
-            // The error of a part that cannot be entered is listed with the part that causes it.
-            Err(error) if error.part != at && !wrong.is_empty() => {}
+        let entered = match previous.take() {
+            // The error that stopped the script is listed with the part that causes it.
+            None if at > 0 && !part.sets_up() => continue,
+            Some((player, mut session)) => match player.next_on_same_cluster(&mut *session) {
+                Some(next) => next.map(|player| (player, session)),
+                None => Player::enter_any(lesson.clone(), at),
+            },
+            None => Player::enter_any(lesson.clone(), at),
+        };
+        match entered {
             Err(error) => wrong.push(error),
             Ok((mut player, mut session)) => {
-                let error = play(&mut player, &mut *session, &mut wrong);
-                let error = error.or_else(|| uncounted(&player, &*session));
+                let stopped = play(&mut player, &mut *session, &mut wrong);
+                let error = stopped.clone().or_else(|| uncounted(&player, &*session));
                 proof.answers.extend(player.seen().iter().filter_map(answer));
                 wrong.extend(player.wrong().iter().cloned());
                 wrong.extend(error);
+                previous = stopped.is_none().then_some((player, session));
             }
         }
     }
@@ -197,7 +208,8 @@ fn solve(
 
 /// Checks that every highlighted target exists when the text that refers to it is shown.
 fn look(player: &Player, session: &dyn Simulation, looked: &mut usize, wrong: &mut Vec<PlayError>) {
-    let scene = session.scene();
+    // A scene contains every log, so it is built only if some text points at it.
+    let scene = LazyCell::new(|| session.scene());
     let mut need = |block: usize, target: &str| {
         if scene.as_ref().and_then(|scene| resolve_target(target, scene)).is_none() {
             wrong.push(PlayError {

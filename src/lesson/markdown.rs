@@ -41,9 +41,10 @@ pub(super) fn read(
         Event::SoftBreak => (Event::Text("\n".into()), span),
         other => (other, span),
     });
-    let events: Vec<_> = TextMergeWithOffset::new(events)
-        .map(|(event, span)| (event, first + lines_before(text, span.start)))
-        .collect();
+    let breaks: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
+    let line = |at: usize| first + breaks.partition_point(|end| *end < at) as u32;
+    let events: Vec<_> =
+        TextMergeWithOffset::new(events).map(|(event, span)| (event, line(span.start))).collect();
     let mut reader = Reader { events: events.into_iter().peekable(), wrong };
     let (mut about, mut parts) = (Vec::new(), Vec::<RawPart>::new());
     while let Some((event, line)) = reader.events.next() {
@@ -129,11 +130,6 @@ pub(super) fn text(text: &str, line: u32, wrong: &mut Vec<Diagnostic>) -> Text {
             Vec::new()
         }
     }
-}
-
-fn lines_before(text: &str, at: usize) -> u32 {
-    let breaks = text.as_bytes().iter().take(at).filter(|byte| **byte == b'\n').count();
-    u32::try_from(breaks).unwrap_or(u32::MAX)
 }
 
 struct Reader<'a, 'w> {
@@ -270,7 +266,7 @@ impl Reader<'_, '_> {
         while let Some((before, behind)) = rest.split_once('{') {
             let Some((asked, behind)) = behind.split_once('}') else {
                 let read = words.len() - behind.len();
-                let line = line + lines_before(words, read);
+                let line = line + words[..read].matches('\n').count() as u32;
                 return self.complain(
                     line,
                     "this { has no closing }: braces enclose a value, such as {leader}",

@@ -31,6 +31,8 @@ pub struct Player {
     lesson: Rc<Lesson>,
     part: usize,
     seen: Vec<ShownBlock>,
+    /// The indexes of the goals in `seen`, which would otherwise be searched for every block that is shown.
+    goals: Vec<usize>,
     goals_from: Option<BranchPoint>,
     wrong: Vec<PlayError>,
 }
@@ -84,8 +86,8 @@ impl Player {
         part: usize,
         session: &mut dyn Simulation,
     ) -> Result<Player, PlayError> {
-        let mut player =
-            Player { lesson, part, seen: Vec::new(), goals_from: None, wrong: Vec::new() };
+        let (seen, goals, wrong) = (Vec::new(), Vec::new(), Vec::new());
+        let mut player = Player { lesson, part, seen, goals, goals_from: None, wrong };
         // Clear the goals of the previous part.
         session.set_goals(Vec::new());
         // Actions directly below the heading produce the part's starting state.
@@ -155,8 +157,8 @@ impl Player {
 
     /// The goals that are shown, with their blocks.
     pub fn goals(&self) -> impl Iterator<Item = (usize, &Goal)> {
-        self.seen.iter().enumerate().filter_map(|(block, seen)| match seen {
-            ShownBlock::Goal(goal) => Some((block, goal)),
+        self.goals.iter().filter_map(|block| match &self.seen[*block] {
+            ShownBlock::Goal(goal) => Some((*block, goal)),
             _ => None,
         })
     }
@@ -318,6 +320,7 @@ impl Player {
                 break;
             }
             let seen = self.shown(block, session);
+            self.goals.extend(matches!(seen, ShownBlock::Goal(_)).then_some(self.seen.len()));
             self.seen.push(seen);
         }
         if self.goals().next().is_some() && self.goals_from.is_none() {

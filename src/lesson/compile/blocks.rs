@@ -68,8 +68,8 @@ fn one_step() -> Spanned<String> {
 
 /// Reads the parts of one file.
 pub(super) struct Reader<'t> {
-    /// The file.
-    pub(super) text: &'t str,
+    /// The lines of the file.
+    pub(super) lines: Vec<&'t str>,
     /// Node names that the prose may show in bold, because they do not depend on the run.
     pub(super) constants: Vec<String>,
     /// The names of the present cluster.
@@ -88,7 +88,7 @@ impl<'t> Reader<'t> {
     pub fn new(text: &'t str, constants: Vec<String>, wrong: Vec<Diagnostic>) -> Reader<'t> {
         let introduced = Introduced::by(text);
         Reader {
-            text,
+            lines: text.lines().collect(),
             constants,
             names: Vec::new(),
             cluster: None,

@@ -77,7 +77,7 @@ impl Reader<'_> {
 
     /// The line of something typed, in a paragraph or a value that begins at a line.
     fn line_of(&self, typed: &str, begins: u32) -> u32 {
-        let lines = (begins..).zip(self.text.lines().skip(begins.saturating_sub(1) as usize));
+        let lines = (begins..).zip(self.lines.iter().skip(begins.saturating_sub(1) as usize));
         let mut near = lines.take_while(|(_, line)| !line.starts_with("```"));
         near.find(|(_, line)| line.contains(typed)).map_or(begins, |(at, _)| at)
     }
