@@ -151,6 +151,11 @@ impl<'a> Moment<'a> {
         all
     }
 
+    /// True if clients send enough requests for each store's rate to be worth showing.
+    pub(crate) fn is_under_load(&self) -> bool {
+        self.fair_share(self.seen.tally.requests.iter().sum()) > 2
+    }
+
     /// The share of `total` that each live store would have if it were spread evenly.
     pub fn fair_share(&self, total: u32) -> u32 {
         total / (self.stores().filter(|(_, it)| it.health == Health::Up).count() as u32).max(1)

@@ -5,7 +5,9 @@ use super::{Grid, Moment, STYLE, Square, counted, seconds, state};
 use crate::fleet::history::{Health, StoreStatus};
 use crate::fleet::{StoreId, store_name};
 use crate::language::tr;
+use crate::protocol::value::grouped;
 use crate::render::flow::{Flow, MARGIN};
+use crate::render::pen::Pen;
 use std::fmt::Write;
 
 /// The minimum width of a store, and the height of its squares.
@@ -66,11 +68,17 @@ pub(crate) fn stores(flow: &mut Flow, moment: &Moment, Room { width, height }: R
         (room - MARGIN) as u32,
         height as u32,
     );
-    let top = y + 32;
+    let (top, requests) = (y + 32, &moment.seen.tally.requests);
+    let load_height = if moment.is_under_load() { 20 } else { 0 };
     for ((place, squares), store) in (0..).zip(&all).zip(moment.stores()) {
         let x = place % columns * room;
-        y = top + place / columns * (height + 40);
+        y = top + place / columns * (load_height + height + 40);
         pen.text("lab1", x, y, &summary(moment, store));
+        if load_height > 0 {
+            y += load_height;
+            let most = requests.iter().copied().fold(1, u32::max);
+            load(pen, (x, y), room - MARGIN, requests[store.0.index()], most);
+        }
         for kind in Square::ALL {
             let (mut data, side) = (String::new(), grid.side());
             for (x, y) in
@@ -89,6 +97,15 @@ pub(crate) fn stores(flow: &mut Flow, moment: &Moment, Room { width, height }: R
         }
     }
     flow.height = y + height + MARGIN;
+}
+
+/// Draws a store's request rate as a bar and a number. `most` is the rate of the busiest store.
+fn load(pen: &mut Pen, (x, y): (i32, i32), width: i32, requests: u32, most: u32) {
+    let full = width - 104;
+    pen.rect("follows", (x, y - 8), (full, 6), 3);
+    pen.rect("leads", (x, y - 8), ((full as u32 * requests / most) as i32, 6), 3);
+    let rate = format!("{} {}", grouped(requests.into()), tr!("requests/s"));
+    pen.text("lab2", x + full + 6, y, &rate);
 }
 
 /// Describes the same instant in plain text.

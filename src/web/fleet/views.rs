@@ -118,7 +118,7 @@ impl FleetPage {
 
     fn stores(&self, moment: &Moment) -> Html {
         let ([leaders, _, requests], tally) = (Measure::all(moment), &moment.seen.tally);
-        let shows_requests = requests.fair > 2;
+        let shows_requests = moment.is_under_load();
         let measure =
             if shows_requests { Measure { noun: tr!("requests/s"), ..requests } } else { leaders };
         let most = self.drawn.squares.iter().map(|it| it.len()).max().unwrap_or_default();
