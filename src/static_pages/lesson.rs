@@ -70,13 +70,14 @@ impl Body<'_> {
         });
         format!(
             "<div class=\"introduction\"><div><p class=\"dim\">{}</p>\n<h1>{}</h1>\n<p class=\"mid\">{}</p></div>\n\
-             <nav aria-label=\"{}\"><a class=\"btn pri lg\" href=\"{}\">{}</a><ol>{}</ol></nav></div>\n",
+             <nav aria-label=\"{}\"><a class=\"btn pri lg\" href=\"{}\">{}</a> <small>{}</small><ol>{}</ol></nav></div>\n",
             escaped(&facts.join(" · ")),
             escaped(&lesson.title),
             escaped(about),
             tr!("Parts"),
             self.live(0),
             tr!("Start the live lesson"),
+            tr!("This page shows stills. In the live lesson, you control the cluster."),
             parts.collect::<String>()
         )
     }

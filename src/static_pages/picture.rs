@@ -20,9 +20,9 @@ use crate::session::fleet::FleetSession;
 use crate::session::scene::Scene;
 use crate::session::{Session, Simulation};
 
-/// The two sizes, each with its class in static-pages.css. The wide one is the smallest that has room for the nodes' roles.
+/// The two sizes, each with its class in static-pages.css. The wide one is about as wide as the live lesson's stage.
 const SIZES: [(&str, Frame); 2] =
-    [("wide", Frame { width: 860, height: 440 }), ("narrow", Frame { width: 400, height: 330 })];
+    [("wide", Frame { width: 920, height: 450 }), ("narrow", Frame { width: 400, height: 330 })];
 
 /// The screens that get the narrow size. static-pages.css has the same query.
 const NARROW: &str = "screen and (max-width:699px)";

@@ -8,7 +8,7 @@ use anyhow::{Context, Result, ensure};
 
 use crate::archive::{self, Entry};
 use crate::project::{Project, run};
-use crate::{build, package};
+use crate::{build, package, static_pages};
 
 /// Packs one of our lessons, by its id, or the lesson of a Markdown file.
 pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()> {
@@ -31,6 +31,9 @@ pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()
     files.extend(package::entries(project, "")?);
     // A score needs scripts, so the static pages would only add weight.
     files.retain(|file| !file.name.starts_with('.') && !file.name.starts_with(size::STATIC_PAGES));
+    for page in files.iter_mut().filter(|file| file.name == "index.html") {
+        page.bytes = static_pages::unlinked(&String::from_utf8_lossy(&page.bytes)).into_bytes();
+    }
     add_scorm_files(&mut files, &front, is_own);
     let out = out.unwrap_or_else(|| format!("{}-scorm.zip", front.id).into());
     fs::write(&out, archive::zip(&files)?)

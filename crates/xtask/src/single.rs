@@ -11,13 +11,14 @@ use anyhow::{Context, Result, bail};
 use flate2::Compression;
 use flate2::write::{DeflateEncoder, GzEncoder};
 use serde_json::json;
-use size::{LATER, OFFLINE, STATIC_PAGES};
+use size::{LATER, OFFLINE};
 
 use crate::build;
 use crate::digest::{base64, sha256};
 use crate::files;
 use crate::join_scripts;
 use crate::project::Project;
+use crate::static_pages;
 use crate::tags::{Tag, tags};
 
 /// Builds the page unless it is there, and writes it as one file.
@@ -39,7 +40,7 @@ pub fn single_file(project: &Project, out: &Path) -> Result<()> {
 
 /// The page of a folder, with everything that it loads.
 pub fn of_folder(dist: &Path) -> Result<String> {
-    let html = read_text(dist, "index.html")?;
+    let html = static_pages::unlinked(&read_text(dist, "index.html")?);
     let mut inlined = Inlined { page: String::new(), policy: Vec::new() };
     let mut at = 0;
     for tag in tags(&html)? {
@@ -68,9 +69,6 @@ impl Inlined {
             ("meta", _, Some("Content-Security-Policy")) => {}
             // A page from a disk may start no worker.
             ("meta", ..) if tag.get("name") == Some("worker") => {}
-            // The single file has no static pages beside it, and so no picture for previews.
-            ("meta", ..) if tag.get("property") == Some("og:image") => {}
-            ("a", ..) if href == STATIC_PAGES => self.page += "<a hidden>",
             ("link", Some("stylesheet"), _) => self.style(dist, href)?,
             ("link", Some("icon"), _) => {
                 self.policy.push("img-src data:".to_owned());

@@ -29,3 +29,25 @@ fn program_files(dist: &Path, built: &BTreeSet<PathBuf>) -> Vec<String> {
     let names = built.iter().filter(|path| path.parent() == Some(dist)).map(|path| file_name(path));
     names.filter(|name| is_hashed(name)).collect()
 }
+
+/// The start page for a package without the static pages. index.html has each reference to them on a line of its own.
+pub fn unlinked(page: &str) -> String {
+    let reference = format!("=\"./{STATIC_PAGES}");
+    page.split_inclusive('\n').filter(|line| !line.contains(&reference)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tags::tags;
+
+    #[test]
+    fn unlinking_removes_only_the_references_to_the_static_pages() {
+        let names =
+            |page: &str| tags(page).unwrap().into_iter().map(|tag| tag.name).collect::<Vec<_>>();
+        let page = include_str!("../../../index.html");
+        let references = page.lines().filter(|line| !unlinked(page).contains(line));
+        assert_eq!(names(&references.collect::<String>()), ["meta", "link", "a", "/a"]);
+        assert!(!unlinked(page).contains(STATIC_PAGES));
+    }
+}

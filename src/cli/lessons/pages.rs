@@ -3,7 +3,7 @@
 use super::files::Lessons;
 use crate::cli::input::Limits;
 use crate::cli::{Failure, languages, png};
-use quorarium::language::{ENGLISH, install, translate_if_covered};
+use quorarium::language::{ENGLISH, LANGUAGES, install, translate_if_covered};
 use quorarium::lesson::compile::Source;
 use quorarium::lesson::player::PlayError;
 use quorarium::static_pages;
@@ -58,7 +58,7 @@ fn lesson(
         for (name, svg) in static_pages::previews(&source.lesson).map_err(failure)? {
             save(&arguments.out.join(name), &png::encode(&svg, 1).map_err(Failure::invalid)?)?;
         }
-    } else {
+    } else if LANGUAGES.iter().any(|(tag, _)| tag == lang) {
         let file = arguments.languages.join(format!("{lang}.toml"));
         install(&languages::read(&file, limits)?.compiled());
         translate_if_covered(&[]);

@@ -156,6 +156,10 @@ pub fn List() -> Html {
                 <h1>{ tr!("Lessons") }</h1>
                 <p class="mid">
                     { tr!("Each lesson runs a live cluster next to its text. You predict what the nodes will do, and then run the cluster to find out. You can start with any lesson.") }
+                    // index.html has this link only if the static pages are next to it.
+                    if browser::find("link[rel=index]").is_some() {
+                        { " " }<a class="web" href="./learn/">{ tr!("Read or print the lessons as plain pages") }</a>
+                    }
                 </p>
             </div>
             { for COURSE.iter().map(part) }
