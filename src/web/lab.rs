@@ -59,6 +59,8 @@ mod timer;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod toolbar;
 #[cfg(target_arch = "wasm32")]
+mod turns;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod views;
 
 #[cfg(target_arch = "wasm32")]

@@ -10,6 +10,7 @@ use super::scrolling::Scrolling;
 use super::sharing::ScenarioText;
 use super::state::{LabState, SEED};
 use super::tasks::Task;
+use super::turns::Part;
 use super::{sheets, views};
 use crate::catalog::find_protocol;
 use crate::language::tr;
@@ -108,6 +109,7 @@ impl Component for Lab {
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         let zoom = self.zoom();
         let Ok(state) = &mut self.state else { return false };
+        let is_frame = matches!(message, Message::Frame(_));
         match message {
             Message::Opened => {}
             Message::Resized => {
@@ -143,10 +145,23 @@ impl Component for Lab {
                 self.focus.follow_key(&action);
                 self.apply(ctx, action);
             }
-            Message::Hover(x) => return self.drawing.views.hover(state, x),
+            Message::Hover(x) if self.drawing.views.hover(state, x) => {
+                self.drawing.turns.redraw_all();
+                return true;
+            }
+            Message::Hover(_) => return false,
         }
         self.settle(ctx);
+        match is_frame && self.state.as_ref().is_ok_and(|state| state.playback.is_fast()) {
+            true => self.drawing.turns.redraw_next(),
+            false => self.drawing.turns.redraw_all(),
+        }
         self.draw(ctx);
+        true
+    }
+
+    fn changed(&mut self, _: &Context<Self>, _: &LabProps) -> bool {
+        self.drawing.turns.redraw_all();
         true
     }
 
@@ -165,8 +180,12 @@ impl Component for Lab {
             if self.drawing.has_other_room(state, has_views, is_presented) || is_first {
                 ctx.link().send_message(Message::Resized);
             }
-            self.drawing.views.place();
-            self.scrolling.follow(state, &self.drawing.views.reasons);
+            if self.drawing.turns.is_due(Part::Timeline) {
+                self.drawing.views.place();
+            }
+            if self.drawing.turns.is_due(Part::Panel) {
+                self.scrolling.follow(state, &self.drawing.views.reasons);
+            }
             self.focus.lead(state);
         }
         if let Some(host) = self.host(ctx) {

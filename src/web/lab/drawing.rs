@@ -3,6 +3,7 @@
 use super::host::LabHost;
 use super::pointer::Pointer;
 use super::state::LabState;
+use super::turns::{Part, Turns};
 use super::views::{Look, ViewCache};
 use crate::link::View;
 use crate::render::layout::Beside;
@@ -25,6 +26,7 @@ pub struct Drawing {
     beside_of: Option<(Rc<Scene>, Frame, Option<Target>)>,
     /// The timeline and the views other than the stage.
     pub views: ViewCache,
+    pub(super) turns: Turns,
     room: Option<Room>,
 }
 
@@ -41,6 +43,7 @@ impl Default for Drawing {
             beside: Rc::default(),
             beside_of: None,
             views: ViewCache::new(),
+            turns: Turns::default(),
             room: None,
         }
     }
@@ -85,7 +88,9 @@ impl Drawing {
         if let Some(look) = look {
             (look.prepare)(&mut self.views, state, self.frame, kind);
         }
-        self.views.draw(state);
+        if self.turns.is_due(Part::Timeline) {
+            self.views.draw(state);
+        }
         let options = &state.view_options;
         // A node is marked as selected only while the panel is open.
         let selected = options.panel.map(|_| options.inspected_node);
@@ -97,6 +102,9 @@ impl Drawing {
         shapes.splice(0..0, self.views.quorums.iter().cloned());
         if let Some(host) = host {
             host.highlight(state, &mut shapes);
+        }
+        if !self.turns.is_due(Part::Header) {
+            self.keep_captions(&mut shapes);
         }
         self.shapes = Rc::new(shapes);
         let key = (scene.clone(), self.frame, options.selected);
@@ -115,6 +123,15 @@ impl Drawing {
             }
             self.beside = Rc::new(beside);
             self.beside_of = Some(key);
+        }
+    }
+
+    /// Puts back the nodes' captions as they are on the screen, because their countdowns are slow to lay out and paint.
+    fn keep_captions(&self, shapes: &mut [Shape]) {
+        for shape in shapes.iter_mut().filter(|shape| shape.key.starts_with("caption-")) {
+            if let Some(drawn) = self.shapes.iter().find(|drawn| drawn.key == shape.key) {
+                shape.clone_from(drawn);
+            }
         }
     }
 

@@ -4,6 +4,7 @@ use super::component::{Lab, Message};
 use super::dock::dock;
 use super::timeline::timeline;
 use super::toolbar::toolbar;
+use super::turns::Part;
 use super::view_options::Panel;
 use super::{sheets, views};
 use crate::language::{lookup, tr};
@@ -60,12 +61,16 @@ impl LabParts<'_> {
     fn whole(&self) -> Html {
         html! {
             <>
-                { header(Some(toolbar(self.state)), self.state.view_options.sheet) }
+                { self.in_turn(Part::Header, || header(Some(toolbar(self.state)), self.state.view_options.sheet)) }
                 { self.notices() }
                 { self.view() }
                 { self.dock(true, true) }
             </>
         }
+    }
+
+    fn in_turn(&self, part: Part, draw: impl FnOnce() -> Html) -> Html {
+        self.lab.drawing.turns.draw(part, draw)
     }
 
     pub fn dispatch(&self) -> Callback<UiAction> {
@@ -76,14 +81,15 @@ impl LabParts<'_> {
     pub fn dock(&self, has_acts: bool, has_timeline: bool) -> Html {
         html! {
             <footer class="dock">
-                { dock(self.state, has_acts) }
+                { self.in_turn(Part::Transport, || dock(self.state, has_acts)) }
                 if has_timeline { { self.timeline() } }
             </footer>
         }
     }
 
     pub fn timeline(&self) -> Html {
-        timeline(self.state, &self.lab.drawing.views, self.ctx.link().callback(Message::Hover))
+        let hover = self.ctx.link().callback(Message::Hover);
+        self.in_turn(Part::Timeline, || timeline(self.state, &self.lab.drawing.views, hover))
     }
 
     /// Draws the cluster in two layers, because nodes and messages change on every frame while the shapes next to them
@@ -110,12 +116,14 @@ impl LabParts<'_> {
             23..=30 => "headline long",
             _ => "headline longer",
         };
-        html! {
-            <div class="claim">
-                <p {class}>{ headline.clone() }</p>
-                { self.brief() }
-            </div>
-        }
+        self.in_turn(Part::Words, || {
+            html! {
+                <div class="claim">
+                    <p {class}>{ headline.clone() }</p>
+                    { self.brief() }
+                </div>
+            }
+        })
     }
 
     /// Describes the last step and its reason, and cites the paper's section as a button that opens the Why panel.
@@ -154,7 +162,9 @@ impl LabParts<'_> {
     pub fn panel(&self) -> Html {
         let lab = self.lab;
         lab.chunks.code(views::CODE).map_or_else(Html::default, |look| {
-            (look.panel)(self.state, &lab.drawing.views, &lab.sources, &lab.scrolling.steps)
+            self.in_turn(Part::Panel, || {
+                (look.panel)(self.state, &lab.drawing.views, &lab.sources, &lab.scrolling.steps)
+            })
         })
     }
 

@@ -72,6 +72,12 @@ impl Playback {
         self.is_playing || self.transition.is_some() || self.replay_to.is_some()
     }
 
+    /// True while playing at more than normal speed.
+    #[cfg(target_arch = "wasm32")]
+    pub(super) fn is_fast(&self) -> bool {
+        self.is_playing && self.speed().0 > Pace::new().speed.0
+    }
+
     pub fn is_replaying(&self) -> bool {
         self.replay_to.is_some()
     }

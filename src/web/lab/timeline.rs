@@ -19,7 +19,7 @@ pub fn timeline(state: &LabState, views: &ViewCache, hover: Callback<Option<i32>
     let away = hover.reform(|_: MouseEvent| None);
     let (told, says) = views.told(state);
     html! {
-        <div class="timeline">
+        <div class={if state.playback.is_fast() { "timeline fast" } else { "timeline" }}>
             <div class="track" ref={views.track.clone()} onmousemove={over} onmouseleave={away}>
                 { memo(views.timeline()) }
                 <input
