@@ -54,7 +54,8 @@ pub fn start() {
         Some(host) => yew::platform::spawn_local(async {
             language::speak(&language::chosen().unwrap_or_default()).await;
             // If this download fails, the router tries again and reports the error.
-            let _ = app::load(&app::visited().0).await;
+            let (route, mode) = app::visited();
+            let _ = app::load(&route, &mode).await;
             yew::Renderer::<app::App>::with_root(host).render();
         }),
         None => web_sys::console::error_1(&"the page has no element #app to run in".into()),

@@ -4,13 +4,11 @@ use super::browser::lazy::{Lazy, Loaded, lazy};
 use super::browser::{StyleSheet, listen, location, set_theme};
 use super::embed::options::Options;
 use super::hero::HERO;
-use super::home::{self, Hero};
-use super::lab::host::HostProp;
 use super::lab::{Lab, embedded};
 use super::pages::{self, Draw};
 use super::player::page::{Mode, Page};
 use super::widgets::shell::{loading, lost};
-use super::{embed, language, learn, present, studio};
+use super::{embed, home, language, learn, present, studio};
 use crate::catalog::find_protocol;
 use crate::language::{is_translating, lookup, tr};
 use crate::lesson::course::lessons;
@@ -18,19 +16,19 @@ use crate::link::route::Route;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::stage;
 use gloo_events::EventListener;
-use std::rc::Rc;
 use yew::prelude::*;
 
 lazy!(NOTES: Draw, notes_window, "", |_, _, _| present::notes_window::notes());
+
+/// A chunk that has arrived, with its name.
+type Chunk = (&'static str, Loaded<Draw>);
 
 pub struct App {
     /// The current page. For an embed, this is the page inside it.
     route: Route,
     page: Page,
-    /// The host of the start page's cluster.
-    hero: HostProp,
     /// The chunks of the pages that were opened, by name.
-    chunks: Vec<(&'static str, Loaded<Draw>)>,
+    chunks: Vec<Chunk>,
     /// True if the code of the current page could not be downloaded.
     has_failed: bool,
     /// True if the router has turned translation on. A page is rebuilt when this changes, because it caches text.
@@ -43,7 +41,7 @@ pub enum Message {
     /// The address changed.
     Moved,
     /// The code for a route finished loading, or failed to.
-    Loaded(Route, Result<Option<Loaded<Draw>>, Missing>),
+    Loaded(Route, Result<Option<Chunk>, Missing>),
     Retry,
 }
 
@@ -56,7 +54,6 @@ impl Component for App {
         let mut app = App {
             page: Page::default().next(mode),
             route,
-            hero: HostProp(Rc::new(Hero)),
             chunks: Vec::new(),
             has_failed: false,
             is_translated: false,
@@ -77,9 +74,7 @@ impl Component for App {
                 self.choose_language();
                 self.load(ctx);
             }
-            Message::Loaded(route, Ok(loaded)) => {
-                self.chunks.extend(chunk(&route).map(|chunk| chunk.name).zip(loaded));
-            }
+            Message::Loaded(_, Ok(loaded)) => self.chunks.extend(loaded),
             Message::Loaded(route, Err(Missing)) => self.has_failed |= route == self.route,
             Message::Retry => self.load(ctx),
         }
@@ -96,9 +91,7 @@ impl Component for App {
             return self.placeholder(ctx);
         }
         let page = match &self.route {
-            Route::Home => home::page(&self.page, &self.hero),
-            Route::Lab { protocol, .. } if self.is_embed() => embedded::page(&self.page, protocol),
-            Route::Lab { protocol, .. } => html! {
+            Route::Lab { protocol, .. } if !self.is_embed() => html! {
                 <Lab key={protocol.clone()} protocol={protocol.clone()} page={self.page.clone()} />
             },
             route => {
@@ -123,21 +116,21 @@ impl App {
 
     /// The chunk of the current page, if it needs one and that has arrived.
     fn loaded(&self) -> Option<&Loaded<Draw>> {
-        let name = chunk(&self.route)?.name;
+        let name = chunk(&self.route, &self.page.mode)?.name;
         self.chunks.iter().find(|(known, _)| *known == name).map(|(_, loaded)| loaded)
     }
 
     fn is_loaded(&self) -> bool {
         protocol(&self.route).is_none_or(|entry| entry.protocol().is_some())
-            && (chunk(&self.route).is_none() || self.loaded().is_some())
+            && (chunk(&self.route, &self.page.mode).is_none() || self.loaded().is_some())
     }
 
     fn load(&mut self, ctx: &Context<App>) {
         self.has_failed = false;
         if !self.is_loaded() {
-            let route = self.route.clone();
+            let (route, mode) = (self.route.clone(), self.page.mode.clone());
             ctx.link().send_future(async move {
-                let loaded = load(&route).await;
+                let loaded = load(&route, &mode).await;
                 Message::Loaded(route, loaded)
             });
         }
@@ -146,11 +139,7 @@ impl App {
     /// Sets the document's title, and replaces the styles of the previous page with those of the current one.
     fn apply_styles(&mut self) {
         gloo_utils::document().set_title(&document_title(&self.route));
-        let own = match &self.route {
-            Route::Home => home::STYLE,
-            _ if self.is_embed() => embed::STYLE,
-            _ => "",
-        };
+        let own = if self.is_embed() { embed::STYLE } else { "" };
         let loaded = self.loaded().map_or("", |loaded| loaded.style);
         let wanted: Vec<&str> = [own, loaded].into_iter().filter(|it| !it.is_empty()).collect();
         self.styles.retain(|(style, _)| wanted.contains(style));
@@ -187,19 +176,21 @@ pub fn visited() -> (Route, Mode) {
 }
 
 /// Downloads the code that a route needs: its protocol, and the chunk that draws it.
-pub async fn load(route: &Route) -> Result<Option<Loaded<Draw>>, Missing> {
+pub async fn load(route: &Route, mode: &Mode) -> Result<Option<Chunk>, Missing> {
     if let Some(entry) = protocol(route) {
         stage::fetch(entry).await?;
     }
-    match chunk(route) {
-        Some(chunk) => (chunk.load)().await.map(Some),
+    match chunk(route, mode) {
+        Some(chunk) => Ok(Some((chunk.name, (chunk.load)().await?))),
         None => Ok(None),
     }
 }
 
 /// The chunk that draws a page, or `None` if the main program draws it.
-fn chunk(route: &Route) -> Option<Lazy<Draw>> {
+fn chunk(route: &Route, mode: &Mode) -> Option<Lazy<Draw>> {
     match route {
+        Route::Home => Some(home::CODE),
+        Route::Lab { .. } if matches!(mode, Mode::Embedded(_)) => Some(embedded::CODE),
         Route::Learn { .. } => Some(learn::CODE),
         Route::Studio { .. } => Some(studio::CODE),
         Route::Notes => Some(NOTES),

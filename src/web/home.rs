@@ -2,12 +2,14 @@
 
 use super::action::UiAction;
 use super::browser;
+use super::browser::lazy::lazy;
 use super::browser::location;
 use super::hero::{self, HERO};
 use super::lab::host::{Handled, HostProp, LabHost};
 use super::lab::state::LabState;
 use super::lab::{Lab, LabParts};
 use super::learn::{continue_link, course_overview};
+use super::pages::Draw;
 use super::player::header::header;
 use super::player::page::Page;
 use super::player::site::{self, Entry};
@@ -15,17 +17,20 @@ use super::widgets::icon::{self, icon};
 use crate::language::tr;
 use crate::lesson::course::lessons;
 use crate::render::layout::Beside;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// The start page's styles, in addition to those in index.html.
-pub const STYLE: &str = concat!(
+const STYLE: &str = concat!(
     include_str!("../../static/start.css"),
     include_str!("../../static/cards.css"),
     include_str!("../../static/course.css")
 );
 
+lazy!(CODE: Draw, home, STYLE, |it, _, _| page(it));
+
 /// The host of the page's cluster, which plays by itself.
-pub struct Hero;
+struct Hero;
 
 impl LabHost for Hero {
     fn open(&self) -> Result<LabState, String> {
@@ -114,11 +119,10 @@ fn acts(state: &LabState) -> Html {
     }
 }
 
-/// The start page; `hero` hosts its cluster.
-pub fn page(page: &Page, hero: &HostProp) -> Html {
+fn page(page: &Page) -> Html {
     html! {
         <main class="home">
-            <Lab protocol={HERO} page={page.clone()} host={hero.clone()} />
+            <Lab protocol={HERO} page={page.clone()} host={HostProp(Rc::new(Hero))} />
             <ul class="quarter" aria-label={tr!("Questions")}>
                 { way("#/lab/raft?scenario=half-done-write", tr!("What happens to my write when the leader dies?"), tr!("Watch it happen")) }
                 { way("#/learn/quorums/4", tr!("Why run 3 or 5 nodes, but not 4?"), tr!("Lesson 2, part 4")) }

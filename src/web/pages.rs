@@ -48,7 +48,8 @@ pub fn protocol(route: &Route) -> Option<&'static ProtocolEntry> {
 /// Draws the page of a route with the function from its chunk.
 pub fn draw(draw: Draw, page: &Page, route: &Route) -> Html {
     match route {
-        Route::Compare { script: name, query }
+        Route::Lab { protocol: name, query }
+        | Route::Compare { script: name, query }
         | Route::Learn { lesson: name, query }
         | Route::Speed { name, query }
         | Route::Find { name, query }

@@ -37,11 +37,13 @@ fn a_lab_acts_with_the_program_and_its_protocol() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         let weights = weights();
-        for (name, cap) in size::labs(weights) {
+        let [(_, for_start), (_, for_embed)] = size::hosts(weights);
+        for (name, lab) in size::labs(weights) {
             let preset = presets::of(name).next().map(|it| format!("/{}?k=3", it.name));
             let embed = format!("#/embed/{name}{}", preset.unwrap_or_default());
-            let start = (name == HERO).then(String::new);
-            for address in [format!("#/lab/{name}"), embed].into_iter().chain(start) {
+            let start = (name == HERO).then(|| (String::new(), lab + for_start));
+            let own = [(format!("#/lab/{name}"), lab), (embed, lab + for_embed)];
+            for (address, cap) in own.into_iter().chain(start) {
                 page.open(&address).await?;
                 let before = page.fingerprint().await?;
                 page.keys("k").await?;

@@ -161,7 +161,8 @@ struct FrameResize {
 
 /// A new id for a SPLICE message.
 pub(crate) fn message_id() -> String {
-    format!("quorarium-{}", js_sys::Math::random())
+    // The number is an integer because the code that prints a float is a large download.
+    format!("quorarium-{}", js_sys::Math::random().to_bits())
 }
 
 /// Reports an element's height to the parent, now and whenever it changes.

@@ -10,6 +10,7 @@ use super::state::{LabState, SEED};
 use crate::catalog::find_protocol;
 use crate::link::route::no_protocol;
 use crate::protocols::ProtocolEntry;
+use crate::web::browser::lazy::lazy;
 use crate::web::embed::mailbox;
 use crate::web::player::page::{Embedding, Page};
 use crate::web::widgets::memo::{Memo, memo_keyed};
@@ -17,6 +18,8 @@ use crate::web::widgets::shell::lost;
 use host::EmbedHost;
 use std::rc::Rc;
 use yew::prelude::*;
+
+lazy!(CODE: fn(&Page, &str, &str) -> Html, embed, "", |it, protocol, _| page(it, protocol));
 
 /// The embedded lab of a protocol.
 pub fn page(page: &Page, protocol: &str) -> Html {

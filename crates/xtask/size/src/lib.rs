@@ -17,6 +17,9 @@ pub const CAP: u64 = 460 * 1024;
 /// What a service on top of a protocol may add to that, with its recipes and their stage, in bytes.
 pub const SERVICE_CAP: u64 = 110 * 1024;
 
+/// What the start page or an embed may add to that, with its own chunk, in bytes.
+const HOST_CAP: u64 = 32 * 1024;
+
 /// The services, each with the protocol whose file it needs too.
 const SERVICES: [(&str, &str); 2] = [("etcd", "raft"), ("zookeeper", "zab")];
 
@@ -92,7 +95,9 @@ pub struct Totals {
 
 /// True if something weighs more than it may.
 pub fn is_over(weights: &[Weight]) -> bool {
-    totals(weights).fonts > FONT_CAP || labs(weights).iter().any(|(name, bytes)| *bytes > cap(name))
+    totals(weights).fonts > FONT_CAP
+        || hosts(weights).iter().any(|(_, bytes)| *bytes > HOST_CAP)
+        || labs(weights).iter().any(|(name, bytes)| *bytes > cap(name))
 }
 
 fn protocol_below(name: &str) -> Option<&'static str> {
@@ -107,11 +112,7 @@ fn cap(lab: &str) -> u64 {
 /// file, and the longest of its scenarios.
 pub fn labs(weights: &[Weight]) -> Vec<(&str, u64)> {
     let first = totals(weights).first;
-    let own = |name: &str| {
-        let file = format!("{}{}-", LATER[0], name.replace('-', "_"));
-        let own = weights.iter().filter(|weight| weight.path.starts_with(&file));
-        own.map(|weight| weight.brotli).sum::<u64>()
-    };
+    let own = |name: &str| chunk(weights, name);
     let scenario = |name: &str| {
         let all =
             weights.iter().filter(|weight| weight.path.starts_with(&format!("scenarios/{name}.")));
@@ -120,6 +121,16 @@ pub fn labs(weights: &[Weight]) -> Vec<(&str, u64)> {
     let lab = |name: &str| first + own(name) + scenario(name) + protocol_below(name).map_or(0, own);
     let sources = weights.iter().filter_map(|weight| weight.path.strip_prefix(SOURCES));
     sources.filter_map(|file| file.strip_suffix(".json")).map(|name| (name, lab(name))).collect()
+}
+
+/// The chunks that the start page and an embed load in addition to a lab's files, with their sizes.
+pub fn hosts(weights: &[Weight]) -> [(&'static str, u64); 2] {
+    ["home", "embed"].map(|name| (name, chunk(weights, name)))
+}
+
+fn chunk(weights: &[Weight], name: &str) -> u64 {
+    let file = format!("{}{}-", LATER[0], name.replace('-', "_"));
+    weights.iter().filter(|weight| weight.path.starts_with(&file)).map(|weight| weight.brotli).sum()
 }
 
 /// Sums the weights up.
@@ -155,6 +166,9 @@ pub fn report(weights: &[Weight]) -> String {
             Some(cap(name)),
         ));
     }
+    for (name, bytes) in hosts(weights) {
+        lines.push_str(&total_line(&format!("added by the chunk {name}"), bytes, Some(HOST_CAP)));
+    }
     lines.push_str(&total_line("fonts", fonts, Some(FONT_CAP)));
     lines.push_str(&total_line("all that is fetched later", later, None));
     lines.push_str(&total_line("embed.js of other pages, under gzip", embed, Some(EMBED_CAP)));
@@ -182,7 +196,7 @@ fn visit(folder: &Path, inside: &str, weights: &mut Vec<Weight>) -> io::Result<(
             }
         } else if path != OFFLINE {
             let bytes = fs::read(entry.path())?;
-            let brotli = compressed(&bytes)?;
+            let brotli = brotli(&bytes)?.len() as u64;
             let gzip = if path == EMBED { Some(gzipped(&bytes)?) } else { None };
             weights.push(Weight { path, raw: bytes.len() as u64, brotli, gzip });
         }
@@ -190,11 +204,12 @@ fn visit(folder: &Path, inside: &str, weights: &mut Vec<Weight>) -> io::Result<(
     Ok(())
 }
 
-fn compressed(bytes: &[u8]) -> io::Result<u64> {
+/// Compresses a file as a host would, with brotli at its best.
+pub fn brotli(bytes: &[u8]) -> io::Result<Vec<u8>> {
     let mut out = Vec::new();
     let best = brotli::enc::BrotliEncoderParams { quality: 11, lgwin: 22, ..Default::default() };
     brotli::BrotliCompress(&mut &bytes[..], &mut out, &best)?;
-    Ok(out.len() as u64)
+    Ok(out)
 }
 
 fn gzipped(bytes: &[u8]) -> io::Result<u64> {
