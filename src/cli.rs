@@ -2,6 +2,7 @@
 
 mod compare;
 mod explore;
+mod first_screens;
 mod fleet;
 mod folder;
 mod grade;
@@ -84,6 +85,9 @@ enum Command {
     /// Print the picture of the cluster that index.html shows while the web app loads.
     #[command(hide = true)]
     FirstPicture,
+    /// Print the files that the first screen of each address needs, given the folder of the web app.
+    #[command(hide = true)]
+    FirstScreens { page: PathBuf },
     /// Test a protocol with random clusters, faults and requests. Exit code 0: no failure found; 1: a failure was found; 2: invalid input.
     Swarm(swarm::Arguments),
     /// Model-check every schedule from the end of a scenario, breadth first. Exit code 0: no violation within the bounds; 1: a violation was found; 2: invalid input; 3: the search was incomplete.
@@ -150,6 +154,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::Render(arguments) => print(render::render(&arguments, limits)?),
         Command::Explore(arguments) => explore::run(&arguments, limits),
         Command::FirstPicture => print(hero::first_picture().map_err(Failure::invalid)? + "\n"),
+        Command::FirstScreens { page } => print(first_screens::list(&page)?),
         Command::Swarm(arguments) => swarm::run(&arguments),
         Command::Completions { shell } => {
             let mut script = Vec::new();

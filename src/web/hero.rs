@@ -90,6 +90,25 @@ pub fn first_picture() -> Result<String, String> {
         let picture = svg::document(&shapes.collect::<Vec<_>>(), frame, "");
         format!("<div class=\"stage {class}\">{picture}</div>")
     });
+    let leader = leader(&state).ok_or("The start page's cluster has no leader.")?;
+    let data = format!("data-leader=\"{leader}\" data-fingerprint=\"{}\"", fingerprint(&state));
     // The picture is hidden from screen readers, because the text next to it says the same thing.
-    Ok(format!("<div class=\"first-picture\" aria-hidden=\"true\">{}</div>", pictures.concat()))
+    Ok(format!(
+        "<div class=\"first-picture\" {data} aria-hidden=\"true\">{}</div>",
+        pictures.concat()
+    ))
+}
+
+/// The statement for a click on "Crash" in the first picture, or `None` if that picture showed a different state.
+#[cfg(target_arch = "wasm32")]
+pub(super) fn early_crash(state: &LabState, pictured: &str) -> Option<String> {
+    leader(state).filter(|_| pictured == fingerprint(state)).map(|name| format!("crash {name}"))
+}
+
+fn leader(state: &LabState) -> Option<&str> {
+    Some(&state.run.node(state.run.shown.scene.leader()?)?.name)
+}
+
+fn fingerprint(state: &LabState) -> String {
+    format!("{:016x}", state.run.shown.fingerprint)
 }

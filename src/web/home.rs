@@ -29,6 +29,9 @@ const STYLE: &str = concat!(
 
 lazy!(CODE: Draw, home, STYLE, |it, _, _| page(it));
 
+/// The attribute in which first_screen.js records a click on "Crash", as the fingerprint of the picture that was shown.
+const EARLY_CRASH: &str = "data-crash";
+
 /// The host of the page's cluster, which plays by itself.
 struct Hero;
 
@@ -37,7 +40,13 @@ impl LabHost for Hero {
         let mut state = hero::open()?;
         state.view_options.can_present = false;
         state.sharing.host_address = Some(location::page());
-        if !browser::prefers_reduced_motion() {
+        state.playback.reduced_motion = browser::prefers_reduced_motion();
+        let root = gloo_utils::document_element();
+        let pictured = root.get_attribute(EARLY_CRASH).unwrap_or_default();
+        let _ = root.remove_attribute(EARLY_CRASH);
+        if let Some(statement) = hero::early_crash(&state, &pictured) {
+            self.apply(&mut state, UiAction::Statement(statement));
+        } else if !state.playback.reduced_motion {
             state.apply(UiAction::TogglePlay);
         }
         Ok(state)

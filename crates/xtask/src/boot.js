@@ -41,6 +41,7 @@
     await init({ module_or_path: program });
   } catch (error) {
     await parsed;
+    root.classList.add("failed");
     const again = document.createElement("button");
     again.className = "btn lg";
     again.textContent = "Try again";

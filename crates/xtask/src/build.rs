@@ -1,7 +1,7 @@
 //! Builds the page: compiles it to wasm, splits it, generates the JavaScript bindings, and writes `dist/` with
 //! content-hashed names.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -14,6 +14,7 @@ use wasm_bindgen_cli_support::Bindgen;
 
 use crate::bundles;
 use crate::data;
+use crate::first_screen;
 use crate::install;
 use crate::links::{self, Kind, Link};
 use crate::project::{Project, WASM, describe, printed};
@@ -60,6 +61,8 @@ pub fn build(project: &Project, profile: Profile) -> Result<()> {
         .context("could not read index.html, the page to build")?;
     let links = links::read(&html)?;
     let mut dist = Dist { folder: project.dist(), written: BTreeSet::new() };
+    // The data comes first, because the boot script lists some of its files.
+    dist.written.extend(data::write(project, &dist.folder)?);
     let mut style = style(project, &links, &mut dist)?;
     let mut page = String::new();
     let mut at = 0;
@@ -79,7 +82,6 @@ pub fn build(project: &Project, profile: Profile) -> Result<()> {
     }
     page += &html[at..];
     let mut page = with_first_picture(project, &page)?;
-    dist.written.extend(data::write(project, &dist.folder)?);
     if profile == Profile::Debug {
         page += sources::DEBUG_MARK;
     } else {
@@ -194,9 +196,13 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
         script = relinked(&script, &format!("./snippets/{path}"), &name);
         preloads.push(name);
     }
+    let mut chunks = BTreeMap::new();
     let loader = bundles::bundle(&parts, |name, bytes| {
-        dist.write_hashed(&format!("{}{name}", LATER[0]), "bin", bytes)
+        let file = dist.write_hashed(&format!("{}{name}", LATER[0]), "bin", bytes)?;
+        chunks.insert(name.to_owned(), file.clone());
+        Ok(file)
     })?;
+    let first_screen = first_screen::script(project, &dist.folder, &chunks)?;
     // The two scripts import each other, so both names use one fingerprint of their combined content.
     let both = fingerprint(format!("{script}{loader}").as_bytes());
     let (js, later) = (format!("{bin}-{both:016x}.js"), format!("later-{both:016x}.js"));
@@ -206,7 +212,7 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
         let script = script.replace("{{js}}", &js).replace("{{wasm}}", &wasm);
         dist.write_hashed(name, "js", slim(&script).as_bytes())
     };
-    let boot = starter("boot", include_str!("boot.js"))?;
+    let boot = starter("boot", &format!("{}{first_screen}", include_str!("boot.js")))?;
     let worker = starter("worker", include_str!("worker.js"))?;
     preloads.extend([js, later]);
     let preload = |name: &String| format!("<link rel=\"modulepreload\" href=\"./{name}\">\n");

@@ -11,6 +11,7 @@ mod bundles;
 mod data;
 mod digest;
 mod files;
+mod first_screen;
 mod install;
 mod join_scripts;
 mod keep_deployed;

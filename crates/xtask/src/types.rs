@@ -16,6 +16,9 @@ use crate::project::{Project, on_path, run};
 const FOLDER: &str = "tests/types";
 const FILES: [&str; 4] = ["example.ts", "element.ts", "package.json", "tsconfig.json"];
 
+/// The page's scripts that have JSDoc types.
+const TYPED_SCRIPTS: [&str; 1] = ["crates/xtask/src/first_screen.js"];
+
 /// Puts the project together as somebody would who has installed the package, compiles it and runs it.
 pub fn check(project: &Project) -> Result<()> {
     let node = on_path("node").context("node is not on the PATH: install Node.js and npm")?;
@@ -31,7 +34,12 @@ pub fn check(project: &Project) -> Result<()> {
     }
     uses_every_call(&package, &from)?;
     let compiler = from.join("node_modules/typescript/bin/tsc");
-    run(Command::new(&node).arg(compiler).args(["--strict", "-p", "."]).current_dir(&here))?;
+    run(Command::new(&node).arg(&compiler).args(["--strict", "-p", "."]).current_dir(&here))?;
+    run(Command::new(&node)
+        .arg(&compiler)
+        .args(["--strict", "--noEmit", "--allowJs", "--checkJs", "--target", "es2022"])
+        .args(TYPED_SCRIPTS)
+        .current_dir(&project.root))?;
     run(Command::new(&node).arg("example.js").current_dir(&here))?;
     // A site that is rendered on a server imports the element where there is no document.
     run(Command::new(&node)

@@ -1,0 +1,103 @@
+// Runs after boot.js, while the program is still on its way. It starts the other downloads that the address needs, shows
+// that address's loading screen, and records a click on "Crash" for the program to apply.
+{
+  /**
+   * The title and the files of each address, which the build takes from `quorarium first-screens`.
+   * @type {Map<string, string[]>}
+   */
+  const screens = new Map(Object.entries({/* screens */}));
+  const root = document.documentElement;
+  /** @type {Set<string>} */
+  const requested = new Set();
+
+  /**
+   * The row of the longest listed prefix of a path, or an empty row.
+   * @param {string[]} path
+   * @returns {string[]}
+   */
+  const rowOf = path => screens.get(path.join("/")) ?? (path.length > 1 ? rowOf(path.slice(0, -1)) : []);
+
+  /** Reads the address. A wrong guess only wastes a download, because the program fetches whatever it needs. */
+  const visited = () => {
+    const [place, ...rest] = location.hash.slice(1).split("?");
+    const query = new URLSearchParams(rest.join("?"));
+    const path = place.split("/").filter(Boolean);
+    const isEmbed = path[0] === "embed";
+    if (isEmbed) path.shift();
+    if (isEmbed && screens.has(`lab/${path[0]}`)) path.unshift("lab");
+    // A course has its own lessons, even if their names are the same as ours.
+    if (query.has("course")) path.splice(1);
+    const isLab = path[0] === "lab";
+    if (isLab) path.push(query.get("scenario") ?? "");
+    const [title, ...files] = rowOf(path);
+    const options = [
+      root.dataset.lang && [`lang=${root.dataset.lang.split("-")[0]}`, ...path],
+      isLab && isEmbed && ["with=embed"],
+      isLab && query.has("v") && ["with=views"],
+      query.has("present") && [isLab || path[0] === "learn" ? "with=present" : "with=slides"],
+    ];
+    files.push(...options.flatMap(option => (option ? rowOf(option).slice(1) : [])));
+    return { title, files, isEmbed, theme: query.get("theme") };
+  };
+
+  /** Starts the downloads. The program's own `fetch` of the same file later receives the preloaded response. */
+  const preload = () => {
+    // The single-file version has no worker, and no files to download.
+    if (!document.querySelector("meta[name=worker]")) return;
+    for (const file of visited().files) {
+      const href = new URL(file, document.baseURI).href;
+      if (requested.has(href) || performance.getEntriesByName(href).length) continue;
+      requested.add(href);
+      const link = Object.assign(document.createElement("link"), { rel: "preload", as: "fetch", crossOrigin: "", href });
+      document.head.append(link);
+    }
+  };
+
+  /** @param {string} selector An element that index.html contains. */
+  const find = selector => /** @type {HTMLElement} */ (document.querySelector(selector));
+
+  /** Replaces the start page with a loading screen, which covers the program until that has drawn the page. */
+  const showLoadingScreen = () => {
+    const { title, isEmbed } = visited();
+    const app = find("#app");
+    app.after(/** @type {HTMLTemplateElement} */ (find("#opening")).content);
+    if (!isEmbed) find(".opening").prepend(find(".top"));
+    app.replaceChildren();
+    new MutationObserver((_, observer) => {
+      if (!app.querySelector(":scope > :not(.shell[aria-busy])")) return;
+      observer.disconnect();
+      find(".opening").remove();
+    }).observe(app, { childList: true, subtree: true, attributeFilter: ["aria-busy"] });
+    find(".opening h1").textContent = title || "Quorarium";
+    if (title) document.title = `${title} | Quorarium`;
+  };
+
+  /** Enables the start page's button. The program crashes the leader only if it starts in the state with this fingerprint. */
+  const offerCrash = () => {
+    const picture = find(".first-picture").dataset;
+    const button = find("#early-crash");
+    button.append(`Crash ${picture.leader}`);
+    button.hidden = false;
+    button.onclick = () => {
+      if (root.dataset.crash) return;
+      button.setAttribute("aria-disabled", "true");
+      root.dataset.crash = picture.fingerprint;
+      find("#boot-status > span").textContent = `${picture.leader} will crash as soon as the simulator has loaded.`;
+    };
+  };
+
+  // Fonts wait for the program so that they do not compete with it. If this script came from the cache, so will they.
+  const [own] = performance.getEntriesByName(document.querySelector("script")?.src ?? "");
+  root.classList.toggle("uncached", own instanceof PerformanceResourceTiming && own.transferSize > 0);
+  const { isEmbed, theme } = visited();
+  if (isEmbed && (theme === "dark" || theme === "light")) root.dataset.theme = theme;
+  preload();
+  // This must happen before DOMContentLoaded, when boot.js may write an error into the screen.
+  const prepare = root.classList.contains("elsewhere") ? showLoadingScreen : offerCrash;
+  if (document.readyState === "loading") document.addEventListener("readystatechange", prepare, { once: true });
+  else prepare();
+  addEventListener("hashchange", () => {
+    delete root.dataset.crash;
+    preload();
+  });
+}

@@ -1,0 +1,116 @@
+//! Lists what the first screen of each address needs, so that the page can download those files alongside the program.
+//! The browser test `first_screen` compares this list with the files that the program then asks for.
+
+use super::Failure;
+use quorarium::catalog::{entries, find_protocol};
+use quorarium::compare::COMPARISONS;
+use quorarium::find::{ADVERSARY, undecided};
+use quorarium::language::{ENGLISH, LANGUAGES};
+use quorarium::lesson::course::lessons;
+use quorarium::lesson::{Block, Lesson};
+use quorarium::presets;
+use quorarium::scenario::parse::parse;
+use quorarium::web::hero::HERO;
+use serde_json::{Map, Value};
+use std::fs;
+use std::path::Path;
+
+/// For each address without its `#/`, a title followed by the files that it needs. A name without a slash is a chunk of
+/// the program. An address that is not listed uses the longest listed prefix.
+#[derive(Default)]
+struct Screens(Map<String, Value>);
+
+impl Screens {
+    fn add(&mut self, address: &str, title: &str, own: &[&str], more: &[String]) {
+        let more = more.iter().map(String::as_str);
+        let row = [title].into_iter().chain(own.iter().copied()).chain(more);
+        self.0.insert(address.to_string(), row.collect());
+    }
+
+    fn add_lesson(&mut self, id: &str, page: &Path) -> Result<(), String> {
+        let file = lesson_file(id, None);
+        let bytes = fs::read(page.join(&file)).map_err(|error| format!("{file}: {error}"))?;
+        let lesson = Lesson::from_bytes(&bytes).map_err(|error| format!("{file}: {error}"))?;
+        let first = lesson.order(|_| false).first().copied().unwrap_or_default();
+        let (own, usual) = (["learn", &file], chunks_of_part(&lesson, first));
+        self.add(&format!("learn/{id}"), &lesson.title, &own, &usual);
+        for part in 0..lesson.parts.len() {
+            let chunks = chunks_of_part(&lesson, part);
+            if chunks != usual {
+                self.add(&format!("learn/{id}/{}", part + 1), &lesson.title, &own, &chunks);
+            }
+        }
+        for tag in &lesson.translations {
+            let file = lesson_file(id, Some(tag));
+            self.add(&format!("lang={tag}/learn/{id}"), "", &[&file], &language_files(tag));
+        }
+        Ok(())
+    }
+}
+
+/// The list as JSON. `page` is the folder of the web app, which must already contain the compiled lessons.
+pub fn list(page: &Path) -> Result<String, Failure> {
+    let mut screens = Screens::default();
+    screens.add("", "", &["home"], &chunks(HERO));
+    screens.add("learn", "Lessons", &["learn"], &[]);
+    screens.add("studio", "Embed", &["studio"], &[]);
+    screens.add("notes", "Notes", &["notes_window"], &[]);
+    screens.add("multi-raft", "Multi-Raft", &["fleet", "raft"], &[]);
+    screens.add("speed", "Performance", &["speed", "raft", "experiments/list.bin"], &[]);
+    screens.add("compare", "Compare", &["compare"], &[]);
+    for comparison in COMPARISONS {
+        let address = format!("compare/{}", comparison.name);
+        screens.add(&address, "Compare", &["compare"], &chunks_of_scenario(comparison.text));
+    }
+    let searches = entries().map(|entry| (format!("find/{}", entry.name), entry.name));
+    let first = entries().take(1).map(|entry| ("find".to_string(), entry.name));
+    let adversary = (format!("find/{ADVERSARY}"), undecided::PROTOCOL);
+    for (address, protocol) in searches.chain(first).chain([adversary]) {
+        screens.add(&address, "Find a bug", &["find"], &chunks(protocol));
+    }
+    for entry in entries() {
+        let (name, title) = (entry.name, format!("{} lab", entry.title));
+        screens.add(&format!("lab/{name}"), &title, &[], &chunks(name));
+        for preset in presets::names(name) {
+            let file = presets::file(name, preset);
+            screens.add(&format!("lab/{name}/{preset}"), &title, &[&file], &chunks(name));
+        }
+    }
+    for lesson in lessons() {
+        screens.add_lesson(lesson.id, page).map_err(Failure::invalid)?;
+    }
+    // These are not addresses. The page adds them to an address that has the corresponding option.
+    for chunk in ["embed", "views", "present", "slides"] {
+        screens.add(&format!("with={chunk}"), "", &[chunk], &[]);
+    }
+    for (tag, _) in LANGUAGES.iter().filter(|(tag, _)| *tag != ENGLISH) {
+        screens.add(&format!("lang={tag}"), "", &[], &language_files(tag));
+    }
+    Ok(format!("{}\n", Value::Object(screens.0)))
+}
+
+fn lesson_file(id: &str, translation: Option<&str>) -> String {
+    format!("lessons/{}", Lesson::file_name(id, translation))
+}
+
+fn language_files(tag: &str) -> [String; 2] {
+    ["language".to_string(), format!("languages/{tag}.bin")]
+}
+
+/// The chunk of a protocol, or those of a service and the protocol below it.
+fn chunks(protocol: &str) -> Vec<String> {
+    let names = find_protocol(protocol).into_iter().flat_map(|it| [it.on, Some(it.name)]);
+    names.flatten().map(|name| name.replace('-', "_")).collect()
+}
+
+fn chunks_of_scenario(text: &str) -> Vec<String> {
+    parse(text).unwrap_or_default().protocols().into_iter().flat_map(chunks).collect()
+}
+
+fn chunks_of_part(lesson: &Lesson, part: usize) -> Vec<String> {
+    match lesson.set_up_of(part).and_then(|at| lesson.parts[at].blocks.first()) {
+        _ if lesson.has_fleet(part) => vec!["raft".to_string(), "fleet_lesson".to_string()],
+        Some(Block::Scenario(text)) => chunks_of_scenario(text),
+        _ => Vec::new(),
+    }
+}
