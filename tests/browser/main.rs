@@ -29,6 +29,7 @@ mod every_page;
 mod fault_table;
 mod faults;
 mod find;
+mod first_screen;
 mod fleet;
 mod frozen;
 mod gestures;

@@ -9,12 +9,13 @@ pub mod files;
 mod sources;
 
 use std::fs;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 use std::thread;
 
-use tiny_http::{Response, Server};
+use tiny_http::{Request, Response, Server};
 
 /// The folder of the page on its host.
 const FOLDER: &str = "/a/b/";
@@ -94,7 +95,7 @@ pub fn with_files(name: &str, put: impl FnOnce(&Path)) -> String {
     served(folder, FOLDER)
 }
 
-fn copy(from: &Path, to: &Path) -> std::io::Result<()> {
+fn copy(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let path = entry?.path();
@@ -133,16 +134,25 @@ pub fn served(folder: PathBuf, path: &'static str) -> String {
 
 /// The same, by a host that sends these header lines with every file.
 pub fn served_with(folder: PathBuf, path: &'static str, headers: String) -> String {
+    served_by(path, move |request, rest| files::respond(request, &folder, rest, &headers))
+}
+
+/// Serves the addresses under a path with a function, which gets the rest of each address.
+pub fn served_by(
+    path: &'static str,
+    respond: impl Fn(Request, &str) -> io::Result<()> + Send + Sync + 'static,
+) -> String {
+    let respond = Arc::new(respond);
     let server = Server::http("127.0.0.1:0").expect("a free port on 127.0.0.1");
     let address = server.server_addr().to_ip().expect("the server has an address");
     thread::spawn(move || {
         for request in server.incoming_requests() {
-            let (folder, headers) = (folder.clone(), headers.clone());
+            let respond = respond.clone();
             // Each by itself: a browser may let one answer wait until it has another.
             thread::spawn(move || {
                 // A browser that closes a connection early is no concern of ours.
                 let _ = match request.url().strip_prefix(path).map(str::to_owned) {
-                    Some(rest) => files::respond(request, &folder, &rest, &headers),
+                    Some(rest) => respond(request, &rest),
                     None => request.respond(Response::empty(404)),
                 };
             });
