@@ -1,4 +1,4 @@
-//! The page's figures in Chromium: what a frame costs while it plays, a seek with redraw, and the time until it answers.
+//! The page's figures in Chromium: what a frame costs while it plays, a seek with redraw, and the time of a first visit.
 //!
 //! `cargo xtask bench` prints them. Nothing passes or fails on a figure.
 #![cfg(not(target_arch = "wasm32"))]
@@ -23,6 +23,8 @@ mod page;
 #[allow(dead_code)]
 #[path = "../browser/site.rs"]
 mod site;
+
+mod first_visit;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -311,23 +313,6 @@ fn figures() {
         times.sort_by(f64::total_cmp);
         println!("seek with redraw in 10,000 steps, median, ms  {:.2}", times[100]);
         println!("seek with redraw in 10,000 steps, p95, ms     {:.2}", times[190]);
-        Ok(())
-    });
-    browser.run(async |page| {
-        let watch = "new MutationObserver((_, me) => {
-            if (document.querySelector('.lab .node')) {
-                window.answers_at = performance.now(); me.disconnect();
-            }
-        }).observe(document, { childList: true, subtree: true })";
-        let script = json!({ "source": watch });
-        page.cdp().send_raw("Page.addScriptToEvaluateOnNewDocument", script).await?;
-        let mut times = Vec::new();
-        for _ in 0..7 {
-            page.open("#/lab/raft").await?;
-            times.push(page.evaluate("return window.answers_at").await?.convert::<f64>()?);
-        }
-        times.sort_by(f64::total_cmp);
-        println!("from navigation to a lab that answers, ms     {:.0}", times[3]);
         Ok(())
     });
 }

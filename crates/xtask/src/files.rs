@@ -42,7 +42,7 @@ pub fn respond(request: Request, root: &Path, path: &str, more: &str) -> io::Res
 }
 
 /// The file for an address. A folder resolves to its index.html.
-fn locate(root: &Path, path: &str) -> Option<PathBuf> {
+pub fn locate(root: &Path, path: &str) -> Option<PathBuf> {
     let path = path.split(['?', '#']).next().unwrap_or_default();
     let decoded = percent_decoded(path)?;
     let mut file = root.to_owned();
