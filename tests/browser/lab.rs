@@ -275,3 +275,26 @@ fn a_size_counts_what_a_cluster_line_counts() {
         page.assert_no_console_errors().await
     });
 }
+
+#[test]
+fn during_fast_playback_every_part_follows_the_run_and_after_a_pause_all_agree() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
+        page.open("#/lab/raft").await?;
+        page.press(".transport .steps").await?;
+        page.act("speed 64").await?;
+        page.press(".transport .play").await?;
+        let steps = "['.transport .steps b', '.scrub', '.ev.now .no']
+            .map(it => document.querySelector(it))
+            .map(it => Number((it?.value ?? it?.textContent)?.match(/\\d+/)))";
+        page.until("later steps in all parts", &format!("{steps}.every(it => it > 60)")).await?;
+        page.sees(".claim .headline", "lead").await?;
+        page.sees(".stage .role.now", "leader").await?;
+        page.press(".transport .play").await?;
+        page.reach_control(".transport .play", "Play").await?;
+        let steps: Vec<u64> = page.evaluate(&format!("return {steps}")).await?.convert()?;
+        assert_eq!(steps, [steps[0]; 3]);
+        page.assert_no_console_errors().await
+    });
+}
