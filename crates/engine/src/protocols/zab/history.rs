@@ -8,6 +8,7 @@ use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::value::Value;
 use crate::translation::tr;
 use std::fmt;
+use std::hash::{Hash, Hasher};
 
 /// A transaction identifier: the epoch of the primary that broadcast it, and its position among that primary's broadcasts.
 ///
@@ -85,9 +86,17 @@ impl fmt::Display for Transaction {
 }
 
 /// A history h: transactions by index, from 1.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
     transactions: SharedVec<Transaction>,
+    /// The number of leading transactions whose zxids increase. This is all of them unless a rule is off.
+    sorted: u64,
+}
+
+impl Hash for History {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.transactions.hash(state);
+    }
 }
 
 impl History {
@@ -127,12 +136,24 @@ impl History {
 
     /// The index of a transaction.
     pub fn index_of(&self, zxid: Zxid) -> Option<u64> {
-        (1..=self.len()).rev().find(|index| self.zxid(*index) == zxid)
+        let is_it = |index: &u64| *index > 0 && self.zxid(*index) == zxid;
+        self.unsorted().find(is_it).or_else(|| Some(self.search_sorted(zxid)).filter(is_it))
     }
 
     /// The last index whose zxid is not above this one; 0 if there is none.
     pub fn index_up_to(&self, zxid: Zxid) -> u64 {
-        (1..=self.len()).rev().find(|index| self.zxid(*index) <= zxid).unwrap_or(0)
+        let unsorted = self.unsorted().find(|index| self.zxid(*index) <= zxid);
+        unsorted.unwrap_or_else(|| self.search_sorted(zxid))
+    }
+
+    /// The indexes after the sorted part, from the last one down.
+    fn unsorted(&self) -> impl Iterator<Item = u64> {
+        (self.sorted + 1..=self.len()).rev()
+    }
+
+    /// The last index in the sorted part whose zxid is not above this one.
+    fn search_sorted(&self, zxid: Zxid) -> u64 {
+        last_where(self.sorted, |index| self.zxid(index) <= zxid)
     }
 
     /// All transactions in order.
@@ -147,6 +168,9 @@ impl History {
 
     /// Appends a transaction and returns its index.
     pub fn push(&mut self, transaction: Transaction) -> u64 {
+        if self.sorted == self.len() && (self.is_empty() || self.last() < transaction.zxid) {
+            self.sorted += 1;
+        }
         self.transactions.push(transaction);
         self.len()
     }
@@ -154,6 +178,7 @@ impl History {
     /// Drops everything after an index.
     pub fn truncate(&mut self, index: u64) {
         self.transactions.truncate(usize::try_from(index).unwrap_or(usize::MAX));
+        self.sorted = self.sorted.min(index);
     }
 
     /// The digest of the first `index` transactions.
@@ -163,13 +188,29 @@ impl History {
 
     /// The length of the common prefix of two histories.
     pub fn common_with(&self, other: &History) -> u64 {
-        self.iter().zip(other.iter()).take_while(|(own, theirs)| own == theirs).count() as u64
+        let is_common = |index| self.prefix_digest(index) == other.prefix_digest(index);
+        last_where(self.len().min(other.len()), is_common)
     }
 
     /// True if the other history begins with all of this one.
     pub fn is_prefix_of(&self, other: &History) -> bool {
         self.transactions.is_prefix_of(&other.transactions)
     }
+}
+
+/// The last index up to `end` at which a condition holds, or 0. The condition must hold at all earlier indexes too.
+///
+/// The answer is usually near the end, so the search starts there, with steps that double in length.
+fn last_where(end: u64, holds: impl Fn(u64) -> bool) -> u64 {
+    let (mut low, mut high, mut step) = (end, end + 1, 1);
+    while low > 0 && !holds(low) {
+        (low, high, step) = (low.saturating_sub(step), low, 2 * step);
+    }
+    while high - low > 1 {
+        let middle = low.midpoint(high);
+        if holds(middle) { low = middle } else { high = middle }
+    }
+    low
 }
 
 /// The first transaction and the last, in sentences.
@@ -192,6 +233,48 @@ impl<'a> IntoIterator for &'a History {
 
 impl FromIterator<Transaction> for History {
     fn from_iter<I: IntoIterator<Item = Transaction>>(transactions: I) -> Self {
-        History { transactions: transactions.into_iter().collect() }
+        let mut history = History::default();
+        for transaction in transactions {
+            history.push(transaction);
+        }
+        history
+    }
+}
+
+// proptest runs natively only.
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+    use proptest::collection::vec;
+    use proptest::prelude::*;
+
+    proptest! {
+        #[test]
+        fn searches_agree_with_full_scans(
+            length in 0u64..60,
+            cut in 0u64..70,
+            tail in vec((0u64..6, 0u64..16), 0..8),
+            tail_cut in 0u64..90,
+        ) {
+            let transaction =
+                |(epoch, counter)| Transaction { zxid: Zxid { epoch, counter }, command: Command::noop() };
+            let original: History = (0..length).map(|at| transaction((1 + at / 15, 1 + at % 15))).collect();
+            // The tail is in any order, as it can be when a rule is off.
+            let mut history = original.clone();
+            history.truncate(cut);
+            for zxid in tail {
+                history.push(transaction(zxid));
+            }
+            history.truncate(tail_cut);
+
+            for zxid in (0..6 * 17).map(|it| Zxid { epoch: it / 17, counter: it % 17 }) {
+                let scan = || (1..=history.len()).rev();
+                prop_assert_eq!(history.index_of(zxid), scan().find(|at| history.zxid(*at) == zxid));
+                let up_to = scan().find(|at| history.zxid(*at) <= zxid).unwrap_or(0);
+                prop_assert_eq!(history.index_up_to(zxid), up_to);
+            }
+            let common = history.iter().zip(original.iter()).take_while(|(a, b)| a == b).count();
+            prop_assert_eq!(history.common_with(&original), common as u64);
+        }
     }
 }
