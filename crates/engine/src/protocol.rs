@@ -38,7 +38,7 @@ use epoch::Epoch;
 use given::Stated;
 use headline::Headline;
 use inspect::{BallotRow, Inspect, NodeView};
-use invariant::{Check, Invariant, Witness};
+use invariant::{Check, Invariant, Report, Witness};
 use membership::{AdminRequest, Configuration};
 use options::Settings;
 use outbox::{Outbox, Proposal, Request, WriteId};
@@ -152,6 +152,14 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     }
     /// The invariants, each with its check.
     fn invariants() -> &'static [(Invariant, Check<Self>)];
+    /// Runs the checks of all invariants. A protocol overrides this if its checks can share some of their work.
+    fn check(ghost: &Self::Ghost, witness: &dyn Witness<Self>, report: Report) {
+        for (invariant, check) in Self::invariants() {
+            if let Err(seen) = check(ghost, witness) {
+                report(invariant.name, seen);
+            }
+        }
+    }
     /// Records in the ghost the state of the node that just changed.
     fn observe(ghost: &mut Self::Ghost, witness: &dyn Witness<Self>);
     /// Clears the ghost's record of a node whose disk was wiped, because it does not bind the replacement node.

@@ -207,11 +207,7 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
     ) {
         let ghost = ghost.write::<P::Ghost>();
         let witness = Typed::<P>::new(witness);
-        for (invariant, check) in P::invariants() {
-            if let Err(seen) = check(ghost, &witness) {
-                broken(invariant.name, seen);
-            }
-        }
+        P::check(ghost, &witness, broken);
         P::observe(ghost, &witness);
     }
     fn headline(

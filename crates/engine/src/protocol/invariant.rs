@@ -19,14 +19,35 @@ pub struct Invariant {
 /// The ghost still holds what was known before this event.
 pub type Check<P> = fn(&<P as Protocol>::Ghost, &dyn Witness<P>) -> Result<(), String>;
 
-/// The invariants of a protocol: its type, and for each invariant its name, paper and section, sentence and check. All
-/// of them are `INVARIANTS`, in this order.
+/// Receives the name of each violated invariant, with a sentence that describes the violation.
+pub type Report<'r> = &'r mut dyn FnMut(&'static str, String);
+
+/// Declares the invariants of a protocol, each with its name, paper and section, description and check.
+///
+/// A check takes a `Change`, which holds what several checks need to know about one event. The protocol defines that type,
+/// with a function `of(ghost, witness)` that returns `None` if there is nothing to check. The macro defines `INVARIANTS`,
+/// whose checks can be called one by one, and `check`, which computes the `Change` once for all of them.
 macro_rules! invariants {
     ($protocol:ty; $($name:literal, $section:literal, $says:literal, $check:expr;)*) => {
         /// All invariants.
         pub static INVARIANTS: &[($crate::protocol::invariant::Invariant, $crate::protocol::invariant::Check<$protocol>)] = &[
-            $(($crate::protocol::invariant::Invariant { name: $name, section: $section, description: $says }, $check)),*
+            $((
+                $crate::protocol::invariant::Invariant { name: $name, section: $section, description: $says },
+                |ghost, witness| Change::of(ghost, witness).map_or(Ok(()), |change| $check(&change)),
+            )),*
         ];
+
+        /// Checks all invariants, in order.
+        pub(super) fn check(
+            ghost: &Ghost,
+            witness: &dyn $crate::protocol::invariant::Witness<$protocol>,
+            report: $crate::protocol::invariant::Report,
+        ) {
+            let Some(change) = Change::of(ghost, witness) else { return };
+            $(if let Err(seen) = $check(&change) {
+                report($name, seen);
+            })*
+        }
     };
 }
 pub(crate) use invariants;

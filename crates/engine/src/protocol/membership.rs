@@ -30,6 +30,11 @@ impl Configuration {
         Configuration::new(cluster, cluster.founders(), NodeSet::EMPTY)
     }
 
+    /// True if it is the configuration with which the cluster began.
+    pub(crate) fn is_first(&self, cluster: &Cluster) -> bool {
+        self.voters == cluster.founders() && (self.old_voters | self.learners).is_empty()
+    }
+
     /// True while a majority of the old voters and one of the new are needed.
     pub fn is_joint(&self) -> bool {
         !self.old_voters.is_empty()

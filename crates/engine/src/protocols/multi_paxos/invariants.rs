@@ -70,45 +70,74 @@ invariants! {
         no_gap_executed;
 }
 
-fn changed(witness: &dyn Witness<MultiPaxos>) -> Option<(&MultiPaxos, &str)> {
-    let node = witness.changed();
-    Some((witness.node(node)?, witness.cluster().name(node)))
+/// The node that handled the last event, with the ghost from before that event.
+struct Change<'a> {
+    ghost: &'a Ghost,
+    witness: &'a dyn Witness<MultiPaxos>,
+    node: &'a MultiPaxos,
+    /// The node's state after its previous event.
+    before: Option<&'a Remembered>,
+    new: New<'a>,
 }
 
-fn before<'g>(ghost: &'g Ghost, witness: &dyn Witness<MultiPaxos>) -> Option<&'g Remembered> {
-    ghost.nodes.get(&witness.changed())
+impl<'a> Change<'a> {
+    /// Returns `None` if the node is down.
+    fn of(ghost: &'a Ghost, witness: &'a dyn Witness<MultiPaxos>) -> Option<Self> {
+        let node = witness.node(witness.changed())?;
+        let before = ghost.nodes.get(&node.me);
+        Some(Change { ghost, witness, node, before, new: New::of(node, before, witness) })
+    }
+
+    fn name(&self) -> &str {
+        self.witness.cluster().name(self.node.me)
+    }
 }
 
-/// The values that are in `after` and were not in `before`.
-fn new_in<T: Clone + PartialEq>(before: Option<&Slots<T>>, after: &Slots<T>) -> Vec<(u64, T)> {
-    let nothing = Slots::default();
-    let new = after.changed_since(before.unwrap_or(&nothing));
-    new.map(|(slot, value)| (slot, value.clone())).collect()
-}
-
-/// Votes of the changed node that had not reached its disk before.
-struct Votes {
+/// What a node has gained since its previous event.
+struct New<'a> {
+    /// The votes that are new in its log.
+    accepted: Vec<(u64, &'a Vote)>,
     /// The votes that have now reached the disk. A vote that a later one replaced before the fsync also counts as cast,
     /// because both replies are sent together.
-    cast: Vec<(u64, Vote)>,
-    /// The votes that are still not on disk.
-    pending: Vec<(u64, Vote)>,
+    cast: Vec<(u64, &'a Vote)>,
+    /// The values that it has learned.
+    learned: Vec<(u64, &'a Decree)>,
 }
 
-impl Votes {
-    fn of(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Self {
-        let (mut all, before) = (Vec::new(), before(ghost, witness));
-        if let Some((node, _)) = changed(witness) {
-            all.extend(before.into_iter().flat_map(|before| before.pending.iter().cloned()));
-            all.extend(new_in(before.map(|before| &before.log), &node.stable.log));
-        }
-        let disk = &witness.disk(witness.changed()).log;
-        let is_cast = |(slot, vote): &(u64, Vote)| {
-            disk.get(*slot).is_some_and(|there| there == vote || there.ballot > vote.ballot)
-        };
-        let (cast, pending) = all.into_iter().partition(is_cast);
-        Votes { cast, pending }
+impl<'a> New<'a> {
+    fn of(
+        node: &'a MultiPaxos,
+        before: Option<&'a Remembered>,
+        witness: &dyn Witness<MultiPaxos>,
+    ) -> Self {
+        let accepted = node.stable.log.new_since(before.map(|before| &before.log));
+        let learned = node.decided.new_since(before.map(|before| &before.decided));
+        let pending = before.map_or(&[][..], |before| &before.pending);
+        let disk = &witness.disk(node.me).log;
+        let votes =
+            pending.iter().map(|(slot, vote)| (*slot, vote)).chain(accepted.iter().copied());
+        let cast = votes.filter(|(slot, vote)| is_cast(disk, *slot, vote)).collect();
+        New { accepted, cast, learned }
     }
+
+    /// The values that the node has just made chosen with its votes, or learned.
+    fn chosen(
+        &self,
+        ghost: &Ghost,
+        me: NodeId,
+        size: usize,
+    ) -> impl Iterator<Item = (u64, &'a Decree)> {
+        let is_chosen = move |(slot, vote): &&(u64, &Vote)| {
+            ghost.count(*slot, vote.ballot, &vote.decree, Some(me)) >= majority(size)
+        };
+        let by_vote = self.cast.iter().filter(is_chosen).map(|(slot, vote)| (*slot, &vote.decree));
+        by_vote.chain(self.learned.iter().copied())
+    }
+}
+
+/// True if a disk holds a vote, or a later one that replaced it.
+fn is_cast(disk: &Slots<Vote>, slot: u64, vote: &Vote) -> bool {
+    disk.get(slot).is_some_and(|there| there == vote || there.ballot > vote.ballot)
 }
 
 impl Ghost {
@@ -133,27 +162,12 @@ impl Ghost {
     }
 }
 
-/// The values that the changed node has just learnt, or made chosen by its vote.
-fn newly_chosen(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Vec<(u64, Decree)> {
-    let Some((node, _)) = changed(witness) else { return Vec::new() };
-    let (me, needed) = (witness.changed(), majority(witness.cluster().size()));
-    let is_chosen = |(slot, vote): &(u64, Vote)| {
-        ghost.count(*slot, vote.ballot, &vote.decree, Some(me)) >= needed
-    };
-    let by_vote = Votes::of(ghost, witness)
-        .cast
-        .into_iter()
-        .filter(is_chosen)
-        .map(|(slot, vote)| (slot, vote.decree));
-    let learnt = new_in(before(ghost, witness).map(|before| &before.decided), &node.decided);
-    by_vote.chain(learnt).collect()
-}
-
-fn agreement(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
-    let mut here: Slots<Decree> = Slots::default();
-    for (slot, decree) in newly_chosen(ghost, witness) {
-        match ghost.chosen.get(slot).or(here.get(slot)) {
-            Some(first) if *first != decree => {
+fn agreement(change: &Change) -> Verdict {
+    let Change { ghost, witness, node, .. } = *change;
+    let mut here: LiteMap<u64, &Decree> = LiteMap::new();
+    for (slot, decree) in change.new.chosen(ghost, node.me, witness.cluster().size()) {
+        match ghost.chosen.get(slot).or(here.get(&slot).copied()) {
+            Some(first) if first != decree => {
                 return Err(tr!(
                     "{command} is chosen in slot {slot}, but {other} was already chosen there.",
                     command = decree.command,
@@ -161,33 +175,31 @@ fn agreement(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
                     other = first.command
                 ));
             }
-            _ => here.insert(slot, decree),
+            Some(_) => {}
+            None => drop(here.insert(slot, decree)),
         }
     }
     Ok(())
 }
 
-fn decided_is_chosen(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
-    let Some((node, name)) = changed(witness) else { return Ok(()) };
-    let (me, size) = (witness.changed(), witness.cluster().size());
-    let cast = Votes::of(ghost, witness).cast;
-    let decided = before(ghost, witness).map(|before| &before.decided);
-    for (slot, decree) in new_in(decided, &node.decided) {
-        if ghost.chosen.get(slot) == Some(&decree) {
+fn decided_is_chosen(change: &Change) -> Verdict {
+    let Change { ghost, witness, node, .. } = *change;
+    for &(slot, decree) in &change.new.learned {
+        if ghost.chosen.get(slot) == Some(decree) {
             continue;
         }
-        let own = cast.iter().filter(|(at, vote)| *at == slot && vote.decree == decree);
+        let (me, size) = (node.me, witness.cluster().size());
+        let own = change.new.cast.iter().filter(|(at, vote)| *at == slot && vote.decree == *decree);
         let own: Vec<Ballot> = own.map(|(_, vote)| vote.ballot).collect();
         let known = ghost.votes.get(slot).into_iter().flat_map(|ballots| ballots.iter());
-        let known = known.filter(|(_, cast)| cast.decree == decree).map(|(ballot, _)| *ballot);
-        let count =
-            |ballot| ghost.count(slot, ballot, &decree, own.contains(&ballot).then_some(me));
+        let known = known.filter(|(_, cast)| cast.decree == *decree).map(|(ballot, _)| *ballot);
+        let count = |ballot| ghost.count(slot, ballot, decree, own.contains(&ballot).then_some(me));
         let most = known.chain(own.iter().copied()).map(count).max().unwrap_or(0);
         if most < majority(size) {
             let command = &decree.command;
             return Err(tr!(
                 "{name} believes that {command} is chosen in slot {slot}, but at most {most} of {size} nodes accepted it in any one ballot.",
-                name,
+                name = change.name(),
                 command,
                 slot,
                 most,
@@ -198,25 +210,29 @@ fn decided_is_chosen(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdic
     Ok(())
 }
 
-fn promise_monotonic(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
-    let (Some((node, name)), Some(before)) = (changed(witness), before(ghost, witness)) else {
-        return Ok(());
-    };
+fn promise_monotonic(change: &Change) -> Verdict {
+    let Change { witness, node, before, .. } = *change;
+    let Some(before) = before else { return Ok(()) };
     let shown = |ballot: Option<Ballot>| {
         ballot.map_or(tr!("nothing").to_string(), |ballot| ballot.shown(witness.cluster()))
     };
     let promised = node.stable.promised;
     if promised < before.promised {
         let (had, has) = (shown(before.promised), shown(promised));
-        return Err(tr!("{name}'s promised ballot decreased from {had} to {has}.", name, had, has));
+        return Err(tr!(
+            "{name}'s promised ballot decreased from {had} to {has}.",
+            name = change.name(),
+            had,
+            has
+        ));
     }
-    for (slot, vote) in new_in(Some(&before.log), &node.stable.log) {
+    for &(slot, vote) in &change.new.accepted {
         let ballot = Some(vote.ballot);
         if ballot > promised || ballot < before.promised {
             let (ballot, promised) = (shown(ballot), shown(before.promised.max(promised)));
             return Err(tr!(
                 "{name} accepts a value for slot {slot} in ballot {ballot}, but has promised {promised}.",
-                name,
+                name = change.name(),
                 slot,
                 ballot,
                 promised
@@ -226,8 +242,9 @@ fn promise_monotonic(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdic
     Ok(())
 }
 
-fn one_value(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
-    for (slot, vote) in Votes::of(ghost, witness).cast {
+fn one_value(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
+    for &(slot, vote) in &change.new.cast {
         if let Some(cast) = ghost.cast(slot, vote.ballot)
             && cast.decree != vote.decree
         {
@@ -243,17 +260,18 @@ fn one_value(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
     Ok(())
 }
 
-fn highest_reported_value(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
-    let needed = majority(witness.cluster().size());
+fn highest_reported_value(change: &Change) -> Verdict {
+    let Change { ghost, witness, before, .. } = *change;
     // A node's initial state from `given` lines has no recorded history to check against.
-    if before(ghost, witness).is_none() {
+    if before.is_none() {
         return Ok(());
     }
-    for (slot, vote) in Votes::of(ghost, witness).cast {
+    for &(slot, vote) in &change.new.cast {
         if ghost.cast(slot, vote.ballot).is_some() {
             continue;
         }
-        let has_promised = |node: &NodeId| witness.disk(*node).promised >= Some(vote.ballot);
+        let needed = majority(witness.cluster().size());
+        let has_promised = |peer: &NodeId| witness.disk(*peer).promised >= Some(vote.ballot);
         let mut free: NodeSet = witness.cluster().nodes().filter(has_promised).collect();
         let mut is_bound_to_it = false;
         // Walk down from the ballot, removing each lower ballot's voters. A majority must remain either when one of them
@@ -277,16 +295,16 @@ fn highest_reported_value(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> V
     Ok(())
 }
 
-fn executed_prefix(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
-    let Some((node, name)) = changed(witness) else { return Ok(()) };
-    let from = before(ghost, witness).map_or(0, |before| before.executed);
+fn executed_prefix(change: &Change) -> Verdict {
+    let Change { ghost, node, before, .. } = *change;
+    let from = before.map_or(0, |before| before.executed);
     for slot in from + 1..=node.executed {
         if let (Some(first), Some(decree)) = (ghost.executed.get(slot), node.decided.get(slot))
             && first != decree
         {
             return Err(tr!(
                 "{name} executes {command} in slot {slot}, but {other} was already executed in that slot.",
-                name,
+                name = change.name(),
                 command = decree.command,
                 slot,
                 other = first.command
@@ -296,13 +314,13 @@ fn executed_prefix(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict 
     Ok(())
 }
 
-fn no_gap_executed(ghost: &Ghost, witness: &dyn Witness<MultiPaxos>) -> Verdict {
-    let Some((node, name)) = changed(witness) else { return Ok(()) };
-    let from = before(ghost, witness).map_or(0, |before| before.executed);
+fn no_gap_executed(change: &Change) -> Verdict {
+    let Change { node, before, .. } = *change;
+    let from = before.map_or(0, |before| before.executed);
     match (from + 1..=node.executed).find(|slot| !node.decided.has(*slot)) {
         Some(gap) => Err(tr!(
             "{name} has executed slot {executed}, but has not learned the value of slot {gap}.",
-            name,
+            name = change.name(),
             executed = node.executed,
             gap
         )),
@@ -325,16 +343,24 @@ pub fn forget(ghost: &mut Ghost, node: NodeId) {
 
 /// Records the state of the node that changed, after the checks.
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
-    let me = witness.changed();
-    let Votes { cast, pending } = Votes::of(ghost, witness);
-    for (slot, decree) in newly_chosen(ghost, witness) {
-        if !ghost.chosen.has(slot) {
-            ghost.chosen.insert(slot, decree);
-        }
+    let (me, size) = (witness.changed(), witness.cluster().size());
+    let disk = witness.disk(me);
+    let mut before = std::mem::take(ghost.nodes.entry(me).or_default());
+    let Some(node) = witness.node(me) else {
+        // Its durable state still binds it. State that was lost in the crash was never sent to another node.
+        let (promised, log) = (disk.promised, disk.log.clone());
+        ghost.nodes.insert(me, Remembered { promised, log, ..Remembered::default() });
+        return;
+    };
+    let new = New::of(node, Some(&before), witness);
+    let is_first = |(slot, _): &(u64, &Decree)| !ghost.chosen.has(*slot);
+    for (slot, decree) in new.chosen(ghost, me, size).filter(is_first).collect::<Vec<_>>() {
+        ghost.chosen.change(slot, |first| first.unwrap_or_else(|| decree.clone()));
     }
-    for (slot, vote) in cast {
+    for &(slot, vote) in &new.cast {
         ghost.votes.change(slot, |ballots| {
-            let mut ballots = ballots.unwrap_or_default();
+            // Most slots see only one ballot.
+            let mut ballots = ballots.unwrap_or_else(|| LiteMap::with_capacity(1));
             let first = || Cast { decree: vote.decree.clone(), voters: NodeSet::EMPTY };
             let cast = ballots.entry(vote.ballot).or_insert_with(first);
             if cast.decree == vote.decree {
@@ -343,28 +369,25 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<MultiPaxos>) {
             ballots
         });
     }
-    let remembered = ghost.nodes.entry(me).or_default();
-    let Some(node) = witness.node(me) else {
-        // Its durable state still binds it. State that was lost in the crash was never sent to another node.
-        let disk = witness.disk(me);
-        *remembered =
-            Remembered { promised: disk.promised, log: disk.log.clone(), ..Remembered::default() };
-        return;
-    };
-    for slot in remembered.executed + 1..=node.executed {
+    for slot in before.executed + 1..=node.executed {
         if let Some(decree) = node.decided.get(slot)
             && !ghost.executed.has(slot)
         {
             ghost.executed.insert(slot, decree.clone());
         }
     }
-    *remembered = Remembered {
+    let accepted: Vec<_> =
+        new.accepted.iter().map(|(slot, vote)| (*slot, (*vote).clone())).collect();
+    before.pending.extend(accepted);
+    before.pending.retain(|(slot, vote)| !is_cast(&disk.log, *slot, vote));
+    let now = Remembered {
         promised: node.stable.promised,
         log: node.stable.log.clone(),
-        pending,
+        pending: before.pending,
         decided: node.decided.clone(),
         executed: node.executed,
     };
+    ghost.nodes.insert(me, now);
 }
 
 impl Explorable for MultiPaxos {

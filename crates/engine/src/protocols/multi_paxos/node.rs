@@ -14,7 +14,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
-use crate::protocol::invariant::{Check, Invariant, Witness};
+use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::outbox::{Outbox, Request, When, WriteId};
 use crate::protocol::profile::{Profile, Transport};
 use crate::protocol::{Message, NodeStatus, Protocol, Timer};
@@ -281,6 +281,10 @@ impl Protocol for MultiPaxos {
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {
         invariants::INVARIANTS
+    }
+
+    fn check(ghost: &Ghost, witness: &dyn Witness<Self>, report: Report) {
+        invariants::check(ghost, witness, report);
     }
 
     fn observe(ghost: &mut Ghost, witness: &dyn Witness<Self>) {

@@ -179,6 +179,11 @@ impl<T: Clone> Slots<T> {
 }
 
 impl<T: Clone + PartialEq> Slots<T> {
+    /// The values that an earlier state did not have, or all values if there is no earlier state.
+    pub(super) fn new_since<'s>(&'s self, before: Option<&'s Slots<T>>) -> Vec<(u64, &'s T)> {
+        before.map_or_else(|| self.iter().collect(), |before| self.changed_since(before).collect())
+    }
+
     /// The values here that another one does not have in the same slots, in order.
     pub fn changed_since<'s>(&'s self, other: &'s Slots<T>) -> impl Iterator<Item = (u64, &'s T)> {
         let is_shared = |shelf: usize, it: &Rc<Shelf<T>>| {

@@ -55,6 +55,26 @@ invariants! {
         honest_promise;
 }
 
+/// What the node that handled the last event has done, with the ghost from before that event.
+struct Change<'a> {
+    ghost: &'a Ghost,
+    witness: Seen<'a>,
+    /// The proposals that an acceptor has just persisted.
+    votes: Vec<Vote>,
+    /// Those of them that are now chosen.
+    chosen: Vec<Vote>,
+    /// A proposer's current proposal, if it has reached Phase 2.
+    proposal: Option<Vote>,
+}
+
+impl<'a> Change<'a> {
+    fn of(ghost: &'a Ghost, witness: Seen<'a>) -> Option<Self> {
+        let votes = ghost.fresh_votes(witness);
+        let chosen = ghost.chosen_by(&votes, witness);
+        Some(Change { ghost, witness, votes, chosen, proposal: proposal(witness) })
+    }
+}
+
 /// The current proposal of the node that changed, if it has reached Phase 2.
 pub(super) fn proposal(witness: Seen) -> Option<Vote> {
     match witness.node(witness.changed())?.role() {
@@ -78,8 +98,9 @@ fn acceptors(cluster: &Cluster) -> impl Iterator<Item = NodeId> {
     cluster.with_role(&ACCEPTORS)
 }
 
-fn agreement(ghost: &Ghost, witness: Seen) -> Verdict {
-    for vote in ghost.newly_chosen(witness) {
+fn agreement(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
+    for vote in &change.chosen {
         let value = &vote.value;
         if let Some(other) = ghost.first_chosen().filter(|other| other.value != *value) {
             return Err(tr!(
@@ -123,9 +144,9 @@ fn agreement(ghost: &Ghost, witness: Seen) -> Verdict {
     }
 }
 
-fn validity(ghost: &Ghost, witness: Seen) -> Verdict {
-    let chosen = ghost.newly_chosen(witness);
-    let values = chosen.iter().map(|vote| &vote.value).chain(known(witness));
+fn validity(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
+    let values = change.chosen.iter().map(|vote| &vote.value).chain(known(witness));
     match values.into_iter().find(|value| !ghost.is_proposed(value)) {
         Some(value) => {
             Err(tr!("{value} has been chosen or learned, but it was never proposed.", value))
@@ -134,9 +155,10 @@ fn validity(ghost: &Ghost, witness: Seen) -> Verdict {
     }
 }
 
-fn stability(ghost: &Ghost, witness: Seen) -> Verdict {
+fn stability(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
     let Some(first) = ghost.first_chosen() else { return Ok(()) };
-    match ghost.newly_chosen(witness).into_iter().find(|vote| vote.value != first.value) {
+    match change.chosen.iter().find(|vote| vote.value != first.value) {
         Some(vote) => {
             let cluster = witness.cluster();
             let (vote, first) = (vote.shown(cluster), first.shown(cluster));
@@ -146,7 +168,8 @@ fn stability(ghost: &Ghost, witness: Seen) -> Verdict {
     }
 }
 
-fn learned_is_chosen(ghost: &Ghost, witness: Seen) -> Verdict {
+fn learned_is_chosen(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
     match known(witness).filter(|value| !ghost.is_chosen(value)) {
         Some(value) => {
             let name = changed_name(witness);
@@ -160,7 +183,8 @@ fn learned_is_chosen(ghost: &Ghost, witness: Seen) -> Verdict {
     }
 }
 
-fn promise_monotonic(ghost: &Ghost, witness: Seen) -> Verdict {
+fn promise_monotonic(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
     let node = witness.changed();
     let stable = witness.node(node).map(|node| &node.stable);
     let (Some(Persistent::Acceptor(now)), Some(past)) = (stable, ghost.acceptor(node)) else {
@@ -188,8 +212,9 @@ fn promise_monotonic(ghost: &Ghost, witness: Seen) -> Verdict {
     Ok(())
 }
 
-fn one_value_a_ballot(ghost: &Ghost, witness: Seen) -> Verdict {
-    let Some(vote) = proposal(witness) else { return Ok(()) };
+fn one_value_a_ballot(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
+    let Some(vote) = &change.proposal else { return Ok(()) };
     match ghost.all_proposals().find(|(n, _)| **n == vote.n) {
         Some((_, value)) if *value != vote.value => {
             let vote = vote.shown(witness.cluster());
@@ -203,7 +228,8 @@ fn one_value_a_ballot(ghost: &Ghost, witness: Seen) -> Verdict {
     }
 }
 
-fn p2b(ghost: &Ghost, witness: Seen) -> Verdict {
+fn p2b(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
     let cluster = witness.cluster();
     let wrong = |proposed: &Vote, chosen: &Vote| {
         let (proposed, chosen) = (proposed.shown(cluster), chosen.shown(cluster));
@@ -213,17 +239,17 @@ fn p2b(ghost: &Ghost, witness: Seen) -> Verdict {
             proposed
         ))
     };
-    if let Some(vote) = proposal(witness) {
+    if let Some(vote) = &change.proposal {
         let is_passed_by = |chosen: &&Vote| chosen.n < vote.n && chosen.value != vote.value;
         if let Some(chosen) = ghost.chosen_votes().iter().find(is_passed_by) {
-            return wrong(&vote, chosen);
+            return wrong(vote, chosen);
         }
     }
-    for chosen in ghost.newly_chosen(witness) {
+    for chosen in &change.chosen {
         let later = ghost.proposals().iter().rev().take_while(|(n, _)| **n > chosen.n);
         for (n, value) in later {
             if *value != chosen.value {
-                return wrong(&Vote { n: *n, value: value.clone() }, &chosen);
+                return wrong(&Vote { n: *n, value: value.clone() }, chosen);
             }
         }
     }
@@ -231,8 +257,10 @@ fn p2b(ghost: &Ghost, witness: Seen) -> Verdict {
 }
 
 /// ShowsSafeAt of Voting.tla, for the proposal that was just made.
-fn p2c(ghost: &Ghost, witness: Seen) -> Verdict {
-    let Some(vote) = proposal(witness).filter(|vote| !ghost.proposals().contains_key(&vote.n))
+fn p2c(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
+    let Some(vote) =
+        change.proposal.as_ref().filter(|vote| !ghost.proposals().contains_key(&vote.n))
     else {
         return Ok(());
     };
@@ -263,9 +291,10 @@ fn p2c(ghost: &Ghost, witness: Seen) -> Verdict {
     }
 }
 
-fn votes_safe(ghost: &Ghost, witness: Seen) -> Verdict {
+fn votes_safe(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
     let (name, cluster) = (changed_name(witness), witness.cluster());
-    for vote in ghost.fresh_votes(witness) {
+    for vote in &change.votes {
         let shown = vote.shown(cluster);
         if !ghost.all_proposals().any(|made| made == (&vote.n, &vote.value)) {
             return Err(tr!("{name} accepts {shown}, which was never proposed.", name, shown));
@@ -295,7 +324,8 @@ fn votes_safe(ghost: &Ghost, witness: Seen) -> Verdict {
     Ok(())
 }
 
-fn honest_promise(ghost: &Ghost, witness: Seen) -> Verdict {
+fn honest_promise(change: &Change) -> Verdict {
+    let Change { ghost, witness, .. } = *change;
     let Some(node) = witness.node(witness.changed()) else { return Ok(()) };
     let RoleRef::Proposer(proposer) = node.role() else { return Ok(()) };
     let (Some(n), Some(promises)) = (proposer.n, proposer.promises()) else { return Ok(()) };

@@ -17,7 +17,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{BallotRow, Glyph, Inspect, NodeView, Vocabulary};
-use crate::protocol::invariant::{Check, Invariant, Witness};
+use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::outbox::{Outbox, Proposal, Request, WriteId};
 use crate::protocol::profile::{Profile, Transport, Workload};
 use crate::protocol::value::Value;
@@ -258,6 +258,10 @@ impl Protocol for Paxos {
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {
         invariants::INVARIANTS
+    }
+
+    fn check(ghost: &Ghost, witness: &dyn Witness<Self>, report: Report) {
+        invariants::check(ghost, witness, report);
     }
 
     fn observe(ghost: &mut Ghost, witness: &dyn Witness<Self>) {

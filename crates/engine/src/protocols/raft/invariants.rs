@@ -114,20 +114,38 @@ invariants! {
         quorums_overlap;
 }
 
-fn changed(witness: &dyn Witness<Raft>) -> Option<(NodeId, &Raft, &str)> {
-    let node = witness.changed();
-    Some((node, witness.node(node)?, witness.cluster().name(node)))
+/// The server that handled the last event, with the ghost from before that event.
+struct Change<'a> {
+    ghost: &'a Ghost,
+    witness: &'a dyn Witness<Raft>,
+    node: NodeId,
+    server: &'a Raft,
+    /// The server's state after its previous event.
+    before: Option<&'a Remembered>,
 }
 
-fn election_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+impl<'a> Change<'a> {
+    /// Returns `None` if the server is down.
+    fn of(ghost: &'a Ghost, witness: &'a dyn Witness<Raft>) -> Option<Self> {
+        let node = witness.changed();
+        let (server, before) = (witness.node(node)?, ghost.servers.get(&node));
+        Some(Change { ghost, witness, node, server, before })
+    }
+
+    fn name(&self) -> &str {
+        self.witness.cluster().name(self.node)
+    }
+}
+
+fn election_safety(change: &Change) -> Verdict {
+    let Change { ghost, witness, node, server, .. } = *change;
     let Role::Leader(_) = server.role else { return Ok(()) };
     match ghost.leaders.get(&server.stable.current_term) {
         Some(other) if other.node != node => {
             let (other, term) = (witness.cluster().name(other.node), server.stable.current_term);
             Err(tr!(
                 "{name} and {other} were both elected leader in term {term}.",
-                name,
+                name = change.name(),
                 other,
                 term
             ))
@@ -136,25 +154,25 @@ fn election_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     }
 }
 
-fn leader_append_only(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
-    let Some(before) = ghost.servers.get(&node) else { return Ok(()) };
+fn leader_append_only(change: &Change) -> Verdict {
+    let Change { server, before, .. } = *change;
+    let Some(before) = before else { return Ok(()) };
     let leads_on = matches!(server.role, Role::Leader(_))
         && before.led_term == Some(server.stable.current_term);
     if leads_on && !before.log.is_prefix_of(&server.stable.log) {
         return Err(tr!(
             "{name} deleted or overwrote log entries while it was the leader of term {current_term}.",
-            name,
+            name = change.name(),
             current_term = server.stable.current_term
         ));
     }
     Ok(())
 }
 
-fn log_matching(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn log_matching(change: &Change) -> Verdict {
+    let Change { witness, node, server, before, .. } = *change;
     let log = &server.stable.log;
-    if ghost.servers.get(&node).is_some_and(|before| before.log == *log) {
+    if before.is_some_and(|before| before.log == *log) {
         return Ok(());
     }
     for peer in witness.cluster().others(node) {
@@ -171,7 +189,7 @@ fn log_matching(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
             let peer = witness.cluster().name(peer);
             return Err(tr!(
                 "{name} and {peer} both have an entry from term {term} at index {index}, but their logs differ at or before that index.",
-                name,
+                name = change.name(),
                 peer,
                 term,
                 index
@@ -181,10 +199,11 @@ fn log_matching(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     Ok(())
 }
 
-fn leader_completeness(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((_, server, name)) = changed(witness) else { return Ok(()) };
+fn leader_completeness(change: &Change) -> Verdict {
+    let Change { ghost, witness, server, .. } = *change;
     let (term, log) = (server.stable.current_term, &server.stable.log);
-    if matches!(server.role, Role::Leader(_)) && !ghost.leaders.contains_key(&term) {
+    let is_elected = server.leads() && !ghost.leaders.contains_key(&term);
+    if is_elected && !ghost.committed.is_prefix_of(log) {
         let first = ghost.committed.start().index + 1;
         for (index, in_term) in (first..).zip(ghost.committed_in.iter()) {
             let committed = ghost.committed.get(index);
@@ -195,7 +214,7 @@ fn leader_completeness(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
             {
                 return Err(tr!(
                     "{name} is the leader of term {term}, but lacks the committed entry {entry} at index {index}.",
-                    name,
+                    name = change.name(),
                     term,
                     entry,
                     index
@@ -212,7 +231,7 @@ fn leader_completeness(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
             let leader = witness.cluster().name(elected.node);
             return Err(tr!(
                 "{name} commits index {index} in term {term}, but {leader} was elected in term {later} without that entry.",
-                name,
+                name = change.name(),
                 index,
                 term,
                 leader,
@@ -223,10 +242,10 @@ fn leader_completeness(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     Ok(())
 }
 
-fn state_machine_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn state_machine_safety(change: &Change) -> Verdict {
+    let Change { ghost, server, before, .. } = *change;
     let log = &server.stable.log;
-    let before = ghost.servers.get(&node).filter(|before| before.is_up);
+    let before = before.filter(|before| before.is_up);
     let (applied, digest) =
         before.map_or((0, 0), |before| (before.commit_index, before.committed_digest));
     let covered = log.start().index;
@@ -237,7 +256,7 @@ fn state_machine_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     {
         return Err(tr!(
             "{name}'s snapshot up to index {covered} differs from the entries that other servers applied.",
-            name,
+            name = change.name(),
             covered
         ));
     }
@@ -248,7 +267,7 @@ fn state_machine_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     {
         return Err(tr!(
             "{name} had already applied its log up to index {applied}, but that part of the log has changed.",
-            name,
+            name = change.name(),
             applied
         ));
     }
@@ -258,7 +277,7 @@ fn state_machine_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
         {
             return Err(tr!(
                 "{name} applies {entry} at index {index}, but {committed} was already applied at that index.",
-                name,
+                name = change.name(),
                 entry,
                 index,
                 committed
@@ -268,13 +287,13 @@ fn state_machine_safety(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     Ok(())
 }
 
-fn commit_within_log(_ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((_, server, name)) = changed(witness) else { return Ok(()) };
+fn commit_within_log(change: &Change) -> Verdict {
+    let Change { server, .. } = *change;
     let (commit, last) = (server.commit_index, server.stable.log.last_index());
     if commit > last {
         Err(tr!(
             "{name}'s commitIndex is {commit}, but its log ends at index {last}.",
-            name,
+            name = change.name(),
             commit,
             last
         ))
@@ -283,12 +302,12 @@ fn commit_within_log(_ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     }
 }
 
-fn commit_never_falls(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
-    match ghost.servers.get(&node).filter(|before| before.is_up) {
+fn commit_never_falls(change: &Change) -> Verdict {
+    let Change { server, before, .. } = *change;
+    match before.filter(|before| before.is_up) {
         Some(before) if server.commit_index < before.commit_index => Err(tr!(
             "{name}'s commitIndex decreased from {before} to {now}.",
-            name,
+            name = change.name(),
             before = before.commit_index,
             now = server.commit_index
         )),
@@ -296,14 +315,14 @@ fn commit_never_falls(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     }
 }
 
-fn terms_never_fall(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
-    let Some(before) = ghost.servers.get(&node) else { return Ok(()) };
+fn terms_never_fall(change: &Change) -> Verdict {
+    let Change { server, before, .. } = *change;
+    let Some(before) = before else { return Ok(()) };
     let term = server.stable.current_term;
     if term < before.current_term {
         return Err(tr!(
             "{name}'s currentTerm decreased from {current_term} to {term}.",
-            name,
+            name = change.name(),
             current_term = before.current_term,
             term
         ));
@@ -316,16 +335,16 @@ fn terms_never_fall(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     match new.into_iter().find(|index| log.term(index - 1) > log.term(*index)) {
         Some(index) => Err(tr!(
             "In {name}'s log, the entry at index {index} has a lower term than the entry before it.",
-            name,
+            name = change.name(),
             index
         )),
         None => Ok(()),
     }
 }
 
-fn one_vote_a_term(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
-    let Some(before) = ghost.servers.get(&node) else { return Ok(()) };
+fn one_vote_a_term(change: &Change) -> Verdict {
+    let Change { witness, server, before, .. } = *change;
+    let Some(before) = before else { return Ok(()) };
     let (term, vote) = (server.stable.current_term, server.stable.voted_for);
     match before.voted_for {
         Some(first) if before.current_term == term && vote != Some(first) => {
@@ -333,7 +352,7 @@ fn one_vote_a_term(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
             let now = vote.map_or(tr!("none"), |node| cluster.name(node));
             Err(tr!(
                 "{name} voted for {first} in term {term}, but its votedFor in that term is now {now}.",
-                name,
+                name = change.name(),
                 first = cluster.name(first),
                 term,
                 now
@@ -343,8 +362,8 @@ fn one_vote_a_term(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     }
 }
 
-fn match_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn match_is_durable(change: &Change) -> Verdict {
+    let Change { ghost, witness, node, server, .. } = *change;
     let Role::Leader(progress) = &server.role else { return Ok(()) };
     // Check only a leader of the newest term, because the followers of a deposed leader may have moved on.
     if ghost.leaders.last().is_some_and(|(last, _)| *last > server.stable.current_term) {
@@ -352,16 +371,15 @@ fn match_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     }
     for peer in (server.config().members() - ghost.wiped).iter() {
         let index = progress.match_index[peer.index()];
-        let disk = &witness.disk(peer).log;
-        let durable = disk.last_index() >= index
-            && ghost.digest(disk, index) == ghost.digest(&server.stable.log, index);
-        let has_moved_on =
-            peer != node && witness.disk(peer).current_term > server.stable.current_term;
+        let disk = witness.disk(peer);
+        let durable = disk.log.last_index() >= index
+            && ghost.digest(&disk.log, index) == ghost.digest(&server.stable.log, index);
+        let has_moved_on = peer != node && disk.current_term > server.stable.current_term;
         if index > 0 && !durable && !has_moved_on {
             let peer = witness.cluster().name(peer);
             return Err(tr!(
                 "{name}'s matchIndex for {peer} is {index}, but that entry is not on {peer}'s disk.",
-                name,
+                name = change.name(),
                 peer,
                 index
             ));
@@ -370,9 +388,8 @@ fn match_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     Ok(())
 }
 
-fn committed_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
-    let before = ghost.servers.get(&node);
+fn committed_is_durable(change: &Change) -> Verdict {
+    let Change { ghost, witness, server, before, .. } = *change;
     let index = server.commit_index;
     // A removed leader steps down in the same step in which it commits its removal.
     let led = before.is_some_and(|before| before.led_term == Some(server.stable.current_term));
@@ -395,16 +412,16 @@ fn committed_is_durable(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     let (holders, size) = ((holders & voters).len(), voters.len());
     Err(tr!(
         "{name} commits index {index}, but the entry is on only {holders} of {size} disks.",
-        name,
+        name = change.name(),
         index,
         holders,
         size
     ))
 }
 
-fn quorums_overlap(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
-    let Some(before) = ghost.servers.get(&node).and_then(|before| before.config.as_ref()) else {
+fn quorums_overlap(change: &Change) -> Verdict {
+    let Change { server, before, .. } = *change;
+    let Some(before) = before.and_then(|before| before.config.as_ref()) else {
         return Ok(());
     };
     // A follower may learn of several changes at once, but the leader makes them one at a time.
@@ -412,7 +429,7 @@ fn quorums_overlap(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     if server.leads() && before != config && before.can_part(config) {
         return Err(tr!(
             "{name} switches from config({before}) to config({config}), so two majorities that do not overlap could decide independently.",
-            name,
+            name = change.name(),
             before,
             config
         ));
@@ -420,8 +437,8 @@ fn quorums_overlap(ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
     Ok(())
 }
 
-fn next_above_match(_ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn next_above_match(change: &Change) -> Verdict {
+    let Change { witness, node, server, .. } = *change;
     let Role::Leader(progress) = &server.role else { return Ok(()) };
     for peer in (server.config().members() - node.into()).iter() {
         let (next, matches) =
@@ -430,7 +447,7 @@ fn next_above_match(_ghost: &Ghost, witness: &dyn Witness<Raft>) -> Verdict {
             let peer = witness.cluster().name(peer);
             return Err(tr!(
                 "{name}'s nextIndex for {peer} is {next}, but it must be greater than the matchIndex of {matches}.",
-                name,
+                name = change.name(),
                 peer,
                 next,
                 matches
@@ -481,7 +498,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
     remembered.committed_digest = log.prefix_digest(server.commit_index);
     let is_latest = ghost.leaders.last().is_none_or(|(last, _)| *last <= term);
     if leads && is_latest && ghost.present.as_ref() != Some(server.config()) {
-        let has_changed = *server.config() != Configuration::first(witness.cluster());
+        let has_changed = !server.config().is_first(witness.cluster());
         ghost.present = (has_changed || ghost.present.is_some()).then(|| server.config().clone());
     }
     // Disks from `given` lines may start with a configuration that does not include all nodes.

@@ -17,7 +17,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
-use crate::protocol::invariant::{Check, Invariant, Witness};
+use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::membership::{AdminRequest, Configuration};
 use crate::protocol::outbox::{Effect, Outbox, Request, When, WriteId};
 use crate::protocol::profile::{Profile, Transport};
@@ -464,6 +464,10 @@ impl Protocol for Raft {
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {
         invariants::INVARIANTS
+    }
+
+    fn check(ghost: &Ghost, witness: &dyn Witness<Self>, report: Report) {
+        invariants::check(ghost, witness, report);
     }
 
     fn observe(ghost: &mut Ghost, witness: &dyn Witness<Self>) {

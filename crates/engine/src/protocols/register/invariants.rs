@@ -24,9 +24,22 @@ invariants! {
         newest_write_kept;
 }
 
-fn newest_write_kept(ghost: &Ghost, witness: &dyn Witness<Register>) -> Result<(), String> {
-    let node = witness.changed();
-    let Some(process) = witness.node(node) else { return Ok(()) };
+/// The node that handled the last event, with the ghost from before that event.
+struct Change<'a> {
+    ghost: &'a Ghost,
+    witness: &'a dyn Witness<Register>,
+    process: &'a Register,
+}
+
+impl<'a> Change<'a> {
+    /// Returns `None` if the node is down.
+    fn of(ghost: &'a Ghost, witness: &'a dyn Witness<Register>) -> Option<Self> {
+        Some(Change { ghost, witness, process: witness.node(witness.changed())? })
+    }
+}
+
+fn newest_write_kept(&Change { ghost, witness, process }: &Change) -> Result<(), String> {
+    let node = process.me;
     for (key, (stamp, command)) in process.stable.register.iter() {
         if ghost.newest.get(&(node, key.clone())).is_some_and(|newest| newest > stamp) {
             let (name, stamp) = (witness.cluster().name(node), stamp.value(witness.cluster()));

@@ -12,7 +12,7 @@ use crate::protocol::domain::Domain;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
-use crate::protocol::invariant::{Check, Invariant, Witness};
+use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::outbox::{Effect, Outbox, Request, WriteId};
 use crate::protocol::profile::{Guarantee, Profile, Transport};
 use crate::protocol::{NodeStatus, Protocol, Timer};
@@ -138,6 +138,10 @@ impl Protocol for Register {
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {
         invariants::INVARIANTS
+    }
+
+    fn check(ghost: &Ghost, witness: &dyn Witness<Self>, report: Report) {
+        invariants::check(ghost, witness, report);
     }
 
     fn observe(ghost: &mut Ghost, witness: &dyn Witness<Self>) {

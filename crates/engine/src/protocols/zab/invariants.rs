@@ -10,7 +10,8 @@ use crate::protocol::invariant::{Witness, invariants};
 use crate::protocols::quorum::majority;
 use crate::translation::tr;
 pub use ghost::{Ghost, forget, observe};
-use ghost::{begins, with_history};
+use ghost::{Remembered, has_broadcast, with_history};
+use std::ops::RangeInclusive;
 
 type Verdict = Result<(), String>;
 
@@ -56,27 +57,53 @@ invariants! {
         committed_is_durable;
 }
 
-fn changed(witness: &dyn Witness<Zab>) -> Option<(NodeId, &Zab, &str)> {
-    let node = witness.changed();
-    Some((node, witness.node(node)?, witness.cluster().name(node)))
+/// The server that handled the last event, with the ghost from before that event.
+struct Change<'a> {
+    ghost: &'a Ghost,
+    witness: &'a dyn Witness<Zab>,
+    node: NodeId,
+    server: &'a Zab,
+    /// The server's state after its previous event.
+    before: Option<&'a Remembered>,
 }
 
-fn integrity(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
-    for index in ghost.newly_delivered(node, server) {
+impl<'a> Change<'a> {
+    /// Returns `None` if the server is down.
+    fn of(ghost: &'a Ghost, witness: &'a dyn Witness<Zab>) -> Option<Self> {
+        let node = witness.changed();
+        let (server, before) = (witness.node(node)?, ghost.servers.get(&node));
+        Some(Change { ghost, witness, node, server, before })
+    }
+
+    fn name(&self) -> &str {
+        self.witness.cluster().name(self.node)
+    }
+
+    /// The indexes that the server has just delivered.
+    fn newly_delivered(&self) -> RangeInclusive<u64> {
+        let before = self.before.filter(|before| before.is_up);
+        before.map_or(0, |before| before.delivered) + 1..=self.server.delivered
+    }
+}
+
+fn integrity(change: &Change) -> Verdict {
+    let Change { ghost, server, .. } = *change;
+    for index in change.newly_delivered() {
         let Some(delivered) = server.stable.history.get(index) else {
             return Err(tr!(
                 "{name} has delivered up to index {index}, but its history ends before that index.",
-                name,
+                name = change.name(),
                 index
             ));
         };
         // The server's own broadcasts in this step have not been recorded yet.
         let known = ghost.broadcast(delivered.zxid);
-        if known.map_or(begins(server).is_none(), |known| *known != delivered.command) {
+        if known
+            .map_or_else(|| has_broadcast(server).is_none(), |known| *known != delivered.command)
+        {
             return Err(tr!(
                 "{name} delivers {delivered}, but no primary broadcast that transaction.",
-                name,
+                name = change.name(),
                 delivered
             ));
         }
@@ -84,17 +111,17 @@ fn integrity(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     Ok(())
 }
 
-fn total_order(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn total_order(change: &Change) -> Verdict {
+    let Change { ghost, server, .. } = *change;
     let history = &server.stable.history;
-    for index in ghost.newly_delivered(node, server) {
+    for index in change.newly_delivered() {
         let zxid = history.zxid(index);
         let elsewhere = ghost.delivered.index_of(zxid);
         let before = |at: u64| ghost.delivered.prefix_digest(at);
         if elsewhere.is_some_and(|at| before(at) != history.prefix_digest(index)) {
             return Err(tr!(
                 "{name} delivers {zxid}, but an earlier delivery of {zxid} was preceded by different transactions.",
-                name,
+                name = change.name(),
                 zxid
             ));
         }
@@ -102,27 +129,27 @@ fn total_order(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     Ok(())
 }
 
-fn agreement(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn agreement(change: &Change) -> Verdict {
+    let Change { ghost, server, before, .. } = *change;
     let history = &server.stable.history;
-    if let Some(before) = ghost.servers.get(&node).filter(|before| before.is_up) {
+    if let Some(before) = before.filter(|before| before.is_up) {
         let count = before.delivered;
         if server.delivered < count
             || before.history.prefix_digest(count) != history.prefix_digest(count)
         {
             return Err(tr!(
                 "{name} changed a part of its history that it had already delivered.",
-                name
+                name = change.name()
             ));
         }
     }
-    for index in ghost.newly_delivered(node, server) {
+    for index in change.newly_delivered() {
         if let (Some(known), Some(new)) = (ghost.delivered.get(index), history.get(index))
             && known != new
         {
             return Err(tr!(
                 "{name} delivers {new} at index {index}, but {known} was already delivered at that index.",
-                name,
+                name = change.name(),
                 new,
                 index,
                 known
@@ -132,15 +159,15 @@ fn agreement(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     Ok(())
 }
 
-fn local_primary_order(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
-    for index in ghost.newly_delivered(node, server) {
+fn local_primary_order(change: &Change) -> Verdict {
+    let Change { server, .. } = *change;
+    for index in change.newly_delivered() {
         let zxid = server.stable.history.zxid(index);
         let needed = Zxid { counter: zxid.counter.saturating_sub(1), ..zxid };
         if needed.counter > 0 && server.stable.history.zxid(index - 1) != needed {
             return Err(tr!(
                 "{name} delivers {zxid} without delivering {needed} first.",
-                name,
+                name = change.name(),
                 zxid,
                 needed
             ));
@@ -149,15 +176,15 @@ fn local_primary_order(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     Ok(())
 }
 
-fn global_primary_order(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
-    for index in ghost.newly_delivered(node, server) {
+fn global_primary_order(change: &Change) -> Verdict {
+    let Change { server, .. } = *change;
+    for index in change.newly_delivered() {
         let (before, zxid) =
             (server.stable.history.zxid(index - 1), server.stable.history.zxid(index));
         if zxid.epoch < before.epoch {
             return Err(tr!(
                 "{name} delivers {zxid} after {before}, which is from a later epoch.",
-                name,
+                name = change.name(),
                 zxid,
                 before
             ));
@@ -166,30 +193,28 @@ fn global_primary_order(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     Ok(())
 }
 
-fn primary_integrity(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
-    for index in ghost.newly_delivered(node, server) {
+fn primary_integrity(change: &Change) -> Verdict {
+    let Change { ghost, server, .. } = *change;
+    for index in change.newly_delivered() {
         let zxid = server.stable.history.zxid(index);
         let mut later = ghost.begun.iter().filter(|(epoch, _)| **epoch > zxid.epoch);
         let without = later.find(|(_, count)| **count < index);
         if let Some((epoch, _)) = without {
             return Err(tr!(
                 "{name} delivers {zxid}, but the primary of epoch {epoch} started broadcasting without having delivered that transaction.",
-                name,
+                name = change.name(),
                 zxid,
                 epoch
             ));
         }
     }
-    if let Some((epoch, count)) =
-        begins(server).filter(|(epoch, _)| !ghost.begun.contains_key(epoch))
-    {
+    if let Some((epoch, count)) = ghost.begins(server) {
         let before = ghost.delivered.index_up_to(Zxid::of_epoch(epoch));
         if count < before {
             let missing = ghost.delivered.zxid(count + 1);
             return Err(tr!(
                 "{name} broadcasts in epoch {epoch} without having delivered {missing}.",
-                name,
+                name = change.name(),
                 epoch,
                 missing
             ));
@@ -198,15 +223,15 @@ fn primary_integrity(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     Ok(())
 }
 
-fn one_leader(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn one_leader(change: &Change) -> Verdict {
+    let Change { ghost, witness, node, server, .. } = *change;
     let Some((_, epoch)) = with_history(server) else { return Ok(()) };
     match ghost.leaders.get(&epoch) {
         Some(other) if *other != node => {
             let other = witness.cluster().name(*other);
             Err(tr!(
                 "{name} is the leader of epoch {epoch}, but {other} has already been the leader of that epoch.",
-                name,
+                name = change.name(),
                 epoch,
                 other
             ))
@@ -215,8 +240,8 @@ fn one_leader(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     }
 }
 
-fn initial_history(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn initial_history(change: &Change) -> Verdict {
+    let Change { ghost, server, .. } = *change;
     let history = &server.stable.history;
     if let Some((leading, epoch)) = with_history(server)
         && !ghost.leaders.contains_key(&epoch)
@@ -228,14 +253,14 @@ fn initial_history(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
             let missing = ghost.delivered.zxid(missing.unwrap_or(needed));
             return Err(tr!(
                 "{name} starts epoch {epoch} without {missing}, which was already delivered.",
-                name,
+                name = change.name(),
                 epoch,
                 missing
             ));
         }
     }
     // A transaction delivered just now must be in the initial histories of leaders that were established before.
-    for index in ghost.newly_delivered(node, server) {
+    for index in change.newly_delivered() {
         let zxid = history.zxid(index);
         let epoch = server.stable.current_epoch;
         let mut later = ghost.established.iter().filter(|(later, _)| **later > epoch);
@@ -244,7 +269,7 @@ fn initial_history(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         {
             return Err(tr!(
                 "{name} delivers {zxid}, but epoch {epoch} started without that transaction.",
-                name,
+                name = change.name(),
                 zxid,
                 epoch
             ));
@@ -253,13 +278,13 @@ fn initial_history(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     Ok(())
 }
 
-fn unique_zxids(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn unique_zxids(change: &Change) -> Verdict {
+    let Change { ghost, node, server, .. } = *change;
     for new in ghost.new_in(node, &server.stable.history) {
         if let Some(known) = ghost.broadcast(new.zxid).filter(|known| **known != new.command) {
             return Err(tr!(
                 "{name} has {command} at zxid {zxid}, but that zxid was already used for {known}.",
-                name,
+                name = change.name(),
                 command = new.command,
                 zxid = new.zxid,
                 known
@@ -269,22 +294,22 @@ fn unique_zxids(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     Ok(())
 }
 
-fn epochs_never_fall(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn epochs_never_fall(change: &Change) -> Verdict {
+    let Change { server, before, .. } = *change;
     let Persistent { accepted_epoch, current_epoch, .. } = server.stable;
     if current_epoch > accepted_epoch {
         return Err(tr!(
             "{name}'s currentEpoch ({current_epoch}) exceeds its acceptedEpoch ({accepted_epoch}).",
-            name,
+            name = change.name(),
             current_epoch,
             accepted_epoch
         ));
     }
-    let Some(before) = ghost.servers.get(&node) else { return Ok(()) };
+    let Some(before) = before else { return Ok(()) };
     if accepted_epoch < before.accepted_epoch {
         return Err(tr!(
             "{name}'s acceptedEpoch decreased from {before} to {accepted_epoch}.",
-            name,
+            name = change.name(),
             before = before.accepted_epoch,
             accepted_epoch
         ));
@@ -292,7 +317,7 @@ fn epochs_never_fall(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
     if current_epoch < before.current_epoch {
         return Err(tr!(
             "{name}'s currentEpoch decreased from {before} to {current_epoch}.",
-            name,
+            name = change.name(),
             before = before.current_epoch,
             current_epoch
         ));
@@ -306,8 +331,8 @@ fn holds(server: &Zab, index: u64, disk: &Persistent) -> bool {
         && disk.history.prefix_digest(index) == server.stable.history.prefix_digest(index)
 }
 
-fn acknowledged_is_durable(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((_, server, name)) = changed(witness) else { return Ok(()) };
+fn acknowledged_is_durable(change: &Change) -> Verdict {
+    let Change { ghost, witness, server, .. } = *change;
     let Some((leading, epoch)) = with_history(server) else { return Ok(()) };
     // Check only a leader of the newest epoch, because the followers of an older leader may have moved on.
     if ghost.leaders.last().is_some_and(|(last, _)| *last > epoch) {
@@ -322,7 +347,7 @@ fn acknowledged_is_durable(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict
                     (witness.cluster().name(peer), server.stable.history.zxid(index));
                 return Err(tr!(
                     "{name} counts {peer}'s acknowledgment up to {zxid}, but {peer} does not have all of those transactions on disk.",
-                    name,
+                    name = change.name(),
                     peer,
                     zxid
                 ));
@@ -332,11 +357,11 @@ fn acknowledged_is_durable(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict
     Ok(())
 }
 
-fn committed_is_durable(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
-    let Some((node, server, name)) = changed(witness) else { return Ok(()) };
+fn committed_is_durable(change: &Change) -> Verdict {
+    let Change { witness, server, .. } = *change;
     let leads = matches!(server.role, Role::Leading(_));
     let index = server.delivered;
-    if !leads || ghost.newly_delivered(node, server).is_empty() {
+    if !leads || change.newly_delivered().is_empty() {
         return Ok(());
     }
     let holders = witness
@@ -349,7 +374,7 @@ fn committed_is_durable(ghost: &Ghost, witness: &dyn Witness<Zab>) -> Verdict {
         let zxid = server.stable.history.zxid(index);
         return Err(tr!(
             "{name} delivers {zxid}, which is on only {holders} of {size} disks.",
-            name,
+            name = change.name(),
             zxid,
             holders,
             size

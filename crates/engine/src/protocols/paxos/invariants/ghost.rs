@@ -131,10 +131,10 @@ impl Ghost {
         votes
     }
 
-    /// The proposals that are chosen since this event.
-    pub(super) fn newly_chosen(&self, witness: Seen) -> Vec<Vote> {
+    /// The proposals that become chosen through these new votes of the changed acceptor.
+    pub(super) fn chosen_by(&self, votes: &[Vote], witness: Seen) -> Vec<Vote> {
         let node = witness.changed();
-        let mut votes = self.fresh_votes(witness);
+        let mut votes = votes.to_vec();
         votes.retain(|vote| {
             let others = acceptors(witness.cluster()).filter(|other| *other != node);
             let voters = others.filter(|other| self.has_voted(*other, vote.n, &vote.value));
@@ -199,7 +199,8 @@ pub fn overhear(ghost: &mut Ghost, node: NodeId, message: &PaxosMessage) {
 
 fn observe_acceptor(ghost: &mut Ghost, witness: Seen) {
     let node = witness.changed();
-    let (fresh, chosen) = (ghost.fresh_votes(witness), ghost.newly_chosen(witness));
+    let fresh = ghost.fresh_votes(witness);
+    let chosen = ghost.chosen_by(&fresh, witness);
     ghost.chosen.extend(chosen);
     let Some(past) = ghost.acceptors.get_mut(&node) else { return };
     past.pending.retain(|vote| !fresh.contains(vote));

@@ -62,21 +62,16 @@ impl Ghost {
         node: NodeId,
         history: &'a History,
     ) -> impl Iterator<Item = &'a Transaction> + use<'a> {
-        let before = self.servers.get(&node).map(|it| it.history.clone()).unwrap_or_default();
-        let same = (0..=history.len().min(before.len()))
-            .rev()
-            .find(|index| before.prefix_digest(*index) == history.prefix_digest(*index));
-        history.from(same.unwrap_or(0) + 1)
+        let known = self.servers.get(&node).map_or(0, |before| before.history.common_with(history));
+        history.from(known + 1)
     }
 
-    /// The indexes that a running server has just delivered, from the one after the last.
-    pub(super) fn newly_delivered(
-        &self,
-        node: NodeId,
-        server: &Zab,
-    ) -> std::ops::RangeInclusive<u64> {
-        let before = self.servers.get(&node).filter(|before| before.is_up);
-        before.map_or(0, |before| before.delivered) + 1..=server.delivered
+    /// If a primary has just broadcast its first transaction: its epoch, and the number of transactions of earlier epochs
+    /// that it has delivered.
+    pub(super) fn begins(&self, server: &Zab) -> Option<(u64, u64)> {
+        let epoch = has_broadcast(server).filter(|epoch| !self.begun.contains_key(epoch))?;
+        let earlier = server.stable.history.index_up_to(Zxid::of_epoch(epoch));
+        Some((epoch, server.delivered.min(earlier)))
     }
 }
 
@@ -90,13 +85,10 @@ pub(super) fn with_history(server: &Zab) -> Option<(&Leading, u64)> {
     }
 }
 
-/// The number of transactions of earlier epochs that the primary has delivered, once it has broadcast one of its own.
-pub(super) fn begins(server: &Zab) -> Option<(u64, u64)> {
+/// The epoch of a primary that has broadcast a transaction of its own.
+pub(super) fn has_broadcast(server: &Zab) -> Option<u64> {
     let Role::Leading(leading) = &server.role else { return None };
-    let epoch = leading.epoch?;
-    let history = &server.stable.history;
-    (history.last().epoch == epoch)
-        .then(|| (epoch, server.delivered.min(history.index_up_to(Zxid::of_epoch(epoch)))))
+    leading.epoch.filter(|epoch| server.stable.history.last().epoch == *epoch)
 }
 
 /// Forgets a server that has been replaced by one with an empty disk.
@@ -122,11 +114,10 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Zab>) {
         return;
     };
     let disk = &server.stable;
-    let new: Vec<Transaction> = ghost.new_in(node, &disk.history).cloned().collect();
-    for Transaction { zxid, command } in new {
+    for Transaction { zxid, command } in ghost.new_in(node, &disk.history) {
         let of_epoch = ghost.broadcast.entry(zxid.epoch).or_default();
         if zxid.counter == of_epoch.len() as u64 + 1 {
-            of_epoch.push(command);
+            of_epoch.push(command.clone());
         }
     }
     for index in ghost.delivered.len() + 1..=server.delivered {
@@ -148,8 +139,8 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Zab>) {
             });
         }
     }
-    if let Some((epoch, count)) = begins(server) {
-        ghost.begun.entry(epoch).or_insert_with(|| count);
+    if let Some((epoch, count)) = ghost.begins(server) {
+        ghost.begun.insert(epoch, count);
     }
     let seen = ghost.servers.entry(node).or_default();
     if seen.history != disk.history {
