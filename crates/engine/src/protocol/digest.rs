@@ -45,27 +45,42 @@ impl Default for Digest {
     }
 }
 
-// A wide product takes many instructions in wasm, and values are hashed number by number: one copy is enough there.
+/// Multiplies a word by the multiplier, and combines the two halves of the 128-bit product.
+// Values are hashed number by number, so inlining this would make the download much larger.
 #[cfg_attr(target_arch = "wasm32", inline(never))]
-fn fold(a: u64, b: u64) -> u64 {
-    let product = u128::from(a) * u128::from(b);
-    (product as u64) ^ ((product >> 64) as u64)
+fn fold(word: u64) -> u64 {
+    let high = match cfg!(target_arch = "wasm32") {
+        true => high_half(word, MULTIPLIER),
+        false => ((u128::from(word) * u128::from(MULTIPLIER)) >> 64) as u64,
+    };
+    word.wrapping_mul(MULTIPLIER) ^ high
+}
+
+/// The high half of a product, from 32-bit parts. WebAssembly has no wide multiplication, and the compiler's substitute
+/// is a call that returns its result through memory.
+fn high_half(a: u64, b: u64) -> u64 {
+    let parts = |word: u64| (word >> 32, word & 0xFFFF_FFFF);
+    let ((a_high, a_low), (b_high, b_low)) = (parts(a), parts(b));
+    let (carry, middle) = parts(a_high * b_low + ((a_low * b_low) >> 32));
+    a_high * b_high + carry + ((a_low * b_high + middle) >> 32)
 }
 
 impl Hasher for Digest {
     fn finish(&self) -> u64 {
-        fold(self.state ^ KEY, MULTIPLIER)
+        fold(self.state ^ KEY)
     }
     fn write(&mut self, bytes: &[u8]) {
-        for chunk in bytes.chunks(8) {
-            let mut word = [0; 8];
-            word[..chunk.len()].copy_from_slice(chunk);
-            self.write_u64(u64::from_le_bytes(word));
+        let (words, rest) = bytes.as_chunks();
+        for word in words {
+            self.write_u64(u64::from_le_bytes(*word));
+        }
+        if !rest.is_empty() {
+            self.write_u64(rest.iter().rev().fold(0, |word, byte| word << 8 | u64::from(*byte)));
         }
         self.write_u64(bytes.len() as u64);
     }
     fn write_u64(&mut self, word: u64) {
-        self.state = fold(self.state ^ word, MULTIPLIER).wrapping_add(KEY);
+        self.state = fold(self.state ^ word).wrapping_add(KEY);
     }
     fn write_u8(&mut self, word: u8) {
         self.write_u64(u64::from(word));
@@ -109,5 +124,13 @@ mod tests {
     #[test]
     fn digests_are_golden() {
         assert_eq!(Digest::of(&(1u8, 2usize, Some("x"))), 11_068_031_155_290_394_830);
+    }
+
+    #[test]
+    fn the_high_half_is_that_of_the_wide_product() {
+        let words = [0, 1, 0xFFFF_FFFF, 1 << 32, KEY, MULTIPLIER, u64::MAX];
+        for (a, b) in words.into_iter().flat_map(|a| words.map(|b| (a, b))) {
+            assert_eq!(u128::from(high_half(a, b)), (u128::from(a) * u128::from(b)) >> 64);
+        }
     }
 }

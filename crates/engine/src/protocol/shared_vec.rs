@@ -26,6 +26,8 @@ pub struct SharedVec<T> {
     len: usize,
     /// The digest of the items before the first one, if this is the suffix of a longer sequence.
     before: u64,
+    /// The digest of all items. It is kept here because logs are compared several times per event.
+    digest: u64,
 }
 
 /// A chunk of chunks.
@@ -78,7 +80,7 @@ impl<T: Clone + Hash> SharedVec<T> {
 
     /// An empty sequence that continues a prefix with this digest.
     pub fn after(before: u64) -> Self {
-        SharedVec { racks: None, len: 0, before }
+        SharedVec { racks: None, len: 0, before, digest: before }
     }
 
     /// The number of items.
@@ -103,10 +105,10 @@ impl<T: Clone + Hash> SharedVec<T> {
 
     /// Adds an item at the end.
     pub fn push(&mut self, value: T) {
-        let prefix = Digest::of(&(self.prefix_digest(self.len), &value));
+        let prefix = Digest::of(&(self.digest, &value));
         let (rack, shelf, index) = address(self.len);
         let capacity = if self.len == 0 { FIRST_CAPACITY } else { CHUNK_CAPACITY };
-        self.len += 1;
+        (self.len, self.digest) = (self.len + 1, prefix);
         let racks = self.racks.get_or_insert_with(|| Rc::new(Vec::with_capacity(1)));
         if rack == racks.len() {
             Rc::make_mut(racks).push(Chunk::new(capacity));
@@ -131,6 +133,7 @@ impl<T: Clone + Hash> SharedVec<T> {
         if len >= self.len {
             return;
         }
+        self.digest = self.prefix_digest(len);
         let full = len.div_ceil(CHUNK_CAPACITY * CHUNK_CAPACITY);
         if let Some(racks) = self.racks.as_mut().filter(|racks| racks.len() > full) {
             Rc::make_mut(racks).truncate(full);
@@ -140,7 +143,8 @@ impl<T: Clone + Hash> SharedVec<T> {
 
     /// The digest of the first `len` items, or of all items if there are fewer.
     pub fn prefix_digest(&self, len: usize) -> u64 {
-        match len.min(self.len).checked_sub(1) {
+        match len.checked_sub(1) {
+            _ if len >= self.len => self.digest,
             Some(last) => self.item(last).map_or(0, |item| item.prefix),
             None => self.before,
         }
@@ -148,7 +152,7 @@ impl<T: Clone + Hash> SharedVec<T> {
 
     /// True if `other` begins with all items of this one.
     pub fn is_prefix_of(&self, other: &Self) -> bool {
-        self.len <= other.len && self.prefix_digest(self.len) == other.prefix_digest(self.len)
+        self.len <= other.len && self.digest == other.prefix_digest(self.len)
     }
 
     /// All items in order.
@@ -198,7 +202,7 @@ impl<T: Clone + Hash> Default for SharedVec<T> {
 /// Two sequences are equal when the digests of all their items are.
 impl<T: Clone + Hash> PartialEq for SharedVec<T> {
     fn eq(&self, other: &Self) -> bool {
-        self.len == other.len && self.prefix_digest(self.len) == other.prefix_digest(self.len)
+        self.len == other.len && self.digest == other.digest
     }
 }
 
@@ -207,7 +211,7 @@ impl<T: Clone + Hash> Eq for SharedVec<T> {}
 impl<T: Clone + Hash> Hash for SharedVec<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         state.write_usize(self.len);
-        state.write_u64(self.prefix_digest(self.len));
+        state.write_u64(self.digest);
     }
 }
 
