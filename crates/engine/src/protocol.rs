@@ -24,6 +24,7 @@ pub mod outbox;
 pub mod profile;
 pub mod rule;
 pub mod service;
+pub mod shared_map;
 pub mod shared_vec;
 pub mod snapshot;
 pub mod sort;
