@@ -30,6 +30,7 @@ pub mod snapshot;
 pub mod sort;
 pub mod theory;
 pub mod time;
+pub(crate) mod tracking;
 pub mod value;
 
 pub use crate::deprecated::protocol::*;

@@ -5,11 +5,13 @@ use super::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use super::command::NOOP;
 use super::command::{Command, Origin};
 use super::digest::{Digest, Extension, UNUSED};
+use super::shared_map::SharedMap;
 use super::time::Micros;
 use super::value::Value;
 use crate::protocol::epoch::Epoch;
 use crate::translation::{lookup, tr};
 use litemap::LiteMap;
+use std::any::Any;
 use std::hash::Hash;
 use std::rc::Rc;
 
@@ -19,6 +21,10 @@ pub trait Inspect {
     fn group(&mut self, title: &'static str);
     /// A variable by the paper's name.
     fn variable(&mut self, name: &'static str, value: &dyn Variable);
+    /// A variable that is too large to compute its digest after every event.
+    fn large_variable(&mut self, name: &'static str, value: &dyn LargeVariable) {
+        self.variable(name, value);
+    }
 }
 
 /// A variable that can be shown and compared.
@@ -30,6 +36,23 @@ pub trait Variable {
     /// The nodes, if it is a set of nodes.
     fn nodes(&self) -> NodeSet {
         NodeSet::EMPTY
+    }
+}
+
+/// A variable whose copies share their memory, so that copying and comparing it costs less than hashing it.
+pub trait LargeVariable: Variable + Any {
+    /// A copy of its current value.
+    fn copy(&self) -> Rc<dyn LargeVariable>;
+    /// True if the other variable has the same type and value.
+    fn equals(&self, other: &dyn LargeVariable) -> bool;
+}
+
+impl<T: Variable + Clone + PartialEq + 'static> LargeVariable for T {
+    fn copy(&self) -> Rc<dyn LargeVariable> {
+        Rc::new(self.clone())
+    }
+    fn equals(&self, other: &dyn LargeVariable) -> bool {
+        (other as &dyn Any).downcast_ref() == Some(self)
     }
 }
 
@@ -64,6 +87,8 @@ variables! {
     Rc<str>: |me, _cluster| Value::from_text(me);
     &Rc<str>: |me, _cluster| Value::from_text(me);
     Origin: |me, _cluster| Value::Word(me.to_string());
+    LiteMap<String, String>: |me, _cluster| table(me.iter());
+    SharedMap<String, String>: |me, _cluster| table(me.iter());
     Vec<usize>: |me, cluster| Value::List(me.iter().map(|item| item.value(cluster)).collect());
 }
 
@@ -118,15 +143,9 @@ impl Variable for ByPeer<'_> {
     }
 }
 
-/// Values by key, such as the replicated map.
-impl Variable for LiteMap<String, String> {
-    fn value(&self, _cluster: &Cluster) -> Value {
-        let pair = |(key, value): (&String, &String)| (key.clone(), Value::from_text(value));
-        self.iter().map(pair).collect()
-    }
-    fn digest(&self) -> u64 {
-        Digest::of(self)
-    }
+/// Values by key, such as those of the state machine.
+fn table<'m>(pairs: impl Iterator<Item = (&'m String, &'m String)>) -> Value {
+    pairs.map(|(key, value)| (key.clone(), Value::from_text(value))).collect()
 }
 
 /// A list of items that print as words, such as a log.

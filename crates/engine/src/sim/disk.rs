@@ -65,6 +65,11 @@ impl Disk {
         self.synced == self.last_write
     }
 
+    /// True if a write is waiting for a sync to begin.
+    pub(super) fn has_waiting_write(&self) -> bool {
+        self.waiting.is_some()
+    }
+
     /// Queues a node's write for the next sync, which `begin` starts.
     pub fn write(&mut self, write: WriteId, saved: AnyStable, step: u64) {
         self.last_write = write;

@@ -45,8 +45,9 @@ struct Deliveries {
 impl Observer {
     /// A primary broadcasts.
     pub fn broadcast(&mut self, primary: NodeId, origin: Origin) {
-        let delivered = self.delivered.get(&primary).map(|own| own.all.clone()).unwrap_or_default();
-        self.begun.entry(origin.epoch).or_insert_with(|| delivered);
+        let delivered =
+            || self.delivered.get(&primary).map(|own| own.all.clone()).unwrap_or_default();
+        self.begun.entry(origin.epoch).or_insert_with(delivered);
         self.broadcasts.push((primary, origin));
     }
 

@@ -46,11 +46,13 @@ const BUFFER: usize = 64;
 #[derive(Clone, Debug)]
 pub struct Streams {
     seed: u32,
-    streams: LiteMap<Source, Stream>,
+    /// The streams by their numbers, which are faster to compare than their sources.
+    streams: LiteMap<u64, Stream>,
 }
 
-#[derive(Debug, Default)]
+#[derive(Debug)]
 struct Stream {
+    source: Source,
     drawn: u64,
     /// The block of words that holds the next one. The seed and the counter determine it, so clones omit it.
     block: Option<Box<[u32; BUFFER]>>,
@@ -58,7 +60,7 @@ struct Stream {
 
 impl Clone for Stream {
     fn clone(&self) -> Self {
-        Stream { drawn: self.drawn, block: None }
+        Stream { block: None, ..*self }
     }
 }
 
@@ -128,15 +130,19 @@ impl Streams {
     /// A digest of the numbers drawn from each stream so far.
     pub fn digest(&self) -> u64 {
         let mut hasher = Digest::new();
-        for (source, stream) in self.streams.iter() {
-            (source, stream.drawn).hash(&mut hasher);
+        for stream in self.streams.values() {
+            (stream.source, stream.drawn).hash(&mut hasher);
         }
         std::hash::Hasher::finish(&hasher)
     }
 
     fn word(&mut self, source: Source) -> u32 {
         let seed = self.seed;
-        let stream = self.streams.entry(source).or_default();
+        let stream = self.streams.entry(source.stream()).or_insert_with(|| Stream {
+            source,
+            drawn: 0,
+            block: None,
+        });
         let index = (stream.drawn % BUFFER as u64) as usize;
         if index == 0 {
             stream.block = None;

@@ -37,6 +37,7 @@ use crate::protocol::profile::{Transport, Workload};
 use crate::protocol::rule::Rule;
 use crate::protocol::service::{Instruction, Payload, Program};
 use crate::protocol::time::Micros;
+use crate::protocol::tracking::Tracker;
 use crate::protocol::{LinkState, NodeStatus, Protocol};
 use litemap::LiteMap;
 use std::collections::VecDeque;
@@ -167,13 +168,14 @@ pub struct Host {
     queue: VecDeque<QueuedRequest>,
     /// The status of its process after the last event, or `None` while it is down.
     status: Option<NodeStatus>,
-    /// For each variable, in the order of inspection: its digest, and the step that last wrote it.
-    variables: Vec<(u64, u64)>,
+    variables: Tracker,
 }
 
 /// Counts of messages by kind, in the order of `Message::KINDS` and then `Request` and `Reply`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Counts {
+    /// The protocol's kinds of messages.
+    kinds: &'static [&'static str],
     sent: Vec<u64>,
     delivered: Vec<u64>,
     lost: u64,
@@ -197,6 +199,8 @@ pub struct World {
     /// The number of messages that have been sent.
     messages: u64,
     hosts: Vec<Host>,
+    /// The node that leads in the highest epoch. It is cached because it is needed several times per event.
+    leader: Option<NodeId>,
     in_flight: Vec<Packet>,
     links: Links,
     clients: Clients,
@@ -277,6 +281,7 @@ impl World {
             scheduled: 0,
             messages: 0,
             hosts,
+            leader: None,
             in_flight: Vec::new(),
             links: Links::default(),
             clients: Clients::default(),
@@ -287,7 +292,12 @@ impl World {
             ghost: protocol.empty_ghost(),
             observer: Observer::default(),
             has_changed_members: false,
-            counts: Counts { sent: vec![0; kinds], delivered: vec![0; kinds], lost: 0 },
+            counts: Counts {
+                kinds: protocol.messages(),
+                sent: vec![0; kinds],
+                delivered: vec![0; kinds],
+                lost: 0,
+            },
             breaches: Vec::new(),
             scratch: Scratch::default(),
         };
@@ -332,7 +342,7 @@ impl Host {
             held: Vec::new(),
             queue: VecDeque::new(),
             status: None,
-            variables: Vec::new(),
+            variables: Tracker::default(),
         }
     }
 

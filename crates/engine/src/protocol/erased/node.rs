@@ -10,6 +10,7 @@ use crate::protocol::outbox::{Effect, Environment, Outbox, Proposal, Request, Wr
 use crate::protocol::service::Instruction;
 use crate::protocol::snapshot::SavedState;
 use crate::protocol::time::Micros;
+use crate::protocol::tracking::Tracker;
 use crate::protocol::{LinkState, NodeStatus, Protocol, Stable, Timer};
 use std::any::Any;
 use std::fmt;
@@ -79,6 +80,12 @@ pub trait AnyNode: Any {
     fn inspect_stable(&self, see: &mut dyn Inspect);
     /// Shows the volatile variables.
     fn inspect(&self, see: &mut dyn Inspect);
+    /// Shows all variables to the world's tracker. This happens after every event.
+    #[doc(hidden)]
+    fn track(&self, tracker: &mut Tracker) {
+        self.inspect_stable(tracker);
+        self.inspect(tracker);
+    }
     /// The role, the epoch and whether it leads.
     fn status(&self) -> NodeStatus;
     /// The leader, as far as the node knows.
@@ -142,9 +149,11 @@ impl<P: Protocol> AnyNode for P {
     fn copy(&self) -> Box<dyn AnyNode> {
         Box::new(self.clone())
     }
+    #[inline(always)]
     fn inspect_stable(&self, see: &mut dyn Inspect) {
         self.stable().inspect(see);
     }
+    #[inline(always)]
     fn inspect(&self, see: &mut dyn Inspect) {
         Protocol::inspect(self, see);
     }

@@ -162,7 +162,7 @@ impl World {
         host.timers.fill(None);
         host.next_timer = None;
         host.machine = KeyValue::default();
-        host.variables.clear();
+        host.variables = Tracker::default();
         self.observer.crash(node);
         for peer in self.cluster().others(node) {
             if self.is_connection((node, peer)) {

@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::protocol::command::Origin;
+use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::Witness;
 use crate::protocol::headline::Claim;
-use crate::protocol::inspect::{Inspect, Variable};
 use crate::protocol::value::Value;
 use crate::translation::msg;
 
@@ -17,13 +17,22 @@ impl World {
             self.check_invariants(node);
             self.note_writers(node);
             let host = &mut self.hosts[node.index()];
-            let leads = |status: Option<NodeStatus>| status.is_some_and(|status| status.leads);
-            let before = host.status;
+            let before = led_epoch(host.status);
             host.status = host.process.as_ref().map(|process| process.status());
-            elected |= leads(host.status) && !leads(before);
+            let now = led_epoch(host.status);
+            elected |= now.is_some() && before.is_none();
+            if now != before {
+                self.leader = self.find_leader();
+            }
         }
         self.scratch.changed = changed;
         elected
+    }
+
+    fn find_leader(&self) -> Option<NodeId> {
+        let leaders =
+            self.cluster().nodes().filter_map(|it| Some((led_epoch(self.status(it))?, it)));
+        leaders.max_by_key(|(epoch, _)| *epoch).map(|(_, node)| node)
     }
 
     /// Records breaches; an invariant that broke before is not reported again.
@@ -61,19 +70,21 @@ impl World {
         Seen { cluster: self.cluster(), hosts: &self.hosts, observer: &self.observer, now, changed }
     }
 
-    /// Compares every variable's digest with the last one, so that each knows the step that last wrote it.
+    /// Marks the variables of a node that this step changed.
     fn note_writers(&mut self, node: NodeId) {
         let host = &mut self.hosts[node.index()];
-        let mut writers = Writers { variables: &mut host.variables, place: 0, step: self.steps };
+        let tracker = host.variables.begin(self.steps);
         match &host.process {
-            Some(process) => {
-                process.inspect_stable(&mut writers);
-                process.inspect(&mut writers);
-            }
+            Some(process) => process.track(tracker),
             None if self.environment.cluster.program(node).is_some() => {}
-            None => host.disk.durable.inspect(&mut writers),
+            None => host.disk.durable.inspect(tracker),
         }
     }
+}
+
+/// The epoch in which a node leads, if it does.
+fn led_epoch(status: Option<NodeStatus>) -> Option<Epoch> {
+    status.filter(|status| status.leads).map(|status| status.epoch)
 }
 
 /// The world as invariants see it.
@@ -114,24 +125,5 @@ impl Witness for Seen<'_> {
 
     fn committed(&self, position: usize) -> Option<&(Origin, Command)> {
         self.observer.committed_at(position)
-    }
-}
-
-struct Writers<'a> {
-    variables: &'a mut Vec<(u64, u64)>,
-    place: usize,
-    step: u64,
-}
-
-impl Inspect for Writers<'_> {
-    fn group(&mut self, _title: &'static str) {}
-    fn variable(&mut self, _name: &'static str, value: &dyn Variable) {
-        let digest = value.digest();
-        match self.variables.get_mut(self.place) {
-            Some((before, _)) if *before == digest => {}
-            Some(slot) => *slot = (digest, self.step),
-            None => self.variables.push((digest, self.step)),
-        }
-        self.place += 1;
     }
 }

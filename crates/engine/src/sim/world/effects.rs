@@ -163,6 +163,9 @@ impl World {
 
     /// Starts an fsync of the writes so far, if none is in progress. An fsync that takes no time completes immediately.
     pub(super) fn begin_sync(&mut self, node: NodeId) {
+        if !self.hosts[node.index()].disk.has_waiting_write() {
+            return;
+        }
         let order = self.scheduled + 1;
         let length = self.sync_time(node);
         let disk = &mut self.hosts[node.index()].disk;
@@ -183,13 +186,12 @@ impl World {
     pub(super) fn disk_completes(&mut self, node: NodeId) {
         let host = &mut self.hosts[node.index()];
         let Some(write) = host.disk.complete() else { return };
-        let unsent = std::mem::take(&mut host.held);
-        let (ready, waiting): (Vec<_>, Vec<_>) =
-            unsent.into_iter().partition(|message| message.after <= write);
-        host.held = waiting;
-        for message in ready {
+        // Messages are held in the order of the writes that they wait for.
+        let mut held = std::mem::take(&mut host.held);
+        for message in held.drain(..held.partition_point(|message| message.after <= write)) {
             self.send_message(Endpoint::Node(node), message.to, message.body, message.made_in);
         }
+        self.hosts[node.index()].held = held;
         self.scratch.inputs.push_back((node, Input::Synced(write)));
     }
 
@@ -292,6 +294,7 @@ impl World {
             doomed,
         };
         let doubled = !self.network_manual
+            && self.options.duplicate > 0
             && !self.arrives_once(&packet)
             && self.streams.happens(Source::Duplicate(ends.0, ends.1), self.options.duplicate);
         let copy = doubled.then(|| packet.clone());
@@ -330,8 +333,11 @@ impl World {
 
     pub(super) fn count(&mut self, body: &Body, sent: bool) {
         let kind = body.kind();
-        let place =
-            self.protocol.messages().iter().chain(CLIENT_KINDS).position(|known| *known == kind);
+        // Equal constants usually have the same address, which is much faster to compare in WebAssembly.
+        let is_it = |known: &&str| std::ptr::eq(*known, kind) || *known == kind;
+        let kinds = self.counts.kinds;
+        let of_client = || Some(kinds.len() + CLIENT_KINDS.iter().position(is_it)?);
+        let place = kinds.iter().position(is_it).or_else(of_client);
         let counts = if sent { &mut self.counts.sent } else { &mut self.counts.delivered };
         if let Some(count) = place.and_then(|place| counts.get_mut(place)) {
             *count += 1;

@@ -123,14 +123,7 @@ impl World {
 
     /// The node that is up and leads, in the highest epoch if there are several.
     pub fn leader(&self) -> Option<NodeId> {
-        let leads = |node: &NodeId| {
-            self.status(*node).filter(|status| status.leads).map(|s| (s.epoch, *node))
-        };
-        self.cluster()
-            .nodes()
-            .filter_map(|node| leads(&node))
-            .max_by_key(|(epoch, _)| *epoch)
-            .map(|(_, node)| node)
+        self.leader
     }
 
     /// The voting members, according to the committed configuration.
@@ -207,7 +200,7 @@ impl World {
             }
         }
         for (place, variable) in viewer.shown.iter_mut().enumerate() {
-            variable.written_in = host.variables.get(place).map_or(0, |(_, step)| *step);
+            variable.written_in = host.variables.written_in(place);
         }
         shown.extend(viewer.shown);
         shown
@@ -414,7 +407,7 @@ impl World {
                     pending.map(|timer| (timer.due, timer.order)).hash(&mut digest);
                 }
             }
-            let used = host.variables.iter().filter(|(digest, _)| *digest != UNUSED);
+            let used = host.variables.digests().filter(|(digest, _)| *digest != UNUSED);
             used.collect::<Vec<_>>().hash(&mut digest);
         }
         for packet in &self.in_flight {

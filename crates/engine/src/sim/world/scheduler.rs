@@ -79,19 +79,12 @@ impl World {
     }
 
     pub(super) fn next(&self) -> Option<((Micros, u64), Due)> {
-        let mut first: Option<((Micros, u64), Due)> = None;
+        let mut first = self.next_message();
         let mut consider = |key: (Micros, u64), due: Due| {
             if first.as_ref().is_none_or(|(least, _)| key < *least) {
                 first = Some((key, due));
             }
         };
-        if !self.network_manual {
-            for (place, packet) in self.in_flight.iter().enumerate() {
-                if !self.is_receiver_paused(packet) {
-                    consider((packet.due, packet.order), Due::Message(place));
-                }
-            }
-        }
         for (index, host) in self.hosts.iter().enumerate() {
             let node = NodeId(index as u8);
             if !host.is_awake() {
@@ -124,6 +117,21 @@ impl World {
             consider((due.max(self.now), LAST), Due::Load(leader));
         }
         first
+    }
+
+    fn next_message(&self) -> Option<((Micros, u64), Due)> {
+        if self.network_manual {
+            return None;
+        }
+        let mut first: Option<(usize, &Packet)> = None;
+        for (position, packet) in self.in_flight.iter().enumerate() {
+            if first.is_none_or(|(_, first)| (packet.due, packet.order) < (first.due, first.order))
+                && !self.is_receiver_paused(packet)
+            {
+                first = Some((position, packet));
+            }
+        }
+        first.map(|(position, packet)| ((packet.due, packet.order), Due::Message(position)))
     }
 
     /// A paused process handles nothing: its messages wait.
@@ -331,17 +339,18 @@ impl World {
     pub(super) fn finish(&mut self, mut event: Event) -> Event {
         event.elected = self.settle_step();
         self.inform_load(&event);
-        event.changed = event.node.is_some_and(|node| {
-            let variables = &self.hosts[node.index()].variables;
-            variables.iter().any(|(_, written_in)| *written_in == event.step)
-        });
+        event.changed =
+            event.node.is_some_and(|node| self.host(node).variables.changed_in() == event.step);
         event.committed = self.observer.committed_len() > self.scratch.committed_before;
-        event.citations = std::mem::take(&mut self.scratch.citations);
+        // The scratch list keeps its capacity, so that it does not grow again in every step.
+        event.citations = self.scratch.citations.drain(..).collect();
         event.stopped = std::mem::take(&mut self.scratch.stopped);
-        event.remark = self.scratch.remarks.join(" ");
-        self.scratch.remarks.clear();
-        let broken_now = self.breaches.iter().filter(|breach| breach.step == event.step);
-        event.broke = broken_now.map(|breach| breach.invariant).collect();
+        if !self.scratch.remarks.is_empty() {
+            event.remark = std::mem::take(&mut self.scratch.remarks).join(" ");
+        }
+        for breach in self.breaches.iter().filter(|breach| breach.step == event.step) {
+            event.broke.push(breach.invariant);
+        }
         event
     }
 }
