@@ -19,6 +19,7 @@ use crate::translation::{lookup, msg, tr};
 use std::rc::Rc;
 
 impl Stable for Persistent {
+    #[inline(always)]
     fn inspect(&self, see: &mut dyn Inspect) {
         see.group(msg!("Persistent state on all servers"));
         see.variable("currentTerm", &self.current_term);
@@ -166,6 +167,18 @@ impl Variable for Members<'_> {
     }
 }
 
+/// A command by its short name, which is formatted only if tracing is on.
+pub(super) struct Brief<'a>(pub &'a Command);
+
+impl Variable for Brief<'_> {
+    fn value(&self, _cluster: &Cluster) -> Value {
+        Value::from_text(&self.0.operation().brief())
+    }
+    fn digest(&self) -> u64 {
+        self.0.digest()
+    }
+}
+
 /// A set of servers as a share of the voters: "2 of 3", or "2 of 3 old and 1 of 5 new members".
 #[derive(Hash)]
 pub(super) struct Share<'a>(pub &'a Configuration, pub NodeSet);
@@ -213,6 +226,7 @@ fn parse_log(words: &[&str], start: u64, cluster: &Cluster) -> Result<Vec<Entry>
 }
 
 /// The volatile variables. A variable that a role does not have is `none`, so that every server shows the same list.
+#[inline(always)]
 pub fn volatile(server: &Raft, see: &mut dyn Inspect) {
     see.group(msg!("Volatile state on all servers"));
     see.variable("commitIndex", &server.commit_index);

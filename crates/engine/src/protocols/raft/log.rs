@@ -117,11 +117,13 @@ impl Log {
 
     /// At most `most` entries from `index` on.
     pub fn from(&self, index: u64, most: u64) -> Vec<Entry> {
-        self.entries
-            .iter_from(self.length_to(index.max(1) - 1))
-            .take(usize::try_from(most).unwrap_or(usize::MAX))
-            .cloned()
-            .collect()
+        let skipped = self.length_to(index.max(1) - 1);
+        let count = most.min(self.entries.len().saturating_sub(skipped) as u64) as usize;
+        let mut entries = Vec::with_capacity(count);
+        for entry in self.entries.iter_from(skipped).take(count) {
+            entries.push(entry.clone());
+        }
+        entries
     }
 
     /// Appends an entry and returns its index.

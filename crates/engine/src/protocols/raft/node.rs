@@ -422,6 +422,7 @@ impl Protocol for Raft {
         self.count_own_disk(out);
     }
 
+    #[inline(always)]
     fn inspect(&self, see: &mut dyn Inspect) {
         super::inspect::volatile(self, see);
     }

@@ -1,6 +1,6 @@
 //! The leader's side of log replication, §5.3, and the commitment of entries, §5.3 and §5.4.2.
 
-use super::inspect::Share;
+use super::inspect::{Brief, Share};
 use super::log::{Entry, Position};
 use super::message::{Outcome, RaftMessage};
 use super::node::{Progress, Raft, RaftTimer, Role};
@@ -31,10 +31,10 @@ impl Progress {
 impl Raft {
     /// Appends a client's command to the log, and immediately sends it to every follower whose window has room.
     pub(super) fn append_command(&mut self, command: Command, out: &mut Outbox<Self>) {
-        let (term, text) = (self.stable.current_term, command.operation().brief());
-        let index = self.append(command, out);
+        let term = self.stable.current_term;
+        let index = self.append(command.clone(), out);
         out.note_broadcast(Origin { epoch: term, counter: index });
-        out.cite(&APPEND_COMMAND, facts![command = text, index, term]);
+        out.cite(&APPEND_COMMAND, facts![command = Brief(&command), index, term]);
         for peer in self.peers() {
             self.send_missing(peer, out);
         }
@@ -157,11 +157,12 @@ impl Raft {
         outcome: Outcome,
         out: &mut Outbox<Self>,
     ) {
-        let (term, role) = (self.stable.current_term, lookup(self.role.name()));
+        let term = self.stable.current_term;
         if asked < term {
             return out.cite(&DISCARD_OLD_REPLY, facts![follower, asked, term]);
         }
         if !self.leads() {
+            let role = lookup(self.role.name());
             return out.cite(&LATE_ANSWER, facts![sender = follower, term, role]);
         }
         match outcome {
@@ -257,6 +258,9 @@ impl Raft {
     fn advance_commit_index(&mut self, out: &mut Outbox<Self>) {
         let Role::Leader(progress) = &self.role else { return };
         let log = &self.stable.log;
+        if self.commit_index >= log.last_index() {
+            return;
+        }
         let matches = |node: NodeId| progress.match_index[node.index()];
         let held_by =
             |(group, needed): (NodeSet, usize)| reached_by(group.iter().map(matches), needed);
@@ -267,8 +271,9 @@ impl Raft {
             |index| -> NodeSet { voters.iter().filter(|node| matches(*node) >= index).collect() };
         if index <= self.commit_index {
             // Under joint consensus, only one of the two majorities is not enough.
-            let most = reached().max().unwrap_or_default();
-            if most > self.commit_index && self.config().is_joint() {
+            if self.config().is_joint()
+                && let Some(most) = reached().max().filter(|most| *most > self.commit_index)
+            {
                 let share = Share(self.config(), holders(most));
                 out.cite(&ONE_MAJORITY_SHORT, facts![index = most, share]);
             }
