@@ -249,7 +249,7 @@ impl Fleet {
     /// True if the cluster holds so many messages, writes, keys and terms that a page may run out of memory. Counting
     /// them takes a pass over all ranges, so it is done only once every 16,384 events.
     pub fn is_full(&self) -> bool {
-        let of_replica = |it: &Replica| it.unsent.len() + it.map.map().len();
+        let of_replica = |it: &Replica| it.unsent.len() + it.map.pairs().len();
         let of_range = |it: &Range| {
             it.in_flight.len()
                 + it.born_with.as_ref().map_or(0, Vec::len)

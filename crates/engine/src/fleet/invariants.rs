@@ -69,7 +69,7 @@ fn has_caught_up(range: &Range) -> bool {
             true => {
                 it.descriptor.as_ref() == Some(&range.descriptor)
                     && it.raft().is_some_and(|raft| Some(raft.commit_index()) == last)
-                    && leader.is_some_and(|leader| leader.map.map() == it.map.map())
+                    && leader.is_some_and(|leader| leader.map.pairs() == it.map.pairs())
             }
             false => it.descriptor.is_none(),
         }

@@ -283,7 +283,8 @@ impl Fleet {
 
     /// The size of a range in KB, as its leader has it.
     pub(super) fn size(&self, range: &Range) -> u64 {
-        let keys = range.leader.map_or(0, |(node, _)| range.replicas[node.index()].map.map().len());
+        let keys =
+            range.leader.map_or(0, |(node, _)| range.replicas[node.index()].map.pairs().len());
         keys as u64 * self.options.settings.count(&VALUE_SIZE)
     }
 
@@ -461,10 +462,9 @@ impl Fleet {
     fn split_large(&self, counts: &StoreCounts) -> Work {
         let [limit, value] = [&SPLIT_SIZE, &VALUE_SIZE].map(|it| self.options.settings.count(it));
         self.ranges.iter().find_map(|it| {
-            let map = it.replicas[it.leader?.0.index()].map.map();
-            let (key, _) = map
-                .get_indexed(((limit / value) as usize).max(map.len() / 2).max(1))
-                .filter(|_| 2 * self.size(it) >= 3 * limit)?;
+            let map = it.replicas[it.leader?.0.index()].map.pairs();
+            let middle = ((limit / value) as usize).max(map.len() / 2).max(1);
+            let (key, _) = (2 * self.size(it) >= 3 * limit).then(|| map.iter().nth(middle))??;
             self.split_near(
                 it,
                 key,

@@ -119,9 +119,8 @@ impl Replica {
     /// The replica's keys and values from a key on.
     pub fn pairs_from(&self, start: &str) -> Pairs {
         self.map
-            .map()
-            .iter()
-            .filter(|(key, _)| key.as_str() >= start)
+            .pairs()
+            .range(start.to_string()..)
             .map(|(key, value)| (key.clone(), value.clone()))
             .collect()
     }

@@ -148,7 +148,7 @@ impl Fleet {
         match &replica.server {
             Some(server) => {
                 all.1.push(("role", word(server.status().role)));
-                all.variable("state", replica.map.map());
+                all.variable("state", replica.map.pairs());
                 server.inspect_stable(&mut all);
                 server.inspect(&mut all);
             }

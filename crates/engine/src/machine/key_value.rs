@@ -4,8 +4,11 @@
 
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{Command, Operation, Reply};
+use crate::protocol::shared_map::SharedMap;
 use crate::protocol::snapshot::Record;
 use litemap::LiteMap;
+use std::hash::{Hash, Hasher};
+use std::sync::OnceLock;
 
 /// The key of a bare word.
 pub const WORD_KEY: &str = "value";
@@ -25,8 +28,31 @@ pub fn written_key(operation: &Operation) -> Option<&str> {
 /// retries.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct KeyValue {
-    map: LiteMap<String, String>,
+    map: SharedMap<String, String>,
     sessions: LiteMap<ClientId, Session>,
+    listed: Listed,
+}
+
+/// The map as one sorted list, once [`KeyValue::map`] has been called. It is not copied, compared or hashed.
+#[derive(Debug, Default)]
+struct Listed(OnceLock<LiteMap<String, String>>);
+
+impl Clone for Listed {
+    fn clone(&self) -> Self {
+        Listed::default()
+    }
+}
+
+impl PartialEq for Listed {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for Listed {}
+
+impl Hash for Listed {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -36,9 +62,15 @@ struct Session {
 }
 
 impl KeyValue {
-    /// The map.
-    pub fn map(&self) -> &LiteMap<String, String> {
+    /// The keys and their values.
+    pub fn pairs(&self) -> &SharedMap<String, String> {
         &self.map
+    }
+
+    /// The same as a sorted list. The first call after a write copies all pairs, which [`KeyValue::pairs`] does not.
+    pub fn map(&self) -> &LiteMap<String, String> {
+        let copy = |(key, value): (&String, &String)| (key.clone(), value.clone());
+        self.listed.0.get_or_init(|| self.map.iter().map(copy).collect())
     }
 
     /// All that it holds, as a snapshot has it.
@@ -96,6 +128,7 @@ impl KeyValue {
     /// One copy of this for both of its callers.
     #[inline(never)]
     fn execute(&mut self, operation: &Operation) -> Option<Reply> {
+        self.listed = Listed::default();
         match operation {
             Operation::Put { key, value } => {
                 self.map.insert(key.clone(), value.clone());
@@ -107,7 +140,11 @@ impl KeyValue {
             }
             Operation::Range(words) => {
                 match &words.split(':').collect::<Vec<_>>()[..] {
-                    ["split", at] => self.map.retain(|key, _| key.as_str() < *at),
+                    ["split", at] => {
+                        for (key, _) in self.map.clone().range(at.to_string()..) {
+                            self.map.remove(key);
+                        }
+                    }
                     ["merge", _range, _version, _end, pairs @ ..] => {
                         for [key, value] in pairs.as_chunks().0 {
                             self.map.insert(key.to_string(), value.to_string());

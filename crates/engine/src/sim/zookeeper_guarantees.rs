@@ -55,7 +55,7 @@ impl Committed {
         for (command, position) in committed.commands.iter().zip(1..) {
             machine.apply(command, true);
             if let Some(key) = written_key(command.operation())
-                && let Some(value) = machine.map().get(key)
+                && let Some(value) = machine.pairs().get(key)
             {
                 committed.values.push((position, key.to_string(), value.clone()));
             }

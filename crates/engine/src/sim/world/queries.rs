@@ -306,7 +306,7 @@ impl World {
             }
             // The machine of a service shows its own.
             "state" if self.cluster().has_programs() => return None,
-            "state" if up => host.machine.map().value(self.cluster()),
+            "state" if up => host.machine.pairs().value(self.cluster()),
             "state" => Value::None,
             _ => {
                 let mut timers = host.timers.iter().enumerate();
