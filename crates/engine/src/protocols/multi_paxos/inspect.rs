@@ -15,7 +15,7 @@ impl Stable for Persistent {
     fn inspect(&self, see: &mut dyn Inspect) {
         see.group(msg!("Acceptor, persistent"));
         see.variable("promised", &self.promised);
-        see.variable("log", &self.log);
+        see.large_variable("log", &self.log);
     }
 
     fn set_variable(
@@ -68,7 +68,7 @@ fn parse_log(cluster: &Cluster, words: &[&str]) -> Result<Slots<Vote>, String> {
 /// The volatile variables. A variable that a role does not have is `none`, so that every node shows the same list.
 pub fn volatile(node: &MultiPaxos, see: &mut dyn Inspect) {
     see.group(msg!("Replica, volatile"));
-    see.variable("decided", &node.decided);
+    see.large_variable("decided", &node.decided);
     see.variable("executed", &node.executed);
     see.group(msg!("Proposer, volatile"));
     see.variable("ballot", &node.ballot);

@@ -5,9 +5,10 @@ use crate::protocol::command::{Command, Origin};
 use crate::protocol::digest::Digest;
 use crate::protocol::fact::Places;
 use crate::protocol::inspect::Variable;
+use crate::protocol::shared_map::SharedMap;
 use crate::protocol::value::Value;
 use crate::protocols::ballot::Ballot;
-use std::cell::Cell;
+use std::cmp::Ordering;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
@@ -82,46 +83,52 @@ impl Variable for Vote {
     }
 }
 
-/// The number of slots on a shelf.
-const SHELF: usize = 32;
+/// The number of slots in a chunk.
+const CHUNK: usize = 8;
 
-/// Values by slot, with gaps. They are stored in copy-on-write chunks called shelves, so that copying, comparing with an
-/// earlier state and hashing only touch the shelves that changed.
+/// The number of slots that are hashed together. Fingerprints in links depend on it.
+const HASHED_TOGETHER: u64 = 32;
+
+/// Values by slot, with gaps. They are stored in copy-on-write chunks, so that copying them takes constant time, and
+/// comparing them with an earlier copy touches only the chunks that changed.
 #[derive(Clone, Debug)]
 pub struct Slots<T> {
-    shelves: Rc<Vec<Rc<Shelf<T>>>>,
+    /// The last chunk and its number. It is kept outside the map because nearly all changes happen in it.
+    tail: Option<(u64, Chunk<T>)>,
+    earlier: SharedMap<u64, Chunk<T>>,
 }
 
-/// Consecutive slots. The last of its values is never a gap, so that equal shelves hold equal lists.
-#[derive(Clone, Debug)]
-struct Shelf<T> {
-    values: Vec<Option<T>>,
-    /// The cached digest of the values.
-    digest: Cell<Option<u64>>,
+/// Consecutive slots, at least one of which has a value.
+type Chunk<T> = Rc<[Option<T>; CHUNK]>;
+
+/// The number of a slot's chunk, and its position in that chunk. Slots count from 1.
+fn address(slot: u64) -> Option<(u64, usize)> {
+    let index = slot.checked_sub(1)?;
+    Some((index / CHUNK as u64, (index % CHUNK as u64) as usize))
 }
 
-impl<T> Default for Shelf<T> {
-    fn default() -> Self {
-        Shelf { values: Vec::new(), digest: Cell::new(None) }
+fn values_in<T>(number: u64, chunk: &Chunk<T>) -> impl DoubleEndedIterator<Item = (u64, &T)> {
+    let first = number * CHUNK as u64 + 1;
+    chunk
+        .iter()
+        .enumerate()
+        .filter_map(move |(at, value)| Some((first + at as u64, value.as_ref()?)))
+}
+
+impl<T> Slots<T> {
+    fn chunk(&self, number: u64) -> Option<&Chunk<T>> {
+        let (last, tail) = self.tail.as_ref()?;
+        match number.cmp(last) {
+            Ordering::Less => self.earlier.get(&number),
+            Ordering::Equal => Some(tail),
+            Ordering::Greater => None,
+        }
     }
-}
 
-/// The address of a slot: the shelf, and the position on it. Slots count from 1.
-fn address(slot: u64) -> Option<(usize, usize)> {
-    let index = usize::try_from(slot.checked_sub(1)?).ok()?;
-    Some((index / SHELF, index % SHELF))
-}
-
-/// The slot at a position of a shelf.
-fn slot_at(shelf: usize, index: usize) -> u64 {
-    (shelf * SHELF + index) as u64 + 1
-}
-
-impl<T: Clone> Slots<T> {
     /// The value in a slot.
     pub fn get(&self, slot: u64) -> Option<&T> {
-        let (shelf, index) = address(slot)?;
-        self.shelves.get(shelf)?.values.get(index)?.as_ref()
+        let (number, position) = address(slot)?;
+        self.chunk(number)?[position].as_ref()
     }
 
     /// True if a slot has a value.
@@ -131,37 +138,9 @@ impl<T: Clone> Slots<T> {
 
     /// The last slot with a value; 0 if there is none.
     pub fn last(&self) -> u64 {
-        let last = self.shelves.iter().enumerate().next_back();
-        last.map_or(0, |(shelf, it)| slot_at(shelf, 0) + it.values.len() as u64 - 1)
-    }
-
-    /// Puts a value into a slot. There is no slot 0.
-    pub fn insert(&mut self, slot: u64, value: T) {
-        self.change(slot, |_| value);
-    }
-
-    /// Replaces the value in a slot with the result of `of`.
-    pub fn change(&mut self, slot: u64, of: impl FnOnce(Option<T>) -> T) {
-        let Some((shelf, index)) = address(slot) else { return };
-        let shelves = Rc::make_mut(&mut self.shelves);
-        if shelves.len() <= shelf {
-            shelves.resize_with(shelf + 1, Rc::default);
-        }
-        let shelf = Rc::make_mut(&mut shelves[shelf]);
-        if shelf.values.len() <= index {
-            shelf.values.resize_with(index + 1, || None);
-        }
-        let value = of(shelf.values[index].take());
-        shelf.values[index] = Some(value);
-        shelf.digest.set(None);
-    }
-
-    /// A mutable reference to the value in a slot.
-    pub fn get_mut(&mut self, slot: u64) -> Option<&mut T> {
-        let (shelf, index) = address(slot).filter(|_| self.has(slot))?;
-        let shelf = Rc::make_mut(&mut Rc::make_mut(&mut self.shelves)[shelf]);
-        shelf.digest.set(None);
-        shelf.values[index].as_mut()
+        let last =
+            self.tail.as_ref().and_then(|(number, tail)| values_in(*number, tail).next_back());
+        last.map_or(0, |(slot, _)| slot)
     }
 
     /// All values with their slots, in order.
@@ -171,57 +150,87 @@ impl<T: Clone> Slots<T> {
 
     /// The values from a slot on, in order.
     pub fn from(&self, slot: u64) -> impl DoubleEndedIterator<Item = (u64, &T)> {
-        let first = address(slot).map_or(0, |(shelf, _)| shelf);
-        let shelves = self.shelves.iter().enumerate().skip(first);
-        let all = shelves.flat_map(|(shelf, it)| on_shelf(shelf, it));
-        all.filter(move |(at, _)| *at >= slot)
+        let first = address(slot).map_or(0, |(number, _)| number);
+        let tail = self.tail.as_ref().map(|(number, tail)| (number, tail));
+        let chunks = self.earlier.range(first..).chain(tail);
+        chunks
+            .flat_map(|(number, chunk)| values_in(*number, chunk))
+            .filter(move |(at, _)| *at >= slot)
     }
 }
 
-impl<T: Clone + PartialEq> Slots<T> {
-    /// The values that an earlier state did not have, or all values if there is no earlier state.
-    pub(super) fn new_since<'s>(&'s self, before: Option<&'s Slots<T>>) -> Vec<(u64, &'s T)> {
-        before.map_or_else(|| self.iter().collect(), |before| self.changed_since(before).collect())
+impl<T: Clone> Slots<T> {
+    /// Puts a value into a slot. There is no slot 0.
+    pub fn insert(&mut self, slot: u64, value: T) {
+        self.change(slot, |_| value);
     }
 
+    /// Replaces the value in a slot with the result of `of`.
+    pub fn change(&mut self, slot: u64, of: impl FnOnce(Option<T>) -> T) {
+        if let Some(cell) = self.cell(slot) {
+            *cell = Some(of(cell.take()));
+        }
+    }
+
+    /// A mutable reference to the value in a slot.
+    pub fn get_mut(&mut self, slot: u64) -> Option<&mut T> {
+        self.get(slot)?;
+        self.cell(slot)?.as_mut()
+    }
+
+    /// The place of a slot's value, in a chunk that no copy shares. The caller must leave a value in it.
+    fn cell(&mut self, slot: u64) -> Option<&mut Option<T>> {
+        let (number, position) = address(slot)?;
+        let empty = || Rc::new([const { None }; CHUNK]);
+        if let Some((previous, chunk)) = self.tail.take_if(|(last, _)| *last < number) {
+            self.earlier.insert(previous, chunk);
+        }
+        let (last, tail) = self.tail.get_or_insert_with(|| (number, empty()));
+        let chunk =
+            if number == *last { tail } else { self.earlier.get_or_insert_with(number, empty) };
+        Some(&mut Rc::make_mut(chunk)[position])
+    }
+}
+
+impl<T: PartialEq> Slots<T> {
     /// The values here that another one does not have in the same slots, in order.
     pub fn changed_since<'s>(&'s self, other: &'s Slots<T>) -> impl Iterator<Item = (u64, &'s T)> {
-        let is_shared = |shelf: usize, it: &Rc<Shelf<T>>| {
-            other.shelves.get(shelf).is_some_and(|there| Rc::ptr_eq(there, it))
-        };
-        let shelves: &[Rc<Shelf<T>>] = match Rc::ptr_eq(&self.shelves, &other.shelves) {
-            true => &[],
-            false => &self.shelves,
-        };
-        let touched = shelves.iter().enumerate().filter(move |(shelf, it)| !is_shared(*shelf, it));
-        let all = touched.flat_map(|(shelf, it)| on_shelf(shelf, it));
-        all.filter(|(slot, value)| other.get(*slot) != Some(*value))
+        self.new_since(Some(other)).into_iter()
     }
-}
 
-fn on_shelf<T>(shelf: usize, it: &Shelf<T>) -> impl DoubleEndedIterator<Item = (u64, &T)> {
-    let values = it.values.iter().enumerate();
-    values.filter_map(move |(index, value)| Some((slot_at(shelf, index), value.as_ref()?)))
+    /// The values that an earlier state did not have, or all values if there is no earlier state.
+    pub(super) fn new_since<'s>(&'s self, before: Option<&Slots<T>>) -> Vec<(u64, &'s T)> {
+        let Some(before) = before else { return self.iter().collect() };
+        let mut new = Vec::new();
+        let mut compare = |number: &u64, chunk: &'s Chunk<T>| match before.chunk(*number) {
+            Some(old) if Rc::ptr_eq(old, chunk) => {}
+            old => {
+                for (position, value) in chunk.iter().enumerate() {
+                    if let Some(value) = value
+                        && old.and_then(|old| old[position].as_ref()) != Some(value)
+                    {
+                        new.push((number * CHUNK as u64 + position as u64 + 1, value));
+                    }
+                }
+            }
+        };
+        self.earlier.visit_unshared(&before.earlier, &mut compare);
+        if let Some((number, tail)) = &self.tail {
+            compare(number, tail);
+        }
+        new
+    }
 }
 
 impl<T> Default for Slots<T> {
     fn default() -> Self {
-        Slots { shelves: Rc::default() }
-    }
-}
-
-impl<T: PartialEq> PartialEq for Shelf<T> {
-    fn eq(&self, other: &Self) -> bool {
-        self.values == other.values
+        Slots { tail: None, earlier: SharedMap::default() }
     }
 }
 
 impl<T: PartialEq> PartialEq for Slots<T> {
     fn eq(&self, other: &Self) -> bool {
-        let same = |(a, b): (&Rc<Shelf<T>>, &Rc<Shelf<T>>)| Rc::ptr_eq(a, b) || a == b;
-        let (mine, theirs) = (&self.shelves, &other.shelves);
-        Rc::ptr_eq(mine, theirs)
-            || (mine.len() == theirs.len() && mine.iter().zip(theirs.iter()).all(same))
+        self.tail == other.tail && self.earlier == other.earlier
     }
 }
 
@@ -229,12 +238,14 @@ impl<T: Eq> Eq for Slots<T> {}
 
 impl<T: Hash> Hash for Slots<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        for shelf in self.shelves.iter() {
-            let digest = shelf.digest.get().unwrap_or_else(|| Digest::of(&shelf.values));
-            shelf.digest.set(Some(digest));
-            state.write_u64(digest);
+        let groups = self.last().div_ceil(HASHED_TOGETHER);
+        for before in (0..groups).map(|group| group * HASHED_TOGETHER) {
+            let slots = before + 1..=self.last().min(before + HASHED_TOGETHER);
+            let mut values: Vec<Option<&T>> = slots.map(|slot| self.get(slot)).collect();
+            while values.pop_if(|value| value.is_none()).is_some() {}
+            state.write_u64(Digest::of(&values));
         }
-        state.write_usize(self.shelves.len());
+        state.write_u64(groups);
     }
 }
 
@@ -292,7 +303,7 @@ mod tests {
     }
 
     #[test]
-    fn gaps_stay_gaps_over_any_number_of_shelves() {
+    fn gaps_stay_gaps_over_any_number_of_chunks() {
         let values = [(1, 10), (32, 20), (33, 30), (100, 40)];
         let slots = of(&values);
         assert_eq!(all(&slots), values);
@@ -331,6 +342,25 @@ mod tests {
         assert_eq!(after.changed_since(&Slots::default()).count(), 3);
         assert_eq!(before.get(40), Some(&20));
     }
+
+    #[test]
+    fn the_changes_are_those_that_a_full_comparison_finds() {
+        let (mut slots, mut copies) = (Slots::default(), Vec::new());
+        for step in 0..1_500_u64 {
+            // Most writes append; the others overwrite a slot, or leave or fill a gap.
+            let slot = if step % 5 == 0 { Digest::of(&step) % (step + 40) } else { step };
+            slots.insert(slot, Digest::of(&step) % 3);
+            copies.push(slots.clone());
+            for age in [1, 9, 300] {
+                let before = &copies[copies.len().saturating_sub(age + 1)];
+                let full = slots.iter().filter(|(slot, value)| before.get(*slot) != Some(value));
+                let full: Vec<_> = full.collect();
+                assert_eq!(slots.changed_since(before).collect::<Vec<_>>(), full, "step {step}");
+                assert_eq!(slots == *before, full.is_empty(), "step {step}");
+            }
+        }
+    }
+
     #[test]
     fn a_sentence_names_the_slots_that_are_filled() {
         let cluster = Cluster::of_size(3);
