@@ -1,7 +1,7 @@
 //! Formats the node's state for display.
 
 use super::acceptor::Acceptor;
-use super::learner::Learner;
+use super::learner::{Accepts, Learner};
 use super::message::Vote;
 use super::node::{Paxos, Persistent, RoleRef};
 use super::phase::{Phase, Promises};
@@ -87,16 +87,13 @@ fn vote(cluster: &Cluster, word: &str) -> Result<Option<Vote>, String> {
     Ok(Some(Vote { n: Ballot::parse(cluster, n)?, value }))
 }
 
-/// The proposals with the acceptors that have accepted them, as a table.
-struct Accepts<'a>(&'a [(Vote, NodeSet)]);
-
-impl Variable for Accepts<'_> {
+impl Variable for Accepts {
     fn value(&self, cluster: &Cluster) -> Value {
         let line = |(vote, nodes): &(Vote, NodeSet)| (vote.shown(cluster), nodes.value(cluster));
-        self.0.iter().map(line).collect()
+        self.iter().map(line).collect()
     }
     fn digest(&self) -> u64 {
-        Digest::of(self.0)
+        Digest::of(&self.iter().collect::<Vec<_>>())
     }
 }
 
@@ -122,7 +119,7 @@ pub(super) fn volatile(node: &Paxos, see: &mut dyn Inspect) {
         RoleRef::Learner(learner) => {
             see.group(msg!("On learners, volatile"));
             see.variable("learned", &learner.value().cloned());
-            see.variable("accepts", &Accepts(&learner.accepts));
+            see.large_variable("accepts", &learner.accepts);
         }
         RoleRef::Acceptor(_) => {}
     }

@@ -1,7 +1,10 @@
 //! The paper's requirements and theorems as named invariants: §2.1, P2b and P2c of §2.2, and the theorems of Voting.tla
 //! and Paxos.tla. Their ghost is in [`ghost`].
 
+#[cfg(test)]
+pub(super) mod full_scan;
 pub mod ghost;
+mod open;
 mod requests;
 
 use super::message::Vote;
@@ -14,6 +17,7 @@ use crate::protocol::invariant::{Witness, invariants};
 use crate::protocols::ballot::Ballot;
 use crate::translation::tr;
 pub use ghost::{Ghost, forget, observe, overhear};
+use open::has_passed;
 pub use requests::ballots;
 
 type Verdict = Result<(), String>;
@@ -96,6 +100,13 @@ fn changed_name(witness: &dyn Witness<Paxos>) -> &str {
 
 fn acceptors(cluster: &Cluster) -> impl Iterator<Item = NodeId> {
     cluster.with_role(&ACCEPTORS)
+}
+
+fn promised_on_disk(witness: Seen, node: NodeId) -> Option<Ballot> {
+    match witness.disk(node) {
+        Persistent::Acceptor(acceptor) => acceptor.promised,
+        _ => None,
+    }
 }
 
 fn agreement(change: &Change) -> Verdict {
@@ -215,8 +226,8 @@ fn promise_monotonic(change: &Change) -> Verdict {
 fn one_value_a_ballot(change: &Change) -> Verdict {
     let Change { ghost, witness, .. } = *change;
     let Some(vote) = &change.proposal else { return Ok(()) };
-    match ghost.all_proposals().find(|(n, _)| **n == vote.n) {
-        Some((_, value)) if *value != vote.value => {
+    match ghost.values_of(vote.n).next() {
+        Some(value) if *value != vote.value => {
             let vote = vote.shown(witness.cluster());
             Err(tr!(
                 "{vote} is proposed, but {value} was already proposed with the same number.",
@@ -239,11 +250,10 @@ fn p2b(change: &Change) -> Verdict {
             proposed
         ))
     };
-    if let Some(vote) = &change.proposal {
-        let is_passed_by = |chosen: &&Vote| chosen.n < vote.n && chosen.value != vote.value;
-        if let Some(chosen) = ghost.chosen_votes().iter().find(is_passed_by) {
-            return wrong(vote, chosen);
-        }
+    if let Some(vote) = &change.proposal
+        && let Some(chosen) = ghost.chosen_against(vote)
+    {
+        return wrong(vote, chosen);
     }
     for chosen in &change.chosen {
         let later = ghost.proposals().iter().rev().take_while(|(n, _)| **n > chosen.n);
@@ -265,10 +275,7 @@ fn p2c(change: &Change) -> Verdict {
         return Ok(());
     };
     let cluster = witness.cluster();
-    let has_promised = |node: &NodeId| match witness.disk(*node) {
-        Persistent::Acceptor(acceptor) => acceptor.promised >= Some(vote.n),
-        _ => false,
-    };
+    let has_promised = |node: &NodeId| promised_on_disk(witness, *node) >= Some(vote.n);
     let bound: Vec<NodeId> = acceptors(cluster).filter(has_promised).collect();
     // The acceptors that have accepted nothing between c and n or, if there is no c, nothing below n.
     let silent_since = |c: Option<Ballot>| {
@@ -276,13 +283,15 @@ fn p2c(change: &Change) -> Verdict {
     };
     let is_majority = |count: usize| ghost::is_majority(cluster, count);
     let free = is_majority(silent_since(None).count());
-    let by_c = |(c, value): (&Ballot, &Command)| {
-        *c < vote.n
-            && *value == vote.value
-            && is_majority(silent_since(Some(*c)).count())
-            && silent_since(Some(*c)).any(|node| ghost.has_voted(*node, *c, value))
+    // An acceptor that is silent since c and has voted in c has c as its highest vote, so only those need to be tried.
+    let by_highest_vote = |node: &NodeId| {
+        ghost.highest_vote_below(*node, vote.n).is_some_and(|c| {
+            ghost.values_of(c).any(|value| *value == vote.value)
+                && ghost.has_voted(*node, c, &vote.value)
+                && is_majority(silent_since(Some(c)).count())
+        })
     };
-    match free || ghost.all_proposals().any(by_c) {
+    match free || bound.iter().any(by_highest_vote) {
         true => Ok(()),
         false => Err(tr!(
             "{vote} is proposed, but no majority of acceptors has made promises that allow this proposal.",
@@ -293,32 +302,35 @@ fn p2c(change: &Change) -> Verdict {
 
 fn votes_safe(change: &Change) -> Verdict {
     let Change { ghost, witness, .. } = *change;
-    let (name, cluster) = (changed_name(witness), witness.cluster());
+    let cluster = witness.cluster();
     for vote in &change.votes {
-        let shown = vote.shown(cluster);
-        if !ghost.all_proposals().any(|made| made == (&vote.n, &vote.value)) {
-            return Err(tr!("{name} accepts {shown}, which was never proposed.", name, shown));
+        let (name, shown) = (changed_name(witness), || vote.shown(cluster));
+        if !ghost.values_of(vote.n).any(|value| *value == vote.value) {
+            return Err(tr!(
+                "{name} accepts {shown}, which was never proposed.",
+                name,
+                shown = shown()
+            ));
         }
-        for (c, value) in ghost.proposals().iter().take_while(|(c, _)| **c < vote.n) {
-            // NoneOtherChoosableAt of Voting.tla.
-            let is_settled = |node: &NodeId| match witness.disk(*node) {
-                Persistent::Acceptor(acceptor) => {
-                    ghost.has_voted(*node, *c, &vote.value)
-                        || (acceptor.promised > Some(*c) && !ghost.has_voted(*node, *c, value))
-                }
-                _ => false,
+        // The negation of NoneOtherChoosableAt in Voting.tla.
+        let is_choosable = |(c, value): &(&Ballot, &Command)| {
+            let is_settled = |node: &NodeId| {
+                ghost.has_voted(*node, **c, &vote.value)
+                    || has_passed(ghost, witness, *node, **c, value)
             };
-            let settled = acceptors(cluster).filter(is_settled).count();
-            if *value != vote.value && !ghost::is_majority(cluster, settled) {
-                let c = c.shown(cluster);
-                return Err(tr!(
-                    "{name} accepts {shown}, but {value} can still be chosen in proposal {c}.",
-                    name,
-                    shown,
-                    value,
-                    c
-                ));
-            }
+            !ghost::is_majority(cluster, acceptors(cluster).filter(is_settled).count())
+        };
+        let mut open = ghost.open.clone();
+        open.follow_promise(ghost.proposals(), witness);
+        if let Some((c, value)) = open.rivals_of(vote).filter(is_choosable).min_by_key(|(c, _)| **c)
+        {
+            return Err(tr!(
+                "{name} accepts {shown}, but {value} can still be chosen in proposal {c}.",
+                name,
+                shown = shown(),
+                value,
+                c = c.shown(cluster)
+            ));
         }
     }
     Ok(())

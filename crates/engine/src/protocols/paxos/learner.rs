@@ -5,17 +5,52 @@ use super::node::{ACCEPTORS, Paxos};
 use super::rules::*;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Origin};
+use crate::protocol::digest::Digest;
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::{Effect, Outbox};
+use crate::protocol::shared_map::SharedMap;
+use crate::protocols::ballot::Ballot;
 use crate::protocols::quorum::majority;
 
 /// A learner's state. None of it is durable, because the acceptors can be asked again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Learner {
-    /// Each proposal of which it has heard, with the acceptors that have accepted it, in order of number.
-    pub accepts: Vec<(Vote, NodeSet)>,
+    pub accepts: Accepts,
     /// The value that it has learned, with the number under which it was chosen.
     pub learned: Option<Vote>,
+}
+
+/// The proposals of which a learner has heard, with the acceptors that have accepted each.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) struct Accepts {
+    /// A number has several proposals only if a rule is off.
+    by_number: SharedMap<Ballot, Vec<(Vote, NodeSet)>>,
+    /// For the digest of each value, the number of proposals that have this value.
+    by_value: SharedMap<u64, u64>,
+}
+
+impl Accepts {
+    /// All proposals, in order of number.
+    pub fn iter(&self) -> impl Iterator<Item = &(Vote, NodeSet)> {
+        self.by_number.iter().flat_map(|(_, proposals)| proposals)
+    }
+
+    /// Adds an acceptor to a proposal, and returns all acceptors of that proposal.
+    fn add(&mut self, acceptor: NodeId, proposal: &Vote) -> NodeSet {
+        let proposals = self.by_number.get_or_insert_with(proposal.n, Vec::new);
+        if let Some((_, acceptors)) = proposals.iter_mut().find(|(known, _)| known == proposal) {
+            acceptors.insert(acceptor);
+            return *acceptors;
+        }
+        proposals.push((proposal.clone(), acceptor.into()));
+        *self.by_value.get_or_insert_with(Digest::of(&proposal.value), || 0) += 1;
+        acceptor.into()
+    }
+
+    /// True if several proposals have this value.
+    fn is_repeated(&self, value: &Command) -> bool {
+        self.by_value.get(&Digest::of(value)) > Some(&1)
+    }
 }
 
 /// There is only one decision, so its origin does not depend on which proposal won.
@@ -34,7 +69,7 @@ impl Learner {
         proposal: Vote,
         out: &mut Outbox<Paxos>,
     ) {
-        let acceptors = self.take_down(acceptor, &proposal, out);
+        let acceptors = self.record(acceptor, &proposal, out);
         let (accepts, needed) = (acceptors.len(), accepts_needed(out));
         out.cite(&COUNT_ACCEPTED, facts![acceptor, proposal, accepts, needed]);
         if accepts < needed || self.value() == Some(&proposal.value) {
@@ -52,21 +87,15 @@ impl Learner {
     }
 
     /// Records that an acceptor has accepted a proposal, and returns all acceptors that count toward it.
-    fn take_down(&mut self, acceptor: NodeId, proposal: &Vote, out: &mut Outbox<Paxos>) -> NodeSet {
-        let index = self.accepts.iter().position(|(known, _)| known == proposal);
-        let index = index.unwrap_or_else(|| {
-            let index = self.accepts.partition_point(|(known, _)| known.n <= proposal.n);
-            self.accepts.insert(index, (proposal.clone(), NodeSet::EMPTY));
-            index
-        });
-        self.accepts[index].1.insert(acceptor);
-        let same_value = |(known, _): &&(Vote, NodeSet)| known.value == proposal.value;
-        if self.accepts.iter().filter(same_value).count() > 1 {
+    fn record(&mut self, acceptor: NodeId, proposal: &Vote, out: &mut Outbox<Paxos>) -> NodeSet {
+        let acceptors = self.accepts.add(acceptor, proposal);
+        if self.accepts.is_repeated(&proposal.value) {
             out.cite(&COUNT_ONE_NUMBER, &[]);
         }
         if out.enforces(&COUNT_ONE_NUMBER) {
-            return self.accepts[index].1;
+            return acceptors;
         }
+        let same_value = |(known, _): &&(Vote, NodeSet)| known.value == proposal.value;
         self.accepts.iter().filter(same_value).flat_map(|(_, nodes)| nodes.iter()).collect()
     }
 }

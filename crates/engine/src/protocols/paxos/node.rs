@@ -261,6 +261,8 @@ impl Protocol for Paxos {
     }
 
     fn check(ghost: &Ghost, witness: &dyn Witness<Self>, report: Report) {
+        #[cfg(test)]
+        invariants::full_scan::assert_same_verdicts(ghost, witness);
         invariants::check(ghost, witness, report);
     }
 

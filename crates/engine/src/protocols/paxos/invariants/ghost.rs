@@ -1,11 +1,14 @@
 //! The ghost: the votes of acceptors, the proposals made, and the chosen value.
 
+use super::open::{self, OpenProposals};
 use super::requests::Requests;
 use super::{Seen, acceptors, proposal};
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Command;
 use crate::protocol::digest::Digest;
 use crate::protocol::inspect::RequestStatus;
+use crate::protocol::shared_map::SharedMap;
+use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::theory::Explorable;
 use crate::protocol::value::Value;
 use crate::protocols::ballot::Ballot;
@@ -19,15 +22,23 @@ use litemap::LiteMap;
 #[derive(Clone, Debug, Default)]
 pub struct Ghost {
     /// The values that proposers were told to propose.
-    proposed: Vec<Command>,
+    pub(super) proposed: SharedVec<Command>,
+    /// The same values by their digests.
+    proposed_set: SharedMap<u64, Command>,
     /// The proposals made, by number.
-    proposals: LiteMap<Ballot, Command>,
+    proposals: SharedMap<Ballot, Command>,
     /// Proposals that some disk held at the beginning: their requests are gone, and nobody will accept them any more.
-    old_proposals: LiteMap<Ballot, Command>,
+    pub(super) old_proposals: LiteMap<Ballot, Command>,
     /// The past of each acceptor.
     acceptors: LiteMap<NodeId, Past>,
     /// The proposals that a majority has accepted, in the order in which they were chosen.
-    chosen: Vec<Vote>,
+    pub(super) chosen: SharedVec<Vote>,
+    /// The same by number. A number has several values only if a rule is off.
+    chosen_by_number: SharedMap<Ballot, Vec<Command>>,
+    /// Each chosen value, with the lowest number under which it was chosen.
+    lowest_chosen: Vec<Vote>,
+    /// The proposals that may still be chosen.
+    pub(super) open: OpenProposals,
     /// The value that each node last took to be chosen, crashed ones included.
     known: LiteMap<NodeId, Command>,
     /// The progress of the requests.
@@ -40,7 +51,7 @@ pub(super) struct Past {
     /// The highest number that it has promised, as far as that binds it.
     pub promised: Option<Ballot>,
     /// The proposals that it has accepted, once they were on its disk.
-    votes: LiteMap<Ballot, Command>,
+    votes: SharedMap<Ballot, Command>,
     /// The proposals that it has accepted and its disk does not hold yet.
     pending: Vec<Vote>,
 }
@@ -70,32 +81,56 @@ impl Ghost {
     }
 
     pub(in crate::protocols::paxos) fn first_chosen(&self) -> Option<&Vote> {
-        self.chosen.first()
+        self.chosen.get(0)
     }
 
-    pub(super) fn chosen_votes(&self) -> &[Vote] {
-        &self.chosen
+    /// The values that were chosen under a number.
+    pub(super) fn chosen_in(&self, n: Ballot) -> Option<&Vec<Command>> {
+        self.chosen_by_number.get(&n)
+    }
+
+    /// The first chosen proposal that has a lower number than this one, and a different value.
+    pub(super) fn chosen_against(&self, vote: &Vote) -> Option<&Vote> {
+        let is_against = |chosen: &&Vote| chosen.n < vote.n && chosen.value != vote.value;
+        self.lowest_chosen.iter().find(is_against)?;
+        self.chosen.iter().find(is_against)
     }
 
     pub(super) fn is_chosen(&self, value: &Command) -> bool {
-        self.chosen.iter().any(|vote| vote.value == *value)
+        self.lowest_chosen.iter().any(|vote| vote.value == *value)
     }
 
     pub(super) fn is_proposed(&self, value: &Command) -> bool {
-        self.proposed.contains(value)
+        self.proposed_set.contains_key(&Digest::of(value))
+    }
+
+    fn add_chosen(&mut self, vote: Vote) {
+        match self.lowest_chosen.iter_mut().find(|lowest| lowest.value == vote.value) {
+            Some(lowest) => lowest.n = lowest.n.min(vote.n),
+            None => self.lowest_chosen.push(vote.clone()),
+        }
+        self.chosen_by_number.get_or_insert_with(vote.n, Vec::new).push(vote.value.clone());
+        self.chosen.push(vote);
+    }
+
+    fn add_proposed(&mut self, value: &Command) {
+        if !self.is_proposed(value) {
+            self.proposed_set.insert(Digest::of(value), value.clone());
+            self.proposed.push(value.clone());
+        }
     }
 
     pub(super) fn known(&self) -> impl Iterator<Item = (NodeId, &Command)> {
         self.known.iter().map(|(node, value)| (*node, value))
     }
 
-    pub(super) fn proposals(&self) -> &LiteMap<Ballot, Command> {
+    pub(super) fn proposals(&self) -> &SharedMap<Ballot, Command> {
         &self.proposals
     }
 
-    /// All proposals that were ever made, those from before the beginning first.
-    pub(super) fn all_proposals(&self) -> impl Iterator<Item = (&Ballot, &Command)> {
-        self.old_proposals.iter().chain(self.proposals.iter())
+    /// The values that were proposed under a number: the one from before the beginning, and the one from this run.
+    pub(super) fn values_of(&self, n: Ballot) -> impl Iterator<Item = &Command> {
+        self.old_proposals.get(&n).into_iter().chain(self.proposals.get(&n))
     }
 
     pub(super) fn acceptor(&self, node: NodeId) -> Option<&Past> {
@@ -109,7 +144,7 @@ impl Ghost {
     /// The highest number below `n` under which an acceptor has accepted something.
     pub(super) fn highest_vote_below(&self, node: NodeId, n: Ballot) -> Option<Ballot> {
         let past = self.acceptor(node)?;
-        past.votes.keys().rev().find(|voted| **voted < n).copied()
+        past.votes.range(..n).next_back().map(|(voted, _)| *voted)
     }
 
     /// The proposals that the changed acceptor has accepted and its disk holds since this event.
@@ -138,7 +173,8 @@ impl Ghost {
         votes.retain(|vote| {
             let others = acceptors(witness.cluster()).filter(|other| *other != node);
             let voters = others.filter(|other| self.has_voted(*other, vote.n, &vote.value));
-            is_majority(witness.cluster(), voters.count() + 1) && !self.chosen.contains(vote)
+            let was_chosen = self.chosen_in(vote.n).is_some_and(|it| it.contains(&vote.value));
+            is_majority(witness.cluster(), voters.count() + 1) && !was_chosen
         });
         votes
     }
@@ -150,13 +186,12 @@ impl Ghost {
         self.requests.take_over(node, disk);
         let Some(vote) = &disk.accepted else { return };
         past.votes.insert(vote.n, vote.value.clone());
+        self.open.reopen_all(&self.proposals);
         self.old_proposals.insert(vote.n, vote.value.clone());
-        if !self.proposed.contains(&vote.value) {
-            self.proposed.push(vote.value.clone());
-        }
+        self.add_proposed(&vote.value);
         let voters = acceptors(cluster).filter(|node| self.has_voted(*node, vote.n, &vote.value));
         if is_majority(cluster, voters.count()) {
-            self.chosen.push(vote.clone());
+            self.add_chosen(vote.clone());
         }
     }
 }
@@ -165,6 +200,7 @@ impl Ghost {
 pub fn forget(ghost: &mut Ghost, node: NodeId) {
     ghost.acceptors.remove(&node);
     ghost.known.remove(&node);
+    ghost.open.reopen_all(&ghost.proposals);
 }
 
 /// Records the state of the node that changed, after the checks.
@@ -181,14 +217,14 @@ pub fn observe(ghost: &mut Ghost, witness: Seen) {
     if let Some(value) = process.knows() {
         ghost.known.insert(node, value.clone());
     }
-    if let Some(vote) = proposal(witness) {
-        ghost.proposals.entry(vote.n).or_insert_with(|| vote.value);
+    if let Some(vote) = proposal(witness).filter(|vote| !ghost.proposals.contains_key(&vote.n)) {
+        ghost.open.add(vote.n, &vote.value);
+        ghost.proposals.insert(vote.n, vote.value);
     }
     if let RoleRef::Proposer(proposer) = process.role()
         && let Some(own) = &proposer.own
-        && !ghost.proposed.contains(own)
     {
-        ghost.proposed.push(own.clone());
+        ghost.add_proposed(own);
     }
 }
 
@@ -201,11 +237,11 @@ fn observe_acceptor(ghost: &mut Ghost, witness: Seen) {
     let node = witness.changed();
     let fresh = ghost.fresh_votes(witness);
     let chosen = ghost.chosen_by(&fresh, witness);
-    ghost.chosen.extend(chosen);
+    chosen.into_iter().for_each(|vote| ghost.add_chosen(vote));
     let Some(past) = ghost.acceptors.get_mut(&node) else { return };
     past.pending.retain(|vote| !fresh.contains(vote));
-    for vote in fresh {
-        past.votes.insert(vote.n, vote.value);
+    for vote in &fresh {
+        past.votes.insert(vote.n, vote.value.clone());
     }
     match witness.node(node).map(|process| &process.stable) {
         Some(Persistent::Acceptor(now)) => {
@@ -223,14 +259,15 @@ fn observe_acceptor(ghost: &mut Ghost, witness: Seen) {
             past.pending.clear();
         }
     }
+    open::observe(ghost, &fresh, witness);
 }
 
 impl Explorable for Paxos {
     const THEOREMS: &[&str] = &["Agreement", "Validity", "Learned Is Chosen"];
 
     fn past(ghost: &Ghost) -> u64 {
-        let Ghost { proposed, proposals, old_proposals, acceptors, chosen, known, requests: _ } =
-            ghost;
+        // The other fields are derived from these, or are only for display.
+        let Ghost { proposed, proposals, old_proposals, acceptors, chosen, known, .. } = ghost;
         Digest::of(&(proposed, proposals, old_proposals, acceptors, chosen, known))
     }
 

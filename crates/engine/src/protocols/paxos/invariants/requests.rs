@@ -4,6 +4,7 @@ use super::ghost::Ghost;
 use super::{Seen, acceptors};
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
+use crate::protocol::shared_map::SharedMap;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::paxos::acceptor::Acceptor;
 use crate::protocols::paxos::message::{PaxosMessage, Vote};
@@ -18,15 +19,15 @@ pub(super) struct Requests {
     arriving: Option<(NodeId, Request)>,
     /// Every number that some node has taken or promised; true if its prepare requests have left. Those of a number
     /// that some disk held at the beginning are gone, and nothing is known of them.
-    ballots: LiteMap<Ballot, bool>,
+    ballots: SharedMap<Ballot, bool>,
     /// The numbers that their proposers' disks do not hold yet: the requests wait for that.
     unsent: Vec<(NodeId, Ballot)>,
     /// The acceptors' answers to prepare requests.
-    promises: LiteMap<(Ballot, NodeId), RequestStatus>,
+    promises: SharedMap<(Ballot, NodeId), RequestStatus>,
     /// The promises that the acceptors' disks do not hold yet.
     unwritten: Vec<(NodeId, Ballot)>,
-    /// Accept requests that were refused.
-    refused: LiteMap<(Ballot, NodeId), ()>,
+    /// The acceptors' rejections of accept requests.
+    refused: SharedMap<(Ballot, NodeId), RequestStatus>,
     /// The highest number that each acceptor remembers.
     remembered: LiteMap<NodeId, Option<Ballot>>,
 }
@@ -51,7 +52,7 @@ impl Requests {
     pub fn take_over(&mut self, node: NodeId, disk: &Acceptor) {
         let accepted = disk.accepted.as_ref().map(|vote| vote.n);
         for n in accepted.into_iter().chain(disk.promised) {
-            self.ballots.entry(n).or_insert_with(|| false);
+            self.ballots.get_or_insert_with(n, || false);
         }
         if let Some(n) = disk.promised.filter(|n| accepted != Some(*n)) {
             self.promises.insert((n, node), RequestStatus::Done);
@@ -85,7 +86,7 @@ impl Requests {
             }
             (Persistent::Proposer { n: disk }, Some(RoleRef::Proposer(proposer))) => {
                 if let (Some(n), Phase::Prepare(_)) = (proposer.n, &proposer.phase)
-                    && !*self.ballots.entry(n).or_insert_with(|| false)
+                    && !*self.ballots.get_or_insert_with(n, || false)
                     && !self.unsent.contains(&(node, n))
                 {
                     self.unsent.push((node, n));
@@ -139,7 +140,7 @@ impl Requests {
                 }
             }
             Request::Accept(vote) if now.accepted.as_ref() != Some(&vote) => {
-                self.refused.insert((vote.n, node), ());
+                self.refused.insert((vote.n, node), RequestStatus::Refused);
             }
             Request::Accept(_) => {}
         }
@@ -187,18 +188,16 @@ fn row(
         accept: ghost
             .acceptance(node, n)
             .map(|done| ghost.requests().kept(node, n, done))
-            .or_else(|| {
-                ghost.requests().refused.contains_key(&(n, node)).then_some(RequestStatus::Refused)
-            })
+            .or_else(|| ghost.requests().refused.get(&(n, node)).copied())
             .or_else(|| open(node, is_accept, ghost.proposals().contains_key(&n))),
     };
-    let value = ghost.all_proposals().find(|(made, _)| **made == n).map(|(_, value)| value);
+    let value = ghost.values_of(n).next();
     BallotRow {
         epoch: n.epoch(),
         number: n.shown(cluster),
         proposer: cluster.name(n.node).to_string(),
         value: value.map(ToString::to_string),
         cells: acceptors(cluster).map(cell).collect(),
-        chosen: ghost.chosen_votes().iter().any(|vote| vote.n == n),
+        chosen: ghost.chosen_in(n).is_some(),
     }
 }
