@@ -9,11 +9,16 @@ use crate::protocol::domain::Domain;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
 use crate::text::closing_quotes;
+use std::borrow::Cow;
 
 /// The facts that a condition can ask for; nodes are counted from 0 in the order of `names`.
 pub trait Facts {
     /// The nodes' names, in the order of the cluster.
     fn names(&self) -> Vec<String>;
+    /// The same names, borrowed if possible, because a condition may be evaluated after every event.
+    fn borrowed_names(&self) -> Cow<'_, [String]> {
+        self.names().into()
+    }
     /// True if this node runs.
     fn is_up(&self, node: usize) -> bool;
     /// The node that is up and leads; in the highest term if there are several.
@@ -48,12 +53,12 @@ pub trait Facts {
 impl Condition {
     /// True if the condition holds. Every part is evaluated, so that a mistake in one is found whatever the others are.
     pub fn holds(&self, facts: &dyn Facts) -> Result<bool, String> {
-        Evaluator { facts, names: facts.names(), counted: None }.holds(self)
+        Evaluator { facts, names: facts.borrowed_names(), counted: None }.holds(self)
     }
 
     /// The actual values in it, such as `leader is A; B.votedFor is none`, for the message of a failed expectation.
     pub fn explain(&self, facts: &dyn Facts) -> String {
-        let asker = Evaluator { facts, names: facts.names(), counted: None };
+        let asker = Evaluator { facts, names: facts.borrowed_names(), counted: None };
         let mut said = Vec::new();
         asker.explain(self, &mut said);
         said.join("; ")
@@ -63,7 +68,9 @@ impl Condition {
 impl Expr {
     /// Its present value; an error if it has none, or several.
     pub fn value(&self, facts: &dyn Facts) -> Result<Value, String> {
-        match (Evaluator { facts, names: facts.names(), counted: None }).read(self, None)? {
+        match (Evaluator { facts, names: facts.borrowed_names(), counted: None })
+            .read(self, None)?
+        {
             ExprValue::One(value) => Ok(value),
             ExprValue::Typed(literal) => Ok(literal.value()),
             ExprValue::Several(quantifier, _) => Err(format!(
@@ -103,7 +110,7 @@ struct NodeValue {
 
 struct Evaluator<'f> {
     facts: &'f dyn Facts,
-    names: Vec<String>,
+    names: Cow<'f, [String]>,
     /// The node whose turn it is inside `count(…)`: bare variables are its own.
     counted: Option<usize>,
 }

@@ -17,6 +17,7 @@ use crate::sim::observer::PROPERTIES;
 use crate::sim::world::World;
 use crate::sim::world::queries::GLOBALS;
 use crate::sim::zookeeper_guarantees;
+use std::borrow::Cow;
 
 /// The most configurations that are searched for each key before linearizability counts as undecided.
 pub const LINEARIZE_BUDGET: u64 = 200_000;
@@ -67,7 +68,7 @@ impl Context {
         // Nor are the keys that a snapshot was given, and those that come and go with splits and merges.
         let first = self.history.branches()[0].first_world();
         let is_given = |key: &String| {
-            first.cluster().nodes().any(|node| first.host(node).machine.map().contains_key(key))
+            first.cluster().nodes().any(|node| first.host(node).machine.pairs().contains_key(key))
         };
         let has_moved = calls.iter().any(|call| matches!(call.operation, Operation::Range(_)));
         calls.retain(
@@ -105,6 +106,10 @@ pub(super) trait Observed {
 impl<T: Observed> Facts for T {
     fn names(&self) -> Vec<String> {
         self.world().cluster().names().to_vec()
+    }
+
+    fn borrowed_names(&self) -> Cow<'_, [String]> {
+        self.world().cluster().names().into()
     }
 
     fn is_up(&self, node: usize) -> bool {
