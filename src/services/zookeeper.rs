@@ -32,6 +32,7 @@ mod tracker;
 mod tree;
 mod view;
 mod watches;
+mod znodes;
 
 use super::contract::{self, Headline, Nodes, Service};
 use super::recipe::resource::{self, FENCING, Resource};

@@ -145,12 +145,7 @@ impl Ghost {
             self.tree.apply(zxid, std::slice::from_ref(change));
             Event::of(change).into_iter().for_each(|event| self.events.push((zxid, event)));
         }
-        let tree = self.tree.clone();
-        let is_astray = |node: &&Rc<Znode>| {
-            tree.get(parent_of(&node.path)).is_none_or(|parent| parent.owner.is_some())
-                || node.owner.is_some_and(|owner| tree.timeout(owner).is_none())
-        };
-        if let Some(node) = tree.nodes.iter().find(is_astray) {
+        if let Some(node) = self.tree.orphan_after(changes).cloned() {
             self.breach(
                 TREE,
                 tr!(

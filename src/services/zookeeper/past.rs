@@ -22,9 +22,13 @@ impl Past {
         self.0.push((zxid, path.clone(), tree.get(path).cloned()));
     }
 
-    /// The znodes with matching paths as they were at `zxid`, found by undoing the later changes.
-    fn nodes_at(&self, zxid: Zxid, tree: &Tree, matches: &dyn Fn(&str) -> bool) -> Vec<Rc<Znode>> {
-        let mut nodes: Vec<_> = tree.nodes.iter().filter(|it| matches(&it.path)).cloned().collect();
+    /// The znodes with matching paths as they were at `zxid`, found by undoing the later changes to the current `nodes`.
+    fn nodes_at(
+        &self,
+        zxid: Zxid,
+        mut nodes: Vec<Rc<Znode>>,
+        matches: &dyn Fn(&str) -> bool,
+    ) -> Vec<Rc<Znode>> {
         let later = self.0.iter().rev().take_while(|(changed_in, ..)| *changed_in > zxid);
         for (_, path, before) in later.filter(|(_, path, _)| matches(path)) {
             nodes.retain(|it| it.path != *path);
@@ -42,7 +46,9 @@ impl Past {
         zxid: Zxid,
         tree: &Tree,
     ) -> bool {
-        let node = self.nodes_at(zxid, tree, &|it| it == path).pop();
+        let node = self
+            .nodes_at(zxid, tree.get(path).into_iter().cloned().collect(), &|it| it == path)
+            .pop();
         match (read, outcome, node) {
             (_, Outcome::Error(Error::NoNode), None) => true,
             (Read::Get, Outcome::Data(got), Some(node))
@@ -50,7 +56,9 @@ impl Past {
                 (&got.data, got.version, got.mzxid) == (&node.data, node.version, node.mzxid)
             }
             (Read::Children, Outcome::Children(got), Some(_)) => {
-                let children = self.nodes_at(zxid, tree, &|it| it != "/" && parent_of(it) == path);
+                let is_child = |it: &str| it != "/" && parent_of(it) == path;
+                let current = tree.nodes.iter().filter(|it| is_child(&it.path)).cloned().collect();
+                let children = self.nodes_at(zxid, current, &is_child);
                 got.len() == children.len() && children.iter().all(|it| got.contains(&it.path))
             }
             _ => false,

@@ -285,7 +285,7 @@ impl Server {
 
     pub(super) fn inspect(&self, see: &mut dyn Inspect) {
         let Tree { nodes, sessions, .. } = &self.tree;
-        let changed = nodes.iter().map(|it| it.mzxid.max(it.pzxid)).max();
+        let changed = nodes.last_change();
         let by_path = |value: fn(&Znode) -> Value| {
             table(&mut nodes.iter().map(|it| (it.path.to_string(), value(it))))
         };

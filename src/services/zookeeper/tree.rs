@@ -4,6 +4,7 @@
 //! unconditionally.
 
 use super::command::{Error, Op, Outcome, Path, Read, Request, brief};
+use super::znodes::Znodes;
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::Origin;
 use crate::protocol::time::Micros;
@@ -115,30 +116,47 @@ impl fmt::Display for Transaction {
 pub struct Tree {
     /// The last applied transaction.
     pub zxid: Zxid,
-    /// The znodes, sorted by path.
-    pub nodes: Rc<Vec<Rc<Znode>>>,
+    pub nodes: Znodes,
     /// The open sessions, with their timeouts.
     pub sessions: Rc<Vec<(Session, Micros)>>,
 }
 
 impl Default for Tree {
     fn default() -> Tree {
-        let root = Rc::new(Znode { path: "/".into(), ..Znode::default() });
-        Tree { zxid: Zxid::default(), nodes: Rc::new(vec![root]), sessions: Rc::default() }
+        let (path, mut nodes) = (Path::from("/"), Znodes::default());
+        nodes.set(&path, Some(Rc::new(Znode { path: path.clone(), ..Znode::default() })));
+        Tree { zxid: Zxid::default(), nodes, sessions: Rc::default() }
     }
 }
 
 impl Tree {
-    fn search(&self, path: &str) -> Result<usize, usize> {
-        self.nodes.binary_search_by(|node| (*node.path).cmp(path))
-    }
-
     pub fn get(&self, path: &str) -> Option<&Rc<Znode>> {
-        self.nodes.get(self.search(path).ok()?)
+        self.nodes.get(path)
     }
 
     pub fn children(&self, path: &str) -> impl Iterator<Item = &Rc<Znode>> {
-        self.nodes[1..].iter().filter(move |node| parent_of(&node.path) == path)
+        self.nodes.children(path)
+    }
+
+    /// True if a znode has no persistent parent, or its owner's session has ended.
+    fn is_orphan(&self, node: &Znode) -> bool {
+        self.get(parent_of(&node.path)).is_none_or(|parent| parent.owner.is_some())
+            || node.owner.is_some_and(|owner| self.timeout(owner).is_none())
+    }
+
+    /// The first orphan that these changes have left in a tree that had none.
+    pub fn orphan_after(&self, changes: &[Change]) -> Option<&Rc<Znode>> {
+        let is_orphan = |node: &&Rc<Znode>| self.is_orphan(node);
+        let has_orphan = |path: &str| self.children(path).any(|child| self.is_orphan(child));
+        let may_leave_one = |change: &Change| match change {
+            Change::Create(node, _) => {
+                self.get(&node.path).filter(is_orphan).is_some() || has_orphan(&node.path)
+            }
+            Change::Delete(path) => has_orphan(path),
+            Change::CloseSession(_) => true,
+            Change::Set { .. } | Change::CreateSession(..) => false,
+        };
+        changes.iter().any(may_leave_one).then(|| self.nodes.iter().find(is_orphan))?
     }
 
     /// The timeout of a session that is open.
@@ -258,8 +276,8 @@ impl Tree {
         for change in changes {
             match change {
                 Change::Create(node, creates) => {
-                    if let Err(index) = self.search(&node.path) {
-                        Rc::make_mut(&mut self.nodes).insert(index, node.clone());
+                    if self.get(&node.path).is_none() {
+                        self.nodes.set(&node.path, Some(node.clone()));
                     }
                     self.edit(parent_of(&node.path), &|it| {
                         (it.creates, it.pzxid) = (*creates, zxid)
@@ -269,8 +287,8 @@ impl Tree {
                     (it.data, it.version, it.mzxid) = (data.clone(), *version, zxid)
                 }),
                 Change::Delete(path) => {
-                    Rc::make_mut(&mut self.nodes).retain(|node| node.path != *path);
                     self.edit(parent_of(path), &|it| it.pzxid = zxid);
+                    self.nodes.set(path, None);
                 }
                 Change::CreateSession(session, timeout) => {
                     Rc::make_mut(&mut self.sessions).push((*session, *timeout))
@@ -283,8 +301,9 @@ impl Tree {
     }
 
     fn edit(&mut self, path: &str, edit: &dyn Fn(&mut Znode)) {
-        if let Ok(index) = self.search(path) {
-            edit(Rc::make_mut(&mut Rc::make_mut(&mut self.nodes)[index]));
+        if let Some(mut node) = self.get(path).cloned() {
+            edit(Rc::make_mut(&mut node));
+            self.nodes.set(&node.path.clone(), Some(node));
         }
     }
 }
@@ -302,4 +321,60 @@ pub fn name_of(path: &str) -> &str {
 /// The ten digits at the end of a sequential node.
 pub fn number_of(path: &str) -> Option<u64> {
     path.get(path.len().checked_sub(10)?..)?.parse().ok()
+}
+
+// proptest runs natively only.
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+    use crate::protocol::digest::Digest;
+    use proptest::collection::vec;
+    use proptest::prelude::*;
+
+    const PATHS: [&str; 6] = ["/a", "/a/b", "/a/b/c", "/a-b", "/ab", "/ab/c"];
+
+    /// Any change at all, including those that a server makes only when a rule is off.
+    fn change(zxid: Zxid, (kind, path): (u8, usize)) -> Change {
+        let (session, path) = (Session { client: ClientId(1), number: 1 }, Path::from(PATHS[path]));
+        match kind {
+            0..=3 => {
+                let owner = (kind == 0).then_some(session);
+                Change::Create(Rc::new(Znode { path, owner, mzxid: zxid, ..Znode::default() }), 1)
+            }
+            4 => Change::Set { path, data: "1".into(), version: 1 },
+            5 | 6 => Change::Delete(path),
+            7 => Change::CreateSession(session, Micros(1)),
+            _ => Change::CloseSession(session),
+        }
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(2_000))]
+        #[test]
+        fn the_summaries_and_the_search_for_orphans_agree_with_full_scans(
+            transactions in vec((0u64..9, vec((0u8..9, 0..PATHS.len()), 1..3)), 0..30),
+        ) {
+            let mut tree = Tree::default();
+            for (counter, changes) in transactions {
+                let (zxid, before) = (Zxid { epoch: 1, counter }, tree.clone());
+                let changes: Vec<Change> = changes.into_iter().map(|it| change(zxid, it)).collect();
+                tree.apply(zxid, &changes);
+
+                let all = || tree.nodes.iter();
+                prop_assert_eq!(tree.nodes.last_change(), all().map(|it| it.mzxid.max(it.pzxid)).max());
+                let mut rebuilt = Znodes::default();
+                all().for_each(|node| rebuilt.set(&node.path, Some(node.clone())));
+                prop_assert_eq!(Digest::of(&tree.nodes), Digest::of(&rebuilt));
+                for path in PATHS.into_iter().chain(["/"]) {
+                    let children = all().skip(1).filter(|it| parent_of(&it.path) == path);
+                    prop_assert!(tree.children(path).eq(children));
+                }
+                let orphan = all().find(|it| tree.is_orphan(it));
+                prop_assert_eq!(tree.orphan_after(&changes), orphan);
+                if orphan.is_some() {
+                    tree = before;
+                }
+            }
+        }
+    }
 }
