@@ -48,7 +48,7 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
 ];
 
 fn status(now: &Moment) -> ClusterStatus {
-    ClusterStatus::new(&now.ghost.store, &now.nodes)
+    ClusterStatus::new(&now.ghost.store.listed(), &now.nodes)
 }
 
 /// The nodes whose processes match a predicate.

@@ -8,13 +8,14 @@ use super::kubernetes::api::{self, Selector, Verb};
 use super::kubernetes::object::{Kind, Object, Objects};
 use super::message::Message;
 use super::server::Server;
-use super::store::{Change, KeyValue, Store};
+use super::store::{Change, KeyValue, Replica};
 use super::{Etcd, locks, parse};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::digest::Digest;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::invariant::Invariant;
+use crate::protocol::shared_map::SharedMap;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::time::Micros;
 use crate::services::contract::{Call, Nodes, invariants};
@@ -57,7 +58,7 @@ const CALLS_MAX: usize = 256;
 #[derive(Clone, Default)]
 pub struct Ghost {
     /// The store after all committed entries.
-    pub store: Store,
+    pub store: Replica,
     /// The commands that changed a key, in order: the first made revision 2.
     pub commits: SharedVec<Mark>,
     /// The number of containers, with each step at which it changed.
@@ -80,7 +81,9 @@ pub struct Ghost {
     /// The highest revision in any reply.
     acknowledged: u64,
     calls: Vec<Rc<Asked>>,
-    leases: Vec<LeaseLife>,
+    leases: SharedMap<u64, LeaseLife>,
+    /// The leases whose records have changed in this step.
+    changed_leases: Vec<u64>,
     /// The latest term whose leader has taken over the leases, and when a stale leader last acted as leader.
     lease_term: Epoch,
     stale_leader_at: Option<Micros>,
@@ -109,9 +112,8 @@ struct Asked {
 }
 
 /// The first lease with a given ID. As in etcd, a revocation proposed for it may end a later lease with the same ID.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 struct LeaseLife {
-    id: u64,
     /// The time until which its clients may rely on it.
     promised: Micros,
     /// When its revocation was committed, and whether it had expired.
@@ -265,29 +267,22 @@ impl Ghost {
     }
 
     fn life(&mut self, id: u64) -> &mut LeaseLife {
-        let place = self.leases.iter().position(|life| life.id == id).unwrap_or(self.leases.len());
-        if place == self.leases.len() {
-            self.leases.push(LeaseLife {
-                id,
-                promised: Micros::ZERO,
-                ended: None,
-                is_granted_again: false,
-            });
-        }
-        &mut self.leases[place]
+        self.changed_leases.push(id);
+        self.leases.get_or_insert_with(id, LeaseLife::default)
     }
 
     /// True if a lease has expired because it was not renewed.
     pub(super) fn has_run_out(&self, id: u64) -> bool {
-        self.leases.iter().any(|life| life.id == id && matches!(life.ended, Some((_, true))))
+        self.leases.get(&id).is_some_and(|life| matches!(life.ended, Some((_, true))))
     }
 
     fn check_leases_kept(&mut self) {
-        let is_early =
-            |life: &&LeaseLife| matches!(life.ended, Some((at, true)) if at < life.promised);
-        if !self.is_skewed
-            && let Some(&LeaseLife { id, promised, .. }) = self.leases.iter().find(is_early)
-        {
+        let broken_promise = |id: u64| {
+            let &LeaseLife { promised, ended, .. } = self.leases.get(&id)?;
+            matches!(ended, Some((at, true)) if at < promised).then_some((id, promised))
+        };
+        let early = self.changed_leases.drain(..).find_map(broken_promise);
+        if let Some((id, promised)) = early.filter(|_| !self.is_skewed) {
             self.breach(
                 LEASE_KEPT,
                 tr!(
@@ -495,12 +490,7 @@ impl Ghost {
                 self.breach(KEY_FIELDS, tr!("On {name}, {key} has create revision {create}, mod revision {revision} and version {version}, but these values do not match the key's history.", name, key, create, revision, version));
             }
         }
-        let named: usize = store.leases.iter().map(|lease| lease.keys.len()).sum();
-        let mut leased = store.keys.iter().filter(|key| key.lease > 0);
-        if leased.clone().count() != named
-            || !leased
-                .all(|it| store.lease(it.lease).is_some_and(|lease| lease.keys.contains(&it.key)))
-        {
+        if !store.leases_agree() {
             self.breach(
                 LEASES_AGREE,
                 tr!("On {name}, the keys and the leases disagree about which key is attached to which lease.", name),
@@ -519,7 +509,7 @@ impl Ghost {
         if !self.is_news(node, revision << 16 | cache.items.len() as u64) {
             return;
         }
-        let past = Objects::decode(revision, &self.store.at(revision).keys)
+        let past = Objects::decode(revision, &self.store.at(revision).listed().keys)
             .select(&|it| selector.is_none_or(|own| own.matches(it)));
         for (one, other) in [(&past, cache), (cache, &past)] {
             if let Some(object) = one.items.iter().find(|it| other.get(&it.id) != Some(it)) {

@@ -2,7 +2,7 @@
 
 use super::command::{Answer, Error, Outcome, Request};
 use super::rules::*;
-use super::store::Store;
+use super::store::Replica;
 use super::{Outbox, REQUEST_TIMEOUT, Timer};
 use crate::protocol::cluster::Cluster;
 use crate::protocol::digest::Digest;
@@ -36,12 +36,12 @@ impl Lessor {
     }
 
     /// Leases were granted or revoked.
-    pub fn follow(&mut self, store: &Store, out: &mut Outbox) {
+    pub fn follow(&mut self, store: &Replica, out: &mut Outbox) {
         self.expiries.retain(|expiry| store.lease(expiry.lease).is_some());
         self.add_missing(store, out.now(), out);
     }
 
-    fn add_missing(&mut self, store: &Store, since: Micros, out: &mut Outbox) {
+    fn add_missing(&mut self, store: &Replica, since: Micros, out: &mut Outbox) {
         for lease in store.leases.iter() {
             if self.expiries.iter().all(|expiry| expiry.lease != lease.id) {
                 self.expiries.push(Expiry {
@@ -55,7 +55,7 @@ impl Lessor {
     }
 
     /// A new leader does not know what the old one has renewed, so every lease begins again.
-    pub fn promote(&mut self, store: &Store, out: &mut Outbox) {
+    pub fn promote(&mut self, store: &Replica, out: &mut Outbox) {
         if std::mem::replace(&mut self.is_primary, true) {
             return;
         }
@@ -73,7 +73,7 @@ impl Lessor {
     }
 
     /// Renews a lease. There is no answer yet for a lease that has expired and whose revocation is not applied.
-    pub fn renew(&mut self, id: u64, store: &Store, out: &mut Outbox) -> Option<Answer> {
+    pub fn renew(&mut self, id: u64, store: &Replica, out: &mut Outbox) -> Option<Answer> {
         let Some(lease) = store.lease(id) else {
             out.cite(&REFUSE_RENEWAL, facts![lease = id]);
             return Some(Error::LeaseNotFound.into());
@@ -90,7 +90,7 @@ impl Lessor {
     }
 
     /// The timer: the leader proposes the end of each lease that has run out on its clock.
-    pub fn expire(&mut self, store: &mut Store, out: &mut Outbox) {
+    pub fn expire(&mut self, store: &mut Replica, out: &mut Outbox) {
         let now = out.now();
         for expiry in self.expiries.iter_mut().filter(|expiry| expiry.at <= now) {
             let (lease, revoke) = (expiry.lease, Request::Revoke(expiry.lease));

@@ -4,7 +4,7 @@ use super::Etcd;
 use super::client::{CLIENT, Client};
 use super::invariants::Ghost;
 use super::server::Server;
-use super::store::{KeyValue, Store};
+use super::store::{KeyValue, Replica};
 use crate::language::msg;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::service::Payload;
@@ -15,13 +15,10 @@ use crate::services::recipe::view::{Column, Node, Session, View};
 use crate::services::recipe::{Lock, Recipe, resource};
 
 /// The oldest key of a lock, among all clients or for one client.
-fn first<'s>(store: &'s Store, lock: &Recipe, client: Option<&str>) -> Option<&'s KeyValue> {
+fn first<'s>(store: &'s Replica, lock: &Recipe, client: Option<&str>) -> Option<&'s KeyValue> {
     let prefix = format!("{}/", lock.path);
-    let line = store
-        .keys
-        .iter()
-        .filter(|it| it.key.starts_with(&prefix) && client.is_none_or(|name| *it.value == *name));
-    line.min_by_key(|it| it.create).map(|it| &**it)
+    let line = store.with_prefix(&prefix).filter(|it| client.is_none_or(|name| *it.value == *name));
+    store.get(&line.min_by_key(|it| it.create)?.key).map(|it| &**it)
 }
 
 fn clients<'w>(nodes: &Nodes<'w, Etcd>) -> impl Iterator<Item = (NodeId, &'w Client)> {
@@ -99,7 +96,7 @@ pub fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Option<Payload> {
     };
     let mut view = View { titles: ["etcd", msg!("Lease")], ..View::default() };
     let prefix = format!("{}/", lock.path);
-    for other in ghost.store.keys.iter().filter(|it| !it.key.starts_with(&prefix)) {
+    for other in ghost.store.with_prefix("").filter(|it| !it.key.starts_with(&prefix)) {
         view.paths.push(vec![node(&other.key, other.key.to_string(), other.value.to_string())]);
     }
     view.paths.push(vec![node(&format!("{prefix}*"), prefix, String::new())]);

@@ -5,7 +5,7 @@ use super::lessor::Lessor;
 use super::membership::{self, Membership};
 use super::message::Message;
 use super::rules::*;
-use super::store::{KeyValue, Lease, Store};
+use super::store::{KeyValue, Lease, Replica};
 use super::watchers::Watchers;
 use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
 use crate::language::msg;
@@ -22,7 +22,7 @@ use crate::services::contract::{Call, Derived, Text, list, table};
 /// The server of etcd.
 #[derive(Clone, Default)]
 pub struct Server {
-    pub(super) store: Store,
+    pub(super) store: Replica,
     /// The index of the last entry that it has applied.
     pub(super) applied: u64,
     pub(super) membership: Membership,
@@ -331,16 +331,16 @@ impl Server {
 
     pub(super) fn restore(&mut self, saved: &Payload, out: &mut Outbox) {
         (self.applied, self.store, self.membership) =
-            saved.open::<(u64, Store, Membership)>().cloned().unwrap_or_default();
+            saved.open::<(u64, Replica, Membership)>().cloned().unwrap_or_default();
         self.lessor.follow(&self.store, out);
         self.watchers.notify(&self.store, out);
         self.answer_reads(out);
     }
 
     pub(super) fn inspect(&self, see: &mut dyn Inspect) {
-        let Store { compacted, history, keys, leases } = &self.store;
+        let Replica { compacted, history, leases, .. } = &self.store;
         let by_key = |value: fn(&KeyValue) -> Value| {
-            table(&mut keys.iter().map(|it| (it.key.to_string(), value(it))))
+            table(&mut self.store.with_prefix("").map(|it| (it.key.to_string(), value(it))))
         };
         see.group(msg!("etcd: replicated state"));
         see.variable("revision", &self.store.revision());

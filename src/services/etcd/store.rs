@@ -2,11 +2,14 @@
 //!
 //! Compaction only raises the first revision that can be requested. It frees no memory.
 
+mod index;
+
 use super::command::{Answer, Compare, Error, Field, Keys, Op, Outcome, Request, Txn};
 use super::rules::{KEEP_CREATE, LEAVE_LEASE, ONE_REVISION};
 use crate::protocol::rule::Rule;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::time::Micros;
+use index::{KeyIndex, KeyTree};
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -62,27 +65,49 @@ pub struct Lease {
     pub keys: Vec<Rc<str>>,
 }
 
-/// One copy of the store. Clones share nearly everything.
+/// A store whose live keys are a sorted list, as views show it.
+pub type Store = Mvcc<Rc<Vec<Rc<KeyValue>>>>;
+
+/// The store of a member or of the observer, whose cost per write does not depend on the number of keys.
+pub(super) type Replica = Mvcc<KeyTree>;
+
+/// One copy of the multi-version store. Clones share nearly everything.
 #[derive(Clone, Default)]
-pub struct Store {
+pub struct Mvcc<K> {
     /// The first revision that can still be asked for; 0 before any compaction.
     pub compacted: u64,
     /// All changes, in order.
     pub history: SharedVec<Change>,
     /// The live keys, in order.
-    pub keys: Rc<Vec<Rc<KeyValue>>>,
+    pub keys: K,
     /// The leases.
     pub leases: Rc<Vec<Lease>>,
 }
 
 /// The keys are not hashed, because the history determines them.
-impl Hash for Store {
+impl<K> Hash for Mvcc<K> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.compacted, &self.history, &self.leases).hash(state);
     }
 }
 
-impl Store {
+impl Replica {
+    /// The same store with its keys in a list.
+    pub(super) fn listed(&self) -> Store {
+        let Mvcc { compacted, history, leases, .. } = self.clone();
+        Store { compacted, history, keys: Rc::new(self.with_prefix("").cloned().collect()), leases }
+    }
+
+    /// True if a key refers to a lease exactly when that lease lists the key.
+    pub(super) fn leases_agree(&self) -> bool {
+        let refers_to =
+            |lease: &Lease, key: &str| self.get(key).is_some_and(|it| it.lease == lease.id);
+        self.leases.iter().map(|lease| lease.keys.len()).sum::<usize>() == self.keys.leased
+            && self.leases.iter().all(|lease| lease.keys.iter().all(|key| refers_to(lease, key)))
+    }
+}
+
+impl<K: KeyIndex> Mvcc<K> {
     /// The revision of the last change; 1 before the first.
     pub fn revision(&self) -> u64 {
         self.history.last().map_or(1, |change| change.after.modified)
@@ -90,7 +115,19 @@ impl Store {
 
     /// The current version of a key, unless it is deleted.
     pub fn get(&self, key: &str) -> Option<&Rc<KeyValue>> {
-        self.keys.get(self.search(key).ok()?)
+        self.keys.find(key)
+    }
+
+    /// The live keys that begin with a prefix, in order.
+    pub(super) fn with_prefix(&self, prefix: &str) -> impl Iterator<Item = &Rc<KeyValue>> {
+        self.keys.starting_at(prefix).take_while(move |it| it.key.starts_with(prefix))
+    }
+
+    fn select(&self, keys: &Keys) -> Vec<Rc<KeyValue>> {
+        match keys.0.strip_suffix('*') {
+            Some(prefix) => self.with_prefix(prefix).cloned().collect(),
+            None => self.get(&keys.0).into_iter().cloned().collect(),
+        }
     }
 
     /// A lease that has not ended.
@@ -118,11 +155,11 @@ impl Store {
     }
 
     /// The keys as they were at a revision, without leases and as if nothing were compacted.
-    pub fn at(&self, revision: u64) -> Store {
+    pub fn at(&self, revision: u64) -> Self {
         let mut past =
-            Store { history: self.history.clone(), keys: self.keys.clone(), ..Store::default() };
+            Mvcc { history: self.history.clone(), keys: self.keys.clone(), ..Mvcc::default() };
         for change in self.history.iter().rev().take_while(|it| it.after.modified > revision) {
-            past.set(&change.after.key, change.before.clone());
+            past.keys.replace(&change.after.key, change.before.clone());
             past.history.truncate(past.history.len() - 1);
         }
         past
@@ -169,7 +206,9 @@ impl Store {
                     .position(|lease| lease.id == id)
                     .ok_or(Error::LeaseNotFound)?;
                 let lease = Rc::make_mut(&mut self.leases).remove(index);
-                self.delete(&|key| lease.keys.contains(key), next);
+                let attached = self.with_prefix("").filter(|it| lease.keys.contains(&it.key));
+                let attached: Vec<_> = attached.cloned().collect();
+                self.delete(&attached, next);
                 Ok(Outcome::Ok)
             }
             Request::Compact(revision) if revision <= self.compacted => {
@@ -234,21 +273,21 @@ impl Store {
                 });
                 Outcome::Ok
             }
-            Op::Get { keys, revision, .. } => {
-                let all = if *revision == 0 { self.keys.clone() } else { self.at(*revision).keys };
-                Outcome::Found(all.iter().filter(|it| keys.contains(&it.key)).cloned().collect())
+            Op::Get { keys, revision: 0, .. } => Outcome::Found(self.select(keys)),
+            Op::Get { keys, revision, .. } => Outcome::Found(self.at(*revision).select(keys)),
+            Op::Delete(keys) => {
+                let found = self.select(keys);
+                self.delete(&found, modified);
+                Outcome::Deleted(found.len())
             }
-            Op::Delete(keys) => Outcome::Deleted(self.delete(&|key| keys.contains(key), modified)),
         }
     }
 
-    fn delete(&mut self, is_meant: &dyn Fn(&Rc<str>) -> bool, modified: u64) -> usize {
-        let before = self.keys.clone();
-        for known in before.iter().filter(|known| is_meant(&known.key)) {
+    fn delete(&mut self, keys: &[Rc<KeyValue>], modified: u64) {
+        for known in keys {
             self.attach(&known.key, 0);
             self.write(KeyValue { key: known.key.clone(), modified, ..KeyValue::default() });
         }
-        before.len() - self.keys.len()
     }
 
     /// Attaches a key to this lease, and detaches it from any other.
@@ -263,22 +302,47 @@ impl Store {
 
     fn write(&mut self, after: KeyValue) {
         let after = Rc::new(after);
-        let before = self.set(&after.key, (after.version > 0).then(|| after.clone()));
+        let before = self.keys.replace(&after.key, (after.version > 0).then(|| after.clone()));
         self.history.push(Change { after, before });
     }
+}
 
-    /// Replaces the current version of a key, and returns the old one.
-    fn set(&mut self, key: &str, new: Option<Rc<KeyValue>>) -> Option<Rc<KeyValue>> {
-        let found @ (Ok(index) | Err(index)) = self.search(key);
-        let keys = Rc::make_mut(&mut self.keys);
-        let old = found.is_ok().then(|| keys.remove(index));
-        if let Some(new) = new {
-            keys.insert(index, new);
+// proptest runs natively only.
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    fn request((kind, key, lease): (u8, usize, u64)) -> Request {
+        let key: Rc<str> = ["a", "a/1", "a/2", "b", "a/*"][key].into();
+        match kind {
+            0 => Request::Grant(lease + 1, Micros(1)),
+            1 => Request::Revoke(lease + 1),
+            2 => Request::Op(Op::Delete(Keys(key))),
+            _ => Request::Op(Op::Put { key, value: "1".into(), lease }),
         }
-        old
     }
 
-    fn search(&self, key: &str) -> Result<usize, usize> {
-        self.keys.binary_search_by(|known| (*known.key).cmp(key))
+    fn leases_agree_by_full_scan(store: &Store) -> bool {
+        let listed: usize = store.leases.iter().map(|lease| lease.keys.len()).sum();
+        let mut leased = store.keys.iter().filter(|key| key.lease > 0);
+        leased.clone().count() == listed
+            && leased.all(|it| store.lease(it.lease).is_some_and(|of| of.keys.contains(&it.key)))
+    }
+
+    proptest! {
+        #[test]
+        fn a_replica_agrees_with_a_listed_store_and_a_full_scan_of_its_leases(
+            requests in proptest::collection::vec((0u8..6, 0usize..5, 0u64..3), 0..40),
+            is_rule_off: bool,
+        ) {
+            let off: &[&Rule] = if is_rule_off { &[&LEAVE_LEASE] } else { &[] };
+            let (mut replica, mut store) = (Replica::default(), Store::default());
+            for request in requests.into_iter().map(request) {
+                prop_assert!(replica.execute(&request, off) == store.execute(&request, off));
+                prop_assert_eq!(&replica.listed().keys, &store.keys);
+                prop_assert_eq!(replica.leases_agree(), leases_agree_by_full_scan(&store));
+            }
+        }
     }
 }

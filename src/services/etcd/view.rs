@@ -54,7 +54,7 @@ fn status(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Option<ClusterStatus> {
         .witness
         .cluster()
         .client(ClientId::KUBECTL)
-        .map(|_| ClusterStatus::new(&ghost.store, nodes))
+        .map(|_| ClusterStatus::new(&ghost.store.listed(), nodes))
 }
 
 pub(super) fn globals(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Vec<(&'static str, Value)> {
@@ -76,7 +76,7 @@ pub(super) fn view(ghost: &Ghost, nodes: &Nodes<Etcd>) -> Payload {
         return of_lock;
     }
     let mut view = View {
-        store: ghost.store.clone(),
+        store: ghost.store.listed(),
         commits: ghost.commits.clone(),
         containers: ghost.containers.clone(),
         census: status,

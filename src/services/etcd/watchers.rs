@@ -4,7 +4,7 @@ use super::command::{Answer, Error, Outcome, Watch};
 use super::message::Message;
 use super::rules::*;
 use super::server::reply;
-use super::store::Store;
+use super::store::Replica;
 use super::{Outbox, Timer};
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::digest::Digest;
@@ -18,7 +18,7 @@ use crate::services::contract::{Call, list};
 pub struct Watchers(pub Vec<(Call, Watch)>);
 
 impl Watchers {
-    pub fn add(&mut self, call: Call, mut watch: Watch, store: &Store, out: &mut Outbox) {
+    pub fn add(&mut self, call: Call, mut watch: Watch, store: &Replica, out: &mut Outbox) {
         if watch.requires_leader && out.leader.is_none() {
             return cancel_without_leader(call, out);
         }
@@ -36,7 +36,7 @@ impl Watchers {
     }
 
     /// Sends each watch the events that it has not received, in one message per revision.
-    pub fn notify(&mut self, store: &Store, out: &mut Outbox) {
+    pub fn notify(&mut self, store: &Replica, out: &mut Outbox) {
         self.0.retain_mut(|(call, watch)| {
             let (client, compacted) = (call.client, store.compacted);
             if watch.from < compacted && out.enforces(&REFUSE_COMPACTED) {
