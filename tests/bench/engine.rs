@@ -3,49 +3,22 @@
 // A bench may look at a clock; the engine may not.
 #![allow(clippy::disallowed_types)]
 
+mod growth;
+mod memory;
 mod workload;
 
 use quorarium::catalog;
 use quorarium::protocol::erased::AnyProtocol;
-use std::alloc::{GlobalAlloc, Layout, System};
 use std::hint::black_box;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Instant;
 use workload::{LONG, Work, history, percentile, places, world};
 
-/// The system's allocator with a count of the bytes that are held.
-struct Counting;
-
-static HELD: AtomicUsize = AtomicUsize::new(0);
-
-/// The bench has one thread, so a plain read and write will do: a locked one would be measured with the rest.
-fn count(more: usize, less: usize) {
-    let held = HELD.load(Ordering::Relaxed);
-    HELD.store(held.wrapping_add(more).wrapping_sub(less), Ordering::Relaxed);
-}
-
-// SAFETY: every call goes to the system's allocator as it came.
-unsafe impl GlobalAlloc for Counting {
-    unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        count(layout.size(), 0);
-        unsafe { System.alloc(layout) }
-    }
-    unsafe fn dealloc(&self, pointer: *mut u8, layout: Layout) {
-        count(0, layout.size());
-        unsafe { System.dealloc(pointer, layout) }
-    }
-    unsafe fn realloc(&self, pointer: *mut u8, layout: Layout, size: usize) -> *mut u8 {
-        count(size, layout.size());
-        unsafe { System.realloc(pointer, layout, size) }
-    }
-}
-
-#[global_allocator]
-static ALLOCATOR: Counting = Counting;
-
-/// All protocols, or those named on the command line.
+/// Measures all protocols, or those named on the command line. The name `growth` runs only the benchmarks of long runs.
 fn main() {
     let named: Vec<String> = std::env::args().skip(1).filter(|word| word != "--bench").collect();
+    if named == ["growth"] {
+        return growth::print();
+    }
     let wanted = |name: &str| named.is_empty() || named.iter().any(|word| word == name);
     for kind in catalog::loaded().filter(|kind| wanted(kind.profile().name)) {
         figures(kind, Work::Plain, kind.profile().name);
@@ -62,9 +35,9 @@ fn figures(kind: &'static dyn AnyProtocol, work: Work, name: &str) {
     println!("{name:<11} events/s, world alone                  {bare:>12.0}");
     let kept = rate(|| drop(black_box(history(kind, work, LONG))));
     println!("{name:<11} events/s, with history                 {kept:>12.0}");
-    let before = HELD.load(Ordering::Relaxed);
+    let before = memory::held();
     let mut long = history(kind, work, LONG);
-    let held = HELD.load(Ordering::Relaxed) - before;
+    let held = memory::held() - before;
     println!(
         "{name:<11} bytes a kept step                      {:>12.1}",
         held as f64 / LONG as f64

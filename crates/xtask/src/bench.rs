@@ -1,43 +1,98 @@
-//! `cargo xtask bench`: the same figures natively and in Chromium, their ratio, and the size of the page. Nothing fails
-//! on a figure.
+//! `cargo xtask bench`: runs the benchmarks and prints their figures. No figure makes it fail.
 
+mod baseline;
+
+use std::env;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, bail};
+use clap::{Args, ValueEnum};
 
 use crate::build::{self, Profile};
 use crate::install;
-use crate::project::{Project, WASM, describe};
+use crate::project::{Project, WASM, describe, printed, run};
 
-/// The most seconds that the bench may take in Chromium.
+/// The most seconds that the benchmarks may take in Chromium.
 const PATIENCE: &str = "600";
 
 /// A figure: its name and its value.
 type Figure = (String, f64);
 
-/// Runs both benches, weighs the page, and prints the figures.
-pub fn bench(project: &Project) -> Result<()> {
-    install::wasm_target()?;
-    install::tools(install::FOR_CHROMIUM)?;
-    build::build(project, Profile::Release)?;
-    let native = figures(project.cargo().args(["bench", "-p", "quorarium", "--bench", "engine"]))?;
-    let chromium = figures(
-        project
-            .cargo()
-            .args(["test", "-p", "quorarium", "--profile", "page", "--target", WASM])
-            .args(["--test", "bench_wasm", "--", "--nocapture"])
-            .env("WASM_BINDGEN_TEST_TIMEOUT", PATIENCE),
-    )?;
-    print!("{}", table(&native, &chromium));
-    let mut page = project.cargo();
-    page.args(["test", "-p", "quorarium", "--test", "bench_page", "--", "--nocapture"]);
-    // Measurements that run at the same time would slow each other down.
-    page.arg("--test-threads=1");
-    println!("\n> {}", describe(&page));
-    if !page.status().context("could not start the web app's benchmarks")?.success() {
-        bail!("the web app's benchmarks failed: see above");
+#[derive(Args, Debug, PartialEq)]
+pub struct Options {
+    /// Run only these benchmarks, separated by commas.
+    #[arg(long, value_name = "NAME", value_delimiter = ',')]
+    only: Vec<Group>,
+    /// The commit to compare the simulator's speed with.
+    #[arg(long, value_name = "COMMIT", default_value = "8f70330")]
+    baseline: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, ValueEnum)]
+enum Group {
+    /// Time and memory when a run is ten times as long.
+    Growth,
+    /// Events per second and seeking, natively and in Chromium.
+    Engine,
+    /// Events per second in Chromium, beside those of an earlier commit.
+    Baseline,
+    /// The web app's size, loading times and frame times.
+    Page,
+}
+
+pub fn bench(project: &Project, options: &Options) -> Result<()> {
+    let groups = if options.only.is_empty() { Group::value_variants() } else { &options.only };
+    if groups != [Group::Growth] {
+        install::wasm_target()?;
+        install::tools(install::FOR_CHROMIUM)?;
+    }
+    for group in groups {
+        match group {
+            Group::Growth => run(native(project).args(["--", "growth"]))?,
+            Group::Engine => {
+                let native = figures(&mut native(project))?;
+                let chromium = figures(&mut in_chromium(project, &build_for_chromium(project)?)?)?;
+                print!("{}", table(&native, &chromium));
+            }
+            Group::Baseline => baseline::compare(project, &options.baseline)?,
+            Group::Page => {
+                build::build(project, Profile::Release)?;
+                let mut page = project.cargo();
+                page.args(["test", "-p", "quorarium", "--test", "bench_page", "--", "--nocapture"]);
+                // Measurements that run at the same time would slow each other down.
+                run(page.arg("--test-threads=1"))?;
+            }
+        }
     }
     Ok(())
+}
+
+fn native(project: &Project) -> Command {
+    let mut command = project.cargo();
+    command.args(["bench", "-p", "quorarium", "--bench", "engine"]);
+    command
+}
+
+/// Compiles a checkout's benchmarks for Chromium, and returns the path of the program.
+fn build_for_chromium(checkout: &Project) -> Result<PathBuf> {
+    let mut cargo = checkout.cargo();
+    cargo.args(["test", "-p", "quorarium", "--profile", "page", "--target", WASM]);
+    cargo.args(["--test", "bench_wasm", "--no-run", "--message-format=json-render-diagnostics"]);
+    let program = |line: &str| {
+        let artifact: serde_json::Value = serde_json::from_str(line).ok()?;
+        let path = artifact["executable"].as_str().map(PathBuf::from);
+        path.filter(|_| artifact["target"]["name"] == "bench_wasm")
+    };
+    printed(&mut cargo)?.lines().find_map(program).context("cargo did not build bench_wasm")
+}
+
+/// A command that runs such a program.
+fn in_chromium(project: &Project, program: &Path) -> Result<Command> {
+    let mut command = Command::new(env::current_exe().context("could not find xtask itself")?);
+    command.current_dir(&project.root).env("WASM_BINDGEN_TEST_TIMEOUT", PATIENCE);
+    command.arg("test-runner").arg(program).arg("--nocapture");
+    Ok(command)
 }
 
 /// The figures that a bench prints.

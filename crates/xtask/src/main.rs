@@ -129,8 +129,8 @@ enum Task {
     Test(TestOptions),
     /// Record the public Rust API that later releases must keep.
     FreezeApi,
-    /// Benchmark the engine natively and in Chromium, and print the web app's size.
-    Bench,
+    /// Benchmark the simulator and the web app.
+    Bench(bench::Options),
     /// Run tests that were compiled to wasm. Cargo calls this command: see .cargo/config.toml.
     #[command(hide = true, disable_help_flag = true)]
     TestRunner {
@@ -223,7 +223,7 @@ fn run(task: Task) -> Result<()> {
         }
         Task::Test(options) => test_stages::test(&Project::find()?, &options.stages()),
         Task::FreezeApi => public_api::freeze(&Project::find()?),
-        Task::Bench => bench::bench(&Project::find()?),
+        Task::Bench(options) => bench::bench(&Project::find()?, &options),
         Task::TestRunner { arguments } => {
             // The runner expects its own name first, like any program.
             let name = iter::once("test-runner".to_owned());

@@ -1,0 +1,129 @@
+//! How time and memory grow when a job is made ten times as long.
+
+use crate::memory;
+use quorarium::lesson::{check, compile};
+use quorarium::render::mermaid;
+use quorarium::session::runner::play;
+use std::hint::black_box;
+use std::time::Instant;
+
+/// The number of writes in the shorter run.
+const WRITES: usize = 2_000;
+
+/// Each size is timed this many times, alternating with the other size, and the fastest run counts.
+const ROUNDS: usize = 7;
+
+/// A job that is ready to be timed.
+type Job = Box<dyn Fn()>;
+
+/// The seconds and the peak bytes of a job.
+#[derive(Clone, Copy)]
+struct Cost {
+    seconds: f64,
+    bytes: usize,
+}
+
+pub fn print() {
+    println!(
+        "\n{:<44} {:>19} {:>6} {:>17} {:>6}",
+        "", "ms at 1x and 10x", "ratio", "MB at 1x and 10x", "ratio"
+    );
+    let mut per_write = Vec::new();
+    for (clients, label) in [(8, "8 clients"), (1, "1 client")] {
+        let seconds = ["raft", "multi-paxos", "zab"].map(|protocol| {
+            let name = format!("{protocol}, {WRITES} writes, {label}");
+            row(&name, WRITES, |writes| under_load(protocol, clients, writes)).seconds
+        });
+        per_write.push((label, seconds[1] / seconds[0], seconds[2] / seconds[0]));
+    }
+    let led = "set latency 1ms\nrun until leader != none\nsettle\n";
+    let (etcd, zookeeper) = (
+        format!("cluster raft 5\nset machine etcd\n{led}"),
+        format!("cluster zab 5\nset machine zookeeper\n{led}request create /x 0\nsettle\n"),
+    );
+    let scripts: [(&str, &str, &str); 7] = [
+        ("raft, writes to new keys", &format!("cluster raft 5\n{led}"), "request k$=$"),
+        ("paxos, ballots", "cluster paxos 5\n", "propose P1 v$"),
+        ("register, writes to one key", "cluster register 5\n", "request x=$ to A"),
+        ("etcd, writes to one key", &etcd, "request put /x $"),
+        ("etcd, writes to new keys", &etcd, "request put /k$ $"),
+        ("zookeeper, writes to one znode", &zookeeper, "request set /x $"),
+        ("zookeeper, new znodes", &zookeeper, "request create /k$ $"),
+    ];
+    for (name, setup, write) in scripts {
+        let name = name.replacen(", ", &format!(", {WRITES} "), 1);
+        row(&name, WRITES, |writes| {
+            scenario(setup.to_string() + &repeat(&format!("{write}\nsettle\n"), writes))
+        });
+    }
+    row("mermaid, 30 s of Raft", 30, diagram);
+    row("check, 2000 paragraphs", 2_000, |count| {
+        lesson(&repeat("{leader} leads in line $.\n\n", count))
+    });
+    let part = "## Part $\n\n```scenario\nrequest x=$\nsettle\n```\n\n{leader} leads.\n\n";
+    row("check, 100 parts", 100, |count| lesson(&repeat(part, count)));
+    for (label, multi_paxos, zab) in per_write {
+        println!(
+            "time per write relative to Raft, {label}: Multi-Paxos {multi_paxos:.1}, ZAB {zab:.1}"
+        );
+    }
+}
+
+/// Measures a job at a size and at ten times that size, prints both, and returns the larger cost.
+fn row(name: &str, size: usize, prepare: impl Fn(usize) -> Job) -> Cost {
+    let jobs = [prepare(size), prepare(10 * size)];
+    let mut costs =
+        jobs.each_ref().map(|job| Cost { seconds: f64::MAX, bytes: memory::peak_of(job) });
+    for _ in 0..ROUNDS {
+        for (job, cost) in jobs.iter().zip(&mut costs) {
+            let start = Instant::now();
+            job();
+            cost.seconds = cost.seconds.min(start.elapsed().as_secs_f64());
+        }
+    }
+    let [short, long] = costs.map(|cost| (cost.seconds * 1e3, cost.bytes as f64 / 1e6));
+    println!(
+        "{name:<44} {:>9.1} {:>9.1} {:>6.1} {:>8.1} {:>8.1} {:>6.1}",
+        short.0,
+        long.0,
+        long.0 / short.0,
+        short.1,
+        long.1,
+        long.1 / short.1
+    );
+    costs[1]
+}
+
+/// Copies of a text, each with its number in place of `$`.
+fn repeat(text: &str, count: usize) -> String {
+    let copy = |number: usize| text.replace('$', &number.to_string());
+    (0..count).map(copy).collect()
+}
+
+fn scenario(text: String) -> Job {
+    let text = text + "expect safe\n";
+    Box::new(move || assert_eq!(play(&text, None, None).errors, []))
+}
+
+fn under_load(protocol: &str, clients: usize, writes: usize) -> Job {
+    scenario(format!(
+        "cluster {protocol} 5\nset latency 1ms\nset clients {clients}\nrun until answered >= {writes} within 1000s\n"
+    ))
+}
+
+fn diagram(seconds: usize) -> Job {
+    let played = play(&format!("cluster raft 5\nrun {seconds}s\n"), None, None);
+    let session = played.session.expect("the scenario is valid");
+    Box::new(move || drop(black_box(mermaid::sequence(&session, 1))))
+}
+
+fn lesson(body: &str) -> Job {
+    let text = format!(
+        "+++\nformat = 1\nid = \"long\"\ntitle = \"A long lesson\"\nminutes = 1\n+++\nA lesson.\n\n\
+         ## Start\n\n```scenario\ncluster raft 3\nrun until leader != none\nsettle\n```\n\n{body}"
+    );
+    Box::new(move || {
+        let source = compile::read(&text).expect("the lesson compiles");
+        black_box(check::check(&source).expect("the lesson passes its check"));
+    })
+}
