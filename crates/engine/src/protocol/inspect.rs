@@ -33,6 +33,10 @@ pub trait Variable {
     fn value(&self, cluster: &Cluster) -> Value;
     /// A number that changes when it does.
     fn digest(&self) -> u64;
+    /// Like the digest, but it may be cheaper to compute, because fingerprints do not depend on it.
+    fn version(&self) -> u64 {
+        self.digest()
+    }
     /// The nodes, if it is a set of nodes.
     fn nodes(&self) -> NodeSet {
         NodeSet::EMPTY
@@ -72,7 +76,6 @@ macro_rules! variables {
 
 variables! {
     bool: |me, _cluster| Value::Bool(*me);
-    u64: |me, _cluster| Value::Number(*me as i64);
     usize: |me, _cluster| Value::Number(*me as i64);
     &'static str: |me, _cluster| Value::Word((*me).to_string());
     Micros: |me, _cluster| Value::Duration(*me);
@@ -90,6 +93,18 @@ variables! {
     LiteMap<String, String>: |me, _cluster| table(me.iter());
     SharedMap<String, String>: |me, _cluster| table(me.iter());
     Vec<usize>: |me, cluster| Value::List(me.iter().map(|item| item.value(cluster)).collect());
+}
+
+impl Variable for u64 {
+    fn value(&self, _cluster: &Cluster) -> Value {
+        Value::Number(*self as i64)
+    }
+    fn digest(&self) -> u64 {
+        Digest::of(self)
+    }
+    fn version(&self) -> u64 {
+        *self
+    }
 }
 
 impl Variable for NodeSet {
@@ -110,6 +125,9 @@ impl<T: Variable> Variable for Option<T> {
     }
     fn digest(&self) -> u64 {
         self.as_ref().map_or(0, |inner| inner.digest().wrapping_add(1))
+    }
+    fn version(&self) -> u64 {
+        self.as_ref().map_or(0, |inner| inner.version().wrapping_add(1))
     }
 }
 
@@ -140,6 +158,12 @@ impl Variable for ByPeer<'_> {
     }
     fn digest(&self) -> u64 {
         Digest::of(self.values)
+    }
+    fn version(&self) -> u64 {
+        let mix = |sum: u64, value: &u64| {
+            (sum ^ value).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(29)
+        };
+        self.values.iter().fold(1, mix)
     }
 }
 

@@ -17,11 +17,18 @@ pub struct Tracker {
 
 #[derive(Clone)]
 struct Tracked {
-    /// It is not used if there is a copy.
-    digest: u64,
-    /// A copy of a large variable, whose digest is computed only for a fingerprint.
-    copy: Option<Rc<dyn LargeVariable>>,
+    last: Last,
     written_in: u64,
+}
+
+#[derive(Clone)]
+enum Last {
+    Small {
+        version: u64,
+        digest: u64,
+    },
+    /// A copy, whose digest is computed only for a fingerprint.
+    Large(Rc<dyn LargeVariable>),
 }
 
 impl Tracker {
@@ -43,21 +50,19 @@ impl Tracker {
 
     /// The digest of each variable, with the step that last changed it.
     pub(crate) fn digests(&self) -> impl Iterator<Item = (u64, u64)> {
-        let digest = |it: &Tracked| it.copy.as_ref().map_or(it.digest, |copy| copy.digest());
-        self.variables.iter().map(move |variable| (digest(variable), variable.written_in))
+        self.variables.iter().map(|Tracked { last, written_in }| match last {
+            Last::Small { digest, .. } => (*digest, *written_in),
+            Last::Large(copy) => (copy.digest(), *written_in),
+        })
+    }
+
+    fn last(&self) -> Option<&Last> {
+        self.variables.get(self.position).map(|variable| &variable.last)
     }
 
     #[inline(never)]
-    fn compare(&mut self, digest: u64) {
-        if self.variables.get(self.position).is_none_or(|last| last.digest != digest) {
-            self.record(digest, None);
-        }
-        self.position += 1;
-    }
-
-    #[inline(never)]
-    fn record(&mut self, digest: u64, copy: Option<Rc<dyn LargeVariable>>) {
-        let changed = Tracked { digest, copy, written_in: self.step };
+    fn record(&mut self, last: Last) {
+        let changed = Tracked { last, written_in: self.step };
         match self.variables.get_mut(self.position) {
             Some(variable) => *variable = changed,
             None => self.variables.push(changed),
@@ -73,13 +78,16 @@ impl Inspect for Tracker {
 
     #[inline(always)]
     fn variable(&mut self, _name: &'static str, value: &dyn Variable) {
-        self.compare(value.digest());
+        let version = value.version();
+        if !matches!(self.last(), Some(Last::Small { version: last, .. }) if *last == version) {
+            self.record(Last::Small { version, digest: value.digest() });
+        }
+        self.position += 1;
     }
 
     fn large_variable(&mut self, _name: &'static str, value: &dyn LargeVariable) {
-        let last = self.variables.get(self.position).and_then(|last| last.copy.as_deref());
-        if last.is_none_or(|last| !value.equals(last)) {
-            self.record(0, Some(value.copy()));
+        if !matches!(self.last(), Some(Last::Large(last)) if value.equals(&**last)) {
+            self.record(Last::Large(value.copy()));
         }
         self.position += 1;
     }
