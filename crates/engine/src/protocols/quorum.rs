@@ -11,8 +11,10 @@ pub fn majority(size: usize) -> usize {
 /// the last index that a majority holds.
 pub fn reached_by(values: impl Iterator<Item = u64> + Clone, needed: usize) -> u64 {
     let reached = |value: u64| values.clone().filter(|other| *other >= value).count();
-    let is_reached = |value: &u64| needed > 0 && reached(*value) >= needed;
-    values.clone().filter(is_reached).max().unwrap_or(0)
+    let is_reached = |value: u64| needed > 0 && reached(value) >= needed;
+    values
+        .clone()
+        .fold(0, |most, value| if value > most && is_reached(value) { value } else { most })
 }
 
 /// The nodes to add to `have` to make it a majority of `all`, or `None` if there are not enough `candidates`. The last nodes

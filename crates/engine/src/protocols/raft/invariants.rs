@@ -61,6 +61,12 @@ impl Ghost {
         if is_covered { self.committed.prefix_digest(index) } else { log.prefix_digest(index) }
     }
 
+    /// True if a log has the same entries up to an index as the leader's.
+    fn has_prefix(&self, log: &Log, leader: &Log, index: u64) -> bool {
+        log.last_index() >= index
+            && (log == leader || self.digest(log, index) == self.digest(leader, index))
+    }
+
     /// The committed configuration.
     pub(super) fn config(&self, cluster: &Cluster) -> Configuration {
         self.config.clone().unwrap_or_else(|| Configuration::first(cluster))
@@ -122,6 +128,8 @@ struct Change<'a> {
     server: &'a Raft,
     /// The server's state after its previous event.
     before: Option<&'a Remembered>,
+    /// True if its log has changed since then.
+    has_new_log: bool,
 }
 
 impl<'a> Change<'a> {
@@ -129,7 +137,13 @@ impl<'a> Change<'a> {
     fn of(ghost: &'a Ghost, witness: &'a dyn Witness<Raft>) -> Option<Self> {
         let node = witness.changed();
         let (server, before) = (witness.node(node)?, ghost.servers.get(&node));
-        Some(Change { ghost, witness, node, server, before })
+        let has_new_log = before.is_none_or(|before| before.log != server.stable.log);
+        Some(Change { ghost, witness, node, server, before, has_new_log })
+    }
+
+    /// True if the server was already the leader of its current term before this event.
+    fn has_led(&self) -> bool {
+        self.before.is_some_and(|before| before.led_term == Some(self.server.stable.current_term))
     }
 
     fn name(&self) -> &str {
@@ -157,9 +171,11 @@ fn election_safety(change: &Change) -> Verdict {
 fn leader_append_only(change: &Change) -> Verdict {
     let Change { server, before, .. } = *change;
     let Some(before) = before else { return Ok(()) };
-    let leads_on = matches!(server.role, Role::Leader(_))
-        && before.led_term == Some(server.stable.current_term);
-    if leads_on && !before.log.is_prefix_of(&server.stable.log) {
+    if change.has_new_log
+        && server.leads()
+        && change.has_led()
+        && !before.log.is_prefix_of(&server.stable.log)
+    {
         return Err(tr!(
             "{name} deleted or overwrote log entries while it was the leader of term {current_term}.",
             name = change.name(),
@@ -170,13 +186,16 @@ fn leader_append_only(change: &Change) -> Verdict {
 }
 
 fn log_matching(change: &Change) -> Verdict {
-    let Change { witness, node, server, before, .. } = *change;
+    let Change { witness, node, server, .. } = *change;
     let log = &server.stable.log;
-    if before.is_some_and(|before| before.log == *log) {
+    if !change.has_new_log {
         return Ok(());
     }
     for peer in witness.cluster().others(node) {
         let Some(other) = witness.node(peer).map(|other| &other.stable.log) else { continue };
+        if other.is_prefix_of(log) || log.is_prefix_of(other) {
+            continue;
+        }
         // The logs must be identical up to the last index at which their terms match. No later index has matching terms.
         let start = log.start().index.max(other.start().index).max(1);
         let shared = (start..=log.last_index().min(other.last_index()))
@@ -202,7 +221,7 @@ fn log_matching(change: &Change) -> Verdict {
 fn leader_completeness(change: &Change) -> Verdict {
     let Change { ghost, witness, server, .. } = *change;
     let (term, log) = (server.stable.current_term, &server.stable.log);
-    let is_elected = server.leads() && !ghost.leaders.contains_key(&term);
+    let is_elected = server.leads() && !change.has_led() && !ghost.leaders.contains_key(&term);
     if is_elected && !ghost.committed.is_prefix_of(log) {
         let first = ghost.committed.start().index + 1;
         for (index, in_term) in (first..).zip(ghost.committed_in.iter()) {
@@ -327,6 +346,9 @@ fn terms_never_fall(change: &Change) -> Verdict {
             term
         ));
     }
+    if !change.has_new_log {
+        return Ok(());
+    }
     let log = &server.stable.log;
     let is_new = |index: &u64| before.log.prefix_digest(*index) != log.prefix_digest(*index);
     let new = (log.start().index.max(1) + 1..=log.last_index())
@@ -372,10 +394,8 @@ fn match_is_durable(change: &Change) -> Verdict {
     for peer in (server.config().members() - ghost.wiped).iter() {
         let index = progress.match_index[peer.index()];
         let disk = witness.disk(peer);
-        let durable = disk.log.last_index() >= index
-            && ghost.digest(&disk.log, index) == ghost.digest(&server.stable.log, index);
-        let has_moved_on = peer != node && disk.current_term > server.stable.current_term;
-        if index > 0 && !durable && !has_moved_on {
+        let has_moved_on = || peer != node && disk.current_term > server.stable.current_term;
+        if index > 0 && !ghost.has_prefix(&disk.log, &server.stable.log, index) && !has_moved_on() {
             let peer = witness.cluster().name(peer);
             return Err(tr!(
                 "{name}'s matchIndex for {peer} is {index}, but that entry is not on {peer}'s disk.",
@@ -392,7 +412,7 @@ fn committed_is_durable(change: &Change) -> Verdict {
     let Change { ghost, witness, server, before, .. } = *change;
     let index = server.commit_index;
     // A removed leader steps down in the same step in which it commits its removal.
-    let led = before.is_some_and(|before| before.led_term == Some(server.stable.current_term));
+    let led = change.has_led();
     let commits = before.is_none_or(|before| index > before.commit_index);
     if !commits || !(led || server.leads()) {
         return Ok(());
@@ -483,19 +503,20 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
         return;
     };
     let (term, log) = (server.stable.current_term, &server.stable.log);
-    let leads = matches!(server.role, Role::Leader(_));
-    remembered.is_up = true;
+    let (leads, led) = (server.leads(), remembered.led_term == Some(term));
     remembered.led_term = leads.then_some(term);
     remembered.current_term = term;
-    if remembered.log != *log {
+    if remembered.log != *log || remembered.commit_index != server.commit_index || !remembered.is_up
+    {
         remembered.log = log.clone();
+        remembered.commit_index = server.commit_index;
+        remembered.committed_digest = log.prefix_digest(server.commit_index);
     }
+    remembered.is_up = true;
     if remembered.config.as_ref() != Some(server.config()) {
         remembered.config = Some(server.config().clone());
     }
     remembered.voted_for = server.stable.voted_for;
-    remembered.commit_index = server.commit_index;
-    remembered.committed_digest = log.prefix_digest(server.commit_index);
     let is_latest = ghost.leaders.last().is_none_or(|(last, _)| *last <= term);
     if leads && is_latest && ghost.present.as_ref() != Some(server.config()) {
         let has_changed = !server.config().is_first(witness.cluster());
@@ -507,7 +528,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
     {
         ghost.present = Some(server.config().clone());
     }
-    if leads && !ghost.leaders.contains_key(&term) {
+    if leads && !led && !ghost.leaders.contains_key(&term) {
         ghost.wiped = NodeSet::EMPTY;
         ghost.leaders.entry(term).or_insert_with(|| Elected { node, log: log.clone() });
     }
