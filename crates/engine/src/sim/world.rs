@@ -324,7 +324,10 @@ impl Host {
     /// The reading of the node's clock.
     fn time_at(&self, now: Micros) -> Micros {
         let (since, showed) = self.clock_set;
-        showed + Micros((now - since).0.saturating_mul(u64::from(self.clock)) / 1000)
+        match self.clock {
+            1000 => showed + (now - since),
+            rate => showed + Micros((now - since).0.saturating_mul(u64::from(rate)) / 1000),
+        }
     }
 
     fn new(protocol: &dyn AnyProtocol, disk: AnyStable) -> Self {

@@ -12,8 +12,8 @@ impl World {
     /// Checks every node that the step changed. True if one became leader.
     pub(super) fn settle_step(&mut self) -> bool {
         let mut elected = false;
-        let mut changed = std::mem::take(&mut self.scratch.changed);
-        for node in changed.drain(..) {
+        for position in 0..self.scratch.changed.len() {
+            let node = self.scratch.changed[position];
             self.check_invariants(node);
             self.note_writers(node);
             let host = &mut self.hosts[node.index()];
@@ -25,7 +25,7 @@ impl World {
                 self.leader = self.find_leader();
             }
         }
-        self.scratch.changed = changed;
+        self.scratch.changed.clear();
         elected
     }
 

@@ -7,11 +7,10 @@ use crate::translation::tr;
 impl World {
     /// Starts a node from its disk.
     pub(super) fn start(&mut self, node: NodeId) {
-        let environment = Rc::clone(&self.environment);
         let host = &mut self.hosts[node.index()];
         let mut step = Step {
             me: node,
-            environment: &environment,
+            environment: &self.environment,
             telling: self.scratch.telling,
             last_write: host.disk.last_write(),
             clock: host.clock_at(self.now),
@@ -31,14 +30,13 @@ impl World {
     /// message that a node sends before it learns of a new connection does not use that connection.
     pub(super) fn run_inputs(&mut self) {
         while let Some((node, input)) = self.next_input() {
-            let environment = Rc::clone(&self.environment);
             let host = &mut self.hosts[node.index()];
             let time = host.time_at(self.now);
             if let Some(process) = &mut host.process {
                 let clock = Clock { now: self.now, rate: host.clock, timers: &host.timers };
                 let mut step = Step {
                     me: node,
-                    environment: &environment,
+                    environment: &self.environment,
                     telling: self.scratch.telling,
                     last_write: host.disk.last_write(),
                     clock,
@@ -254,7 +252,7 @@ impl World {
         if from.node().zip(to.node()).is_some_and(|pair| self.is_immediate(pair)) {
             return self.hand_over(from, to, body);
         }
-        self.count(&body, true);
+        self.count(body.kind(), true);
         self.messages += 1;
         let number = self.messages;
         if let Some((sender, receiver)) = from.node().zip(to.node())
@@ -312,7 +310,7 @@ impl World {
             .streams
             .length(Source::Duplicate(ends.0, ends.1), &self.latency(packet.from, packet.to));
         let (number, sent, due) = (self.messages, self.now, self.now + latency);
-        self.count(&packet.body, true);
+        self.count(packet.body.kind(), true);
         self.schedule(Packet { number, sent, due, doomed: false, ..packet });
     }
 
@@ -331,8 +329,7 @@ impl World {
         self.in_flight.push(packet);
     }
 
-    pub(super) fn count(&mut self, body: &Body, sent: bool) {
-        let kind = body.kind();
+    pub(super) fn count(&mut self, kind: &str, sent: bool) {
         // Equal constants usually have the same address, which is much faster to compare in WebAssembly.
         let is_it = |known: &&str| std::ptr::eq(*known, kind) || *known == kind;
         let kinds = self.counts.kinds;

@@ -80,9 +80,11 @@ impl World {
 
     pub(super) fn next(&self) -> Option<((Micros, u64), Due)> {
         let mut first = self.next_message();
+        // Most candidates are rejected by their time alone.
+        let mut latest = first.map_or(Micros(u64::MAX), |((due, _), _)| due);
         let mut consider = |key: (Micros, u64), due: Due| {
-            if first.as_ref().is_none_or(|(least, _)| key < *least) {
-                first = Some((key, due));
+            if key.0 <= latest && first.as_ref().is_none_or(|(least, _)| key < *least) {
+                (first, latest) = (Some((key, due)), key.0);
             }
         };
         for (index, host) in self.hosts.iter().enumerate() {
@@ -123,15 +125,14 @@ impl World {
         if self.network_manual {
             return None;
         }
-        let mut first: Option<(usize, &Packet)> = None;
+        let (mut least, mut first) = ((Micros(u64::MAX), LAST), None);
         for (position, packet) in self.in_flight.iter().enumerate() {
-            if first.is_none_or(|(_, first)| (packet.due, packet.order) < (first.due, first.order))
-                && !self.is_receiver_paused(packet)
-            {
-                first = Some((position, packet));
+            let key = (packet.due, packet.order);
+            if key.0 <= least.0 && key < least && !self.is_receiver_paused(packet) {
+                (least, first) = (key, Some(position));
             }
         }
-        first.map(|(position, packet)| ((packet.due, packet.order), Due::Message(position)))
+        first.map(|position| (least, Due::Message(position)))
     }
 
     /// A paused process handles nothing: its messages wait.
@@ -142,7 +143,7 @@ impl World {
     /// A message arrives: the receiver handles it, or it is lost there.
     pub(super) fn arrive(&mut self, place: usize, by_hand: bool) -> Event {
         let packet = self.in_flight.remove(place);
-        let label = label(&packet);
+        let label @ MessageLabel { kind, .. } = label(&packet);
         let receiver = packet.to.node();
         let down = receiver.is_some_and(|node| self.hosts[node.index()].process.is_none());
         let cause = Cause::Step(packet.made_in);
@@ -155,7 +156,7 @@ impl World {
             } else {
                 tr!("The network dropped the message.").to_string()
             };
-            self.remark(|_| tr!("The {kind} to {to} is lost. {why}", kind = label.kind, to, why));
+            self.remark(|_| tr!("The {kind} to {to} is lost. {why}", kind, to, why));
             if let Some(pair) = nodes_of(&packet).filter(|pair| self.is_connection(*pair)) {
                 self.break_connection(pair);
                 self.run_inputs();
@@ -165,7 +166,7 @@ impl World {
         }
         let mut event = self.begin(EventKind::Deliver, receiver, cause, by_hand);
         event.message = Some(label);
-        self.count(&packet.body, false);
+        self.count(kind, false);
         self.hand_over(packet.from, packet.to, packet.body);
         self.run_inputs();
         self.finish(event)
@@ -343,7 +344,7 @@ impl World {
             event.node.is_some_and(|node| self.host(node).variables.changed_in() == event.step);
         event.committed = self.observer.committed_len() > self.scratch.committed_before;
         // The scratch list keeps its capacity, so that it does not grow again in every step.
-        event.citations = self.scratch.citations.drain(..).collect();
+        event.citations = self.scratch.citations.split_off(0);
         event.stopped = std::mem::take(&mut self.scratch.stopped);
         if !self.scratch.remarks.is_empty() {
             event.remark = std::mem::take(&mut self.scratch.remarks).join(" ");
