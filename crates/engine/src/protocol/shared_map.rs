@@ -29,8 +29,6 @@ enum Node<K, V> {
 
 type Child<K, V> = (K, Arc<Node<K, V>>);
 
-type Entries<'m, K, V> = Box<dyn DoubleEndedIterator<Item = (&'m K, &'m V)> + 'm>;
-
 fn search<K: Borrow<Q>, Q: Ord + ?Sized, T>(items: &[(K, T)], key: &Q) -> Result<usize, usize> {
     items.binary_search_by(|(known, _)| known.borrow().cmp(key))
 }
@@ -102,20 +100,24 @@ impl<K: Ord + Clone, V: Clone> Node<K, V> {
         }
     }
 
-    fn range(&self, bounds: (Bound<K>, Bound<K>)) -> Entries<'_, K, V> {
+    /// The first entry whose key is not skipped. The skipped keys must be the lowest ones.
+    fn first(&self, skips: &dyn Fn(&K) -> bool) -> Option<&(K, V)> {
         match self {
-            Node::Leaf(entries) => {
-                let entries = entries.iter().map(|(key, value)| (key, value));
-                Box::new(entries.filter(move |(key, _)| bounds.contains(*key)))
-            }
+            Node::Leaf(entries) => entries.get(entries.partition_point(|(key, _)| skips(key))),
             Node::Branch(children) => {
-                let child_at = |bound: &Bound<K>, otherwise| match bound {
-                    Bound::Included(key) | Bound::Excluded(key) => child_for(children, key),
-                    Bound::Unbounded => otherwise,
-                };
-                let (first, last) = (child_at(&bounds.0, 0), child_at(&bounds.1, FANOUT));
-                let within = children.iter().take(last + 1).skip(first);
-                Box::new(within.flat_map(move |(_, child)| child.range(bounds.clone())))
+                let start = children[1..].partition_point(|(bound, _)| skips(bound));
+                children[start..].iter().find_map(|(_, child)| child.first(skips))
+            }
+        }
+    }
+
+    /// The last entry whose key is taken. The taken keys must be the lowest ones.
+    fn last(&self, takes: &dyn Fn(&K) -> bool) -> Option<&(K, V)> {
+        match self {
+            Node::Leaf(entries) => entries[..entries.partition_point(|(key, _)| takes(key))].last(),
+            Node::Branch(children) => {
+                let end = children.partition_point(|(bound, _)| takes(bound));
+                children[..end].iter().rev().find_map(|(_, child)| child.last(takes))
             }
         }
     }
@@ -198,6 +200,7 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
     }
 
     /// Sets the value of a key, and returns the previous value.
+    #[inline(never)]
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         let root = self.root.get_or_insert_with(|| Arc::new(Node::Leaf(Vec::with_capacity(1))));
         let (old, sibling) = Arc::make_mut(root).insert(key, value);
@@ -223,16 +226,19 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
     }
 
     /// All entries, in the order of their keys.
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&K, &V)> {
+    pub fn iter(&self) -> Entries<'_, K, V> {
         self.range(..)
     }
 
     /// The entries whose keys are in a range, in order.
+    #[inline(never)]
     pub fn range<R: RangeBounds<K>>(&self, keys: R) -> Entries<'_, K, V> {
-        match &self.root {
-            Some(root) => root.range((keys.start_bound().cloned(), keys.end_bound().cloned())),
-            None => Box::new(std::iter::empty()),
-        }
+        let ends = self.root.as_deref().and_then(|root| {
+            let first = root.first(&|key| !(keys.start_bound(), Bound::Unbounded).contains(key))?;
+            let last = root.last(&|key| (Bound::Unbounded, keys.end_bound()).contains(key))?;
+            (first.0 <= last.0).then_some((root, first, last))
+        });
+        Entries(ends)
     }
 
     /// Visits, in order, the entries that may differ from those of another map. These are the entries of the nodes that
@@ -241,6 +247,36 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
         if let Some(root) = &self.root {
             root.visit_unshared(other.root.as_deref(), see);
         }
+    }
+}
+
+/// An iterator over consecutive entries of a map. Each step takes logarithmic time.
+pub struct Entries<'m, K, V>(Option<Remaining<'m, K, V>>);
+
+/// The root, and the first and the last of the remaining entries.
+type Remaining<'m, K, V> = (&'m Node<K, V>, &'m (K, V), &'m (K, V));
+
+impl<'m, K: Ord + Clone, V: Clone> Iterator for Entries<'m, K, V> {
+    type Item = (&'m K, &'m V);
+
+    #[inline(never)]
+    fn next(&mut self) -> Option<Self::Item> {
+        let (root, first, last) = self.0.take()?;
+        if !std::ptr::eq(first, last) {
+            self.0 = root.first(&|key| *key <= first.0).map(|next| (root, next, last));
+        }
+        Some((&first.0, &first.1))
+    }
+}
+
+impl<K: Ord + Clone, V: Clone> DoubleEndedIterator for Entries<'_, K, V> {
+    #[inline(never)]
+    fn next_back(&mut self) -> Option<Self::Item> {
+        let (root, first, last) = self.0.take()?;
+        if !std::ptr::eq(first, last) {
+            self.0 = root.last(&|key| *key < last.0).map(|previous| (root, first, previous));
+        }
+        Some((&last.0, &last.1))
     }
 }
 
@@ -320,6 +356,7 @@ mod tests {
                     }
                 }
                 let keys = first / 2..first + count;
+                prop_assert!(map.range(first..).eq(model.range(first..)));
                 prop_assert!(map.range(keys.clone()).rev().eq(model.range(keys).rev()));
                 prop_assert_eq!(map.get(&(first / 3)), model.get(&(first / 3)));
             }
