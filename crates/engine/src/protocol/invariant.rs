@@ -33,9 +33,18 @@ macro_rules! invariants {
         pub static INVARIANTS: &[($crate::protocol::invariant::Invariant, $crate::protocol::invariant::Check<$protocol>)] = &[
             $((
                 $crate::protocol::invariant::Invariant { name: $name, section: $section, description: $says },
-                |ghost, witness| Change::of(ghost, witness).map_or(Ok(()), |change| $check(&change)),
+                |ghost, witness| check_one(ghost, witness, $check),
             )),*
         ];
+
+        #[inline(never)]
+        fn check_one(
+            ghost: &Ghost,
+            witness: &dyn $crate::protocol::invariant::Witness<$protocol>,
+            check: fn(&Change) -> Result<(), String>,
+        ) -> Result<(), String> {
+            Change::of(ghost, witness).map_or(Ok(()), |change| check(&change))
+        }
 
         /// Checks all invariants, in order.
         pub(super) fn check(
