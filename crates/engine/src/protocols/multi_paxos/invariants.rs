@@ -84,12 +84,12 @@ impl<'a> Change<'a> {
     /// Returns `None` if the node is down.
     fn of(ghost: &'a Ghost, witness: &'a dyn Witness<MultiPaxos>) -> Option<Self> {
         let node = witness.node(witness.changed())?;
-        let before = ghost.nodes.get(&node.me);
+        let before = ghost.nodes.get(&witness.changed());
         Some(Change { ghost, witness, node, before, new: New::of(node, before, witness) })
     }
 
     fn name(&self) -> &str {
-        self.witness.cluster().name(self.node.me)
+        self.witness.cluster().name(self.witness.changed())
     }
 }
 
@@ -113,7 +113,7 @@ impl<'a> New<'a> {
         let accepted = node.stable.log.new_since(before.map(|before| &before.log));
         let learned = node.decided.new_since(before.map(|before| &before.decided));
         let pending = before.map_or(&[][..], |before| &before.pending);
-        let disk = &witness.disk(node.me).log;
+        let disk = &witness.disk(witness.changed()).log;
         let votes =
             pending.iter().map(|(slot, vote)| (*slot, vote)).chain(accepted.iter().copied());
         let cast = votes.filter(|(slot, vote)| is_cast(disk, *slot, vote)).collect();
@@ -163,9 +163,9 @@ impl Ghost {
 }
 
 fn agreement(change: &Change) -> Verdict {
-    let Change { ghost, witness, node, .. } = *change;
+    let Change { ghost, witness, .. } = *change;
     let mut here: LiteMap<u64, &Decree> = LiteMap::new();
-    for (slot, decree) in change.new.chosen(ghost, node.me, witness.cluster().size()) {
+    for (slot, decree) in change.new.chosen(ghost, witness.changed(), witness.cluster().size()) {
         match ghost.chosen.get(slot).or(here.get(&slot).copied()) {
             Some(first) if first != decree => {
                 return Err(tr!(
@@ -183,12 +183,12 @@ fn agreement(change: &Change) -> Verdict {
 }
 
 fn decided_is_chosen(change: &Change) -> Verdict {
-    let Change { ghost, witness, node, .. } = *change;
+    let Change { ghost, witness, .. } = *change;
     for &(slot, decree) in &change.new.learned {
         if ghost.chosen.get(slot) == Some(decree) {
             continue;
         }
-        let (me, size) = (node.me, witness.cluster().size());
+        let (me, size) = (witness.changed(), witness.cluster().size());
         let own = change.new.cast.iter().filter(|(at, vote)| *at == slot && vote.decree == *decree);
         let own: Vec<Ballot> = own.map(|(_, vote)| vote.ballot).collect();
         let known = ghost.votes.get(slot).into_iter().flat_map(|ballots| ballots.iter());

@@ -39,7 +39,7 @@ impl<'a> Change<'a> {
 }
 
 fn newest_write_kept(&Change { ghost, witness, process }: &Change) -> Result<(), String> {
-    let node = process.me;
+    let node = witness.changed();
     for (key, (stamp, command)) in process.stable.register.iter() {
         if ghost.newest.get(&(node, key.clone())).is_some_and(|newest| newest > stamp) {
             let (name, stamp) = (witness.cluster().name(node), stamp.value(witness.cluster()));
