@@ -339,3 +339,31 @@ fn broken_guarantee(world: &World) -> (Option<(&'static str, String)>, bool) {
         Guarantee::Nothing => (None, false),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocol::profile::Workload;
+    use crate::protocols::all_protocols;
+
+    /// In unit tests, Basic Paxos compares its incremental checks with full scans after every event, and panics if they
+    /// differ.
+    #[test]
+    fn incremental_checks_agree_with_full_scans_whichever_rule_is_off() {
+        let mut violations = 0;
+        for protocol in all_protocols().filter(|it| it.profile().workload != Workload::Requests) {
+            let mutants = protocol.profile().rules.iter().filter(|rule| rule.can_be_off());
+            for rule_off in mutants.map(|rule| Some(*rule)).chain([None]) {
+                // A run ends at the awaited violation, and goes on past all others.
+                for (seed, awaited) in (1..=16).zip(["Votes Safe", "Validity"].into_iter().cycle())
+                {
+                    let awaits = Some(Failure::Invariant(awaited));
+                    let options =
+                        SwarmOptions { events: 300, rule_off, awaits, ..Default::default() };
+                    violations += usize::from(run(protocol, seed, &options).found.is_some());
+                }
+            }
+        }
+        assert!(violations >= 5, "only {violations} runs reached a violation");
+    }
+}

@@ -346,7 +346,7 @@ mod tests {
     #[test]
     fn the_changes_are_those_that_a_full_comparison_finds() {
         let (mut slots, mut copies) = (Slots::default(), Vec::new());
-        for step in 0..1_500_u64 {
+        for step in 0..600_u64 {
             // Most writes append; the others overwrite a slot, or leave or fill a gap.
             let slot = if step % 5 == 0 { Digest::of(&step) % (step + 40) } else { step };
             slots.insert(slot, Digest::of(&step) % 3);

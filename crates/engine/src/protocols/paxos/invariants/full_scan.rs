@@ -2,7 +2,7 @@
 
 use super::*;
 
-/// Panics unless the incremental checks agree with the full scans. Unit tests call this after every event.
+/// Panics unless the incremental checks agree with the full scans. In unit tests, this runs after every event.
 pub fn assert_same_verdicts(ghost: &Ghost, witness: Seen) {
     let Some(change) = Change::of(ghost, witness) else { return };
     assert_eq!(change.chosen, newly_chosen(&change));
@@ -63,23 +63,4 @@ fn is_safe(change @ &Change { ghost, witness, .. }: &Change, vote: &Vote) -> boo
     };
     let mut rivals = ghost.proposals().iter().filter(|(c, it)| **c < vote.n && **it != vote.value);
     all_proposals(ghost).any(|made| made == (&vote.n, &vote.value)) && rivals.all(is_settled)
-}
-
-#[test]
-fn the_incremental_checks_agree_with_full_scans_whichever_rule_is_off() {
-    use crate::protocol::erased::Erased;
-    use crate::sim::swarm::{self, Failure, SwarmOptions};
-
-    let protocol = Erased::<Paxos>::PROTOCOL;
-    let mutants = protocol.profile().rules.iter().filter(|rule| rule.can_be_off());
-    let mut violations = 0;
-    for rule_off in mutants.map(|rule| Some(*rule)).chain([None]) {
-        // A run ends at the awaited violation, and goes on past all others.
-        for (seed, awaited) in (1..=24).zip(["Votes Safe", "Validity"].into_iter().cycle()) {
-            let awaits = Some(Failure::Invariant(awaited));
-            let options = SwarmOptions { events: 400, rule_off, awaits, ..SwarmOptions::default() };
-            violations += usize::from(swarm::run(protocol, seed, &options).found.is_some());
-        }
-    }
-    assert!(violations > 10, "only {violations} runs reached a violation");
 }
