@@ -179,6 +179,8 @@ struct Counts {
     sent: Vec<u64>,
     delivered: Vec<u64>,
     lost: u64,
+    /// The messages of all kinds that have been sent, which is also the number of the last one.
+    total: u64,
 }
 
 /// A cluster at one instant.
@@ -196,8 +198,6 @@ pub struct World {
     actions: u64,
     /// A counter of everything that has been scheduled, which breaks ties in time.
     scheduled: u64,
-    /// The number of messages that have been sent.
-    messages: u64,
     hosts: Vec<Host>,
     /// The node that leads in the highest epoch. It is cached because it is needed several times per event.
     leader: Option<NodeId>,
@@ -279,7 +279,6 @@ impl World {
             steps: 0,
             actions: 0,
             scheduled: 0,
-            messages: 0,
             hosts,
             leader: None,
             in_flight: Vec::new(),
@@ -297,6 +296,7 @@ impl World {
                 sent: vec![0; kinds],
                 delivered: vec![0; kinds],
                 lost: 0,
+                total: 0,
             },
             breaches: Vec::new(),
             scratch: Scratch::default(),

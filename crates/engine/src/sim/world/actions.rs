@@ -105,7 +105,7 @@ impl World {
         event.message = Some(label(&packet));
         let kind = packet.body.kind();
         self.duplicate(packet);
-        let number = self.messages;
+        let number = self.counts.total;
         self.remark(|_| {
             tr!("A duplicate of the {kind} is now in flight as message #{number}.", kind, number)
         });

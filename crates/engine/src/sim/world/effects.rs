@@ -253,8 +253,8 @@ impl World {
             return self.hand_over(from, to, body);
         }
         self.count(body.kind(), true);
-        self.messages += 1;
-        let number = self.messages;
+        self.counts.total += 1;
+        let number = self.counts.total;
         if let Some((sender, receiver)) = from.node().zip(to.node())
             && self.is_barred(sender, receiver)
         {
@@ -304,12 +304,12 @@ impl World {
 
     /// Puts a second copy of a message in flight, with a number and a delay of its own.
     pub(super) fn duplicate(&mut self, packet: Packet) {
-        self.messages += 1;
+        self.counts.total += 1;
         let ends = (packet.from.number(), packet.to.number());
         let latency = self
             .streams
             .length(Source::Duplicate(ends.0, ends.1), &self.latency(packet.from, packet.to));
-        let (number, sent, due) = (self.messages, self.now, self.now + latency);
+        let (number, sent, due) = (self.counts.total, self.now, self.now + latency);
         self.count(packet.body.kind(), true);
         self.schedule(Packet { number, sent, due, doomed: false, ..packet });
     }

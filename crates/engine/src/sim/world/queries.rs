@@ -388,7 +388,7 @@ impl World {
             self.now,
             self.steps,
             self.scheduled,
-            self.messages,
+            self.counts.total,
             self.timers_manual,
             self.network_manual,
         )
