@@ -352,7 +352,8 @@ mod tests {
     fn incremental_checks_agree_with_full_scans_whichever_rule_is_off() {
         let mut violations = 0;
         for protocol in all_protocols().filter(|it| it.profile().workload != Workload::Requests) {
-            let mutants = protocol.profile().rules.iter().filter(|rule| rule.can_be_off());
+            let rules = protocol.profile().rules.iter();
+            let mutants = rules.filter(|rule| matches!(rule.switch, Switch::Safety { .. }));
             for rule_off in mutants.map(|rule| Some(*rule)).chain([None]) {
                 // A run ends at the awaited violation, and goes on past all others.
                 for (seed, awaited) in (1..=16).zip(["Votes Safe", "Validity"].into_iter().cycle())
