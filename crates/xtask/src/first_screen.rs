@@ -13,6 +13,16 @@ pub fn script(
     folder: &Path,
     chunks: &BTreeMap<String, String>,
 ) -> Result<String> {
+    let screens = serde_json::to_string(&screens(project, folder, chunks)?)?;
+    Ok(include_str!("first_screen.js").replace("{/* screens */}", &screens))
+}
+
+/// For each address, its title followed by its files.
+pub fn screens(
+    project: &Project,
+    folder: &Path,
+    chunks: &BTreeMap<String, String>,
+) -> Result<BTreeMap<String, Vec<String>>> {
     let list = printed(project.quorarium().arg("first-screens").arg(folder))?;
     let mut screens: BTreeMap<String, Vec<String>> =
         serde_json::from_str(&list).context("could not read the list of first screens")?;
@@ -23,6 +33,5 @@ pub fn script(
             ensure!(is_built, "#/{address} needs {name}, which is neither a chunk nor a file");
         }
     }
-    Ok(include_str!("first_screen.js")
-        .replace("{/* screens */}", &serde_json::to_string(&screens)?))
+    Ok(screens)
 }

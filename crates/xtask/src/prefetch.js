@@ -5,12 +5,20 @@
    * @type {string[]}
    */
   const program = [/* program */];
+  /**
+   * The other files that each address of a lesson needs, from `quorarium first-screens`.
+   * @type {Record<string, string[]>}
+   */
+  const lessons = {/* lessons */};
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
   const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (/** @type {unknown} */ (navigator));
   if (connection?.saveData) return;
   if (document.readyState !== "complete") await new Promise(done => addEventListener("load", done));
   await document.fonts.ready;
-  for (const file of program) {
+  const lesson = `learn/${script.dataset.lesson}`;
+  const own = ["learn", lesson, `lang=${document.documentElement.lang}/${lesson}`];
+  const needed = Object.keys(lessons).filter(address => own.includes(address) || address.startsWith(`${lesson}/`));
+  for (const file of new Set(["", ...program, ...needed.flatMap(address => lessons[address])])) {
     // A download that nobody reads stalls. If one fails, the web app downloads the file again when it needs it.
     fetch(new URL(`../${file}`, script.src), { priority: "low" }).then(response => response.blob()).catch(() => {});
   }

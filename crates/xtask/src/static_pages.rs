@@ -2,32 +2,43 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use anyhow::Result;
-use size::STATIC_PAGES;
+use size::{LATER, STATIC_PAGES};
 
 use crate::archive;
 use crate::build::{file_name, slim, write_into};
+use crate::first_screen;
 use crate::keep_deployed::is_hashed;
 use crate::project::{Project, run};
 
 /// Writes the pages, and returns their paths. `built` are the files of the web app.
 pub fn write(project: &Project, built: &BTreeSet<PathBuf>) -> Result<Vec<PathBuf>> {
-    let (dist, folder) = (project.dist(), project.dist().join(STATIC_PAGES));
+    let folder = project.dist().join(STATIC_PAGES);
     // The page of a lesson that was removed would otherwise stay.
     let _ = fs::remove_dir_all(&folder);
     run(project.quorarium().args(["static-pages", "lessons", "content/languages"]).arg(&folder))?;
-    let program = serde_json::to_string(&program_files(&dist, built))?;
-    let script = slim(include_str!("prefetch.js")).replace("[/* program */]", &program);
-    write_into(&folder, "prefetch.js", script.as_bytes())?;
+    write_into(&folder, "prefetch.js", prefetch_script(project, built)?.as_bytes())?;
     Ok(archive::entries(&folder, "")?.iter().map(|file| folder.join(&file.name)).collect())
 }
 
-/// The program with its scripts and its style sheet, which are the hashed files at the top of the folder.
-fn program_files(dist: &Path, built: &BTreeSet<PathBuf>) -> Vec<String> {
-    let names = built.iter().filter(|path| path.parent() == Some(dist)).map(|path| file_name(path));
-    names.filter(|name| is_hashed(name)).collect()
+fn prefetch_script(project: &Project, built: &BTreeSet<PathBuf>) -> Result<String> {
+    let dist = project.dist();
+    let hashed_in = |folder: PathBuf| {
+        let paths = built.iter().filter(move |path| path.parent() == Some(&folder));
+        paths.map(|path| file_name(path)).filter(|name| is_hashed(name))
+    };
+    let chunk =
+        |name: String| Some((name.rsplit_once('-')?.0.to_owned(), format!("{}{name}", LATER[0])));
+    let chunks = hashed_in(dist.join(LATER[0])).filter_map(chunk).collect();
+    let mut lessons = first_screen::screens(project, &dist, &chunks)?;
+    lessons.retain(|address, _| address.split('/').any(|it| it == "learn"));
+    lessons.values_mut().for_each(|row| drop(row.remove(0)));
+    let program: Vec<String> = hashed_in(dist.clone()).collect();
+    Ok(slim(include_str!("prefetch.js"))
+        .replace("[/* program */]", &serde_json::to_string(&program)?)
+        .replace("{/* lessons */}", &serde_json::to_string(&lessons)?))
 }
 
 /// The start page for a package without the static pages. index.html has each reference to them on a line of its own.

@@ -17,7 +17,8 @@ const FOLDER: &str = "tests/types";
 const FILES: [&str; 4] = ["example.ts", "element.ts", "package.json", "tsconfig.json"];
 
 /// The page's scripts that have JSDoc types.
-const TYPED_SCRIPTS: [&str; 1] = ["crates/xtask/src/first_screen.js"];
+const TYPED_SCRIPTS: [&str; 2] =
+    ["crates/xtask/src/first_screen.js", "crates/xtask/src/prefetch.js"];
 
 /// Puts the project together as somebody would who has installed the package, compiles it and runs it.
 pub fn check(project: &Project) -> Result<()> {
