@@ -106,3 +106,24 @@ impl Page<'_> {
         (address.folder() + "index.html", html)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_style_sheet_has_each_part_that_it_takes_from_the_web_app() {
+        let (_, sheet) = style();
+        for rule in [
+            "\"../fonts/inter.woff2",
+            "--ink-1:",
+            ":focus-visible{",
+            ".btn.pri{",
+            ".logo{",
+            ".no-waits",
+            ".asking",
+        ] {
+            assert!(sheet.contains(rule), "{rule}");
+        }
+    }
+}

@@ -3,6 +3,7 @@
 
 use super::picture::{Drawn, Picture};
 use crate::lesson::player::{PlayError, Player, ShownBlock};
+use crate::lesson::prose::Prose;
 use crate::lesson::{Block, Detail, Lesson};
 use crate::session::Session;
 use crate::session::fleet::FleetSession;
@@ -56,8 +57,8 @@ fn play_part(player: &mut Player, session: &mut impl Drawn) -> Result<Vec<Step>,
                 _ => continue,
             };
             // A plot or a comparison takes the place of the cluster, from the paragraph that introduces it.
-            let is_introduced =
-                at > shown && matches!(seen[at - 1], ShownBlock::Plain(Block::Prose(_)));
+            let is_introduced = at > shown
+                && matches!(seen[at - 1], ShownBlock::Plain(Block::Prose(Prose::Paragraph(_))));
             let start = at - usize::from(is_introduced);
             starts.pop_if(|(last, _)| *last == start);
             let in_block = |error| PlayError { part: player.part(), block: Some(at), error };
