@@ -51,6 +51,7 @@ mod single_file;
 mod sites;
 mod speed;
 mod start_page;
+mod static_pages;
 mod stills;
 mod studio;
 mod style_leaks;

@@ -1,0 +1,181 @@
+//! The lessons as plain pages: their contents, reading them without scripts, and the way into the live lesson.
+
+use std::fs;
+
+use quorarium::language::LANGUAGES;
+use quorarium::lesson::course::{ABOUT, lessons};
+use quorarium::lesson::{Block, Lesson};
+use serde_json::json;
+use thirtyfour::prelude::*;
+
+use crate::harness::Browser;
+use crate::page::Page;
+use crate::site;
+
+fn read(name: &str) -> Vec<u8> {
+    fs::read(site::built_page().join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+fn html(folder: &str) -> String {
+    String::from_utf8(read(&format!("{folder}index.html"))).unwrap()
+}
+
+fn compiled(id: &str, translation: Option<&str>) -> Lesson {
+    Lesson::from_bytes(&read(&format!("lessons/{}", Lesson::file_name(id, translation)))).unwrap()
+}
+
+/// The content of the `meta` tag with this name or property.
+fn meta<'a>(html: &'a str, name: &str) -> &'a str {
+    let (_, rest) = html.split_once(&format!("\"{name}\" content=\"")).expect(name);
+    rest.split('"').next().unwrap()
+}
+
+#[test]
+fn every_lesson_and_translation_has_a_complete_page() {
+    let mut translations = 0;
+    for (entry, about) in lessons().zip(ABOUT) {
+        let original = compiled(entry.id, None);
+        let english = html(&format!("learn/{}/", entry.id));
+        assert_complete(&original, &english);
+        assert_eq!(meta(&english, "og:title"), entry.title);
+        assert_eq!(meta(&english, "description").split(' ').next(), about.split(' ').next());
+        for lang in &original.translations {
+            let translated = html(&format!("learn/{}/{lang}/", entry.id));
+            assert_complete(&compiled(entry.id, Some(lang)), &translated);
+            assert!(translated.contains(&format!("<html lang=\"{lang}\">")));
+            assert!(!translated.contains("Show the answer") && !translated.contains("crashed"));
+            for (page, other) in [(&english, &**lang), (&translated, "en"), (&translated, lang)] {
+                assert!(page.contains(&format!("rel=\"alternate\" hreflang=\"{other}\"")));
+            }
+            translations += 1;
+        }
+    }
+    assert!(translations >= LANGUAGES.len() - 1);
+}
+
+fn assert_complete(lesson: &Lesson, html: &str) {
+    let id = &lesson.id;
+    let sections: Vec<&str> = html.split("<section id=\"part-").skip(1).collect();
+    assert_eq!(sections.len(), lesson.own_parts(), "{id}");
+    for ((number, part), section) in (1..).zip(&lesson.parts).zip(sections) {
+        let questions = part.blocks.iter().filter(|it| matches!(it, Block::Predict(_))).count();
+        let section = section.split("</section>").next().unwrap();
+        let count = |tag: &str| section.matches(tag).count();
+        assert!(count("<figure>") > 0, "{id}/{number}");
+        assert!(section.contains(&format!("#/learn/{id}/{number}\"")), "{id}/{number}");
+        assert_eq!(count("<details>"), questions + part.goals(), "{id}/{number}");
+        assert_eq!(count("<p class=\"right\">"), questions, "{id}/{number}");
+    }
+    assert!(html.contains("<section class=\"keep\">"), "{id} has no summary");
+    assert!(!html.contains("{{") && !html.contains("class=\"value\">{"), "{id} has a placeholder");
+    for link in html.split("href=\"#").skip(1).filter_map(|it| it.split('"').next()) {
+        assert!(html.contains(&format!("id=\"{link}\"")), "{id} links to #{link}");
+    }
+}
+
+#[test]
+fn values_and_answers_come_from_the_run() {
+    let page = html("learn/raft-roles/");
+    for expected in [
+        "<code class=\"mono\">currentTerm</code> = <span class=\"value\">1</span>, the term in which A was",
+        "Four nodes are now in term <span class=\"value\">2</span>",
+        ") When two other nodes have granted their votes</p>",
+        "<figcaption>In flight: 4 RequestVote</figcaption>",
+    ] {
+        assert!(page.contains(expected), "{expected}");
+    }
+    assert!(!page.contains("Pause here and ask"), "notes are for the lecturer");
+}
+
+#[test]
+fn every_page_has_a_description_and_a_preview_of_the_recommended_size() {
+    let folders = lessons().map(|entry| format!("learn/{}/", entry.id));
+    for folder in folders.chain([String::new(), "learn/".to_string()]) {
+        let page = html(&folder);
+        assert!(meta(&page, "description").len() > 50, "{folder}");
+        let png = read(&format!("{folder}{}", meta(&page, "og:image")));
+        assert_eq!(&png[1..4], b"PNG");
+        assert_eq!(png[16..24], [1_200_u32, 630].map(u32::to_be_bytes).concat(), "{folder}");
+    }
+}
+
+impl Page {
+    /// Clicks with the mouse, and waits for the page with this heading. `press` would need scripts in the page.
+    async fn follow(&self, link: By, heading: &str) -> WebDriverResult<()> {
+        self.find(link).await?.click().await?;
+        self.query(By::Css("h1")).with_text(heading.to_string()).first().await.map(drop)
+    }
+}
+
+#[test]
+fn without_scripts_every_lesson_is_reached_from_the_start_page() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.devtools("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
+        page.viewport(390, 844).await?;
+        page.goto(page.base()).await?;
+        page.screenshot("start-page-without-scripts").await?;
+        page.follow(By::LinkText("Read the lessons"), "Lessons").await?;
+        assert_eq!(page.find_all(By::Css("main li a")).await?.len(), lessons().count());
+        for (at, entry) in lessons().enumerate() {
+            let link = if at == 0 { By::LinkText(entry.title) } else { By::Css("[rel=next]") };
+            page.follow(link, entry.title).await?;
+            let fits = "document.documentElement.scrollWidth <= innerWidth";
+            assert!(page.is_true(fits).await?, "{} scrolls sideways", entry.id);
+        }
+        page.follow(By::Css("[rel=prev]"), lessons().nth(lessons().count() - 2).unwrap().title)
+            .await?;
+        let answer = page.find(By::Css("details .right")).await?;
+        assert!(!answer.is_displayed().await?);
+        page.find(By::Css("summary")).await?.click().await?;
+        assert!(answer.is_displayed().await?);
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn on_paper_the_answers_follow_the_lesson() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.goto(format!("{}learn/quorums/", page.base())).await?;
+        let shown = "return ['details', '.answers > div'].map(selector =>
+            [...document.querySelectorAll(selector)].filter(it => it.checkVisibility()).length)";
+        let [exercises, answers]: [usize; 2] = page.evaluate(shown).await?.convert()?;
+        assert!(exercises > 0 && answers == 0);
+        page.devtools("Emulation.setEmulatedMedia", json!({ "media": "print" })).await?;
+        assert_eq!(page.evaluate(shown).await?.convert::<[usize; 2]>()?, [0, exercises]);
+        Ok(())
+    });
+}
+
+#[test]
+fn a_page_is_accessible_and_downloads_the_live_lesson_that_it_links_to() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        for (folder, live, theme, title) in [
+            ("quorums", "#/learn/quorums/2", "light", "Quorums and majorities, part 2 | Quorarium"),
+            ("why-agree/de", "?lang=de#/learn/why-agree/2", "dark", ", Teil 2 | Quorarium"),
+        ] {
+            page.open(live).await?;
+            page.query(By::Css(".story h1")).first().await?;
+            let mut needed = page.requests().await?;
+            needed.retain(|it| ["#", "/fonts/", "/brand/"].iter().all(|part| !it.contains(part)));
+            assert!(needed.iter().any(|it| it.ends_with(".lesson")), "{needed:?}");
+            page.emulate(&[("prefers-color-scheme", theme)]).await?;
+            // The server adds the final slash.
+            page.goto(format!("{}learn/{folder}", page.base())).await?;
+            for file in needed {
+                let is_late = format!(
+                    "performance.getEntriesByName('{file}')[0]?.startTime
+                        >= performance.getEntriesByType('navigation')[0].loadEventStart"
+                );
+                page.until(&format!("{file} after the page has loaded"), &is_late).await?;
+            }
+            assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
+            page.press("#part-2 .heading a").await?;
+            page.query(By::Css(".story h1")).first().await?;
+            assert!(page.title().await?.ends_with(title), "{}", page.title().await?);
+        }
+        page.assert_no_console_errors().await
+    });
+}
