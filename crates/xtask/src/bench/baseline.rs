@@ -1,6 +1,7 @@
 //! Compares the simulator's speed in Chromium with that of an earlier commit.
 
 use std::fs;
+use std::process::Command;
 
 use anyhow::{Context, Result};
 
@@ -46,7 +47,7 @@ pub fn compare(project: &Project, commit: &str) -> Result<()> {
 /// Writes the files of a commit under `target/`, or returns `None` if git does not know the commit.
 fn check_out(project: &Project, commit: &str) -> Result<Option<Project>> {
     let (root, revision) = (project.root.to_string_lossy(), format!("{commit}^{{commit}}"));
-    let Some(id) = output_of("git", &["-C", &root, "rev-parse", "--short", &revision]) else {
+    let Some(id) = output_of("git", &["-C", &root, "rev-parse", "--short=7", &revision]) else {
         return Ok(None);
     };
     let folder = project.root.join("target/bench").join(id.trim());
@@ -54,7 +55,7 @@ fn check_out(project: &Project, commit: &str) -> Result<Option<Project>> {
         // The folder gets its name last, so an interrupted checkout is not mistaken for a finished one.
         let unfinished = folder.with_extension("unfinished");
         let _ = fs::remove_dir_all(&unfinished);
-        let git = || std::process::Command::new("git");
+        let git = || Command::new("git");
         run(git().args(["clone", "--quiet", "--shared", "--no-checkout", &root]).arg(&unfinished))?;
         run(git().current_dir(&unfinished).args(["checkout", "--quiet", "--detach", id.trim()]))?;
         fs::rename(&unfinished, &folder).context("could not move the checkout into place")?;
