@@ -15,7 +15,7 @@ use std::borrow::Cow;
 pub trait Facts {
     /// The nodes' names, in the order of the cluster.
     fn names(&self) -> Vec<String>;
-    /// The same names, borrowed if possible, because a condition may be evaluated after every event.
+    /// The nodes' names, borrowed if possible, because a condition may be evaluated after every event.
     fn borrowed_names(&self) -> Cow<'_, [String]> {
         self.names().into()
     }

@@ -67,7 +67,7 @@ impl KeyValue {
         &self.map
     }
 
-    /// The same as a sorted list. The first call after a write copies all pairs, which [`KeyValue::pairs`] does not.
+    /// The keys and their values as a sorted list. The first call after a command copies all pairs, which [`KeyValue::pairs`] does not.
     pub fn map(&self) -> &LiteMap<String, String> {
         let copy = |(key, value): (&String, &String)| (key.clone(), value.clone());
         self.listed.0.get_or_init(|| self.map.iter().map(copy).collect())

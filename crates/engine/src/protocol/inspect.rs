@@ -22,6 +22,7 @@ pub trait Inspect {
     /// A variable by the paper's name.
     fn variable(&mut self, name: &'static str, value: &dyn Variable);
     /// A variable that is too large to compute its digest after every event.
+    #[doc(hidden)]
     fn large_variable(&mut self, name: &'static str, value: &dyn LargeVariable) {
         self.variable(name, value);
     }
@@ -34,6 +35,7 @@ pub trait Variable {
     /// A number that changes when it does.
     fn digest(&self) -> u64;
     /// Like the digest, but it may be cheaper to compute, because fingerprints do not depend on it.
+    #[doc(hidden)]
     fn version(&self) -> u64 {
         self.digest()
     }
@@ -44,6 +46,7 @@ pub trait Variable {
 }
 
 /// A variable whose copies share their memory, so that copying and comparing it costs less than hashing it.
+#[doc(hidden)]
 pub trait LargeVariable: Variable + Any {
     /// A copy of its current value.
     fn copy(&self) -> Rc<dyn LargeVariable>;

@@ -39,9 +39,15 @@ fn child_for<K: Borrow<Q>, Q: Ord + ?Sized, T>(children: &[(K, T)], key: &Q) -> 
 }
 
 /// Inserts an item into a node's list. If the list is full, returns its upper part, which becomes a new node.
-fn insert_or_split<T>(items: &mut Vec<T>, position: usize, item: T) -> Option<Vec<T>> {
+/// `is_last` says that no node of the same height follows.
+fn insert_or_split<T>(
+    items: &mut Vec<T>,
+    position: usize,
+    item: T,
+    is_last: bool,
+) -> Option<Vec<T>> {
     // Keys that arrive in order fill their nodes completely.
-    if position == FANOUT {
+    if is_last && position == FANOUT {
         return Some(vec![item]);
     }
     items.insert(position, item);
@@ -58,22 +64,26 @@ impl<K: Ord + Clone, V: Clone> Node<K, V> {
     }
 
     /// Returns the replaced value, and the new sibling if the node had to be split.
-    fn insert(&mut self, key: K, value: V) -> (Option<V>, Option<Self>) {
+    fn insert(&mut self, key: K, value: V, is_last: bool) -> (Option<V>, Option<Self>) {
         match self {
             Node::Leaf(entries) => match search(entries, &key) {
                 Ok(position) => (Some(std::mem::replace(&mut entries[position].1, value)), None),
-                Err(position) => {
-                    (None, insert_or_split(entries, position, (key, value)).map(Node::Leaf))
-                }
+                Err(position) => (
+                    None,
+                    insert_or_split(entries, position, (key, value), is_last).map(Node::Leaf),
+                ),
             },
             Node::Branch(children) => {
                 let position = child_for(children, &key);
                 if key < children[position].0 {
                     children[position].0 = key.clone();
                 }
-                let (old, sibling) = Arc::make_mut(&mut children[position].1).insert(key, value);
-                let upper =
-                    sibling.and_then(|it| insert_or_split(children, position + 1, it.into_child()));
+                let is_last_child = is_last && position + 1 == children.len();
+                let (old, sibling) =
+                    Arc::make_mut(&mut children[position].1).insert(key, value, is_last_child);
+                let upper = sibling.and_then(|it| {
+                    insert_or_split(children, position + 1, it.into_child(), is_last)
+                });
                 (old, upper.map(Node::Branch))
             }
         }
@@ -100,10 +110,13 @@ impl<K: Ord + Clone, V: Clone> Node<K, V> {
         }
     }
 
-    /// The first entry whose key is not skipped. The skipped keys must be the lowest ones.
-    fn first(&self, skips: &dyn Fn(&K) -> bool) -> Option<&(K, V)> {
+    /// The first entry whose key is not skipped, and the entries after it in its leaf. The skipped keys must be the lowest
+    /// ones.
+    fn first(&self, skips: &dyn Fn(&K) -> bool) -> Option<Run<'_, K, V>> {
         match self {
-            Node::Leaf(entries) => entries.get(entries.partition_point(|(key, _)| skips(key))),
+            Node::Leaf(entries) => {
+                entries[entries.partition_point(|(key, _)| skips(key))..].split_first()
+            }
             Node::Branch(children) => {
                 let start = children[1..].partition_point(|(bound, _)| skips(bound));
                 children[start..].iter().find_map(|(_, child)| child.first(skips))
@@ -203,7 +216,7 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
     #[inline(never)]
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         let root = self.root.get_or_insert_with(|| Arc::new(Node::Leaf(Vec::with_capacity(1))));
-        let (old, sibling) = Arc::make_mut(root).insert(key, value);
+        let (old, sibling) = Arc::make_mut(root).insert(key, value, true);
         if let Some(sibling) = sibling {
             let children = vec![Node::clone(root).into_child(), sibling.into_child()];
             *root = Arc::new(Node::Branch(children));
@@ -236,34 +249,38 @@ impl<K: Ord + Clone, V: Clone> SharedMap<K, V> {
         let ends = self.root.as_deref().and_then(|root| {
             let first = root.first(&|key| !(keys.start_bound(), Bound::Unbounded).contains(key))?;
             let last = root.last(&|key| (Bound::Unbounded, keys.end_bound()).contains(key))?;
-            (first.0 <= last.0).then_some((root, first, last))
+            (first.0.0 <= last.0).then_some((root, first, last))
         });
         Entries(ends)
     }
 
     /// Visits, in order, the entries that may differ from those of another map. These are the entries of the nodes that
     /// the two maps do not share, so there are only a few if one map is a recent copy of the other.
-    pub fn visit_unshared<'m>(&'m self, other: &Self, see: &mut dyn FnMut(&'m K, &'m V)) {
+    pub(crate) fn visit_unshared<'m>(&'m self, other: &Self, see: &mut dyn FnMut(&'m K, &'m V)) {
         if let Some(root) = &self.root {
             root.visit_unshared(other.root.as_deref(), see);
         }
     }
 }
 
-/// An iterator over consecutive entries of a map. Each step takes logarithmic time.
+/// An iterator over consecutive entries of a map.
 pub struct Entries<'m, K, V>(Option<Remaining<'m, K, V>>);
 
 /// The root, and the first and the last of the remaining entries.
-type Remaining<'m, K, V> = (&'m Node<K, V>, &'m (K, V), &'m (K, V));
+type Remaining<'m, K, V> = (&'m Node<K, V>, Run<'m, K, V>, &'m (K, V));
+
+/// An entry, and those that follow it in its leaf.
+type Run<'m, K, V> = (&'m (K, V), &'m [(K, V)]);
 
 impl<'m, K: Ord + Clone, V: Clone> Iterator for Entries<'m, K, V> {
     type Item = (&'m K, &'m V);
 
     #[inline(never)]
     fn next(&mut self) -> Option<Self::Item> {
-        let (root, first, last) = self.0.take()?;
+        let (root, (first, rest), last) = self.0.take()?;
         if !std::ptr::eq(first, last) {
-            self.0 = root.first(&|key| *key <= first.0).map(|next| (root, next, last));
+            let next = rest.split_first().or_else(|| root.first(&|key| *key <= first.0));
+            self.0 = next.map(|next| (root, next, last));
         }
         Some((&first.0, &first.1))
     }
@@ -273,7 +290,7 @@ impl<K: Ord + Clone, V: Clone> DoubleEndedIterator for Entries<'_, K, V> {
     #[inline(never)]
     fn next_back(&mut self) -> Option<Self::Item> {
         let (root, first, last) = self.0.take()?;
-        if !std::ptr::eq(first, last) {
+        if !std::ptr::eq(first.0, last) {
             self.0 = root.last(&|key| *key < last.0).map(|previous| (root, first, previous));
         }
         Some((&last.0, &last.1))

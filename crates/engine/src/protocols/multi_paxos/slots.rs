@@ -178,7 +178,7 @@ impl<T: Clone> Slots<T> {
         self.cell(slot)?.as_mut()
     }
 
-    /// The place of a slot's value, in a chunk that no copy shares. The caller must leave a value in it.
+    /// The cell that holds a slot's value, in a chunk that no copy shares. The caller must leave a value in it.
     fn cell(&mut self, slot: u64) -> Option<&mut Option<T>> {
         let (number, position) = address(slot)?;
         let empty = || Rc::new([const { None }; CHUNK]);
@@ -238,12 +238,16 @@ impl<T: Eq> Eq for Slots<T> {}
 
 impl<T: Hash> Hash for Slots<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        let groups = self.last().div_ceil(HASHED_TOGETHER);
+        let (groups, mut values) = (self.last().div_ceil(HASHED_TOGETHER), self.iter().peekable());
         for before in (0..groups).map(|group| group * HASHED_TOGETHER) {
-            let slots = before + 1..=self.last().min(before + HASHED_TOGETHER);
-            let mut values: Vec<Option<&T>> = slots.map(|slot| self.get(slot)).collect();
-            while values.pop_if(|value| value.is_none()).is_some() {}
-            state.write_u64(Digest::of(&values));
+            let (mut group, mut len) = ([None; HASHED_TOGETHER as usize], 0);
+            while let Some((slot, value)) =
+                values.next_if(|(slot, _)| *slot <= before + HASHED_TOGETHER)
+            {
+                len = (slot - before) as usize;
+                group[len - 1] = Some(value);
+            }
+            state.write_u64(Digest::of(&group[..len]));
         }
         state.write_u64(groups);
     }
