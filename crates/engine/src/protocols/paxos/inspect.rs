@@ -93,7 +93,7 @@ impl Variable for Accepts {
         self.iter().map(line).collect()
     }
     fn digest(&self) -> u64 {
-        Digest::of(&self.iter().collect::<Vec<_>>())
+        Digest::of(self)
     }
 }
 

@@ -17,7 +17,6 @@ use crate::protocol::invariant::{Witness, invariants};
 use crate::protocols::ballot::Ballot;
 use crate::translation::tr;
 pub use ghost::{Ghost, forget, observe, overhear};
-use open::has_passed;
 pub use requests::ballots;
 
 type Verdict = Result<(), String>;
@@ -107,6 +106,11 @@ fn promised_on_disk(witness: Seen, node: NodeId) -> Option<Ballot> {
         Persistent::Acceptor(acceptor) => acceptor.promised,
         _ => None,
     }
+}
+
+/// True if an acceptor has promised a higher number than that of a proposal, without having accepted the proposal.
+fn has_passed(ghost: &Ghost, witness: Seen, node: NodeId, n: Ballot, value: &Command) -> bool {
+    promised_on_disk(witness, node) > Some(n) && !ghost.has_voted(node, n, value)
 }
 
 fn agreement(change: &Change) -> Verdict {
@@ -283,7 +287,7 @@ fn p2c(change: &Change) -> Verdict {
     };
     let is_majority = |count: usize| ghost::is_majority(cluster, count);
     let free = is_majority(silent_since(None).count());
-    // An acceptor that is silent since c and has voted in c has c as its highest vote, so only those need to be tried.
+    // If an acceptor voted in c and not since, then c is its highest vote. So only each acceptor's highest vote is tried.
     let by_highest_vote = |node: &NodeId| {
         ghost.highest_vote_below(*node, vote.n).is_some_and(|c| {
             ghost.values_of(c).any(|value| *value == vote.value)

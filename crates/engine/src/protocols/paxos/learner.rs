@@ -11,6 +11,7 @@ use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocol::shared_map::SharedMap;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::quorum::majority;
+use std::hash::{Hash, Hasher};
 
 /// A learner's state. None of it is durable, because the acceptors can be asked again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -21,12 +22,20 @@ pub(super) struct Learner {
 }
 
 /// The proposals of which a learner has heard, with the acceptors that have accepted each.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Accepts {
     /// A number has several proposals only if a rule is off.
     by_number: SharedMap<Ballot, Vec<(Vote, NodeSet)>>,
     /// For the digest of each value, the number of proposals that have this value.
     by_value: SharedMap<u64, u64>,
+}
+
+/// Fingerprints depend on the proposals being hashed as one list.
+impl Hash for Accepts {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        state.write_usize(self.iter().count());
+        self.iter().for_each(|proposal| proposal.hash(state));
+    }
 }
 
 impl Accepts {

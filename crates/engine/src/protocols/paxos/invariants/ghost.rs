@@ -23,7 +23,7 @@ use litemap::LiteMap;
 pub struct Ghost {
     /// The values that proposers were told to propose.
     pub(super) proposed: SharedVec<Command>,
-    /// The same values by their digests.
+    /// The proposed values by their digests.
     proposed_set: SharedMap<u64, Command>,
     /// The proposals made, by number.
     proposals: SharedMap<Ballot, Command>,
@@ -33,7 +33,7 @@ pub struct Ghost {
     acceptors: LiteMap<NodeId, Past>,
     /// The proposals that a majority has accepted, in the order in which they were chosen.
     pub(super) chosen: SharedVec<Vote>,
-    /// The same by number. A number has several values only if a rule is off.
+    /// The chosen values by number. A number has several values only if a rule is off.
     chosen_by_number: SharedMap<Ballot, Vec<Command>>,
     /// Each chosen value, with the lowest number under which it was chosen.
     lowest_chosen: Vec<Vote>,
@@ -266,8 +266,11 @@ impl Explorable for Paxos {
     const THEOREMS: &[&str] = &["Agreement", "Validity", "Learned Is Chosen"];
 
     fn past(ghost: &Ghost) -> u64 {
-        // The other fields are derived from these, or are only for display.
+        // The other fields only speed up the checks, or are only for display.
         let Ghost { proposed, proposals, old_proposals, acceptors, chosen, known, .. } = ghost;
+        // The search's checksum depends on these being hashed as plain lists.
+        let (proposed, chosen): (Vec<_>, Vec<_>) =
+            (proposed.iter().collect(), chosen.iter().collect());
         Digest::of(&(proposed, proposals, old_proposals, acceptors, chosen, known))
     }
 

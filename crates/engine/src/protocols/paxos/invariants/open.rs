@@ -4,7 +4,7 @@
 //! rules on, it stays closed. It is reopened if an acceptor accepts it after all, or loses a promise.
 
 use super::ghost::{Ghost, is_majority};
-use super::{Seen, acceptors, promised_on_disk};
+use super::{Seen, promised_on_disk};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::Command;
 use crate::protocol::digest::Digest;
@@ -57,17 +57,6 @@ impl OpenProposals {
     }
 }
 
-/// True if an acceptor has promised a higher number than that of a proposal, without having accepted the proposal.
-pub(super) fn has_passed(
-    ghost: &Ghost,
-    witness: Seen,
-    node: NodeId,
-    n: Ballot,
-    value: &Command,
-) -> bool {
-    promised_on_disk(witness, node) > Some(n) && !ghost.has_voted(node, n, value)
-}
-
 /// Updates the open proposals after an acceptor's event, in which it persisted these votes.
 pub(super) fn observe(ghost: &mut Ghost, votes: &[Vote], witness: Seen) {
     let (cluster, proposals) = (witness.cluster(), ghost.proposals().clone());
@@ -77,7 +66,9 @@ pub(super) fn observe(ghost: &mut Ghost, votes: &[Vote], witness: Seen) {
             ghost.open.add(vote.n, value);
         }
         for (n, value) in ghost.open.clone().rivals_of(vote) {
-            let passed = acceptors(cluster).filter(|it| has_passed(ghost, witness, *it, *n, value));
+            // The model checker caches this function's effect only if it does not read other nodes' disks.
+            let promises = ghost.open.promised.iter().filter(|(_, promised)| **promised > Some(*n));
+            let passed = promises.filter(|(node, _)| !ghost.has_voted(**node, *n, value));
             if is_majority(cluster, passed.count()) {
                 ghost.open.close(*n, value);
             }
