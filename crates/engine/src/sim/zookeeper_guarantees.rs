@@ -7,7 +7,9 @@
 
 use super::linearize::CallRecord;
 use crate::machine::key_value::{KeyValue, written_key};
+use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{CallId, Command, Operation, Reply};
+use litemap::LiteMap;
 
 /// Writes look like writes to a single copy.
 pub const LINEARIZABLE_WRITES: &str = "Linearizable Writes";
@@ -41,18 +43,42 @@ pub fn broken<'c>(
     CHECKS.iter().find_map(|(name, check)| Some((*name, check(&committed, calls).err()?)))
 }
 
+/// The highest position that any reply had shown, as a function of time. Both the events and the positions increase.
+#[derive(Default)]
+struct Frontier(Vec<(u64, usize)>);
+
+impl Frontier {
+    /// The highest position in a reply before this event, or 0.
+    fn before(&self, event: u64) -> usize {
+        let earlier = &self.0[..self.0.partition_point(|(heard, _)| *heard < event)];
+        earlier.last().map_or(0, |(_, position)| *position)
+    }
+
+    fn add(&mut self, event: u64, position: usize) {
+        if self.before(event + 1) < position {
+            let start = self.0.partition_point(|(heard, _)| *heard < event);
+            self.0.drain(start..self.0.partition_point(|(_, shown)| *shown <= position));
+            self.0.insert(start, (event, position));
+        }
+    }
+}
+
 /// The committed sequence: positions count from 1, and position 0 is before all of it.
 struct Committed {
-    commands: Vec<Command>,
+    /// The first position of each call. A retried call may appear twice, but the second occurrence has no effect.
+    positions: LiteMap<CallId, usize>,
     /// The written values, each as the position from which it applies, the key, and the value.
     values: Vec<(usize, String, String)>,
 }
 
 impl Committed {
     fn new<'c>(commands: impl Iterator<Item = &'c Command>) -> Self {
-        let mut committed = Committed { commands: commands.cloned().collect(), values: Vec::new() };
+        let mut committed = Committed { positions: LiteMap::new(), values: Vec::new() };
         let mut machine = KeyValue::default();
-        for (command, position) in committed.commands.iter().zip(1..) {
+        for (command, position) in commands.zip(1..) {
+            if let Some(call) = command.call() {
+                committed.positions.entry(call).or_insert(position);
+            }
             machine.apply(command, true);
             if let Some(key) = written_key(command.operation())
                 && let Some(value) = machine.pairs().get(key)
@@ -63,16 +89,20 @@ impl Committed {
         committed
     }
 
-    /// The first position of a call. A retried call may appear twice, but the second occurrence has no effect.
     fn position_of(&self, record: &CallRecord) -> Option<usize> {
-        let call = Some(CallId { client: record.client, sequence: record.sequence });
-        self.commands.iter().position(|command| command.call() == call).map(|index| index + 1)
+        self.positions.get(&CallId { client: record.client, sequence: record.sequence }).copied()
     }
 
     /// The first position from `least` on at which a key has this value.
     fn first_position(&self, key: &str, value: Option<&str>, least: usize) -> Option<usize> {
         let (mut since, mut present) = (0, None);
-        for (position, _, next) in self.values.iter().filter(|(_, written, _)| written == key) {
+        let earlier =
+            &self.values[..self.values.partition_point(|(position, ..)| *position <= least)];
+        let start =
+            earlier.iter().rposition(|(_, written, _)| written == key).unwrap_or(earlier.len());
+        for (position, _, next) in
+            self.values[start..].iter().filter(|(_, written, _)| written == key)
+        {
             if present == value && *position > least {
                 break;
             }
@@ -89,8 +119,11 @@ impl Committed {
         let answered = |(record, position): &(&CallRecord, Option<usize>)| {
             Some((record.answered.as_ref()?.0, (*position)?))
         };
+        let mut acknowledged = Frontier::default();
+        writes.iter().filter_map(answered).for_each(|(event, at)| acknowledged.add(event, at));
         for (later, position) in &writes {
-            for earlier in &writes {
+            let is_overtaken = position.is_some_and(|at| at < acknowledged.before(later.invoked));
+            for earlier in writes.iter().take_while(|_| is_overtaken) {
                 let Some((event, before)) = answered(earlier) else { continue };
                 if event < later.invoked && position.is_some_and(|position| position < before) {
                     return Err(format!(
@@ -117,13 +150,12 @@ impl Committed {
     /// position that explains a reply leaves the most room for the next one, so no other needs to be tried. If a client
     /// gave up on one call and sent another, the two may take effect in either order.
     fn never_goes_back(&self, calls: &[CallRecord]) -> Result<(), String> {
-        let mut views = Vec::new();
+        let mut views: LiteMap<ClientId, Frontier> = LiteMap::new();
         for record in calls {
             let CallRecord { client, operation, invoked, .. } = record;
             let Some((event, reply)) = &record.answered else { continue };
-            let before =
-                views.iter().filter(|(who, heard, _)| (*who, *heard < *invoked) == (*client, true));
-            let seen = before.map(|(_, _, position)| *position).max().unwrap_or(0);
+            let view = views.entry(*client).or_default();
+            let seen = view.before(*invoked);
             let position = match (operation, reply) {
                 (Operation::Get { key }, Reply::Value(value)) => {
                     self.first_position(key, value.as_deref(), seen).ok_or_else(|| {
@@ -136,7 +168,7 @@ impl Committed {
                 }
                 _ => self.position_of(record).map_or(seen, |position| position.max(seen)),
             };
-            views.push((*client, *event, position));
+            view.add(*event, position);
         }
         Ok(())
     }
@@ -145,7 +177,23 @@ impl Committed {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::cluster::ClientId;
+    use crate::protocol::digest::Digest;
+
+    #[test]
+    fn the_frontier_agrees_with_a_scan_of_all_replies() {
+        for seed in 0..200 {
+            let (mut frontier, mut replies) = (Frontier::default(), Vec::new());
+            for random in (0..12).map(|reply| Digest::of(&(seed, reply))) {
+                let (event, position) = (random % 10, (random / 10 % 10) as usize);
+                frontier.add(event, position);
+                replies.push((event, position));
+                for now in 0..=10 {
+                    let shown = replies.iter().filter(|(heard, _)| *heard < now).map(|it| it.1);
+                    assert_eq!(frontier.before(now), shown.max().unwrap_or(0), "{replies:?}");
+                }
+            }
+        }
+    }
 
     /// A call in a few words: client, number, command, sent at, answered at, and the reply (a value, `-` for none, `ok`
     /// for done).

@@ -197,8 +197,8 @@ fn primary_integrity(change: &Change) -> Verdict {
     let Change { ghost, server, .. } = *change;
     for index in change.newly_delivered() {
         let zxid = server.stable.history.zxid(index);
-        let mut later = ghost.begun.iter().filter(|(epoch, _)| **epoch > zxid.epoch);
-        let without = later.find(|(_, count)| **count < index);
+        let later = ghost.begun.iter().rev().take_while(|(epoch, _)| **epoch > zxid.epoch);
+        let without = later.filter(|(_, count)| **count < index).last();
         if let Some((epoch, _)) = without {
             return Err(tr!(
                 "{name} delivers {zxid}, but the primary of epoch {epoch} started broadcasting without having delivered that transaction.",
@@ -263,9 +263,9 @@ fn initial_history(change: &Change) -> Verdict {
     for index in change.newly_delivered() {
         let zxid = history.zxid(index);
         let epoch = server.stable.current_epoch;
-        let mut later = ghost.established.iter().filter(|(later, _)| **later > epoch);
+        let later = ghost.established.iter().rev().take_while(|(later, _)| **later > epoch);
         if let Some((epoch, _)) =
-            later.find(|(_, initial)| initial.get(index) != history.get(index))
+            later.filter(|(_, initial)| initial.get(index) != history.get(index)).last()
         {
             return Err(tr!(
                 "{name} delivers {zxid}, but epoch {epoch} started without that transaction.",
