@@ -258,7 +258,7 @@ impl Raft {
     fn advance_commit_index(&mut self, out: &mut Outbox<Self>) {
         let Role::Leader(progress) = &self.role else { return };
         let log = &self.stable.log;
-        if self.commit_index >= log.last_index() {
+        if self.commit_index >= log.last_index() && !self.config().is_joint() {
             return;
         }
         let matches = |node: NodeId| progress.match_index[node.index()];
