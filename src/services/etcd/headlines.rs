@@ -35,7 +35,10 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
         let status = kubectl(now).map(|_| status(now))?;
         now.claim(status.desired() + status.running() == 0, &[])
     }),
-    ("{count}.", |now| now.claim(kubectl(now).is_some(), facts![count = status(now).summary()])),
+    ("{count}.", |now| {
+        let status = kubectl(now).map(|_| status(now))?;
+        now.claim(true, facts![count = status.summary()])
+    }),
     ("The resource rejected {client}'s write.", |now| now.ghost.locks.wrote_late(false, now)),
     ("{client}'s stale write was accepted.", |now| now.ghost.locks.wrote_late(true, now)),
     ("{several} clients claim to hold the lock.", |now| now.ghost.locks.several_believe(now)),

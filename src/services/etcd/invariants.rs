@@ -114,6 +114,8 @@ struct Asked {
 /// The first lease with a given ID. As in etcd, a revocation proposed for it may end a later lease with the same ID.
 #[derive(Clone, Default)]
 struct LeaseLife {
+    /// The number of leases that were seen before it.
+    order: usize,
     /// The time until which its clients may rely on it.
     promised: Micros,
     /// When its revocation was committed, and whether it had expired.
@@ -268,7 +270,8 @@ impl Ghost {
 
     fn life(&mut self, id: u64) -> &mut LeaseLife {
         self.changed_leases.push(id);
-        self.leases.get_or_insert_with(id, LeaseLife::default)
+        let order = self.leases.len();
+        self.leases.get_or_insert_with(id, || LeaseLife { order, ..LeaseLife::default() })
     }
 
     /// True if a lease has expired because it was not renewed.
@@ -278,11 +281,11 @@ impl Ghost {
 
     fn check_leases_kept(&mut self) {
         let broken_promise = |id: u64| {
-            let &LeaseLife { promised, ended, .. } = self.leases.get(&id)?;
-            matches!(ended, Some((at, true)) if at < promised).then_some((id, promised))
+            let &LeaseLife { order, promised, ended, .. } = self.leases.get(&id)?;
+            matches!(ended, Some((at, true)) if at < promised).then_some((order, id, promised))
         };
-        let early = self.changed_leases.drain(..).find_map(broken_promise);
-        if let Some((id, promised)) = early.filter(|_| !self.is_skewed) {
+        let early = self.changed_leases.drain(..).filter_map(broken_promise).min();
+        if let Some((_, id, promised)) = early.filter(|_| !self.is_skewed) {
             self.breach(
                 LEASE_KEPT,
                 tr!(

@@ -68,7 +68,7 @@ pub struct Lease {
 /// A store whose live keys are a sorted list, as views show it.
 pub type Store = Mvcc<Rc<Vec<Rc<KeyValue>>>>;
 
-/// The store of a member or of the observer, whose cost per write does not depend on the number of keys.
+/// The store of a member or of the observer, whose copies share the keys that have not changed.
 pub(super) type Replica = Mvcc<KeyTree>;
 
 /// One copy of the multi-version store. Clones share nearly everything.
@@ -206,8 +206,12 @@ impl<K: KeyIndex> Mvcc<K> {
                     .position(|lease| lease.id == id)
                     .ok_or(Error::LeaseNotFound)?;
                 let lease = Rc::make_mut(&mut self.leases).remove(index);
-                let attached = self.with_prefix("").filter(|it| lease.keys.contains(&it.key));
-                let attached: Vec<_> = attached.cloned().collect();
+                // The keys are deleted in order.
+                let mut attached = KeyTree::default();
+                for key in &lease.keys {
+                    attached.replace(key, self.get(key).cloned());
+                }
+                let attached: Vec<_> = attached.starting_at("").cloned().collect();
                 self.delete(&attached, next);
                 Ok(Outcome::Ok)
             }
