@@ -200,6 +200,10 @@ impl<S: Service> AnyNode for Node<S> {
         self.member.as_ref()?.leader()
     }
 
+    fn last_committed(&self, cluster: &Cluster) -> Option<u64> {
+        self.member.as_ref()?.last_committed(cluster)
+    }
+
     fn view(&self, cluster: &Cluster) -> NodeView {
         match &self.member {
             Some(member) => member.view(cluster),

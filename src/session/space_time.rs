@@ -321,11 +321,9 @@ fn label(
         _ => {}
     }
     if event.committed {
-        let log = world.node_view(node).map(|view| view.log).unwrap_or_default();
-        let last = log.iter().rfind(|cell| cell.committed);
         let Vocabulary { place, decided, .. } = world.protocol().profile().vocabulary;
-        return last.map_or_else(String::new, |cell| {
-            format!("{} {} {}", lookup(place), cell.index, lookup(decided))
+        return world.last_committed(node).map_or_else(String::new, |index| {
+            format!("{} {index} {}", lookup(place), lookup(decided))
         });
     }
     let is_new = before.is_none_or(|before| before.role != after.role);

@@ -56,7 +56,10 @@ pub fn print() {
             scenario(setup.to_string() + &repeat(&format!("{write}\nsettle\n"), writes))
         });
     }
-    row("mermaid, 30 s of Raft", 30, diagram);
+    row("mermaid, 30 s of heartbeats", 30, |seconds| diagram(&format!("run {seconds}s")));
+    row("mermaid, 500 writes", 500, |writes| {
+        diagram(&format!("set clients 2\nrun until answered >= {writes} within 1000s"))
+    });
     row("check, 2000 paragraphs", 2_000, |count| {
         lesson(&repeat("{leader} leads in line $.\n\n", count))
     });
@@ -111,8 +114,9 @@ fn under_load(protocol: &str, clients: usize, writes: usize) -> Job {
     ))
 }
 
-fn diagram(seconds: usize) -> Job {
-    let played = play(&format!("cluster raft 5\nrun {seconds}s\n"), None, None);
+fn diagram(script: &str) -> Job {
+    let played = play(&format!("cluster raft 5\n{script}\n"), None, None);
+    assert_eq!(played.errors, []);
     let session = played.session.expect("the scenario is valid");
     Box::new(move || drop(black_box(mermaid::sequence(&session, 1))))
 }

@@ -131,6 +131,11 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     }
     /// The node as the stage draws it.
     fn view(&self, cluster: &Cluster) -> NodeView;
+    /// The index of the last committed entry in the view's log. A protocol with long logs overrides this, because building
+    /// the view takes linear time.
+    fn last_committed(&self, cluster: &Cluster) -> Option<u64> {
+        self.view(cluster).last_committed()
+    }
 
     /// True if, with these options, an external oracle chooses the leader.
     fn has_oracle(_settings: &Settings) -> bool {

@@ -317,6 +317,11 @@ impl NodeView {
         }
     }
 
+    /// The index of the last entry in the log that the node knows to be committed, even if a gap precedes it.
+    pub(crate) fn last_committed(&self) -> Option<u64> {
+        self.log.iter().rfind(|cell| cell.committed).map(|cell| cell.index)
+    }
+
     /// The highest index up to which the node knows its whole log to be committed, or 0 if there is none.
     pub fn committed(&self) -> u64 {
         let known = self.log.iter().filter(|cell| cell.committed);

@@ -92,6 +92,10 @@ pub trait AnyNode: Any {
     fn leader(&self) -> Option<NodeId>;
     /// The node as the stage draws it.
     fn view(&self, cluster: &Cluster) -> NodeView;
+    /// The index of the last committed entry in the view's log.
+    fn last_committed(&self, cluster: &Cluster) -> Option<u64> {
+        self.view(cluster).last_committed()
+    }
 }
 
 impl dyn AnyNode {
@@ -166,5 +170,8 @@ impl<P: Protocol> AnyNode for P {
     }
     fn view(&self, cluster: &Cluster) -> NodeView {
         Protocol::view(self, cluster)
+    }
+    fn last_committed(&self, cluster: &Cluster) -> Option<u64> {
+        Protocol::last_committed(self, cluster)
     }
 }

@@ -271,6 +271,10 @@ impl Protocol for MultiPaxos {
         super::inspect::node_view(self, cluster)
     }
 
+    fn last_committed(&self, _cluster: &Cluster) -> Option<u64> {
+        Some(self.decided.last()).filter(|slot| *slot > 0)
+    }
+
     fn heeds(disk: &Persistent, leader: &Self) -> bool {
         disk.promised <= leader.ballot
     }

@@ -447,6 +447,11 @@ impl Protocol for Raft {
         super::inspect::node_view(self, cluster)
     }
 
+    fn last_committed(&self, _cluster: &Cluster) -> Option<u64> {
+        let log = &self.stable.log;
+        Some(self.commit_index.min(log.last_index())).filter(|index| *index > log.start().index)
+    }
+
     fn heeds(disk: &Persistent, leader: &Self) -> bool {
         disk.current_term <= leader.stable.current_term
     }

@@ -253,6 +253,10 @@ impl Protocol for Zab {
         super::inspect::node_view(self, cluster)
     }
 
+    fn last_committed(&self, _cluster: &Cluster) -> Option<u64> {
+        Some(self.delivered.min(self.stable.history.len())).filter(|index| *index > 0)
+    }
+
     fn heeds(disk: &Persistent, leader: &Self) -> bool {
         disk.accepted_epoch <= leader.stable.accepted_epoch
     }

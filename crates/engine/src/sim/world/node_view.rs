@@ -4,6 +4,11 @@ use super::*;
 use crate::protocol::inspect::{BallotRow, NodeView};
 
 impl World {
+    /// The index of the last committed entry in a running node's view, without building that view.
+    pub fn last_committed(&self, node: NodeId) -> Option<u64> {
+        self.host(node).process.as_ref()?.last_committed(self.cluster())
+    }
+
     /// A running node as the stage draws it.
     pub fn node_view(&self, node: NodeId) -> Option<NodeView> {
         self.host(node).process.as_ref().map(|process| process.view(self.cluster()))
@@ -31,5 +36,27 @@ impl World {
         });
         let in_flight: Vec<(NodeId, &AnyMessage)> = in_flight.collect();
         self.protocol.ballots(&self.ghost, &in_flight, self.cluster(), most)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::protocols::all_protocols;
+
+    #[test]
+    fn the_last_committed_index_is_that_of_the_view() {
+        for protocol in all_protocols().filter(|it| load::suits(it.profile())) {
+            let mut setup = Setup::new(protocol, protocol.cluster(3));
+            setup.options.push(("clients".to_string(), "2".to_string()));
+            let mut world = World::new(&setup).unwrap();
+            while world.meter().answered < 20 {
+                let Some(node) = world.advance(false).unwrap().node else { continue };
+                assert_eq!(
+                    world.last_committed(node),
+                    world.node_view(node).unwrap().last_committed()
+                );
+            }
+        }
     }
 }
