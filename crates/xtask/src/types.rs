@@ -1,5 +1,5 @@
 //! The stage `types`: a project that uses every call of the npm package and of the element compiles under `tsc
-//! --strict`, and what needs no page runs in Node.
+//! --strict`, and what needs no page runs in Node. The page's typed scripts must pass `tsc` and ESLint.
 
 use std::fs;
 use std::path::Path;
@@ -39,6 +39,12 @@ pub fn check(project: &Project) -> Result<()> {
     run(Command::new(&node)
         .arg(&compiler)
         .args(["--strict", "--noEmit", "--allowJs", "--checkJs", "--target", "es2022"])
+        .args(TYPED_SCRIPTS)
+        .current_dir(&project.root))?;
+    let config = format!("{FOLDER}/eslint.config.js");
+    run(Command::new(&node)
+        .arg(from.join("node_modules/eslint/bin/eslint.js"))
+        .args(["--max-warnings", "0", "--config", &config, &config])
         .args(TYPED_SCRIPTS)
         .current_dir(&project.root))?;
     run(Command::new(&node).arg("example.js").current_dir(&here))?;
