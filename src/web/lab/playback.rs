@@ -197,7 +197,11 @@ impl Playback {
     fn play(&mut self, run: &mut LabRun, at: f64) {
         let (before, broken) = (run.session().position(), run.shown.scene.broken.len());
         match self.pace.tick(at, self.reduced_motion) {
-            Advance::Time(passed) => self.pass(run, passed, at),
+            Advance::Time(passed) => {
+                if self.pass(run, passed, at) {
+                    self.flights = run.session().telling_flights();
+                }
+            }
             Advance::Step => {
                 // Steps that change nothing are skipped rather than shown separately.
                 for _ in 0..STEPS_A_FRAME_MAX {
@@ -232,32 +236,39 @@ impl Playback {
     }
 
     /// Advances by `passed` real milliseconds and takes the steps that fall due. Steps with the same simulated time are
-    /// spaced out so that the reader can follow them.
-    fn pass(&mut self, run: &mut LabRun, mut passed: f64, at: f64) {
+    /// spaced out so that the reader can follow them. Returns true if the list of flights is out of date afterward.
+    fn pass(&mut self, run: &mut LabRun, mut passed: f64, at: f64) -> bool {
+        let mut is_outdated = false;
         for _ in 0..STEPS_A_FRAME_MAX {
             let (now, position) = (run.session().now(), run.session().position());
             let Some(next) = run.session().next_due() else {
                 (self.is_playing, self.clock) = (false, now);
-                return;
+                break;
             };
             let rate = self.rate(run);
             let takes = next.saturating_sub(self.clock).0 as f64 / rate;
             if takes > passed {
                 self.clock += Micros((passed * rate) as u64);
-                return;
+                break;
             }
             let is_at_once = next <= now && position > 0;
             if is_at_once && !self.pace.may_follow(at) {
                 self.clock = now;
-                return;
+                break;
             }
             crash::note_step(position + 1);
             self.is_playing = run.take_step();
             self.pace.stepped(at);
             passed -= takes;
             self.clock = run.session().now();
-            self.flights = run.session().telling_flights();
+            // Finding the flights runs a copy of the world ahead. As long as a known flight sets the pace, once per frame
+            // is enough.
+            is_outdated = self.flights.0.iter().any(|(_, due)| *due > self.clock);
+            if !is_outdated {
+                self.flights = run.session().telling_flights();
+            }
         }
+        is_outdated
     }
 
     /// Announces elections, commits and manual actions during playback, at most once every two seconds.
