@@ -83,7 +83,7 @@ pub fn build(project: &Project, profile: Profile) -> Result<()> {
     page += &html[at..];
     let mut page = with_first_picture(project, &page)?;
     if profile == Profile::Debug {
-        page += sources::DEBUG_MARK;
+        page = static_pages::unlinked(&page) + sources::DEBUG_MARK;
     } else {
         let pages = static_pages::write(project, &dist.written)?;
         dist.written.extend(pages);
