@@ -155,3 +155,16 @@ fn no_node_crashes_unless_the_reader_clicked_on_the_state_that_the_program_start
         Ok(())
     });
 }
+
+#[test]
+fn the_loading_screen_follows_a_change_of_the_address() {
+    let Some((gate, browser)) = Gate::with_browser() else { return };
+    browser.run(async |page| {
+        gate.hold(page, "#/lab/raft").await?;
+        page.sees("h1", "Raft lab").await?;
+        page.evaluate("location.hash = '#/lab/zab'").await?;
+        page.sees("h1", "ZAB lab").await?;
+        gate.release(page).await?;
+        page.assert_no_console_errors().await
+    });
+}

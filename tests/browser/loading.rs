@@ -217,3 +217,17 @@ fn the_start_page_shows_its_cluster_before_the_program_does_and_in_the_same_plac
         Ok(())
     });
 }
+
+#[test]
+fn the_loading_screen_of_a_lab_offers_a_retry_if_the_program_is_lost() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.goto("about:blank").await?;
+        page.lose(&["*.wasm"]).await?;
+        page.goto(format!("{}#/lab/raft", page.base())).await?;
+        page.until("a way to retry", AGAIN).await?;
+        page.lose(&[]).await?;
+        page.press_button("Try again").await?;
+        page.until("the lab", "document.querySelector('main[data-fingerprint] .stage .node')").await
+    });
+}

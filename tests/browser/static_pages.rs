@@ -38,7 +38,8 @@ fn every_lesson_and_translation_has_a_complete_page() {
         let english = html(&format!("learn/{}/", entry.id));
         assert_complete(&original, &english);
         assert_eq!(meta(&english, "og:title"), entry.title);
-        assert_eq!(meta(&english, "description").split(' ').next(), about.split(' ').next());
+        let unescaped = about.split(['\'', '"', '&']).next().unwrap_or_default();
+        assert!(meta(&english, "description").starts_with(unescaped), "{}", entry.id);
         for lang in &original.translations {
             let translated = html(&format!("learn/{}/{lang}/", entry.id));
             assert_complete(&compiled(entry.id, Some(lang)), &translated);

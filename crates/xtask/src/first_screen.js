@@ -58,7 +58,7 @@
 
   /** Replaces the start page with a loading screen, which covers the program until that has drawn the page. */
   const showLoadingScreen = () => {
-    const { title, isEmbed } = visited();
+    const { isEmbed } = visited();
     const app = find("#app");
     app.after(/** @type {HTMLTemplateElement} */ (find("#opening")).content);
     if (!isEmbed) find(".opening").prepend(find(".top"));
@@ -68,7 +68,15 @@
       observer.disconnect();
       find(".opening").remove();
     }).observe(app, { childList: true, subtree: true, attributeFilter: ["aria-busy"] });
-    find(".opening h1").textContent = title || "Quorarium";
+    showTitle();
+    addEventListener("hashchange", showTitle);
+  };
+
+  /** Names the current address on the loading screen, as long as that is shown. */
+  const showTitle = () => {
+    const [heading, { title }] = [document.querySelector(".opening h1"), visited()];
+    if (!heading) return;
+    heading.textContent = title || "Quorarium";
     if (title) document.title = `${title} | Quorarium`;
   };
 
@@ -78,11 +86,18 @@
     const button = find("#early-crash");
     button.append(`Crash ${picture.leader}`);
     button.hidden = false;
+    const status = find("#boot-status > span");
+    const waiting = status.textContent;
+    addEventListener("hashchange", () => {
+      delete root.dataset.crash;
+      button.removeAttribute("aria-disabled");
+      status.textContent = waiting;
+    });
     button.onclick = () => {
       if (root.dataset.crash) return;
       button.setAttribute("aria-disabled", "true");
       root.dataset.crash = picture.fingerprint;
-      find("#boot-status > span").textContent = `${picture.leader} will crash as soon as the simulator has loaded.`;
+      status.textContent = `${picture.leader} will crash as soon as the simulator has loaded.`;
     };
   };
 
@@ -96,8 +111,5 @@
   const prepare = root.classList.contains("elsewhere") ? showLoadingScreen : offerCrash;
   if (document.readyState === "loading") document.addEventListener("readystatechange", prepare, { once: true });
   else prepare();
-  addEventListener("hashchange", () => {
-    delete root.dataset.crash;
-    preload();
-  });
+  addEventListener("hashchange", preload);
 }
