@@ -10,9 +10,4 @@ mod session;
 #[cfg(target_arch = "wasm32")]
 mod values;
 
-/// The engine allocates with every event, and the default allocator of wasm spends a third of its time there.
-#[cfg(target_arch = "wasm32")]
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
-
 fn main() {}

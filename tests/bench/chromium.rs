@@ -12,10 +12,6 @@ use std::hint::black_box;
 use wasm_bindgen_test::{console_log, wasm_bindgen_test, wasm_bindgen_test_configure};
 use workload::{LONG, Work, history, percentile, places, world};
 
-/// The page's own allocator: see `src/main.rs`.
-#[global_allocator]
-static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
-
 wasm_bindgen_test_configure!(run_in_browser);
 
 /// Milliseconds, to the fraction that the browser allows a page to see.

@@ -14,3 +14,9 @@ pub mod protocols;
 pub mod sim;
 #[doc(hidden)]
 pub mod translation;
+
+/// Every event allocates, and the default allocator of WebAssembly takes a third of the time. This one is generic, so it is
+/// declared here, where it is optimized for speed rather than for size.
+#[cfg(all(target_arch = "wasm32", feature = "allocator"))]
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
