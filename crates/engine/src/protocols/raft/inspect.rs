@@ -1,4 +1,6 @@
 //! Formats the server's state for display.
+//!
+//! The world also inspects every variable after every event. The two functions that list them are inlined for that reason.
 
 use super::log::{Entry, Log, Position};
 use super::node::{Persistent, Raft, Role};

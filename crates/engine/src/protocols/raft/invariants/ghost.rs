@@ -1,0 +1,156 @@
+//! The ghost of a Raft cluster: what the invariants remember about earlier events.
+
+use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
+use crate::protocol::digest::Digest;
+use crate::protocol::invariant::Witness;
+use crate::protocol::membership::Configuration;
+use crate::protocol::shared_vec::SharedVec;
+use crate::protocol::theory::Explorable;
+use crate::protocols::raft::log::Log;
+use crate::protocols::raft::node::Raft;
+use litemap::LiteMap;
+
+/// The ghost. No server reads it.
+#[derive(Clone, Debug, Default)]
+pub struct Ghost {
+    /// The leader of each term, with its log when it was elected.
+    pub(super) leaders: LiteMap<u64, Elected>,
+    /// The entries ever committed, in order.
+    pub(super) committed: Log,
+    /// For each of them, the term in which the first server committed it.
+    pub(super) committed_in: SharedVec<u64>,
+    /// The latest committed configuration, or `None` while it is the initial one.
+    config: Option<Configuration>,
+    /// The configuration that the latest leader uses, or `None` while it is the initial one.
+    pub(in crate::protocols::raft) present: Option<Configuration>,
+    /// The state of each server after its last event.
+    pub(super) servers: LiteMap<NodeId, Remembered>,
+    /// Servers whose disks were wiped since the last election: the leader still counts them for entries that the old
+    /// disks had.
+    pub(super) wiped: NodeSet,
+}
+
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Elected {
+    pub node: NodeId,
+    pub log: Log,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Remembered {
+    pub is_up: bool,
+    pub led_term: Option<u64>,
+    pub current_term: u64,
+    pub voted_for: Option<NodeId>,
+    pub commit_index: u64,
+    pub committed_digest: u64,
+    pub log: Log,
+    pub config: Option<Configuration>,
+}
+
+impl Ghost {
+    /// The last index that any server has ever committed.
+    pub(in crate::protocols::raft) fn committed(&self) -> u64 {
+        self.committed.last_index()
+    }
+
+    /// The digest of a log up to an index. For a prefix that a snapshot covers, it uses the committed entries.
+    pub(super) fn digest(&self, log: &Log, index: u64) -> u64 {
+        let is_covered = index < log.start().index;
+        if is_covered { self.committed.prefix_digest(index) } else { log.prefix_digest(index) }
+    }
+
+    /// True if a log agrees with the leader's log up to an index.
+    pub(super) fn has_prefix(&self, log: &Log, leader: &Log, index: u64) -> bool {
+        log.last_index() >= index
+            && (log == leader || self.digest(log, index) == self.digest(leader, index))
+    }
+
+    /// The committed configuration.
+    pub(in crate::protocols::raft) fn config(&self, cluster: &Cluster) -> Configuration {
+        self.config.clone().unwrap_or_else(|| Configuration::first(cluster))
+    }
+}
+
+/// Forgets a server that has been replaced by one with an empty disk.
+pub fn forget(ghost: &mut Ghost, node: NodeId) {
+    ghost.servers.remove(&node);
+    ghost.wiped.insert(node);
+}
+
+/// Records the state of the server that changed, after the checks.
+pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
+    let node = witness.changed();
+    if ghost.servers.is_empty() && ghost.leaders.is_empty() {
+        // Multi-Raft has thousands of ghosts, and most of them see only one election.
+        ghost.servers = LiteMap::with_capacity(witness.cluster().size());
+        ghost.leaders = LiteMap::with_capacity(1);
+    }
+    let remembered = ghost.servers.entry(node).or_default();
+    let Some(server) = witness.node(node) else {
+        // Its durable state still binds it. A term or vote that was lost in the crash was never sent to another server.
+        let disk = witness.disk(node);
+        (remembered.current_term, remembered.voted_for) = (disk.current_term, disk.voted_for);
+        remembered.is_up = false;
+        remembered.commit_index = 0;
+        remembered.committed_digest = 0;
+        remembered.led_term = None;
+        return;
+    };
+    let (term, log) = (server.stable.current_term, &server.stable.log);
+    let (leads, led) = (server.leads(), remembered.led_term == Some(term));
+    remembered.led_term = leads.then_some(term);
+    remembered.current_term = term;
+    if remembered.log != *log || remembered.commit_index != server.commit_index || !remembered.is_up
+    {
+        remembered.log = log.clone();
+        remembered.commit_index = server.commit_index;
+        remembered.committed_digest = log.prefix_digest(server.commit_index);
+    }
+    remembered.is_up = true;
+    if remembered.config.as_ref() != Some(server.config()) {
+        remembered.config = Some(server.config().clone());
+    }
+    remembered.voted_for = server.stable.voted_for;
+    let is_latest = ghost.leaders.last().is_none_or(|(last, _)| *last <= term);
+    if leads && is_latest && ghost.present.as_ref() != Some(server.config()) {
+        let has_changed = !server.config().is_first(witness.cluster());
+        ghost.present = (has_changed || ghost.present.is_some()).then(|| server.config().clone());
+    }
+    // Disks from `given` lines may start with a configuration that does not include all nodes.
+    let is_given = server.stable.config_index == 0 && !server.config().voters.is_empty();
+    if ghost.present.is_none() && is_given && server.config().voters != witness.cluster().founders()
+    {
+        ghost.present = Some(server.config().clone());
+    }
+    if leads && !led && !ghost.leaders.contains_key(&term) {
+        ghost.wiped = NodeSet::EMPTY;
+        ghost.leaders.entry(term).or_insert_with(|| Elected { node, log: log.clone() });
+    }
+    if log.start().index > ghost.committed() {
+        // The run began with this snapshot.
+        ghost.committed = Log::after(log.start(), log.prefix_digest(log.start().index));
+    }
+    while let known = ghost.committed()
+        && known < server.commit_index
+        && let Some(entry) = log.get(known + 1)
+    {
+        if let Some(config) = entry.command.config() {
+            ghost.config = Some(config.clone());
+        }
+        ghost.committed.push(entry.clone());
+        ghost.committed_in.push(term);
+    }
+}
+
+impl Explorable for Raft {
+    const THEOREMS: &[&str] = &["Election Safety", "Leader Completeness", "State Machine Safety"];
+
+    fn past(ghost: &Ghost) -> u64 {
+        Digest::of(&(&ghost.leaders, &ghost.committed, &ghost.committed_in))
+    }
+
+    fn interchangeable(cluster: &Cluster) -> NodeSet {
+        cluster.founders()
+    }
+}
