@@ -112,6 +112,8 @@ impl Page {
 fn without_scripts_every_lesson_is_reached_from_the_start_page() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
+        // Disabling scripts under the browser's own start page makes that page log an error.
+        page.goto("about:blank").await?;
         page.devtools("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
         page.viewport(390, 844).await?;
         page.goto(page.base()).await?;
