@@ -7,6 +7,7 @@
 pub mod ballots;
 pub mod count;
 mod css;
+pub mod emphasis;
 pub mod etcd;
 mod flatten;
 pub mod fleet;

@@ -5,6 +5,7 @@ use super::LabParts;
 use super::state::LabState;
 use crate::lesson::player::Pending;
 use crate::render::Shape;
+use crate::render::emphasis::Emphasis;
 use crate::render::layout::Beside;
 use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
@@ -50,6 +51,10 @@ pub trait LabHost {
     /// Selects what is drawn next to the nodes.
     fn beside(&self) -> Beside {
         Beside::All
+    }
+    /// Selects the count and the extras of the picture.
+    fn emphasis(&self) -> Emphasis {
+        Emphasis::default()
     }
     /// Highlights the targets that the text refers to, and dims the others.
     fn highlight(&self, _state: &LabState, _shapes: &mut [Shape]) {}
