@@ -10,6 +10,8 @@
 
 #[warn(missing_docs)]
 pub mod api;
+#[cfg(any(target_arch = "wasm32", test))]
+mod assist;
 pub mod catalog;
 pub mod compare;
 mod deprecated;

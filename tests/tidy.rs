@@ -30,7 +30,7 @@ const LAYERS: Layers = &[
     &["session"],
     &["render"],
     &["compare", "experiment", "find"],
-    &["lesson", "link"],
+    &["lesson", "link", "assist"],
     &["reference.rs", "static_pages"],
     &["web", "cli", "api", "npm", "deprecated", "main.rs", "lib.rs"],
 ];

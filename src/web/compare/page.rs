@@ -3,6 +3,7 @@
 use super::columns::{Column, Room};
 use super::playback::Playback;
 use super::{list, numbers};
+use crate::assist::check::{Check, all_errors};
 use crate::compare::report::milliseconds;
 use crate::compare::{COMPARISONS, Comparison, find_comparison, still, with_seed};
 use crate::language::{lookup, tr};
@@ -10,6 +11,7 @@ use crate::link::{Link, Query, View, quotable};
 use crate::protocol::time::Micros;
 use crate::render::still::WIDTH;
 use crate::render::stylesheet::{Theme, stylesheet};
+use crate::scenario::diagnostic::Diagnostic;
 use crate::web::action::commands::commands;
 use crate::web::action::{Sheet, UiAction};
 use crate::web::browser::lazy::load_protocols;
@@ -182,6 +184,10 @@ impl ComparePage {
     }
 }
 
+fn errors(text: &str) -> Vec<Diagnostic> {
+    all_errors(text, |text| Comparison::open(text).err().unwrap_or_default())
+}
+
 impl Playable for ComparePage {
     fn class(&self) -> String {
         "compare".to_string()
@@ -275,7 +281,11 @@ impl Playable for ComparePage {
             "A script is a scenario that has \"compare\" lines instead of a \"cluster\" line. All columns use the same clock."
         );
         (sheet == Sheet::Editor).then(|| {
-            (tr!("Script"), html! { <Editor {label} text={self.text.clone()} rejected={self.rejected.clone()} /> })
+            let editor = html! {
+                <Editor {label} text={self.text.clone()} rejected={self.rejected.clone()} draft_key="compare"
+                    check={errors as Check} on_run={self.handle.dispatch().reform(UiAction::Text)} />
+            };
+            (tr!("Script"), editor)
         })
     }
 

@@ -4,11 +4,14 @@ use super::command::Command;
 use super::page::FleetPage;
 use super::parts::button;
 use super::runs::Branch;
+use crate::assist::check::{Check, all_errors};
 use crate::fleet::Fleet;
 use crate::language::{lookup, msg, tr};
 use crate::protocol::invariant::Invariant;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::session::fleet::FleetSession;
 use crate::session::fleet::presets::PRESETS;
-use crate::web::action::Sheet;
+use crate::web::action::{Sheet, UiAction};
 use crate::web::player::Playable;
 use crate::web::widgets::editor::Editor;
 use yew::prelude::*;
@@ -38,6 +41,10 @@ const HELP: [(&str, &str); 4] = [
     ),
 ];
 
+fn errors(text: &str) -> Vec<Diagnostic> {
+    all_errors(text, |text| FleetSession::load(text, None).err().into_iter().collect())
+}
+
 impl FleetPage {
     pub(super) fn own_sheet(&self, sheet: Sheet) -> Option<(&'static str, Html)> {
         Some(match sheet {
@@ -50,7 +57,10 @@ impl FleetPage {
                 let (label, text) = (tr!("This run as text"), self.script().unwrap_or_default());
                 (
                     tr!("Script"),
-                    html! { <Editor {label} {text} rejected={self.rejected.clone()} /> },
+                    html! {
+                        <Editor {label} {text} rejected={self.rejected.clone()} draft_key="multi-raft"
+                            check={errors as Check} on_run={self.handle.dispatch().reform(UiAction::Text)} />
+                    },
                 )
             }
             Sheet::Keys => {

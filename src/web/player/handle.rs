@@ -70,7 +70,7 @@ impl Remote {
         let rejected = Rejected::new(text, errors);
         match self.page.mode {
             Mode::Alone => self.show(Some(Sheet::Editor)),
-            _ => self.notify(rejected.messages.join(" ")),
+            _ => self.notify(rejected.summary()),
         }
         rejected
     }

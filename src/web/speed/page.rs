@@ -2,11 +2,13 @@
 
 use super::figure::{Figure, Outcome, Room};
 use super::settings;
+use crate::assist::check::{Check, all_errors};
 use crate::experiment::{Experiment, Listed, claim, still};
 use crate::language::{lookup, tr};
 use crate::link::{Link, Query, quotable};
 use crate::render::still::WIDTH;
 use crate::render::stylesheet::{Theme, stylesheet};
+use crate::scenario::diagnostic::Diagnostic;
 use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 use crate::web::browser::lazy::load_protocols;
@@ -32,6 +34,8 @@ commands! {
 
 pub struct Experiments {
     handle: Handle<Experiments>,
+    /// The name in the address.
+    name: String,
     listed: Vec<Listed>,
     /// The text of the experiment that is shown. The overview has none.
     text: Option<AttrValue>,
@@ -49,7 +53,7 @@ impl Experiments {
         let (handle, name) = (remote.handle::<Experiments>(), name.to_string());
         let (link, problems) = Link::parse(&query.to_string());
         remote.notify(problems.join(" "));
-        handle.spawn(load(name, link), |page, (listed, text)| {
+        handle.spawn(load(name.clone(), link), |page, (listed, text)| {
             (page.listed, page.is_loading) = (listed, false);
             match text {
                 Ok(text) => text.into_iter().for_each(|text| page.run(text)),
@@ -59,6 +63,7 @@ impl Experiments {
         let on_outcome = handle.callback(|page, outcome| page.outcome = Some(outcome));
         Experiments {
             handle,
+            name,
             listed: Vec::new(),
             text: None,
             rejected: None,
@@ -93,7 +98,7 @@ impl Experiments {
                     .map(|error| Rejected::new(text.clone(), &[error]));
                 match &page.rejected {
                     Some(rejected) if page.handle.page.mode != Mode::Alone => {
-                        page.fail(rejected.messages.join(" "))
+                        page.fail(rejected.summary())
                     }
                     Some(_) => drop(page.text.get_or_insert_default()),
                     None => {
@@ -144,6 +149,7 @@ impl Experiments {
 
     fn one(&self, text: &AttrValue) -> Html {
         let (title, note) = self.claim();
+        let draft_key = format!("speed/{}", self.name);
         html! {
             <div class="alone">
                 <h1>{ title }</h1>
@@ -156,7 +162,8 @@ impl Experiments {
                 <div>{ self.main_figure(Room::Page) }</div>
                 <div class="source">
                     { settings::fields(text) }
-                    <Editor label={tr!("Experiment script")} text={text.clone()} rejected={self.rejected.clone()} />
+                    <Editor label={tr!("Experiment script")} text={text.clone()} rejected={self.rejected.clone()}
+                        {draft_key} check={errors as Check} on_run={self.handle.dispatch().reform(UiAction::Text)} />
                     <p class="mid">
                         { tr!("You can vary any lab option, as well as the parameters \"nodes\", \"leader\", \"down\" and \"seed\". You can measure latency, throughput or time-to-leader. A curve's formula can use any option, as well as rtt (the round-trip time).") }
                     </p>
@@ -191,6 +198,10 @@ impl Experiments {
             </>
         }
     }
+}
+
+fn errors(text: &str) -> Vec<Diagnostic> {
+    all_errors(text, |text| Experiment::open(text).err().into_iter().collect())
 }
 
 /// The built-in experiments, and the text that the address names, if it names one.

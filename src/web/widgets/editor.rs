@@ -1,91 +1,266 @@
-//! The editor for a scenario, a comparison or an experiment: a text area with line numbers, errors and a Run button.
+//! The editor for a scenario, a comparison or an experiment. It checks the text while the reader types, runs only a text without
+//! errors, and keeps any other text in the browser's storage.
 
+mod plain;
+
+use crate::assist::check::{self, Check, is_error};
+use crate::assist::draft;
+use crate::assist::values::Values;
 use crate::language::tr;
 use crate::link::few;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::web::dom_events;
+use crate::web::browser::files;
+use crate::web::browser::lazy::load_protocols;
+use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
-/// A text that could not be run. The editor shows it, so that nothing that was typed is lost.
+/// How long the reader has to stop typing before the text is checked.
+const PAUSE_MS: u32 = 500;
+
+/// A text from a link or a file that could not be run. The editor shows it as its draft.
 #[derive(Clone, PartialEq)]
 pub struct Rejected {
     pub text: String,
-    /// The lines that have errors, counted from 1.
-    lines: Vec<usize>,
-    pub messages: Vec<String>,
+    errors: Vec<Diagnostic>,
 }
 
 impl Rejected {
     pub fn new(text: String, errors: &[Diagnostic]) -> Rejected {
-        let lines = errors.iter().map(|error| error.line as usize).collect();
-        Rejected { text, lines, messages: few(errors.iter().map(Diagnostic::sentence).collect()) }
+        Rejected { text, errors: errors.to_vec() }
+    }
+
+    /// The first few errors, for a page that has no editor.
+    pub fn summary(&self) -> String {
+        few(self.errors.iter().map(Diagnostic::sentence).collect()).join(" ")
     }
 }
 
-#[derive(PartialEq, Properties)]
+/// A request to move the cursor to a line and scroll to it.
+#[derive(Clone, Copy, PartialEq)]
+pub struct GoTo {
+    /// The line, counted from 1.
+    pub line: u32,
+    /// The editor moves whenever the request changes, so change this number to go to the same line again.
+    pub serial: u32,
+}
+
+/// How the text in the editor relates to the current run.
+#[derive(Clone, Copy, Default, PartialEq)]
+pub struct Status {
+    /// True if the editor holds a text that has not been run.
+    pub is_draft: bool,
+    /// The line of the draft's first error, if it has errors.
+    pub error_line: Option<u32>,
+}
+
+/// The editor needs the styles in `static/editor.css`, so include them in the `lazy!` chunk that uses it.
+#[derive(Properties)]
 pub struct Props {
+    /// The editor's accessible name. It is also shown above the text, except in live mode.
     pub label: AttrValue,
-    /// The text of the current run.
+    /// The text of the current run. The editor follows it unless the reader has a draft. After `on_run`, pass the same text back,
+    /// or the editor rewrites what the reader is typing.
     pub text: AttrValue,
+    /// The name under which the draft is stored, such as `lab/raft`. Give the component the same `key` if it can change.
+    pub draft_key: AttrValue,
+    /// Finds all errors of a text. The code of the text's protocols is downloaded first. For the lab, use [`check::scenario`].
+    pub check: Check,
+    /// Receives a text that has no errors, when the reader presses Run or, in live mode, pauses.
+    pub on_run: Callback<String>,
+    /// In live mode there is no Run button, and the editor fills the height of its parent, which should be a flex column.
+    #[prop_or_default]
+    pub is_live: bool,
+    /// A text that the page could not run. It becomes the draft whenever this property changes.
+    #[prop_or_default]
     pub rejected: Option<Rejected>,
+    /// Numbers the `note` lines in the gutter, from 1.
+    #[prop_or_default]
+    pub marks_notes: bool,
+    /// Returns the current values for completion, usually `Values::of(session.facts())`. It is called only from an input event,
+    /// never during rendering, so it may read a component through `Scope::get_component`.
+    #[prop_or_default]
+    pub values: Option<Callback<(), Values>>,
+    #[prop_or_default]
+    pub go_to: Option<GoTo>,
+    /// Receives the status whenever it changes. The editor's own footer already reports errors and offers to discard the draft.
+    #[prop_or_default]
+    pub on_status: Callback<Status>,
+    /// More buttons for the end of the footer.
+    #[prop_or_default]
+    pub children: Html,
 }
 
-impl Props {
-    fn initial(&self) -> AttrValue {
-        self.rejected.as_ref().map_or(self.text.clone(), |rejected| rejected.text.clone().into())
+/// Pages usually create new callbacks for each render, so comparing the properties would rarely save one.
+impl PartialEq for Props {
+    fn eq(&self, _: &Props) -> bool {
+        false
     }
 }
 
-/// The component. Running the text performs [`crate::web::action::UiAction::Text`].
+pub enum Message {
+    Edited(String),
+    Paused,
+    Run,
+    Discard,
+    /// The problems of a text, and whether to run it if none of them is an error.
+    Checked(AttrValue, Vec<Diagnostic>, bool),
+}
+
 pub struct Editor {
-    draft: AttrValue,
+    /// The text in the editor.
+    shown: AttrValue,
+    /// The text that was run last.
+    running: AttrValue,
+    problems: Vec<Diagnostic>,
+    /// The wait for a pause in typing. It is set until the text has been checked.
+    pause: Option<Timeout>,
+    reported: Status,
+}
+
+impl Editor {
+    fn is_draft(&self) -> bool {
+        self.shown.trim_end() != self.running.trim_end()
+    }
+
+    fn status(&self) -> Status {
+        let error = self.problems.iter().find(|it| is_error(it));
+        Status { is_draft: self.is_draft(), error_line: error.map(|it| it.line.max(1)) }
+    }
+
+    fn store(&self, props: &Props) {
+        let stored = if self.is_draft() { draft::encode(&self.shown) } else { String::new() };
+        files::store(&draft::storage_name(&props.draft_key), &stored);
+    }
+
+    fn check(&self, ctx: &Context<Self>, should_run: bool) {
+        let (text, check) = (self.shown.clone(), ctx.props().check);
+        ctx.link().send_future(async move {
+            let problems = match load_protocols(&check::without_bad_lines(&text)).await {
+                Ok(()) => check(&text),
+                Err(problem) => vec![Diagnostic::at(0, problem.trim_end_matches('.'))],
+            };
+            Message::Checked(text, problems, should_run)
+        });
+    }
+
+    fn show_rejected(&mut self, ctx: &Context<Self>, rejected: &Rejected) {
+        (self.shown, self.problems) = (rejected.text.clone().into(), rejected.errors.clone());
+        self.store(ctx.props());
+    }
+
+    fn footer(&self, ctx: &Context<Self>) -> Html {
+        let Props { is_live, children, .. } = ctx.props();
+        let Status { is_draft, error_line } = self.status();
+        let is_waiting = is_draft && self.pause.is_none();
+        let send = |message: fn() -> Message| ctx.link().callback(move |_| message());
+        html! {
+            <div class="editor-footer">
+                if !is_live || (is_waiting && error_line.is_none()) {
+                    <button type="button" class="btn pri" onclick={send(|| Message::Run)}>{ tr!("Run") }</button>
+                }
+                <p role="status">
+                    if let Some(line) = error_line {
+                        <b>{ tr!("Error on line {line}.", line) }</b>{ " " }
+                        if is_draft { { tr!("The page shows the last valid run.") } }
+                    } else if is_waiting {
+                        { tr!("This draft has not been run yet.") }
+                    }
+                </p>
+                if is_waiting || (is_draft && (!is_live || error_line.is_some())) {
+                    <button type="button" class="btn" onclick={send(|| Message::Discard)}>{ tr!("Discard draft") }</button>
+                }
+                { children.clone() }
+            </div>
+        }
+    }
 }
 
 impl Component for Editor {
-    type Message = String;
+    type Message = Message;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        Editor { draft: ctx.props().initial() }
+        let Props { text, draft_key, rejected, .. } = ctx.props();
+        let stored = files::stored(&draft::storage_name(draft_key));
+        let mut editor = Editor {
+            shown: draft::decode(&stored).map_or(text.clone(), |it| it.to_string().into()),
+            running: text.clone(),
+            problems: Vec::new(),
+            pause: None,
+            reported: Status::default(),
+        };
+        if let Some(rejected) = rejected {
+            editor.show_rejected(ctx, rejected);
+        }
+        if editor.is_draft() {
+            editor.check(ctx, false);
+        }
+        editor
     }
 
-    /// The draft follows the text of the run, unless the reader has typed something else.
     fn changed(&mut self, ctx: &Context<Self>, previous: &Props) -> bool {
-        let is_edited = self.draft.trim_end() != previous.initial().trim_end();
-        if !is_edited || ctx.props().rejected != previous.rejected {
-            self.draft = ctx.props().initial();
+        let props = ctx.props();
+        if props.text != previous.text {
+            let follows = !self.is_draft();
+            self.running = props.text.clone();
+            if follows && self.is_draft() {
+                (self.shown, self.problems) = (props.text.clone(), Vec::new());
+            }
+        }
+        if let Some(rejected) =
+            props.rejected.as_ref().filter(|_| props.rejected != previous.rejected)
+        {
+            self.show_rejected(ctx, rejected);
+            self.check(ctx, false);
         }
         true
     }
 
-    fn update(&mut self, _: &Context<Self>, draft: String) -> bool {
-        self.draft = draft.into();
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        let props = ctx.props();
+        match message {
+            Message::Edited(text) => {
+                let link = ctx.link().clone();
+                self.shown = text.into();
+                self.pause =
+                    Some(Timeout::new(PAUSE_MS, move || link.send_message(Message::Paused)));
+                self.store(props);
+            }
+            Message::Paused => self.check(ctx, props.is_live && self.is_draft()),
+            Message::Run => self.check(ctx, true),
+            Message::Discard => {
+                (self.shown, self.running) = (props.text.clone(), props.text.clone());
+                (self.problems, self.pause) = (Vec::new(), None);
+                self.store(props);
+            }
+            Message::Checked(text, ..) if text != self.shown => return false,
+            Message::Checked(text, problems, should_run) => {
+                (self.problems, self.pause) = (problems, None);
+                if should_run && !self.problems.iter().any(is_error) {
+                    self.running = text.clone();
+                    self.store(props);
+                    props.on_run.emit(text.to_string());
+                }
+            }
+        }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { label, rejected, .. } = ctx.props();
-        let oninput = ctx.link().batch_callback(|event: InputEvent| {
-            Some(dom_events::value(&dom_events::element(event.target())?))
-        });
-        // The text area is as tall as its text, so it scrolls together with the line numbers.
-        let rows = self.draft.split('\n').count().max(8) + 1;
-        let number = |line: usize| {
-            let is_wrong = rejected.as_ref().is_some_and(|it| it.lines.contains(&line));
-            html! { <span class={is_wrong.then_some("bad")}>{ line }</span> }
-        };
+        let Props { label, is_live, .. } = ctx.props();
         html! {
-            <form class="editor" data-do="text {text}">
-                <label for="text">{ label }</label>
-                <div class="code mono">
-                    <div class="gutter" aria-hidden="true">{ for (1..rows).map(number) }</div>
-                    <textarea id="text" name="text" rows={rows.to_string()} wrap="off" spellcheck="false" autocapitalize="off" {oninput} value={self.draft.clone()} />
-                </div>
-                if let Some(rejected) = rejected {
-                    <div class="wrong" role="alert">{ for rejected.messages.iter().map(|message| html! { <p>{ message }</p> }) }</div>
-                }
-                <button type="submit" class="btn pri">{ tr!("Run") }</button>
-            </form>
+            <div class={classes!("text-editor", is_live.then_some("live"))}>
+                <label for="text" class={is_live.then_some("sr")}>{ label }</label>
+                { plain::view(&self.shown, &self.problems, ctx.link().callback(Message::Edited)) }
+                { self.footer(ctx) }
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        if self.reported != self.status() {
+            self.reported = self.status();
+            ctx.props().on_status.emit(self.reported);
         }
     }
 }

@@ -1,0 +1,76 @@
+//! Finds every error in a text, although the code that opens a text stops at the first one.
+
+use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
+use crate::scenario::parse::{first_word, parse};
+use crate::session::open::open_within;
+use crate::text::normalize;
+
+/// Returns all the errors of a text, in the order of their lines.
+pub type Check = fn(&str) -> Vec<Diagnostic>;
+
+/// How often a text is opened again without its bad lines.
+const ROUNDS_MAX: usize = 20;
+
+/// A check runs after every pause in typing, so it stops after this many steps.
+const STEPS_MAX: u64 = 30_000;
+
+/// The other lines depend on these statements, so nothing more can be checked if one of them is wrong.
+const ESSENTIAL: [&str; 4] = ["cluster", "compare", "vary", "measure"];
+
+/// True if the problem keeps a text from running. An expectation that does not hold is only a warning, because breaking one is
+/// often the point of an edit.
+pub fn is_error(problem: &Diagnostic) -> bool {
+    problem.kind != ErrorKind::Unmet
+}
+
+/// The [`Check`] for a scenario of the lab. It runs the scenario, so it also finds unknown nodes and impossible actions.
+pub fn scenario(text: &str) -> Vec<Diagnostic> {
+    all_errors(text, |text| match open_within(text, Some(STEPS_MAX)) {
+        Ok(mut opened) => {
+            // The last problem then only says that the check ran out of steps.
+            opened.problems.truncate(opened.problems.len() - usize::from(opened.is_truncated));
+            opened.problems
+        }
+        Err(error) => vec![error],
+    })
+}
+
+/// Collects the errors that `open` reports, and opens the text again without the bad lines until no more errors appear.
+pub fn all_errors(text: &str, open: impl Fn(&str) -> Vec<Diagnostic>) -> Vec<Diagnostic> {
+    let text = normalize(text);
+    let mut lines: Vec<&str> = text.lines().collect();
+    let mut found: Vec<Diagnostic> = Vec::new();
+    for round in 0..ROUNDS_MAX {
+        let rest = lines.join("\n");
+        let problems = parse(&rest).err().unwrap_or_else(|| open(&rest));
+        let mut can_continue = problems.iter().any(is_error);
+        for problem in problems {
+            // An error about the whole text, such as a missing cluster, points at no word of the first line.
+            let is_general = problem.line <= 1 && problem.column <= 1;
+            let line = (problem.line as usize).checked_sub(1).and_then(|at| lines.get_mut(at));
+            can_continue &= line.is_some_and(|line| {
+                let verb = first_word(std::mem::take(line)).0;
+                !verb.is_empty() && !ESSENTIAL.contains(&verb.as_str())
+            });
+            // The run differs after a bad line, so an action or an expectation that fails there may well be right.
+            let follows_error = found.iter().any(|it| is_error(it) && it.line <= problem.line);
+            let is_consequence =
+                (problem.kind != ErrorKind::Invalid && follows_error) || (round > 0 && is_general);
+            found.extend((!is_consequence).then_some(problem));
+        }
+        if !can_continue {
+            break;
+        }
+    }
+    found.sort_by_key(|problem| (problem.line, problem.column));
+    found
+}
+
+/// The text without the lines that have syntax errors.
+pub fn without_bad_lines(text: &str) -> String {
+    let errors = parse(text).err().unwrap_or_default();
+    let text = normalize(text);
+    let is_good = |number: u32| errors.iter().all(|error| error.line != number);
+    let lines = (1..).zip(text.lines()).map(|(at, line)| if is_good(at) { line } else { "" });
+    lines.collect::<Vec<_>>().join("\n")
+}
