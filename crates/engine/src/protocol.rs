@@ -38,7 +38,7 @@ pub use crate::deprecated::protocol::*;
 use cluster::{Cluster, NodeId, NodeSet};
 use epoch::Epoch;
 use given::Stated;
-use headline::Headline;
+use headline::{Count, Headline, Moment};
 use inspect::{BallotRow, Inspect, NodeView};
 use invariant::{Check, Invariant, Report, Witness};
 use membership::{AdminRequest, Configuration};
@@ -156,6 +156,10 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     /// The headlines, in order of priority. The first that is true is shown above the picture.
     fn headlines() -> &'static [Headline<Self>] {
         &[]
+    }
+    /// The counts that a picture can show instead of the headline's, such as the votes of an election that is already won.
+    fn counts(_now: &Moment<Self>) -> Vec<Count> {
+        Vec::new()
     }
     /// The invariants, each with its check.
     fn invariants() -> &'static [(Invariant, Check<Self>)];

@@ -13,7 +13,7 @@ pub use values::{AnyGhost, AnyMessage, AnyStable};
 use super::cluster::{Cluster, MemberRole, NodeId, NodeSet};
 use super::command::{Command, Origin};
 use super::given::Stated;
-use super::headline::{Claim, Moment};
+use super::headline::{Claim, Count, Moment};
 use super::inspect::BallotRow;
 use super::invariant::{self, Invariant};
 use super::membership::Configuration;
@@ -97,6 +97,10 @@ pub trait AnyProtocol: Sync {
         witness: &dyn Witness,
         cuts: &[(NodeId, NodeId)],
     ) -> (&'static str, Claim);
+    /// The counts that a picture can show instead of the headline's.
+    fn counts(&self, _ghost: &AnyGhost, _witness: &dyn Witness) -> Vec<Count> {
+        Vec::new()
+    }
     /// The sentences of all headlines, in order.
     fn headlines(&self) -> Vec<&'static str>;
     /// The voting members.
@@ -220,6 +224,9 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
         let now = Moment { witness: &witness, ghost: ghost.read(), cuts };
         let mut all = P::headlines().iter();
         all.find_map(|(says, holds)| Some((*says, holds(&now)?))).unwrap_or_default()
+    }
+    fn counts(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Vec<Count> {
+        P::counts(&Moment { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] })
     }
     fn headlines(&self) -> Vec<&'static str> {
         P::headlines().iter().map(|(says, _)| *says).collect()

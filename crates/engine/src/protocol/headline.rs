@@ -31,8 +31,14 @@ pub struct Claim {
 pub struct Count {
     /// The node that drives the protocol's phases, if the count is for one of those phases.
     pub hub: Option<NodeId>,
-    /// What they have, or have done: "vote", "x=2".
+    /// What the counted nodes have done.
+    pub kind: CountKind,
+    /// The object of that action: the entry that they have, the candidate that they voted for.
     pub what: String,
+    /// The node whose election, ballot or read is counted.
+    pub owner: Option<NodeId>,
+    /// True if a client is waiting for this count, so that it matters more than the headline's own.
+    pub is_pending: bool,
     /// The nodes that the counting node knows about.
     pub known: NodeSet,
     /// The nodes that qualify, but whose replies the counting node has not received yet.
@@ -43,6 +49,30 @@ pub struct Count {
     pub of: usize,
     /// How many are enough, and for what: "Three needed to elect a leader."
     pub enough: String,
+}
+
+/// What the nodes of a [`Count`] have done.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum CountKind {
+    /// They have an entry on disk.
+    #[default]
+    Replicas,
+    /// They voted for a candidate.
+    Votes,
+    /// They would vote for a pre-candidate.
+    PreVotes,
+    /// They promised a ballot or an epoch.
+    Promises,
+    /// They accepted a value.
+    Accepts,
+    /// They confirmed that a leader may serve a read.
+    Read,
+    /// They connected to a prospective leader.
+    Followers,
+    /// They adopted a new leader's history.
+    Synced,
+    /// They are running.
+    Up,
 }
 
 impl Count {
@@ -81,6 +111,28 @@ impl Count {
     /// Makes this a count for a leader that drives the protocol's phases.
     pub fn for_leader(self, leader: NodeId) -> Count {
         Count { hub: Some(leader), ..self }
+    }
+
+    /// Says what is counted, and for which node.
+    pub fn of_kind(self, kind: CountKind, owner: NodeId) -> Count {
+        Count { kind, owner: Some(owner), ..self }
+    }
+
+    /// The words that follow "3 of 5", such as "voted for A" or "have x←1".
+    pub fn subject(&self) -> String {
+        let (what, is_one) = (&self.what, self.counted().len() == 1);
+        match self.kind {
+            CountKind::Replicas if is_one => tr!("has {what}", what),
+            CountKind::Replicas => tr!("have {what}", what),
+            CountKind::Votes => tr!("voted for {node}", node = what),
+            CountKind::PreVotes => tr!("would vote for {node}", node = what),
+            CountKind::Promises => tr!("promised {promised}", promised = what),
+            CountKind::Accepts => tr!("accepted {what}", what),
+            CountKind::Read => tr!("confirmed {what}", what),
+            CountKind::Followers => tr!("connected to {node}", node = what),
+            CountKind::Synced => tr!("synced with {node}", node = what),
+            CountKind::Up => tr!("running").to_string(),
+        }
     }
 
     /// The nodes that the headline counts.

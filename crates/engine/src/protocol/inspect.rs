@@ -252,6 +252,10 @@ pub struct NodeView {
     pub votes_for: Option<usize>,
     /// Its log, in order; an index without an entry below the last one is a gap.
     pub log: Vec<LogCell>,
+    /// The entries that it has received and holds only in memory, outside its log.
+    pub buffered: Vec<LogCell>,
+    /// True if it is a leader that serves reads under a lease, whether or not it holds the lease now.
+    pub uses_lease: bool,
     /// The last index that a snapshot covers, or 0 if there is no snapshot.
     pub covered: u64,
     /// Its view of the configuration, if the membership can change.
@@ -282,6 +286,8 @@ pub struct MemberGroup {
     pub nodes: NodeSet,
     /// Those that the node counts.
     pub counted: NodeSet,
+    /// What the counted members have done: "acknowledged x←1", "voted for A". It is empty if nothing is counted.
+    pub subject: String,
 }
 
 impl MembersView {
@@ -312,6 +318,8 @@ impl NodeView {
             phases: Vec::new(),
             votes_for: None,
             log: Vec::new(),
+            buffered: Vec::new(),
+            uses_lease: false,
             covered: 0,
             members: None,
         }

@@ -40,6 +40,7 @@
 //! too early.
 
 pub mod acceptor;
+mod counts;
 pub mod design_choices;
 pub mod election;
 mod given;

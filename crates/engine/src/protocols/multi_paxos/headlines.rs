@@ -1,11 +1,12 @@
 //! The headlines, in order of priority.
 
+use super::counts;
 use super::node::{MultiPaxos, Proposal, Role};
 use super::slots::{Decree, Vote};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
-use crate::translation::{msg, tr};
+use crate::translation::msg;
 
 pub const HEADLINES: &[Headline<MultiPaxos>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
@@ -39,17 +40,8 @@ fn are_rivals(now: &Moment<MultiPaxos>) -> Option<Claim> {
 
 fn needs_promises(now: &Moment<MultiPaxos>) -> Option<Claim> {
     let candidate = *candidates(now).first()?;
-    let Role::Candidate { promises, .. } = &candidate.role else { return None };
-    let size = now.cluster().size();
-    let given = now.disks(|disk| disk.promised == candidate.ballot);
-    let count = Count::toward(
-        tr!("promise"),
-        *promises,
-        given,
-        size,
-        msg!("{n} needed to elect a leader."),
-    );
-    let promises = More::for_majority(*promises, size, "promise")?;
+    let count = counts::promises(now, candidate)?;
+    let promises = More::for_majority(count.known, count.of, "promise")?;
     now.count(facts![candidate = candidate.me, promises], count)
 }
 
@@ -92,14 +84,14 @@ fn accepted(
     let accepted = now.disks(|disk| disk.log.get(slot).is_some_and(has));
     let (known, size) = (known.unwrap_or(accepted), now.cluster().size());
     let count = Count::toward(
-        tr!("accepted"),
+        &Named(&decree.command, msg!("slot"), Some(slot)).to_string(),
         known,
         accepted,
         size,
         msg!("{n} needed to choose a value."),
     );
     let value = Named(&decree.command, msg!("Slot"), Some(slot));
-    now.count(facts![value], count.of_entry(slot))
+    now.count(facts![value], Count { kind: CountKind::Accepts, ..count.of_entry(slot) })
 }
 
 /// A majority has accepted the value under some ballot, but no node knows that yet.

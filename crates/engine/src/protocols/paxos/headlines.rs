@@ -9,7 +9,7 @@ use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
 use crate::protocols::ballot::Ballot;
 use crate::protocols::quorum::majority;
-use crate::translation::{msg, tr};
+use crate::translation::msg;
 
 pub const HEADLINES: &[Headline<Paxos>] = &[
     ("{value} is chosen and learned.", is_learned),
@@ -71,12 +71,13 @@ fn is_chosen(now: &Moment<Paxos>) -> Option<Claim> {
     let has = |vote: &Vote| vote.value == *value;
     let accepted = acceptors(now, |_, accepted| accepted.is_some_and(has));
     let count = Count::toward(
-        tr!("accepted"),
+        &Named(value, msg!("the value"), None).to_string(),
         accepted,
         accepted,
         size(now),
         msg!("{n} needed to choose a value."),
     );
+    let count = Count { kind: CountKind::Accepts, ..count };
     now.count(facts![value = Named(value, msg!("The value"), None)], count).filter(is_held)
 }
 
@@ -123,12 +124,13 @@ fn is_on_its_way(now: &Moment<Paxos>) -> Option<Claim> {
     let Phase::Accept { value, .. } = &it.phase else { return None };
     let accepted = accepts(now, n);
     let count = Count::toward(
-        tr!("accepted"),
+        &Named(value, msg!("the value"), None).to_string(),
         accepted,
         accepted,
         size(now),
         msg!("{n} needed to choose a value."),
     );
+    let count = Count { kind: CountKind::Accepts, ..count };
     now.count(facts![value = Named(value, msg!("The value"), None)], count)
 }
 
@@ -142,18 +144,18 @@ fn is_accepted_anew(now: &Moment<Paxos>) -> Option<Claim> {
 }
 
 fn needs_promises(now: &Moment<Paxos>) -> Option<Claim> {
-    let (_, proposer, it) = highest(now)?;
+    let (n, proposer, it) = highest(now)?;
     let heard = it.promises()?.who();
     let promises = More::for_majority(heard, size(now), "promise")?;
     let given = acceptors(now, |promised, _| promised == it.n);
     let count = Count::toward(
-        tr!("promise"),
+        &n.shown(now.cluster()),
         heard,
         given,
         size(now),
         msg!("{n} needed to start Phase 2."),
     );
-    now.count(facts![proposer, promises], count)
+    now.count(facts![proposer, promises], count.of_kind(CountKind::Promises, proposer))
 }
 
 fn nothing_yet(now: &Moment<Paxos>) -> Option<Claim> {

@@ -1,5 +1,6 @@
 //! The headlines, in order of priority.
 
+use super::counts;
 use super::log::{Entry, Log};
 use super::node::{Persistent, Progress, Raft, Role};
 use crate::protocol::cluster::{NodeId, NodeSet};
@@ -49,14 +50,8 @@ fn are_rivals(now: &Moment<Raft>) -> Option<Claim> {
 
 fn needs_votes(now: &Moment<Raft>) -> Option<Claim> {
     let candidate = *candidates(now).first()?;
-    let Role::Candidate { votes_granted, .. } = &candidate.role else { return None };
-    let (voters, term) = (candidate.reluctant(*votes_granted), candidate.stable.current_term);
-    let (granted, size) = (*votes_granted & voters, voters.len());
-    let votes = More::for_majority(granted, size, "vote")?;
-    let given = now.disks(|disk| (disk.current_term, disk.voted_for) == (term, Some(candidate.me)));
-    let given = given & voters;
-    let count =
-        Count::toward(tr!("vote"), granted, given, size, msg!("{n} needed to elect a leader."));
+    let count = counts::votes(now, candidate)?;
+    let votes = More::for_majority(count.known, count.of, "vote")?;
     now.count(facts![candidate = candidate.me, votes], count)
 }
 

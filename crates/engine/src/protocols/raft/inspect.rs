@@ -256,9 +256,9 @@ pub fn volatile(server: &Raft, see: &mut dyn Inspect) {
 
 /// The configuration, and the members that the server counts toward a quorum. It counts for the pending membership change,
 /// or else for the first uncommitted entry, or else for the last entry.
-fn members(server: &Raft) -> MembersView {
+fn members(server: &Raft, cluster: &Cluster) -> MembersView {
     let (config, log) = (server.config(), &server.stable.log);
-    let mut counted = NodeSet::EMPTY;
+    let (mut counted, mut subject) = (NodeSet::EMPTY, String::new());
     let mut view = MembersView {
         groups: Vec::new(),
         learners: config.learners.iter().map(|learner| (learner, 0)).collect(),
@@ -287,12 +287,18 @@ fn members(server: &Raft) -> MembersView {
                 None => String::new(),
             };
             view.entry = Some(index);
+            let what = if view.says.is_empty() { &view.what } else { &view.says };
+            subject = tr!("acknowledged {what}", what);
             counted = config.all_voters().iter().filter(|node| matches(node) >= index).collect();
         }
         Role::Candidate { votes_granted, .. } | Role::PreCandidate { votes_granted, .. } => {
             view.what = tr!("Votes").to_string();
             view.says = tr!("for {role}", role = lookup(server.role.name()));
             counted = *votes_granted;
+            subject = match (&server.role, cluster.name(server.me)) {
+                (Role::Candidate { .. }, node) => tr!("voted for {node}", node),
+                (_, node) => tr!("would vote for {node}", node),
+            };
         }
         Role::Follower => {}
     }
@@ -305,6 +311,7 @@ fn members(server: &Raft) -> MembersView {
         title: title.to_string(),
         nodes,
         counted: counted & nodes,
+        subject: subject.clone(),
     };
     view.groups = titles.into_iter().zip(config.groups()).map(group).collect();
     view
@@ -347,7 +354,8 @@ pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
     };
     NodeView {
         doing,
-        members: Some(members(server)),
+        members: Some(members(server, cluster)),
+        uses_lease: matches!(&server.role, Role::Leader(progress) if progress.reads.uses_lease()),
         covered: server.stable.log.start().index,
         log: (server.stable.log.start().index + 1..)
             .zip(server.stable.log.iter())

@@ -15,7 +15,7 @@ use crate::protocol::command::Reply;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
-use crate::protocol::headline::Headline;
+use crate::protocol::headline::{Count, Headline, Moment};
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::membership::{AdminRequest, Configuration};
@@ -466,6 +466,10 @@ impl Protocol for Raft {
 
     fn headlines() -> &'static [Headline<Self>] {
         HEADLINES
+    }
+
+    fn counts(now: &Moment<Self>) -> Vec<Count> {
+        super::counts::all(now)
     }
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {

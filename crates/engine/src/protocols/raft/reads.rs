@@ -42,6 +42,16 @@ impl Reads {
         self.answered.resize(size, 0);
     }
 
+    /// The round that the oldest pending read waits for, which is `Some(None)` until that round has started.
+    pub fn pending_round(&self) -> Option<Option<u64>> {
+        self.waiting.first().map(|read| read.round)
+    }
+
+    /// True if the leader's heartbeats renew a lease.
+    pub fn uses_lease(&self) -> bool {
+        self.heartbeat.is_some()
+    }
+
     /// It leads no more: its clients ask somebody else.
     pub fn turn_away(self, leader: Option<NodeId>, out: &mut Outbox<Raft>) {
         for WaitingRead { request: Request { client, sequence, .. }, .. } in self.waiting {
@@ -122,7 +132,7 @@ impl Raft {
     }
 
     /// The servers that have answered this round or a later one.
-    fn answered(&self, round: u64) -> NodeSet {
+    pub(super) fn answered(&self, round: u64) -> NodeSet {
         let Role::Leader(progress) = &self.role else { return NodeSet::EMPTY };
         let has_answered = |server: &NodeId| progress.reads.answered[server.index()] >= round;
         self.config().all_voters().iter().filter(has_answered).collect()

@@ -1,12 +1,13 @@
 //! The headlines, in order of priority.
 
+use super::counts;
 use super::history::Transaction;
 use super::node::Zab;
 use super::state::{Leading, Phase, Role};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::fact::facts;
 use crate::protocol::headline::*;
-use crate::translation::{msg, tr};
+use crate::translation::msg;
 
 pub const HEADLINES: &[Headline<Zab>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
@@ -57,35 +58,24 @@ fn needs_followers(now: &Moment<Zab>) -> Option<Claim> {
         (super::discovery::present(&leading.cepochs), now.cluster().founders().len());
     let needed = More::for_majority(following, size, "follower")?;
     let all = followers(now, leader);
-    let count =
-        Count::toward(tr!("follows"), following, all, size, msg!("{n} needed to pick an epoch."));
+    let name = now.cluster().name(leader);
+    let count = Count::toward(name, following, all, size, msg!("{n} needed to pick an epoch."))
+        .of_kind(CountKind::Followers, leader);
     now.count(facts![leader, followers = needed], count.for_leader(leader))
 }
 
 fn needs_promises(now: &Moment<Zab>) -> Option<Claim> {
     let (leader, leading) = prospective(now, Phase::Discovery)?;
-    let (promised, size) =
-        (super::discovery::present(&leading.promised), now.cluster().founders().len());
-    let promises = More::for_majority(promised, size, "promise")?;
-    let given = now.disks(|disk| Some(disk.accepted_epoch) == leading.epoch);
-    let count =
-        Count::toward(tr!("promise"), promised, given, size, msg!("{n} needed for a quorum."));
-    now.count(facts![leader, promises], count.for_leader(leader))
+    let count = counts::promises(now, leader, leading)?;
+    let promises = More::for_majority(count.known, count.of, "promise")?;
+    now.count(facts![leader, promises], count)
 }
 
 fn is_synchronizing(now: &Moment<Zab>) -> Option<Claim> {
     let (leader, leading) = prospective(now, Phase::Synchronization)?;
-    let has = now.disks(|disk| Some(disk.current_epoch) == leading.epoch);
-    let size = now.cluster().founders().len();
-    let count = Count::toward(
-        tr!("history"),
-        leading.acknowledged,
-        has,
-        size,
-        msg!("{n} needed to start broadcast."),
-    );
-    let answers = More::for_majority(leading.acknowledged, size, "acknowledgment")?;
-    now.count(facts![leader, answers], count.for_leader(leader))
+    let count = counts::synced(now, leader, leading)?;
+    let answers = More::for_majority(count.known, count.of, "acknowledgment")?;
+    now.count(facts![leader, answers], count)
 }
 
 /// True if no transaction before this one has its command.
@@ -115,8 +105,8 @@ fn has_transaction(
     let holders = now.disks(|disk| disk.history.get(index) == Some(transaction));
     let entry = Named(&transaction.command, msg!("Entry"), Some(index));
     let (known, size) = (heard.unwrap_or(holders), now.cluster().founders().len());
-    let count =
-        Count::toward(&entry.to_string(), known, holders, size, msg!("{n} needed to commit."));
+    let what = Named(&transaction.command, msg!("entry"), Some(index)).to_string();
+    let count = Count::toward(&what, known, holders, size, msg!("{n} needed to commit."));
     now.count(facts![entry], count.of_entry(index).for_leader(leader.me))
 }
 
@@ -131,18 +121,7 @@ fn is_safe(now: &Moment<Zab>) -> Option<Claim> {
 
 /// The server that the most servers vote for or already follow.
 fn has_votes(now: &Moment<Zab>) -> Option<Claim> {
-    let chosen = |server: &Zab| match &server.role {
-        Role::Looking(_) => server.vote.leader,
-        Role::Following(following) => following.leader,
-        Role::Leading(_) => server.me,
-    };
-    let voters = |candidate: NodeId| -> NodeSet {
-        let voters = now.running().filter(|(_, server)| chosen(server) == candidate);
-        voters.map(|(node, _)| node).collect()
-    };
-    let (candidate, _) = now.running().max_by_key(|(node, _)| voters(*node).len())?;
-    let (voters, size) = (voters(candidate), now.cluster().founders().len());
-    let count =
-        Count::toward(tr!("vote"), voters, voters, size, msg!("{n} needed to elect a leader."));
-    if voters.len() < 2 { None } else { now.count(facts![candidate], count) }
+    let all = now.running().map(|(node, _)| (node, counts::votes(now, node)));
+    let (candidate, count) = all.max_by_key(|(_, count)| count.known.len())?;
+    if count.known.len() < 2 { None } else { now.count(facts![candidate], count) }
 }

@@ -178,6 +178,14 @@ pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
         committed: index <= server.delivered,
     };
     shown.log = (1..).zip(disk.history.iter()).map(cell).collect();
+    if let Role::Following(following) = &server.role
+        && let Some(incoming) = &following.incoming
+    {
+        let received = (1..).zip(incoming.history.iter().chain(&incoming.kept));
+        let is_new = |(index, it): &(u64, &Transaction)| disk.history.get(*index) != Some(*it);
+        let buffered = |entry| LogCell { committed: false, ..cell(entry) };
+        shown.buffered = received.filter(is_new).map(buffered).collect();
+    }
     shown
 }
 

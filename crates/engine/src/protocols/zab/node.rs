@@ -13,7 +13,7 @@ use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
-use crate::protocol::headline::Headline;
+use crate::protocol::headline::{Count, Headline, Moment};
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::options::Settings;
@@ -263,6 +263,10 @@ impl Protocol for Zab {
 
     fn headlines() -> &'static [Headline<Self>] {
         HEADLINES
+    }
+
+    fn counts(now: &Moment<Self>) -> Vec<Count> {
+        super::counts::all(now)
     }
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {

@@ -1,6 +1,7 @@
-//! Views of a world for the stage: its nodes, and its ballots.
+//! Views of a world for the stage: its nodes, its counts and its ballots.
 
 use super::*;
+use crate::protocol::headline::Count;
 use crate::protocol::inspect::{BallotRow, NodeView};
 
 impl World {
@@ -14,13 +15,16 @@ impl World {
         self.host(node).process.as_ref().map(|process| process.view(self.cluster()))
     }
 
-    /// A crashed node as it would start again from its disk, as the stage draws it. Below a service also a member whose
-    /// disk is behind: that stage counts disks.
+    /// The node as it would restart from its disk, if it is down or has writes that are not fsynced yet.
     pub fn disk_view(&self, node: NodeId) -> Option<NodeView> {
         let host = self.host(node);
         let started = || self.started(node, &host.disk.durable).view(self.cluster());
-        let is_writing = self.cluster().has_programs() && !host.disk.is_synced();
-        (host.process.is_none() || is_writing).then(started)
+        (host.process.is_none() || !host.disk.is_synced()).then(started)
+    }
+
+    /// The counts that a picture can show instead of the headline's.
+    pub fn counts(&self) -> Vec<Count> {
+        self.protocol.counts(&self.ghost, &self.witness())
     }
 
     /// The service as its stage draws it, if there is one.
