@@ -12,6 +12,7 @@ pub mod etcd;
 mod flatten;
 pub mod fleet;
 pub(crate) mod flow;
+mod gauges;
 pub mod layout;
 pub mod members;
 pub mod mermaid;
@@ -32,6 +33,7 @@ pub mod target;
 pub(crate) mod test_support;
 pub mod timeline;
 pub mod undecided;
+mod values;
 
 pub use crate::deprecated::render::*;
 

@@ -10,6 +10,7 @@ pub mod command_outcome;
 pub mod cost;
 pub mod explore;
 mod export;
+pub mod extras;
 pub mod facts;
 pub mod fleet;
 mod given;

@@ -1,13 +1,14 @@
 //! The stage for a protocol with member roles: proposers, acceptors and learners, from left to right. Next to the acceptors
 //! is a table of their responses, with one column per ballot and the latest on the right. Below each column is the number
-//! of acceptors that accepted the ballot.
+//! of acceptors that promised or accepted the ballot.
 
-use super::layout::{Beside, Layout, Rows, count, tenths};
+use super::layout::{Beside, Bounds, Layout, Rows, count, tenths};
 use super::ring::WIDE;
 use super::stage::{Seen, Stage};
 use super::{Anchor, Form, Frame, Length, Point, Shape, hue, node};
 use crate::language::{lookup, msg, tr};
 use crate::protocol::cluster::NodeSet;
+use crate::protocol::headline::CountKind;
 use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
 use crate::session::scene::Scene;
 
@@ -15,14 +16,13 @@ use crate::session::scene::Scene;
 pub static BALLOTS: Stage =
     Stage { layout, beside, describe, lanes: |_| Vec::new(), has_members_on_the_right: true };
 
-/// The space for the ballot numbers above the rows, and for the counts below them.
-const HEAD: i32 = 340;
-const FOOT: i32 = 520;
+/// The space for the ballot numbers and values above the rows, and for the counts below them.
+const HEAD: i32 = 440;
+const FOOT: i32 = 540;
 
 /// The minimum width of a column with words, and of a column with symbols.
 const WITH_WORDS: i32 = 860;
 const WITH_SIGNS: i32 = 560;
-const WITH_SIGNS_NARROW: i32 = 340;
 
 /// The maximum width of a column.
 const COLUMN: i32 = 1_280;
@@ -37,19 +37,23 @@ fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {
     let rows = Rows::between(HEAD, bottom, acceptors.map(|(_, size)| *size).sum());
     let radius = rows.radius().min(if frame.is_narrow() { 220 } else { i32::MAX });
     let edge = (width * 6 / 100).max(radius + 160);
-    let (middle, last) = (width * 44 / 100, width - edge);
+    let (middle, last) = (width * if frame.is_narrow() { 36 } else { 44 } / 100, width - edge);
+    let table = match frame.is_narrow() {
+        true => (middle + radius + 140, last - radius - 240),
+        false => (middle + radius + 300, last - width * 17 / 100),
+    };
     let mut layout = Layout {
         frame,
         beside: Beside::All,
         places: Vec::new(),
         radius,
         links: Vec::new(),
-        rows: Rows { log: (middle + radius + 300, last - (width * 17 / 100).max(500)), ..rows },
+        rows: Rows { log: table, ..rows },
         captions: Vec::new(),
         ends: Vec::new(),
         is_row: false,
         ports: Vec::new(),
-        lettered: Vec::new(),
+        lettered: vec![Bounds { left: table.0, top: 0, right: table.1, bottom }],
         without_figure: NodeSet::EMPTY,
     };
     let mut before = 0..0;
@@ -95,25 +99,18 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let room = right - left + GAP;
     // From the third ballot on, symbols replace the words if three columns of words do not fit.
     let has_words = room >= WITH_WORDS * count(scene.ballots.len().clamp(2, 3));
-    let needed = match (has_words, layout.frame.is_narrow()) {
-        (true, _) => WITH_WORDS,
-        (false, true) => WITH_SIGNS_NARROW,
-        (false, false) => WITH_SIGNS,
-    };
+    let widest = scene.ballots.iter().map(|it| 2 * half_label(it) + GAP).max().unwrap_or_default();
+    let needed = widest.max(if has_words { WITH_WORDS } else { WITH_SIGNS });
     let fit = room / needed;
     let shown = scene.ballots.len().min(usize::try_from(fit).unwrap_or_default().max(1));
-    let width = (room / count(shown.max(1))).min(COLUMN);
-    // A ballot number that is wider than its column moves to the left, so that the next number does not cover it.
-    let mut next_label = i32::MAX;
-    let latest_first = (0..count(shown)).rev().zip(&scene.ballots);
-    let mut all: Vec<Shape> = latest_first
+    let width = (room / count(shown.max(1))).min(COLUMN.max(needed));
+    let oldest_first = (0..).zip(scene.ballots[..shown].iter().rev());
+    let mut all: Vec<Shape> = oldest_first
         .map(|(index, ballot)| {
-            let x = left + width * index;
-            next_label = x.min(next_label - 2 * half_label(ballot));
-            column((ballot, seen.before), layout, (x, next_label, width - GAP), has_words)
+            let place = (left + width * index, width - GAP);
+            column(scene, (ballot, seen.before), layout, place, has_words)
         })
         .collect();
-    all.reverse();
     if let Some(counted) = &scene.count
         && layout.frame.width >= WIDE
     {
@@ -125,7 +122,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
 
 /// The baseline of the counts.
 fn foot(layout: &Layout) -> i32 {
-    tenths(layout.frame.height) - 230
+    layout.rows.middle(layout.ends.iter().flatten().count()) - layout.rows.pitch / 2 + 190
 }
 
 /// Half the width of the label with a ballot's number.
@@ -135,13 +132,14 @@ fn half_label(ballot: &BallotRow) -> i32 {
 
 /// A ballot: its number and its value, the outcome at each acceptor, and their count.
 fn column(
+    scene: &Scene,
     (ballot, before): (&BallotRow, Option<&Scene>),
     layout: &Layout,
-    (x, label_x, width): (i32, i32, i32),
+    (x, width): (i32, i32),
     has_words: bool,
 ) -> Shape {
     let rows = layout.rows;
-    let top = rows.first - rows.cell() / 2 - 150;
+    let top = rows.first - rows.cell() / 2 - 270;
     let half = half_label(ballot);
     let pill = Form::Rect { width: Length(2 * half), height: Length(230), corner: Length(115) };
     let chip = vec![
@@ -149,21 +147,26 @@ fn column(
         Shape::text("number", "v", Point::new(half, -14), Anchor::Middle, &*ballot.number),
     ];
     let class = format!("cell ok {}", hue(ballot.epoch));
-    let mut parts =
-        vec![Shape::new("chip", class, Point::new(label_x, top), Form::Group { parts: chip })];
-    let letters = usize::try_from((width - 2 * half - 80) / 80).unwrap_or_default();
-    let value = ballot.value.as_deref().filter(|_| letters >= 3);
-    parts.extend(value.map(|value| {
-        let at = Point::new(x + 2 * half + 80, top - 10);
-        Shape::text("value", "role", at, Anchor::Start, node::shortened(value, letters))
+    let mut parts = vec![Shape::new(
+        "chip",
+        class,
+        Point::new(x + width / 2 - half, top),
+        Form::Group { parts: chip },
+    )];
+    let letters = usize::try_from(width / 80).unwrap_or_default();
+    let value = ballot.value.as_deref().map(|value| abbreviated(value, letters));
+    parts.extend(value.as_ref().map(|value| {
+        Shape::text(
+            "value",
+            "role now",
+            Point::new(x + width / 2, top + 210),
+            Anchor::Middle,
+            value,
+        )
     }));
-    // If the value does not fit in the heading, it goes in the cells that accepted it, except in a narrow picture, where
-    // messages would cover it.
-    let fits = |value: &&str| 80 * count(value.chars().count()) + 40 <= width;
-    let inside = ballot.value.as_deref().filter(fits).filter(|_| !layout.frame.is_narrow());
     parts.extend(ballot.cells.iter().enumerate().map(|(row, cell)| {
         let at = Point::new(x, rows.middle(row) - rows.cell() / 2);
-        let mut shape = outcome((ballot, inside), cell, at, (width, rows.cell()), has_words);
+        let mut shape = outcome(ballot, cell, at, (width, rows.cell()), has_words);
         let same = |it: &BallotCell| it.acceptor == cell.acceptor && seen_of(it) == seen_of(cell);
         let had = |scene: &Scene| {
             let mut ballots = scene.ballots.iter().filter(|it| it.number == ballot.number);
@@ -174,18 +177,13 @@ fn column(
         }
         shape
     }));
-    let (have, of) = (accepted(ballot), ballot.cells.len());
-    let (words, class) = match has_words {
-        true => (tr!("{have} of {of}", have, of), "sum"),
-        false => (format!("{have}/{of}"), "sum small"),
-    };
-    let at = Point::new(x + width / 2, foot(layout));
-    parts.push(Shape::text("sum", class, at, Anchor::Middle, words));
-    if ballot.chosen {
-        let below = Point::new(at.x.0, at.y.0 + 170);
-        let (chosen, class) =
-            if has_words { (tr!("chosen"), "role now") } else { ("✓", "sum small") };
-        parts.push(Shape::text("chosen", class, below, Anchor::Middle, chosen));
+    if !scene.extras.hides_count {
+        parts.extend(sum(
+            ballot,
+            scene.extras.kind,
+            Point::new(x + width / 2, foot(layout)),
+            has_words,
+        ));
     }
     Shape::new(
         format!("ballot-{}", ballot.number),
@@ -193,6 +191,34 @@ fn column(
         Point::default(),
         Form::Group { parts },
     )
+}
+
+/// Shortens a value to fit. Values such as `value_X` and `value_Y` differ at the end, so the last word is kept.
+fn abbreviated(value: &str, letters: usize) -> String {
+    let last = value.rsplit(['_', ' ']).find(|word| !word.is_empty());
+    node::shortened(last.filter(|_| value.chars().count() > letters).unwrap_or(value), letters)
+}
+
+/// Draws a ballot's count: its promises until an acceptor has replied to its Accept, and then its acceptances.
+fn sum(ballot: &BallotRow, kind: Option<CountKind>, at: Point, has_words: bool) -> Vec<Shape> {
+    use RequestStatus::{Done, Refused};
+    let cells = || ballot.cells.iter();
+    let counts_promises = match kind {
+        Some(kind) => kind == CountKind::Promises,
+        None => !cells().any(|cell| matches!(cell.accept, Some(Done | Refused))),
+    };
+    let (have, subject) = match counts_promises {
+        true => (cells().filter(|cell| cell.promise == Some(Done)).count(), tr!("promised")),
+        false => (accepted(ballot), tr!("accepted")),
+    };
+    let line = |key: &str, class: &str, below: i32, text: &str| {
+        Shape::text(key, class, Point::new(at.x.0, at.y.0 + below), Anchor::Middle, text)
+    };
+    let number = tr!("{have} of {of}", have, of = ballot.cells.len());
+    let class = if has_words { "sum" } else { "sum small" };
+    let mut lines = vec![line("sum", class, 0, &number), line("subject", "axis", 150, subject)];
+    lines.extend(ballot.chosen.then(|| line("chosen", "sum small", 310, tr!("chosen"))));
+    lines
 }
 
 /// How an outcome is shown: its class, its word, and a symbol to use if the word does not fit.
@@ -210,7 +236,7 @@ fn seen_of(cell: &BallotCell) -> (&'static str, &'static str, Option<&'static st
 
 /// The outcome of a ballot at an acceptor: solid if accepted, dashed if promised.
 fn outcome(
-    (ballot, value): (&BallotRow, Option<&str>),
+    ballot: &BallotRow,
     cell: &BallotCell,
     at: Point,
     (width, height): (i32, i32),
@@ -223,9 +249,6 @@ fn outcome(
     if has_words {
         let (base, class) = (Point::new(middle.x.0, middle.y.0 + 46), "w");
         parts.push(Shape::text("word", class, base, Anchor::Middle, lookup(word)));
-    } else if let Some(value) = value.filter(|_| cell.accept == Some(RequestStatus::Done)) {
-        let base = Point::new(middle.x.0, middle.y.0 + 46);
-        parts.push(Shape::text("word", "w", base, Anchor::Middle, value));
     } else if let Some(sign) = sign {
         parts.push(Shape::new("sign", "sign", middle, Form::Path { data: sign.to_string() }));
     }

@@ -1,11 +1,11 @@
-//! The count: a bracket around the nodes that the headline counts, with their number.
+//! The count: a bracket around the nodes that are counted, with their number and what they have done.
 
-use super::layout::{Layout, Rows, count, tenths};
+use super::layout::{Layout, Rows, tenths};
 use super::ring::WIDE;
 use super::{Anchor, Form, Frame, Point, Shape};
 use crate::language::{lookup, tr};
 use crate::protocol::headline::Count;
-use crate::protocol::inspect::PhaseState;
+use crate::protocol::inspect::{PhaseState, PhaseView};
 use crate::session::scene::Scene;
 
 /// A line beside the bracket: its class, its height in tenths of a pixel, and its words.
@@ -21,43 +21,53 @@ fn sizes(frame: Frame) -> (&'static str, i32, i32, i32, usize) {
     }
 }
 
-/// Draws the bracket, with the count and the quorum size next to it. Any phases go above and below the count.
+/// Draws the bracket, with the count, its subject and the quorum size next to it. Any phases are listed above the count.
 pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     let (rows, frame) = (layout.rows, layout.frame);
     let (size, large, small, gap, letters) = sizes(frame);
     let nodes: Vec<i32> = counted.counted().iter().map(|node| rows.middle(node.index())).collect();
-    let phases = if rows.role.is_some() { scene.phases() } else { &[] };
-    let line = |class, words: &str| (class, small, words.to_string());
-    let of = |state: PhaseState| phases.iter().filter(move |phase| phase.state == state);
-    let before =
-        of(PhaseState::Done).map(|it| line("phase done", &format!("✓ {}", lookup(it.name))));
-    let before = before.chain(of(PhaseState::Now).map(|it| line("phase now", lookup(it.name))));
-    let before: Vec<Line> = before.collect();
-    let number = tr!("{have} of {all}", have = nodes.len(), all = counted.of);
-    let after = wrapped(&counted.enough, letters);
-    let after = after.iter().map(|words| line("enough", words));
-    let after = after.chain(of(PhaseState::Ahead).map(|it| line("phase", lookup(it.name))));
-    // The number is centered on its bracket, as long as all lines stay inside the picture.
-    let middle = match (nodes.first(), nodes.last()) {
-        (Some(first), Some(last)) => (first + last) / 2,
-        _ => rows.middle(scene.nodes.len().saturating_sub(1)) / 2 + rows.first / 2,
+    let (top, bottom) = (nodes.iter().min(), nodes.iter().max());
+    let wrap = |class, text: &str| {
+        wrapped(text, letters).into_iter().map(move |words| (class, small, words))
     };
-    let top = middle - large / 2 - small * count(before.len());
-    let lines = before.into_iter().chain([("of", large, number)]).chain(after);
-    let lines: Vec<Line> = lines.collect();
-    let height: i32 = lines.iter().map(|(_, height, _)| height).sum();
-    let mut y = top.min(tenths(frame.height) - 60 - height).max(40);
+    let number = tr!("{have} of {all}", have = nodes.len(), all = counted.of);
+    let mut lines: Vec<Line> = vec![("of", large, number)];
+    lines.extend(wrap("subject", &counted.subject()).chain(wrap("enough", &counted.enough)));
+    let height = |lines: &[Line]| lines.iter().map(|(_, height, _)| height).sum::<i32>();
+    let mut phases: Vec<Line> = scene.phases().iter().map(|it| phase(it, small)).collect();
+    if frame.is_narrow() || height(&lines) + height(&phases) + 2 * small > tenths(frame.height) {
+        phases.clear();
+    }
+    if !phases.is_empty() {
+        lines[0].1 += small / 2;
+    }
+    // The number is centered on its bracket, as long as all lines stay inside the picture.
+    let middle =
+        top.zip(bottom).map_or(tenths(frame.height) / 2, |(top, bottom)| (top + bottom) / 2);
+    let top = middle + large / 2 - lines[0].1 - height(&phases);
+    lines.splice(0..0, phases);
+    let mut y = top.min(tenths(frame.height) - 60 - height(&lines)).max(40);
     let text = |(place, (class, height, words)): (usize, Line)| {
         y += height;
-        let at = Point::new(rows.bracket + gap, y - height / 5);
+        let at = Point::new(rows.bracket + gap, y - height.min(large) / 5);
         Shape::text(format!("counted{place}"), format!("{class} {size}"), at, Anchor::Start, words)
     };
     bracket(&nodes, rows).into_iter().chain(lines.into_iter().enumerate().map(text)).collect()
 }
 
+/// A phase as an item of a checklist.
+fn phase(phase: &PhaseView, height: i32) -> Line {
+    let (class, sign) = match phase.state {
+        PhaseState::Done => ("phase done", '✓'),
+        PhaseState::Now => ("phase now", '●'),
+        PhaseState::Ahead => ("phase", '○'),
+    };
+    (class, height, format!("{sign} {}", lookup(phase.name)))
+}
+
 /// Draws a line next to these rows, with a tick to each row.
 pub fn bracket(nodes: &[i32], rows: Rows) -> Option<Shape> {
-    let (first, last) = (nodes.first()?, nodes.last()?);
+    let (first, last) = (nodes.iter().min()?, nodes.iter().max()?);
     let (x, left) = (rows.bracket, rows.mark + 220);
     let prong = |y: &i32| format!("M{}H{}", Point::new(left, *y), Point::new(x, 0).x);
     let prongs = nodes.iter().map(prong).collect::<String>();

@@ -1,7 +1,13 @@
 //! What a picture emphasizes: the count that it shows, and the extras that it draws.
 
-use crate::protocol::command::Operation;
-use crate::session::scene::Scene;
+use super::node::latest_view;
+use crate::fleet::descriptor::RangeId;
+use crate::language::tr;
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::command::{Operation, written};
+use crate::protocol::headline::{Count, CountKind};
+use crate::protocol::inspect::{Glyph, LogCell};
+use crate::session::scene::{NodeScene, Scene};
 
 /// An author's choice of count and extras. The default shows the automatic count and no extras.
 ///
@@ -33,12 +39,13 @@ use crate::session::scene::Scene;
 /// | `index 3` | this index of the logs, even if later entries have to be left out |
 /// | `range r1` | the replicas of this range, marked among all others (Multi-Raft) |
 ///
-/// Leases, fsyncs in progress, entries that are only in memory and quiesced ranges are always drawn.
+/// Leases, fsyncs in progress, entries that are only in memory, ZAB's sync messages and quiesced ranges are always drawn.
+/// Basic Paxos has a count under each ballot, so only `promises`, `accepts` and `none` change its picture.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Emphasis {
-    pub(super) count: Counted,
+    count: Counted,
     /// The name of the node whose count is shown.
-    pub(super) node: Option<String>,
+    node: Option<String>,
     values: bool,
     timeouts: bool,
     index: Option<u64>,
@@ -47,21 +54,20 @@ pub struct Emphasis {
 
 /// The count that an author chose.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) enum Counted {
+enum Counted {
     #[default]
     Auto,
     None,
-    Votes,
-    Promises,
-    Accepts,
-    Read,
-    Synced,
+    Kind(CountKind),
     Up,
     Newest,
     Index(u64),
     /// A command, as a log cell's label spells it.
     Command(String),
 }
+
+/// The maximum length of a command that a count names.
+const SHORT: usize = 9;
 
 const COUNTS: &str = "auto, none, votes, promises, accepts, read, synced, up, replicas, replicas INDEX or replicas COMMAND";
 const EXTRAS: &str = "values, timeouts, index NUMBER or range rNUMBER";
@@ -91,7 +97,7 @@ impl Emphasis {
             ["values"] => self.values = true,
             ["timeouts"] => self.timeouts = true,
             ["index", index] => self.index = Some(index.parse().ok().filter(|it| *it > 0)?),
-            ["range", range] => self.range = Some(range.strip_prefix('r')?.parse().ok()?),
+            ["range", range] => self.range = Some(RangeId::parse(range)?.0),
             _ => return None,
         }
         Some(())
@@ -115,10 +121,116 @@ impl Emphasis {
 
     /// Sets the count and the extras of a scene. Call it on every scene that a stage gets, including the previous one.
     pub fn apply(&self, scene: &mut Scene) {
-        if self.count == Counted::None {
-            scene.count = None;
+        if *self == Emphasis::default() {
+            return;
+        }
+        if self.count != Counted::Auto {
+            scene.count = self.count_in(scene);
+            if let (Some(members), Some(count)) = (&mut scene.members, &scene.count) {
+                members.entry = count.entry;
+                members.what = match count.entry {
+                    Some(index) => tr!("Entry {index}", index),
+                    None => tr!("Votes").to_string(),
+                };
+                members.says.clone_from(&count.what);
+                for group in &mut members.groups {
+                    (group.counted, group.subject) =
+                        (count.counted() & group.nodes, count.subject());
+                }
+            }
+        }
+        let extras = &mut scene.extras;
+        (extras.values, extras.timeouts) = (Some(self.values), self.timeouts);
+        (extras.index, extras.hides_count) = (self.index, self.count == Counted::None);
+        if let Counted::Kind(kind) = self.count {
+            extras.kind = Some(kind);
         }
     }
+
+    /// The chosen count, or `None` while there is nothing to count.
+    fn count_in(&self, scene: &Scene) -> Option<Count> {
+        let is_named = |node: &&NodeScene| self.node.as_ref().is_none_or(|name| node.name == *name);
+        let cells = || {
+            // The leader's log comes first, and then the logs that would win an election.
+            let mut logs: Vec<_> =
+                scene.nodes.iter().filter(is_named).filter_map(latest_view).collect();
+            let mut cells: Vec<&LogCell> = Vec::new();
+            while let Some(best) = (0..logs.len()).max_by_key(|at| {
+                let view = logs[*at];
+                (view.leads.then_some(view.epoch), view.log.last().map(|it| (it.epoch, it.index)))
+            }) {
+                cells.extend(logs.swap_remove(best).log.iter().rev());
+            }
+            cells.into_iter()
+        };
+        match &self.count {
+            Counted::Auto | Counted::None => None,
+            Counted::Kind(kind) => {
+                let is_kind = |count: &&Count| {
+                    count.kind == *kind
+                        || (*kind, count.kind) == (CountKind::Votes, CountKind::PreVotes)
+                };
+                let counts = scene.extras.counts.iter().filter(is_kind).filter_map(|count| {
+                    let owner = scene.nodes.get(count.owner?.index()).filter(is_named)?;
+                    // A ZAB server's epoch says nothing about its chances in an election.
+                    let view = owner.view.as_ref().filter(|view| view.votes_for.is_none());
+                    Some(((count.is_pending, view.map(|it| it.epoch), count.known.len()), count))
+                });
+                counts.max_by_key(|(rank, _)| *rank).map(|(_, count)| count.clone())
+            }
+            Counted::Up => {
+                let up = voters_with(scene, |node| node.up);
+                Some(Count { kind: CountKind::Up, ..majority_count(scene, String::new(), up) })
+            }
+            Counted::Newest => Some(replicas(scene, cells().next()?)),
+            Counted::Index(index) => Some(replicas(scene, cells().find(|it| it.index == *index)?)),
+            Counted::Command(command) => Some(match cells().find(|it| it.label == *command) {
+                Some(cell) => replicas(scene, cell),
+                None => majority_count(scene, written(command), NodeSet::EMPTY),
+            }),
+        }
+    }
+}
+
+/// The voting members that match a predicate.
+fn voters_with(scene: &Scene, matches: impl Fn(&NodeScene) -> bool) -> NodeSet {
+    let votes = |id: NodeId| scene.members.as_ref().is_none_or(|it| it.voters().contains(id));
+    let nodes = (0..).map(NodeId).zip(scene.members());
+    nodes.filter(|(id, node)| votes(*id) && matches(node)).map(|(id, _)| id).collect()
+}
+
+/// True if the protocol elects leaders, and therefore has quorums and logs whose indexes agree.
+fn has_leaders(scene: &Scene) -> bool {
+    scene.roles.iter().any(|(glyph, _)| *glyph == Glyph::Hexagon)
+}
+
+fn majority_count(scene: &Scene, what: String, known: NodeSet) -> Count {
+    let of = voters_with(scene, |_| true).len();
+    let enough =
+        if has_leaders(scene) { tr!("A majority is {n}.", n = of / 2 + 1) } else { String::new() };
+    Count { what, known, of, enough, ..Count::default() }
+}
+
+/// The nodes that have an entry on disk. If the headline counts the same nodes, its count is kept, because it also says
+/// what the leader knows.
+fn replicas(scene: &Scene, entry: &LogCell) -> Count {
+    let is_entry = |cell: &LogCell| {
+        (&cell.number, &cell.label) == (&entry.number, &entry.label)
+            && (cell.index == entry.index || !has_leaders(scene))
+    };
+    let holders = voters_with(scene, |node| {
+        let disk = node.disk_view.as_ref().or(node.view.as_ref());
+        disk.is_some_and(|disk| disk.covered >= entry.index || disk.log.iter().any(is_entry))
+    });
+    let what = match written(&entry.label) {
+        command if entry.is_noop() || command.chars().count() > SHORT => {
+            tr!("entry {index}", index = entry.index)
+        }
+        command => command,
+    };
+    let is_same = |own: &&Count| own.entry == Some(entry.index) && own.counted() == holders;
+    let counted = Count { entry: Some(entry.index), ..majority_count(scene, what, holders) };
+    scene.count.as_ref().filter(is_same).cloned().unwrap_or(counted)
 }
 
 impl Counted {
@@ -126,11 +238,11 @@ impl Counted {
         Some(match words {
             [] | ["auto"] => Counted::Auto,
             ["none"] => Counted::None,
-            ["votes"] => Counted::Votes,
-            ["promises"] => Counted::Promises,
-            ["accepts"] => Counted::Accepts,
-            ["read"] => Counted::Read,
-            ["synced"] => Counted::Synced,
+            ["votes"] => Counted::Kind(CountKind::Votes),
+            ["promises"] => Counted::Kind(CountKind::Promises),
+            ["accepts"] => Counted::Kind(CountKind::Accepts),
+            ["read"] => Counted::Kind(CountKind::Read),
+            ["synced"] => Counted::Kind(CountKind::Synced),
             ["up"] => Counted::Up,
             ["replicas"] => Counted::Newest,
             ["replicas", entry] => match entry.parse() {

@@ -8,6 +8,7 @@ use super::target::Target;
 use super::{Anchor, Form, Frame, Length, Point, Shape, hue};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::command::written;
 use crate::protocol::headline::in_words;
 use crate::protocol::inspect::{MemberGroup, MembersView};
 use crate::session::scene::{MessageEnd, Scene};
@@ -21,6 +22,10 @@ const WITH_TITLES: u32 = 640;
 
 /// The width of those titles.
 const TITLES: i32 = 1_400;
+
+/// The space for the words after a count.
+const WORDS: i32 = 2_000;
+const WORDS_NARROW: i32 = 1_700;
 
 /// The maximum radius of a node, and the maximum distance between two nodes.
 const RADIUS: i32 = 340;
@@ -114,7 +119,9 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
             Shape::text(key, class, Point::new(200, y), Anchor::Start, text)
         };
         all.push(title("question", "role now", base - 10, &members.what));
-        all.push(title("says", "lab2", base + 170, &members.says));
+        if !is_disputed(scene, members) {
+            all.push(title("says", "lab2", base + 170, &members.says));
+        }
     }
     // Learners get their own line, outside all brackets.
     let learners = members.learners.iter().filter_map(|(node, _)| layout.places.get(node.index()));
@@ -127,11 +134,18 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
         let at = Point::new((first + last) / 2, heights.brackets + 200);
         all.push(Shape::text("learners", "lab2", at, Anchor::Middle, says));
     }
-    if layout.beside == Beside::All {
+    if layout.beside == Beside::All && !scene.extras.hides_count {
         let groups = members.groups.iter().enumerate();
         all.extend(groups.map(|(at, group)| bracket((at, group), is_asked, layout, &heights)));
     }
     all
+}
+
+/// True if the nodes have different entries at the focused index, so that one caption cannot name them all.
+fn is_disputed(scene: &Scene, members: &MembersView) -> bool {
+    let cells = scene.nodes.iter().filter_map(latest_view).flat_map(|view| &view.log);
+    let mut terms = cells.filter(|cell| Some(cell.index) == members.entry).map(|cell| cell.epoch);
+    terms.next().is_some_and(|first| terms.any(|term| term != first))
 }
 
 /// Draws a node's copy of the focused entry, which is solid if the node knows that it is committed. A learner shows how
@@ -175,7 +189,13 @@ fn entry(
         }
         (Some(cell), None) => {
             let sure = if cell.committed { "ok" } else { "hol" };
-            (format!("cell {sure} {}", hue(cell.epoch)), tr!("stored").to_string())
+            let text = match is_disputed(scene, members) {
+                true => {
+                    format!("{}{} {}", scene.vocabulary.letter, cell.number, written(&cell.label))
+                }
+                false => tr!("stored").to_string(),
+            };
+            (format!("cell {sure} {}", hue(cell.epoch)), text)
         }
         (None, None) if is_covered => ("cell ok t0".to_string(), tr!("stored").to_string()),
         (None, None) if members.entry.is_none() => {
@@ -256,9 +276,12 @@ fn bracket(
         _ => ("small", 310, 155),
     };
     let base = top + depth + height + if heights.bracket < 900 { 10 } else { 90 };
-    let middle = (first + last) / 2;
     let number = if is_asked { tr!("{have} of {of}", have, of) } else { of.to_string() };
     let side = letter * count(number.chars().count()) / 2 + 130;
+    // The number is centered on its bracket, as long as the words after it stay inside the picture.
+    let words = if is_narrow { WORDS_NARROW } else { WORDS };
+    let middle = ((first + last - words) / 2).min(tenths(layout.frame.width) - side - words);
+    let middle = middle.max(side + 200 + if is_narrow { 0 } else { TITLES });
     // Each counted node gets a dot.
     let dot =
         |node: NodeId| format!("M{}h0", Point::new(layout.places[node.index()].x.0, top + depth));
@@ -268,25 +291,33 @@ fn bracket(
         Shape::new("dots", "dots", Point::default(), Form::Path { data: dots }),
         Shape::text("of", format!("of {size}"), Point::new(middle, base), Anchor::Middle, number),
     ];
-    // If the titles do not fit, only their first word is shown.
-    let has_title = layout.frame.width >= WITH_TITLES && heights.bracket >= 900;
-    let word = match group.title.as_str() {
-        "Old members" if !has_title => tr!("Old").to_string(),
-        "New members" if !has_title => tr!("New").to_string(),
-        title if !has_title && title.contains(' ') => title.replace(" members", ""),
-        _ if !is_asked => tr!("members").to_string(),
-        _ => verdict(have, of),
+    let subject = if is_asked { &group.subject } else { tr!("members") };
+    let title = lookup(&group.title);
+    // A narrow picture has no column of titles, so the title takes the place of the verdict.
+    let lines = match (is_narrow, is_asked) {
+        (true, _) => [("subject", title.to_string()), ("axis", subject.to_string())],
+        (false, true) => [("subject", subject.to_string()), ("enough", verdict(have, of))],
+        (false, false) => [("", String::new()), ("subject", subject.to_string())],
     };
-    let beside = Point::new(middle + side, base - 20);
-    parts.push(Shape::text("verdict", format!("enough {size}"), beside, Anchor::Start, word));
+    let pitch = if size.is_empty() { 180 } else { 135 };
+    for (line, (class, text)) in (0..).zip(lines) {
+        let at = Point::new(middle + side, base + pitch * (line - 1));
+        parts.push(Shape::text(
+            format!("line{line}"),
+            format!("{class} {size}"),
+            at,
+            Anchor::Start,
+            text,
+        ));
+    }
     if 2 * have > of {
         let tick = Point::new(middle - side - 60, base - height * 35 / 100);
         let data = "M-9 1-3 7 9-6".to_string();
         parts.push(Shape::new("tick", "tick", tick, Form::Path { data }));
     }
-    if has_title {
+    if !is_narrow {
         let at_left = Point::new(200, base - 40);
-        parts.push(Shape::text("title", "role now", at_left, Anchor::Start, lookup(&group.title)));
+        parts.push(Shape::text("title", "role now", at_left, Anchor::Start, title));
     }
     Shape::new(format!("group{at}"), "group", Point::default(), Form::Group { parts })
 }

@@ -1,11 +1,11 @@
 //! Each node's log, in a row next to the node. An entry is solid if the node knows that it is committed, and the row has
-//! a mark if the headline counts the node.
+//! a mark if the node is counted. An entry that is not on disk yet is only an outline.
 
 use super::layout::{Beside, Layout, Rows, count, tenths};
 use super::node::latest_view;
 use super::stage::Seen;
 use super::target::Target;
-use super::{Anchor, Form, Length, Point, Shape, count as tally, hue, node};
+use super::{Anchor, Form, Length, Point, Shape, count as tally, hue, node, values};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
@@ -41,6 +41,8 @@ struct Columns {
     first: u64,
     last: u64,
     left: i32,
+    /// The end of the space for the entries.
+    right: i32,
     pitch: i32,
 }
 
@@ -60,7 +62,8 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     if has_both || !counts_marks {
         let columns = Columns::new(scene, layout, selected);
         let stop = columns.stop(scene, selected);
-        all.push(columns.head(scene, layout));
+        all.push(columns.head(layout));
+        all.extend(values::shapes(scene, before, layout, columns.right));
         let nodes = scene.nodes.iter().enumerate();
         all.extend(
             nodes.map(|(place, node)| columns.row(scene, place, node, layout.rows, (before, stop))),
@@ -139,7 +142,20 @@ fn covered(node: &NodeScene) -> u64 {
 
 /// The last index of a log.
 fn end(node: &NodeScene) -> u64 {
-    log(node).last().map_or(0, |cell| cell.index).max(covered(node))
+    let last = |cells: &[LogCell]| cells.last().map_or(0, |cell| cell.index);
+    last(log(node)).max(last(buffered(node))).max(covered(node))
+}
+
+/// The entries that a running node holds outside its log.
+fn buffered(node: &NodeScene) -> &[LogCell] {
+    node.view.as_ref().map_or(&[], |view| &view.buffered)
+}
+
+/// True if a crash would lose this entry, because the node has buffered it or has not fsynced it yet.
+fn is_in_memory(node: &NodeScene, cell: &LogCell) -> bool {
+    let is_same = |it: &LogCell| (it.index, &it.number) == (cell.index, &cell.number);
+    let disk = node.disk_view.as_ref().or(node.view.as_ref());
+    disk.is_some_and(|disk| !disk.log.iter().rev().any(is_same))
 }
 
 fn log(node: &NodeScene) -> &[LogCell] {
@@ -174,6 +190,7 @@ impl Columns {
         } else {
             right
         };
+        let right = right - values::width(scene, layout);
         let needed = if is_packed {
             PACKED
         } else {
@@ -190,10 +207,10 @@ impl Columns {
         let counted = scene.count.as_ref().and_then(|counted| counted.entry);
         let wanted = match selected {
             Some(Target::Cell(_, index)) => Some(index),
-            _ => counted,
+            _ => scene.extras.index.or(counted),
         };
         let first = (last + 1).saturating_sub(fit).max(1).min(wanted.unwrap_or(last).max(1));
-        Columns { first, last: last.min(first + fit - 1), left, pitch }
+        Columns { first, last: last.min(first + fit - 1), left, right, pitch }
     }
 
     /// The entry at which the Tab key stops: the selected one, otherwise the last that is drawn.
@@ -218,8 +235,8 @@ impl Columns {
         self.left + self.pitch * i32::try_from(index.saturating_sub(self.first)).unwrap_or_default()
     }
 
-    /// The indexes, and the title over the marks.
-    fn head(&self, scene: &Scene, layout: &Layout) -> Shape {
+    /// The indexes.
+    fn head(&self, layout: &Layout) -> Shape {
         let rows = layout.rows;
         let base = rows.first - rows.cell() / 2 - 90;
         let index = |index: u64| {
@@ -227,11 +244,6 @@ impl Columns {
             Shape::text(format!("index{index}"), "axis m", at, Anchor::Middle, index.to_string())
         };
         let mut parts: Vec<Shape> = (self.first..=self.last).map(index).collect();
-        let counted = scene.count.as_ref().filter(|_| layout.beside == Beside::All);
-        if let Some(counted) = rows.role.and(counted) {
-            let at = Point::new(rows.mark, base);
-            parts.push(Shape::text("what", "lab2", at, Anchor::Middle, &*counted.what));
-        }
         if let Some(left) = rows.role.filter(|_| self.first > 1) {
             let earlier = tr!("{count} earlier", count = self.first - 1);
             parts.push(Shape::text(
@@ -263,7 +275,7 @@ impl Columns {
         let end = self::end(node);
         let height = rows.cell();
         let cell = |index: u64| {
-            let found = log.iter().rfind(|cell| cell.index == index);
+            let found = buffered(node).iter().chain(log).rfind(|cell| cell.index == index);
             let mut shape = self.cell(scene, place, found, index, height);
             if found.is_some_and(is_new) {
                 shape.class.push_str(" new");
@@ -327,7 +339,8 @@ impl Columns {
         let middle = Point::new((width + number + 50) / 2, base);
         parts.push(Shape::text("label", "v", middle, Anchor::Middle, &*seen));
         let sure = if cell.committed { "ok" } else { "hol" };
-        let class = format!("cell {sure} {}", hue(cell.epoch));
+        let in_memory = is_in_memory(node, cell);
+        let class = format!("cell {} {}", if in_memory { "memory" } else { sure }, hue(cell.epoch));
         let vocabulary = &scene.vocabulary;
         let known = match cell.committed {
             true => tr!(", known to be {decided}", decided = lookup(vocabulary.decided)),
@@ -343,7 +356,8 @@ impl Columns {
             index,
             node = node.name,
             epoch = lookup(vocabulary.epoch)
-        ) + &known;
+        ) + &known
+            + if in_memory { tr!(", not on disk yet") } else { "" };
         let key = Target::Cell(place, index).to_string();
         Shape::new(key, class, at, Form::Group { parts }).labelled("button", words)
     }
@@ -369,7 +383,9 @@ fn mark(
         parts.push(Shape::new("tick", "sign", Point::default(), Form::Path { data }));
     }
     let epoch = latest_view(&scene.nodes[place]).map(|view| view.epoch).unwrap_or_default();
-    let same = before.and_then(|scene| scene.count.as_ref()).filter(|it| it.what == counted.what);
+    let same = before
+        .and_then(|scene| scene.count.as_ref())
+        .filter(|it| (it.kind, &it.what) == (counted.kind, &counted.what));
     let is_new = is_known && same.is_some_and(|before| !before.known.contains(node));
     let (sure, new) = (if is_known { "ok" } else { "hol" }, if is_new { " new" } else { "" });
     let class = format!("cell mark {sure} {}{new}", hue(epoch));

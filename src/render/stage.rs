@@ -16,7 +16,7 @@ use super::{Anchor, Form, Frame, Point, Shape, hue, px};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
-use crate::protocol::headline::in_words;
+use crate::protocol::headline::{Count, in_words};
 use crate::protocol::sort::sort_by_number;
 use crate::protocol::time::Micros;
 use crate::session::scene::{ClientScene, MessageEnd, MessageScene, NodeScene, Scene};
@@ -53,7 +53,7 @@ pub struct Stage {
     pub describe: fn(&Scene) -> String,
     /// The lanes that this stage adds to the timeline.
     pub lanes: fn(&Scene) -> Vec<Lane>,
-    /// True if members are drawn at the right edge too, so that no panel may cover it.
+    /// True if members are drawn at the right edge too.
     pub has_members_on_the_right: bool,
 }
 
@@ -97,6 +97,7 @@ impl Stage {
         all.extend(trails);
         let nodes = || figures(scene, &layout);
         all.extend(nodes().filter_map(|(at, it)| node::timer_arc(at, it, &layout, look.clock)));
+        all.extend(super::gauges::shapes(scene, &layout, look.clock));
         let clients = scene.clients.iter().enumerate();
         all.extend(clients.map(|(at, it)| client(at, it, &layout)));
         // The speed meter shares the last line with the clients.
@@ -302,8 +303,10 @@ fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Ve
         std::iter::once(layout.body(at)).chain(node::labels(at, node, layout))
     });
     let mut taken: Vec<Bounds> = nodes.chain(clients).collect();
+    let is_entry_or_read = |count: &Count| count.entry.is_some() || count.is_pending;
     // While there is a leader and nothing is counted, replies only show that their senders are up.
-    let is_counting = scene.count.is_some() || scene.leader().is_none();
+    let is_counting =
+        scene.count.as_ref().is_some_and(is_entry_or_read) || scene.leader().is_none();
     let drawn = by_direction(scene).into_iter().filter_map(|(from, to, messages)| {
         let (start, end) = (center(from, scene, layout)?, center(to, scene, layout)?);
         let exit = |of: &MessageEnd, at: Point, to: Point| match of {

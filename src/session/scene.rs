@@ -1,5 +1,6 @@
 //! The scene after one step, without any protocol's types: everything that a picture or a table needs.
 
+use super::extras::Extras;
 use crate::language::tr;
 use crate::protocol::cluster::{MemberRole, NodeId};
 use crate::protocol::command::{Reply, written};
@@ -56,8 +57,10 @@ pub struct Scene {
     pub headline: String,
     /// How fast clients get replies, if there is a load or disk writes take time.
     pub speed: Option<String>,
-    /// What the headline counts.
+    /// What the picture counts, which is usually what the headline counts.
     pub count: Option<Count>,
+    /// The other counts, and the optional parts of the picture.
+    pub extras: Extras,
     /// The configuration that the leader uses, or a candidate if there is no leader. It is set only if the membership
     /// changes.
     pub members: Option<MembersView>,
@@ -180,11 +183,13 @@ pub struct NodeScene {
     pub paused: bool,
     /// True if all its writes have been fsynced.
     pub synced: bool,
+    /// The start and the end of the fsync in progress.
+    pub fsync: Option<(Micros, Micros)>,
     /// The speed of its clock, in thousandths of the true time.
     pub clock: u32,
     /// Its role, term and log, or `None` while it is down.
     pub view: Option<Rc<NodeView>>,
-    /// For a crashed node, the state that it would recover from its disk.
+    /// The state that it would recover from its disk, if it is down or has writes that are not fsynced yet.
     pub disk_view: Option<Rc<NodeView>>,
     /// Its variables, by the paper's names.
     pub variables: Vec<NodeVariable>,
@@ -341,7 +346,9 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
     let (says, claim) = world.headline();
     let nodes: Vec<NodeScene> =
         world.cluster().nodes().map(|node| node_scene(world, node)).collect();
+    let extras = Extras::of(world);
     Scene {
+        count: extras.default_count(claim.count, &nodes),
         vocabulary: world.protocol().profile().vocabulary,
         service: world.service_view(),
         roles: world.protocol().profile().roles,
@@ -360,7 +367,7 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
             && world.settings().is_on(&recipe::resource::FENCING),
         headline: fill(says, &claim.facts),
         speed: speed(world),
-        count: claim.count,
+        extras,
         ballots,
         lower_ballots,
         broken: world.breaches().iter().map(|breach| breach.invariant).collect(),
@@ -395,6 +402,7 @@ fn node_scene(world: &World, node: NodeId) -> NodeScene {
         up: host.process.is_some(),
         paused: host.paused,
         synced: host.disk.is_synced(),
+        fsync: host.disk.syncing.as_ref().map(|sync| (sync.began, sync.due)),
         clock: host.clock,
         view: world.node_view(node).map(Rc::new),
         disk_view: world.disk_view(node).map(Rc::new),

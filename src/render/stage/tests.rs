@@ -53,7 +53,7 @@ fn letter(class: &str) -> (i32, i32) {
         () if has("nm") && has("tiny") => (120, 76),
         () if has("nm") => (240, 150),
         () if has("role") => (150, 80),
-        () if has("enough") || has("phase") => match () {
+        () if has("enough") || has("phase") || has("subject") => match () {
             () if has("large") => (170, 86),
             () if has("small") => (120, 62),
             () => (140, 72),

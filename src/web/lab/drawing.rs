@@ -6,6 +6,7 @@ use super::state::LabState;
 use super::turns::{Part, Turns};
 use super::views::{Look, ViewCache};
 use crate::link::View;
+use crate::render::emphasis::Emphasis;
 use crate::render::layout::Beside;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::target::Target;
@@ -24,6 +25,8 @@ pub struct Drawing {
     /// The shapes next to the nodes, such as their logs and the quorum count.
     pub beside: Rc<Vec<Shape>>,
     beside_of: Option<(Rc<Scene>, Frame, Option<Target>)>,
+    /// The scene on the stage, the host's emphasis, and the scene with that emphasis.
+    emphasized: Option<(Rc<Scene>, Emphasis, Rc<Scene>)>,
     /// The timeline and the views other than the stage.
     pub views: ViewCache,
     pub(super) turns: Turns,
@@ -34,6 +37,14 @@ pub struct Drawing {
 /// height, and whether there is a caption, a panel and a presenter.
 type Room = (View, bool, u32, bool, bool, bool);
 
+fn emphasized(scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
+    let mut scene = scene.clone();
+    if *emphasis != Emphasis::default() {
+        emphasis.apply(Rc::make_mut(&mut scene));
+    }
+    scene
+}
+
 impl Default for Drawing {
     fn default() -> Drawing {
         Drawing {
@@ -42,6 +53,7 @@ impl Default for Drawing {
             shapes: Rc::default(),
             beside: Rc::default(),
             beside_of: None,
+            emphasized: None,
             views: ViewCache::new(),
             turns: Turns::default(),
             room: None,
@@ -95,6 +107,8 @@ impl Drawing {
         // A node is marked as selected only while the panel is open.
         let selected = options.panel.map(|_| options.inspected_node);
         let (scene, clock) = state.on_stage();
+        let emphasis = host.map(LabHost::emphasis).unwrap_or_default();
+        let scene = &self.emphasize(scene, &emphasis);
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
         let mut shapes = state.run.stage().shapes(scene, params);
         pointer.show(&mut shapes);
@@ -115,8 +129,9 @@ impl Drawing {
             let drawn = self.beside_of.as_ref().map(|(scene, ..)| scene);
             let before = state.run.shown.before.as_ref().or(drawn);
             let before = before.filter(|before| before.step + 1 == scene.step);
+            let before = before.map(|before| emphasized(before, &emphasis));
             let (stage, seen) =
-                (state.run.stage(), Seen { selected: key.2, before: before.map(|it| &**it) });
+                (state.run.stage(), Seen { selected: key.2, before: before.as_deref() });
             let mut beside = (stage.beside)(scene, &(stage.layout)(scene, self.frame, kind), seen);
             if let Some(host) = host {
                 host.highlight(state, &mut beside);
@@ -124,6 +139,14 @@ impl Drawing {
             self.beside = Rc::new(beside);
             self.beside_of = Some(key);
         }
+    }
+
+    /// Applies the emphasis once for each scene, instead of once for each frame.
+    fn emphasize(&mut self, scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
+        let cached = self.emphasized.take();
+        let cached = cached.filter(|(of, with, _)| Rc::ptr_eq(of, scene) && with == emphasis);
+        let fresh = || (scene.clone(), emphasis.clone(), emphasized(scene, emphasis));
+        self.emphasized.insert(cached.unwrap_or_else(fresh)).2.clone()
     }
 
     /// Puts back the nodes' captions as they are on the screen, because their countdowns are slow to lay out and paint.

@@ -170,10 +170,8 @@ impl LabParts<'_> {
 
     fn stage(&self) -> Html {
         let state = self.state;
-        let keeps_off = state.run.stage().has_members_on_the_right;
-        let class = if keeps_off { "stagebox beside" } else { "stagebox" };
         html! {
-            <section {class} aria-label={tr!("Cluster")}>
+            <section class="stagebox" aria-label={tr!("Cluster")}>
                 { self.words() }
                 { self.picture() }
                 if self.state.on_stage().0.members.as_ref().is_some_and(|members| members.is_joint()) {

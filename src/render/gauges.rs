@@ -1,0 +1,156 @@
+//! The line under a node's log. It shows what the node is waiting for: its lease, its fsync, its election timeout, or
+//! the messages that synchronize it with a new leader.
+
+use super::layout::{Beside, Layout, count, tenths};
+use super::node::{latest_view, shortened};
+use super::{Anchor, Form, Length, Point, Shape, hue};
+use crate::language::tr;
+use crate::protocol::time::Micros;
+use crate::session::scene::{MessageEnd, NodeScene, Scene, TimerScene};
+
+/// The height of a bar, the width of a letter, and the space between a bar and its label.
+const BAR: i32 = 60;
+const LETTER: i32 = 66;
+const SPACE: i32 = 60;
+
+/// The height that a label needs between two rows.
+const LINE: i32 = 130;
+
+/// The messages that start ZooKeeper's three ways to synchronize a follower.
+const SYNC_KINDS: [&str; 3] = ["DIFF", "TRUNC", "SNAP"];
+
+/// A label, with a bar if it is about time.
+struct Gauge {
+    class: String,
+    label: String,
+    /// The bar's length and its filled part, in thousandths of the longest possible bar.
+    bar: Option<(u64, u64)>,
+}
+
+/// Draws the gauges of all nodes at an instant.
+pub(super) fn shapes(scene: &Scene, layout: &Layout, clock: Micros) -> Vec<Shape> {
+    let has_rows = matches!(layout.beside, Beside::All | Beside::Logs)
+        && !layout.is_row
+        && scene.service.is_none()
+        && scene.nodes.iter().all(|node| node.part.is_none());
+    let nodes = scene.nodes.iter().enumerate().filter(|(_, node)| has_rows && node.up);
+    let line = |(index, node): (usize, &NodeScene)| {
+        let all = [
+            lease(node, clock),
+            timeout(scene, node, clock),
+            fsync(node, clock),
+            synchronization(scene, index),
+        ];
+        line(scene, index, all.into_iter().flatten(), layout)
+    };
+    nodes.flat_map(line).collect()
+}
+
+/// Lays out a node's gauges from left to right, as far as they fit.
+fn line(
+    scene: &Scene,
+    index: usize,
+    gauges: impl Iterator<Item = Gauge>,
+    layout: &Layout,
+) -> Vec<Shape> {
+    let rows = layout.rows;
+    let (mut x, right) = rows.log;
+    let room = rows.pitch - rows.cell();
+    // Until some node has an entry, the gauges take the place of the logs.
+    let has_logs = scene.nodes.iter().filter_map(latest_view).any(|view| !view.log.is_empty());
+    let below = if has_logs { rows.cell() / 2 + (room / 2).min(110) } else { 0 };
+    let y = (rows.middle(index) + below).min(tenths(layout.frame.height) - 50);
+    let full =
+        u64::try_from(((right - x) / 4).min(if has_logs { 900 } else { 1_800 })).unwrap_or(0);
+    let mut all = Vec::new();
+    for (number, Gauge { class, label, bar }) in gauges.enumerate() {
+        if let Some((length, filled)) = bar.filter(|_| x + full as i32 <= right) {
+            let rect = |key: &str, share: u64| {
+                let width = Length((full * share / 1_000) as i32);
+                let form = Form::Rect { width, height: Length(BAR), corner: Length(BAR / 2) };
+                Shape::new(key, key, Point::default(), form)
+            };
+            let parts = vec![rect("whole", length), rect("filled", filled.min(length))];
+            let (key, at) = (format!("timer-{index}-{number}"), Point::new(x, y - BAR / 2));
+            all.push(Shape::new(key, format!("span {class}"), at, Form::Group { parts }));
+            x += full as i32 + SPACE;
+        }
+        let letters = usize::try_from((right - x) / LETTER).unwrap_or_default();
+        if letters >= 5 && (room >= LINE || !has_logs) {
+            // Like the captions, the labels are redrawn less often than the bars.
+            let (key, label) = (format!("caption-{index}-{number}"), shortened(&label, letters));
+            let at = Point::new(x, y + 42);
+            x += LETTER * count(label.chars().count()) + 2 * SPACE;
+            all.push(Shape::text(key, "lab2 gauged", at, Anchor::Start, label));
+        }
+    }
+    all
+}
+
+fn timer<'s>(node: &'s NodeScene, name: &str) -> Option<&'s TimerScene> {
+    node.timers.iter().find(|timer| timer.name == name)
+}
+
+/// The time until a timer fires, by the node's own clock.
+fn left(node: &NodeScene, timer: &TimerScene, clock: Micros) -> u64 {
+    timer.due.saturating_sub(clock).0.saturating_mul(node.clock.into()) / 1_000
+}
+
+fn thousandths(part: u64, whole: u64) -> u64 {
+    (part.saturating_mul(1_000) / whole.max(1)).min(1_000)
+}
+
+/// A leader's lease, as a bar that runs out.
+fn lease(node: &NodeScene, clock: Micros) -> Option<Gauge> {
+    let view = node.view.as_ref().filter(|view| view.uses_lease)?;
+    let (label, filled) = match timer(node, "lease") {
+        Some(timer) => {
+            let left = left(node, timer, clock);
+            (tr!("lease: {ms} ms", ms = left.div_ceil(1_000)), thousandths(left, timer.length.0))
+        }
+        None => (tr!("no lease").to_string(), 0),
+    };
+    Some(Gauge { class: hue(view.epoch), label, bar: Some((1_000, filled)) })
+}
+
+/// The election timeout that a node picked. All bars have the same scale, so the shortest one runs out first.
+fn timeout(scene: &Scene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
+    let own = timer(node, "election").filter(|_| scene.extras.timeouts)?;
+    let all = scene.nodes.iter().filter_map(|node| timer(node, "election"));
+    let longest = all.map(|timer| timer.length.0).max()?;
+    // A timer that is fired by hand does not run.
+    let left = if scene.timers_manual { own.length.0 } else { left(node, own, clock) };
+    Some(Gauge {
+        class: "t0".to_string(),
+        label: tr!("timeout: {ms} ms", ms = own.length.0.div_ceil(1_000)),
+        bar: Some((thousandths(own.length.0, longest), thousandths(left, longest))),
+    })
+}
+
+/// An fsync in progress, as a bar that fills.
+fn fsync(node: &NodeScene, clock: Micros) -> Option<Gauge> {
+    let (began, due) = node.fsync?;
+    let done = thousandths(clock.saturating_sub(began).0, due.saturating_sub(began).0);
+    Some(Gauge { class: "t0".to_string(), label: "fsync".to_string(), bar: Some((1_000, done)) })
+}
+
+/// Names the messages that synchronize a follower. They travel together, so the link has room only for their number.
+fn synchronization(scene: &Scene, index: usize) -> Option<Gauge> {
+    let me = MessageEnd::Node(index);
+    let incoming = scene.messages.iter().filter(|message| message.to == me);
+    let mut kinds: Vec<&str> = incoming.map(|message| message.kind).collect();
+    kinds.dedup();
+    let reported = scene.messages.iter().filter(|message| message.from == me).find_map(|message| {
+        let (_, zxid) = message.fields.iter().find(|(name, _)| *name == "lastZxid")?;
+        Some(format!("{}: lastZxid {zxid}", message.kind))
+    });
+    let label = if kinds.iter().any(|kind| SYNC_KINDS.contains(kind)) {
+        tr!("awaits {messages}", messages = kinds.join(", "))
+    } else if let Some(reported) = reported {
+        reported
+    } else {
+        scene.nodes[index].view.as_ref()?.buffered.first()?;
+        tr!("buffered in memory").to_string()
+    };
+    Some(Gauge { class: String::new(), label, bar: None })
+}
