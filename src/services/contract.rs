@@ -8,6 +8,7 @@
 use super::layer::{Node, Parts};
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use crate::protocol::command::{CallId, Command, Operation, Origin, Reply};
+use crate::protocol::consequence::Consequence;
 use crate::protocol::digest::Digest;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::{AnyMessage, AnyNode, Input, Step, Witness};
@@ -27,6 +28,7 @@ use crate::protocol::{LinkState, Message, Timer};
 use std::fmt::Display;
 use std::hash::Hash;
 use std::marker::PhantomData;
+use std::rc::Rc;
 
 /// A service, as the state of its process on one node.
 pub trait Service: Clone + 'static {
@@ -119,6 +121,10 @@ pub trait Service: Clone + 'static {
     fn observe(ghost: &mut Self::Ghost, nodes: Nodes<Self>) -> Vec<(&'static str, String)>;
     /// True while there is only background activity, for which the page need not slow down.
     fn is_idle(ghost: &Self::Ghost, now: Micros) -> bool;
+    /// The last expiry or stale read, with its step.
+    fn consequence(_ghost: &Self::Ghost) -> Option<&(u64, Rc<Consequence>)> {
+        None
+    }
     /// The global values that conditions can read. Random runs read `committedRevision`, and wait for `converged`.
     fn globals(ghost: &Self::Ghost, nodes: Nodes<Self>) -> Vec<(&'static str, Value)>;
     /// What its stage draws.

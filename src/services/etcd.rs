@@ -43,6 +43,7 @@ use super::recipe::{self, Kind, WORK, observer};
 use crate::language::tr;
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::{Command, Operation, Origin};
+use crate::protocol::consequence::Consequence;
 use crate::protocol::domain::Domain;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::AnyNode;
@@ -63,6 +64,7 @@ use invariants::Ghost;
 use kubernetes::{API_SERVER, ApiServer, Component, KUBECTL, Kubectl};
 use message::Message;
 use server::Server;
+use std::rc::Rc;
 
 type Outbox<'o, 's> = contract::Outbox<'o, 's, Etcd>;
 
@@ -384,6 +386,10 @@ impl Service for Etcd {
 
     fn is_idle(ghost: &Ghost, now: Micros) -> bool {
         ghost.idle_from.is_some_and(|from| from < now)
+    }
+
+    fn consequence(ghost: &Ghost) -> Option<&(u64, Rc<Consequence>)> {
+        ghost.consequence.as_ref()
     }
 
     fn globals(ghost: &Ghost, nodes: Nodes<Self>) -> Vec<(&'static str, Value)> {

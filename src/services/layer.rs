@@ -6,6 +6,7 @@
 use super::contract::{Moment, Nodes, Outbox, Service};
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use crate::protocol::command::{CallId, Command, Operation, Origin};
+use crate::protocol::consequence::Consequence;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::{
     AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Input, Step, TimerNames, Witness,
@@ -27,6 +28,7 @@ use crate::protocol::{Message, NodeStatus, Timer};
 use crate::protocols::all_protocols;
 use std::any::Any;
 use std::marker::PhantomData;
+use std::rc::Rc;
 use std::sync::OnceLock;
 
 /// The [`AnyProtocol`] of a service. The underlying protocol's code must be loaded before the first use.
@@ -407,6 +409,10 @@ impl<S: Service> AnyService for Layer<S> {
 
     fn is_idle(&self, ghost: &AnyGhost, now: Micros) -> bool {
         S::is_idle(&ghost.read::<Ghosts<S>>().1, now)
+    }
+
+    fn consequence<'g>(&self, ghost: &'g AnyGhost) -> Option<&'g (u64, Rc<Consequence>)> {
+        S::consequence(&ghost.read::<Ghosts<S>>().1)
     }
 
     fn globals(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Vec<(&'static str, Value)> {

@@ -41,6 +41,7 @@ use super::words::Parsed;
 use crate::language::tr;
 use crate::protocol::cluster::{ClientId, NodeId};
 use crate::protocol::command::{Command, Operation, Origin, written};
+use crate::protocol::consequence::Consequence;
 use crate::protocol::domain::Domain;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Inspect;
@@ -58,6 +59,7 @@ use client::{CLIENT, Client};
 use invariants::Ghost;
 use message::Message;
 use server::Server;
+use std::rc::Rc;
 use tree::Transaction;
 
 type Outbox<'o, 's> = contract::Outbox<'o, 's, ZooKeeper>;
@@ -299,6 +301,10 @@ impl Service for ZooKeeper {
 
     fn is_idle(ghost: &Ghost, now: Micros) -> bool {
         ghost.idle_from < now
+    }
+
+    fn consequence(ghost: &Ghost) -> Option<&(u64, Rc<Consequence>)> {
+        ghost.consequence.as_ref()
     }
 
     fn globals(ghost: &Ghost, nodes: Nodes<Self>) -> Vec<(&'static str, Value)> {

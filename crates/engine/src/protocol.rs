@@ -8,6 +8,7 @@
 pub mod clock;
 pub mod cluster;
 pub mod command;
+pub mod consequence;
 pub mod design_choice;
 pub mod digest;
 pub mod domain;

@@ -3,6 +3,7 @@
 pub mod action;
 pub mod adversary;
 pub mod client;
+pub mod consequences;
 pub mod disk;
 pub mod event;
 pub mod explore;
@@ -13,6 +14,7 @@ pub mod local;
 pub mod network;
 pub mod observer;
 pub mod random;
+mod routine;
 pub mod swarm;
 pub mod trace;
 pub mod world;

@@ -43,9 +43,6 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
     ("{client}'s stale write was accepted.", |now| now.ghost.locks.wrote_late(true, now)),
     ("{several} clients claim to hold the lock.", |now| now.ghost.locks.several_believe(now)),
     ("{holder} holds the lock.", |now| now.ghost.locks.holder(now)),
-    ("{client} read from a stale revision.", |now| {
-        now.claim(now.is_led, facts![client = now.ghost.has_read_the_past?])
-    }),
     ("{client}'s watch has fallen behind.", is_silent),
     ("Revision {revision} is committed.", is_committed),
 ];

@@ -12,6 +12,7 @@ use super::store::{Change, KeyValue, Replica};
 use super::{Etcd, locks, parse};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
+use crate::protocol::consequence::{Consequence, StaleRead};
 use crate::protocol::digest::Digest;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::invariant::Invariant;
@@ -67,8 +68,10 @@ pub struct Ghost {
     pub idle_from: Option<Micros>,
     /// The deployments that were deleted.
     pub deleted: Objects,
-    /// The client that received the last reply, if that reply was older than an earlier one.
-    pub has_read_the_past: Option<NodeId>,
+    /// The last expiry or stale read, with its step.
+    pub consequence: Option<(u64, Rc<Consequence>)>,
+    /// The current step.
+    step: u64,
     pub locks: Observer,
     /// True if the resource received a write in this step.
     is_written: bool,
@@ -138,7 +141,8 @@ impl Ghost {
 
     /// A request may arrive, be committed and get its reply within one step, so these are checked in that order.
     pub(super) fn observe(&mut self, nodes: &Nodes<Etcd>) -> Vec<(&'static str, String)> {
-        let (overheard, (_, at)) = (std::mem::take(&mut self.overheard), nodes.witness.now());
+        let (overheard, (step, at)) = (std::mem::take(&mut self.overheard), nodes.witness.now());
+        self.step = step;
         let is_request =
             |message: &Message| matches!(message, Message::Request(..) | Message::ApiRequest(..));
         for (call, request) in overheard.iter().filter(|(_, it)| is_request(it)).cloned() {
@@ -245,6 +249,12 @@ impl Ghost {
                 }
                 (Request::Revoke(id), Outcome::Ok) => {
                     self.life(*id).ended.get_or_insert((now, is_of_member));
+                    if is_of_member {
+                        let deleted = self.store.history.iter_from(changes);
+                        let keys = deleted.map(|it| it.after.key.to_string()).collect();
+                        let expiry = Consequence::LeaseExpired { lease: *id, keys };
+                        self.consequence = Some((step, Rc::new(expiry)));
+                    }
                 }
                 _ => {}
             }
@@ -359,7 +369,11 @@ impl Ghost {
         }
         self.acknowledged = self.acknowledged.max(*revision);
         let is_past = request.is_read() && *revision < before;
-        self.has_read_the_past = is_past.then_some(asked.call.client);
+        if is_past {
+            let (read, current) = (Some(revision.to_string()), Some(self.acknowledged.to_string()));
+            let read = StaleRead { client: client.to_string(), key: None, read, current };
+            self.consequence = Some((self.step, Rc::new(Consequence::StaleRead(read))));
+        }
         let is_stale = is_past && !request.is_serializable();
         if is_stale {
             self.breach(FRESH_READS, tr!("{client} read revision {revision}, but revision {before} was acknowledged before the read began.", client, revision, before));

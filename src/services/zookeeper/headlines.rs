@@ -38,9 +38,6 @@ pub const HEADLINES: &[Headline<ZooKeeper>] = &[
         locks.lock.as_ref().filter(|it| it.kind == Kind::Controller).and(locks.holder(now))
     }),
     ("{holder} holds the lock.", |now| now.ghost.locks.holder(now)),
-    ("{client} read a stale value.", |now| {
-        now.claim(now.is_led, facts![client = now.ghost.has_read_the_past?])
-    }),
     ("{client}'s view is out of date.", |now| {
         some_client(now, &|client, _| is_outdated(now.ghost, &client.program))
     }),

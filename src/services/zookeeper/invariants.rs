@@ -15,6 +15,7 @@ use super::watches::{Event, Watch, WatchType, Watches};
 use super::{ZooKeeper, transaction_of};
 use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::consequence::{Consequence, StaleRead};
 use crate::protocol::digest::Digest;
 use crate::protocol::invariant::Invariant;
 use crate::protocol::shared_vec::SharedVec;
@@ -62,6 +63,8 @@ pub struct Ghost {
     pub idle_from: Micros,
     /// The client that received the last reply, if that reply was stale.
     pub has_read_the_past: Option<NodeId>,
+    /// The last expiry or stale read, with its step.
+    pub consequence: Option<(u64, Rc<Consequence>)>,
     /// The digest of the tree after each transaction.
     digests: SharedVec<(Zxid, u64)>,
     past: Past,
@@ -139,6 +142,9 @@ impl Ghost {
         let right = self.tree.work_out(packet, zxid);
         self.tree.zxid = zxid;
         self.has_read_the_past = None;
+        if let Some(expiry) = expiry(changes).filter(|_| packet.xid == EXPIRY_XID) {
+            self.consequence = Some((nodes.witness.now().0, Rc::new(expiry)));
+        }
         for change in changes {
             self.check_change(change, packet.xid == EXPIRY_XID, nodes);
             self.past.record(zxid, change, &self.tree);
@@ -246,7 +252,7 @@ impl Ghost {
             Some(Message::ConnectReply(_, zxid)) => seen.connected = *zxid,
             Some(Message::Event(_)) => self.locks.see_event(node),
             Some(Message::Reply(xid, zxid, outcome)) if let Some(handle) = &seen.handle => {
-                self.check_answer(node, handle, (*xid, *zxid), outcome);
+                self.check_answer(nodes, handle, (*xid, *zxid), outcome);
                 self.check_events(&handle.watches, &seen, *zxid, nodes.name(node));
                 seen.answered = *zxid;
             }
@@ -264,7 +270,7 @@ impl Ghost {
 
     fn check_answer(
         &mut self,
-        node: NodeId,
+        nodes: &Nodes,
         handle: &Handle,
         (xid, zxid): (u64, Zxid),
         outcome: &Outcome,
@@ -298,9 +304,20 @@ impl Ghost {
                 tr!("{client} receives \"{outcome}\" for {request}, but the log up to {zxid} gives a different result.", client, outcome, request = asked.request, zxid),
             );
         }
-        let is_get = matches!(first.request, Request::Read { read: Read::Get, .. });
-        self.has_read_the_past =
-            (is_get && self.tree.read(&first.request).value() != outcome.value()).then_some(node);
+        self.has_read_the_past = None;
+        if let Request::Read { read: Read::Get, path, .. } = &first.request
+            && let current = self.tree.read(&first.request)
+            && current.value() != outcome.value()
+        {
+            let data = |outcome: &Outcome| match outcome {
+                Outcome::Data(node) => Some(node.data.to_string()),
+                _ => None,
+            };
+            let (client, key) = (client.to_string(), Some(path.to_string()));
+            let read = StaleRead { client, key, read: data(outcome), current: data(&current) };
+            self.consequence = Some((nodes.witness.now().0, Rc::new(Consequence::StaleRead(read))));
+            self.has_read_the_past = Some(nodes.witness.changed());
+        }
     }
 
     /// Checks for missed watch events. ZooKeeper may miss only a znode that was created and deleted while the client was
@@ -410,4 +427,17 @@ pub fn clients<'w>(nodes: &Nodes<'w>) -> Vec<(NodeId, &'w Client, &'w Handle)> {
         _ => None,
     };
     nodes.all().into_iter().filter_map(client).collect()
+}
+
+/// Describes the expiry of the session that these changes close.
+fn expiry(changes: &[Change]) -> Option<Consequence> {
+    let (mut client, mut znodes) = (None, Vec::new());
+    for change in changes {
+        match change {
+            Change::CloseSession(session) => client = Some(session.client.to_string()),
+            Change::Delete(path) => znodes.push(path.to_string()),
+            _ => {}
+        }
+    }
+    Some(Consequence::SessionExpired { client: client?, znodes })
 }

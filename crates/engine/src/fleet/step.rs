@@ -249,6 +249,7 @@ impl Fleet {
             // Only leaders get requests, reads go through the log, and the placer retries rejected orders.
             Effect::Write { .. }
             | Effect::NoteBroadcast { .. }
+            | Effect::NoteOverwrite(_)
             | Effect::Read { .. }
             | Effect::Reply { .. }
             | Effect::Close(_)

@@ -243,11 +243,14 @@ pub fn compete<P: Protocol>(now: &Moment<P>, candidates: NodeSet) -> Option<Clai
     }
 }
 
-/// A stale leader is still acting, although a new one has been elected.
+/// A stale leader is still acting, although a new one has been elected and can commit.
 pub fn leads_no_more<P: Protocol>(now: &Moment<P>) -> Option<Claim> {
     let (leader, _) = now.leader()?;
     let (old, _) = now.leaders().find(|(node, _)| *node != leader)?;
-    now.claim(facts![old, leader])
+    let replies = |node: &NodeId| !now.cuts.contains(&(*node, leader));
+    let quorum = (now.hearers(leader) & now.voters()).iter().filter(replies).count();
+    let count = capitalised(&in_words(now.leaders().count()));
+    now.claim(facts![old, leader, count]).filter(|_| 2 * quorum > now.voters().len())
 }
 
 /// A leader is still acting, although a majority has moved to a later epoch, and there is no new leader yet.

@@ -3,6 +3,7 @@
 use super::clock::Clock;
 use super::cluster::{ClientId, Cluster, NodeId};
 use super::command::{Command, Operation, Origin, Reply};
+use super::consequence::{LostEntry, Overwrite};
 use super::erased::{AnyMessage, AnyStable};
 use super::fact::{Citation, Fact};
 use super::options::{OptionSpec, Settings};
@@ -60,6 +61,8 @@ pub enum Effect {
         /// The primary's epoch, and the command's position in it.
         origin: Origin,
     },
+    /// Tells the observers that this node removed entries from its log.
+    NoteOverwrite(Box<Overwrite>),
     /// Applies the next entry to this node's state machine.
     Apply {
         /// The broadcast from which it comes.
@@ -213,6 +216,28 @@ impl<'a, P: Protocol> Outbox<'a, P> {
     /// Tells the observers that a primary sends a command for the first time.
     pub fn note_broadcast(&mut self, origin: Origin) {
         self.effects.push(Effect::NoteBroadcast { origin });
+    }
+
+    /// Tells the observers that a leader's entries replace these entries of this node's log.
+    pub fn note_overwrite(&mut self, leader: NodeId, rule: &'static Rule, entries: Vec<LostEntry>) {
+        self.note_removal(Overwrite::new(self.me, leader, rule, entries));
+    }
+
+    /// Tells the observers that this node cuts these entries off its log, because a leader lacks them.
+    pub fn note_truncation(
+        &mut self,
+        leader: NodeId,
+        rule: &'static Rule,
+        entries: Vec<LostEntry>,
+    ) {
+        let overwrite = Overwrite::new(self.me, leader, rule, entries);
+        self.note_removal(Overwrite { is_truncation: true, ..overwrite });
+    }
+
+    fn note_removal(&mut self, overwrite: Overwrite) {
+        if !overwrite.entries.is_empty() {
+            self.effects.push(Effect::NoteOverwrite(Box::new(overwrite)));
+        }
     }
 
     /// Adds an effect for which there is no shorter method, such as applying an entry.

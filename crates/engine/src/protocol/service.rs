@@ -6,6 +6,7 @@
 
 use super::cluster::{ClientId, NodeId};
 use super::command::Operation;
+use super::consequence::Consequence;
 use super::erased::{AnyGhost, AnyMessage, AnyNode, Witness};
 use super::time::Micros;
 use super::value::Value;
@@ -63,6 +64,10 @@ pub trait AnyService {
     fn owns(&self, message: &AnyMessage) -> bool;
     /// True while there is only background activity, such as the renewal of Leases.
     fn is_idle(&self, ghost: &AnyGhost, now: Micros) -> bool;
+    /// The last expiry or stale read, with its step.
+    fn consequence<'g>(&self, _ghost: &'g AnyGhost) -> Option<&'g (u64, Rc<Consequence>)> {
+        None
+    }
     /// Its global values, by name.
     fn globals(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Vec<(&'static str, Value)>;
     /// The service as its stage draws it; the text says the same in words.

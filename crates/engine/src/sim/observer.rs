@@ -6,7 +6,10 @@
 
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::{Command, Origin};
+use crate::protocol::consequence::LostEntry;
 use crate::protocol::shared_vec::SharedVec;
+use crate::sim::consequences::Consequences;
+use crate::sim::routine::Routine;
 use crate::sim::zookeeper_guarantees;
 use litemap::LiteMap;
 
@@ -32,6 +35,8 @@ pub struct Observer {
     begun: LiteMap<u64, SharedVec<Origin>>,
     /// True if a node delivered a different command than it or another node had delivered at the same position.
     disagreed: bool,
+    pub(super) consequences: Consequences,
+    pub(super) routine: Routine,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -95,6 +100,13 @@ impl Observer {
     /// The committed command at a zero-based position.
     pub fn committed_at(&self, position: usize) -> Option<&(Origin, Command)> {
         self.committed.get(position)
+    }
+
+    /// True if this entry is committed. Internal entries are not recorded, so a command's position may be below its index.
+    pub(super) fn is_committed(&self, entry: &LostEntry) -> bool {
+        let end = self.committed.len().min(entry.index as usize);
+        let mut earlier = (0..end).rev().filter_map(|at| Some(self.committed.get(at)?.0));
+        earlier.find(|origin| origin.counter <= entry.origin.counter) == Some(entry.origin)
     }
 
     /// The number of committed commands.

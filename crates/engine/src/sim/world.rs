@@ -3,6 +3,7 @@
 mod actions;
 mod after_event;
 mod connections;
+mod consequences;
 mod effects;
 mod node_view;
 mod preconditions;
@@ -26,7 +27,7 @@ pub use crate::deprecated::world::*;
 use crate::machine::key_value::KeyValue;
 use crate::protocol::clock::{Clock, PendingTimer};
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
-use crate::protocol::command::{Command, Operation, Reply, written};
+use crate::protocol::command::{CallId, Command, Operation, Reply, written};
 use crate::protocol::erased::{
     AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Erased, Input, Step,
 };

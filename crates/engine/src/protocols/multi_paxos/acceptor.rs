@@ -6,6 +6,7 @@ use super::options::NACK;
 use super::rules::*;
 use super::slots::{Decree, Filled, Slots, Vote};
 use crate::protocol::cluster::NodeId;
+use crate::protocol::consequence::LostEntry;
 use crate::protocol::fact::facts;
 use crate::protocol::outbox::Outbox;
 use crate::protocol::rule::Rule;
@@ -54,6 +55,11 @@ impl MultiPaxos {
         self.follow(leader, ballot, out);
         let (vote, had) = (Vote { ballot, decree }, self.stable.log.get(slot).cloned());
         out.cite(&ACCEPT, facts![slot, command = vote.decree, ballot, promised, had]);
+        if let Some(Vote { ballot, decree }) = had.clone().filter(|it| it.decree != vote.decree) {
+            let Decree { command, origin } = decree;
+            let lost = LostEntry { index: slot, epoch: ballot.epoch(), origin, command };
+            out.note_overwrite(leader, &ACCEPT, vec![lost]);
+        }
         if had.as_ref() != Some(&vote) || promised < Some(ballot) {
             self.stable.promised = promised.max(Some(ballot));
             self.stable.log.insert(slot, vote);

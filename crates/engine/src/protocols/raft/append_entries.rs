@@ -122,6 +122,11 @@ impl Raft {
             return false;
         }
         let own = self.stable.log.term(index + 1).unwrap_or(0);
+        let lost = self.stable.log.lost_from(index + 1);
+        match theirs {
+            Some(_) => out.note_overwrite(leader, &TRUNCATE_CONFLICT, lost),
+            None => out.note_truncation(leader, &TRUNCATE_CONFLICT, lost),
+        }
         self.stable.log.truncate(index);
         self.disk.truncate(index);
         let (at, deleted) = (index + 1, Places("entry", index + 1, last));

@@ -1,7 +1,8 @@
 //! The log: entries by index, from 1, and the comparison of two logs.
 
 use crate::protocol::cluster::Cluster;
-use crate::protocol::command::Command;
+use crate::protocol::command::{Command, Origin};
+use crate::protocol::consequence::LostEntry;
 use crate::protocol::digest::{Digest, Extension};
 use crate::protocol::inspect::Variable;
 use crate::protocol::membership::Configuration;
@@ -137,6 +138,16 @@ impl Log {
         for entry in entries {
             self.push(entry);
         }
+    }
+
+    /// The entries from an index on, as the observer records them when they are deleted.
+    pub(super) fn lost_from(&self, first: u64) -> Vec<LostEntry> {
+        let lost = |index| {
+            let Entry { term, command } = self.get(index)?.clone();
+            let origin = Origin { epoch: term, counter: index };
+            Some(LostEntry { index, epoch: term.into(), origin, command })
+        };
+        (first..=self.last_index()).filter_map(lost).collect()
     }
 
     /// Deletes every entry after `index`.

@@ -171,6 +171,14 @@ impl Raft {
             self.stable.log.compact(last.index);
         } else {
             out.cite(&INSTALL_SNAPSHOT, facts![leader, index = last.index]);
+            // The entries before a conflict may be part of the snapshot, so only the rest is certainly lost.
+            if !has_last {
+                out.note_overwrite(
+                    leader,
+                    &INSTALL_SNAPSHOT,
+                    self.stable.log.lost_from(last.index),
+                );
+            }
             self.stable.log = Log::after(last, snapshot.digest);
             self.disk.truncate(0);
         }

@@ -48,6 +48,7 @@ impl Zab {
         let history = &mut self.stable.history;
         let kept = history.index_up_to(zxid);
         out.cite(&DROP_UNKNOWN, facts![dropped = history.zxids(kept + 1, history.len()), leader]);
+        out.note_truncation(leader, &DROP_UNKNOWN, history.lost_after(kept));
         history.truncate(kept);
         self.delivered = self.delivered.min(kept);
         self.write(None, out);
@@ -115,7 +116,7 @@ impl Zab {
             return self.write(Some(OnSynced::WriteHistory(history)), out);
         }
         out.cite(&HISTORY_BEFORE_EPOCH, &[]);
-        self.take_over(history);
+        self.take_over(history, out);
         if is_paper {
             self.write_epoch(epoch, out);
         } else {
@@ -123,7 +124,14 @@ impl Zab {
         }
     }
 
-    fn take_over(&mut self, history: History) {
+    fn take_over(&mut self, history: History, out: &mut Outbox<Self>) {
+        let own = &self.stable.history;
+        if let Role::Following(following) = &self.role
+            && !own.is_prefix_of(&history)
+        {
+            let lost = own.lost_after(own.common_with(&history));
+            out.note_truncation(following.leader, &DROP_UNKNOWN, lost);
+        }
         self.delivered = self.delivered.min(history.len());
         self.stable.history = history;
     }
@@ -140,7 +148,7 @@ impl Zab {
 
     /// The history reaches the disk after f.a: the rule that forbids it is off.
     pub(super) fn write_history(&mut self, history: History, out: &mut Outbox<Self>) {
-        self.take_over(history);
+        self.take_over(history, out);
         self.write_epoch(self.stable.current_epoch, out);
     }
 

@@ -2,6 +2,7 @@
 
 use crate::protocol::cluster::Cluster;
 use crate::protocol::command::{Command, Origin};
+use crate::protocol::consequence::LostEntry;
 use crate::protocol::digest::Digest;
 use crate::protocol::inspect::Variable;
 use crate::protocol::shared_vec::SharedVec;
@@ -132,6 +133,15 @@ impl History {
         } else {
             Zxids(self.zxid(first), self.zxid(last))
         }
+    }
+
+    /// The transactions after an index, as the observer records them when they are discarded.
+    pub(super) fn lost_after(&self, kept: u64) -> Vec<LostEntry> {
+        let lost = |index| {
+            let Transaction { zxid, command } = self.get(index)?.clone();
+            Some(LostEntry { index, epoch: zxid.epoch.into(), origin: zxid.origin(), command })
+        };
+        (kept + 1..=self.len()).filter_map(lost).collect()
     }
 
     /// The index of a transaction.

@@ -493,6 +493,7 @@ impl Node {
             }
             Effect::Restore(state) => self.machine = KeyValue::restore(&state.records),
             Effect::NoteBroadcast { .. }
+            | Effect::NoteOverwrite(_)
             | Effect::Read { .. }
             | Effect::Reply { .. }
             | Effect::Close(_)

@@ -261,6 +261,7 @@ impl World {
             self.begin(EventKind::Request, Some(self.first_to_act(client, to)), Cause::You, true);
         let step = self.steps;
         let sequence = self.clients.ask(client, operation.clone(), to, step);
+        self.observer.consequences.reads.ask(CallId { client, sequence }, operation, step);
         self.tickets.insert(client, self.meter.ask(self.now));
         let service = self.protocol.service();
         self.remark(|cluster| {

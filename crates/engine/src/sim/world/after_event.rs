@@ -5,8 +5,6 @@ use crate::protocol::command::Origin;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::erased::Witness;
 use crate::protocol::headline::Claim;
-use crate::protocol::value::Value;
-use crate::translation::msg;
 
 impl World {
     /// Checks every node that the step changed. True if one became leader.
@@ -18,7 +16,9 @@ impl World {
             self.note_writers(node);
             let host = &mut self.hosts[node.index()];
             let before = led_epoch(host.status);
-            host.status = host.process.as_ref().map(|process| process.status());
+            let status = host.process.as_ref().map(|process| process.status());
+            self.observer.routine.stands_out |= status != host.status;
+            host.status = status;
             let now = led_epoch(host.status);
             elected |= now.is_some() && before.is_none();
             if now != before {
@@ -52,16 +52,13 @@ impl World {
         });
     }
 
-    /// The headline of this moment: its sentence as it stands in the protocol's list, and what it says. An invariant that
-    /// broke comes before all others.
+    /// The current headline: its template and its facts. A recent consequence comes first, then a violated invariant, and
+    /// then the protocol's own list.
     pub fn headline(&self) -> (&'static str, Claim) {
-        if let Some(breach) = self.breaches.last() {
-            let facts = vec![("invariant", Value::Word(breach.invariant.to_string()))];
-            return (msg!("{invariant} is violated."), Claim { facts, count: None });
+        match self.headline_consequence() {
+            Some(noticed) => noticed.what.headline(self.cluster()),
+            None => self.state_headline(),
         }
-        let cuts: Vec<(NodeId, NodeId)> = self.links.cuts().collect();
-        self.speed_headline()
-            .unwrap_or_else(|| self.protocol.headline(&self.ghost, &self.witness(), &cuts))
     }
 
     /// The world as an observer sees it between two events.

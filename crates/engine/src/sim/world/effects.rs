@@ -78,14 +78,16 @@ impl World {
         let mut exits = false;
         for effect in effects.drain(..) {
             match effect {
-                Effect::Write { .. } => {}
+                Effect::Write { .. } => self.observer.routine.is_eventful = true,
                 Effect::Send { to, letter, when } => {
                     self.hold_or_send(node, Endpoint::Node(to), Body::Protocol(letter), when);
                 }
                 Effect::SetTimer { timer, after } => self.set_timer(node, timer, &after),
                 Effect::CancelTimer(timer) => self.hosts[node.index()].put_timer(timer, None),
                 Effect::NoteBroadcast { origin } => self.observer.broadcast(node, origin),
+                Effect::NoteOverwrite(overwrite) => self.note_overwrite(*overwrite),
                 Effect::Apply { origin, command, answer, sessions } => {
+                    self.observer.consequences.note_applied(origin);
                     if !command.is_internal() {
                         self.observer.deliver(node, origin, &command);
                     }
@@ -101,6 +103,7 @@ impl World {
                 }
                 // The client is this node itself.
                 Effect::Reply { client, sequence, reply: reply @ Reply::Service(_) } => {
+                    self.observer.routine.is_eventful = true;
                     self.meter_reply(client, sequence, &reply);
                     self.clients.hear(client, sequence, &reply, 0, self.steps);
                 }

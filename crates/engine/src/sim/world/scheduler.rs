@@ -202,6 +202,7 @@ impl World {
         }
         let step = self.steps;
         self.clients.hear(client, sequence, reply, applied, step);
+        self.note_reply(CallId { client, sequence }, reply, applied);
         self.remark(|cluster| match reply {
             Reply::Done => {
                 tr!("{client} receives an acknowledgment for command {sequence}.", client, sequence)
@@ -293,6 +294,7 @@ impl World {
             .ask_again(client, target, step)
             .map(|state| (state.sequence, state.operation.clone()));
         if let Some((sequence, operation)) = again {
+            self.observer.consequences.note_retry(CallId { client, sequence });
             self.remark(|cluster| {
                 let operation = written(&operation.to_string());
                 tr!(
@@ -352,6 +354,7 @@ impl World {
         for breach in self.breaches.iter().filter(|breach| breach.step == event.step) {
             event.broke.push(breach.invariant);
         }
+        self.note_consequences(&event);
         event
     }
 }

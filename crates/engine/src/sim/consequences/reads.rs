@@ -1,0 +1,105 @@
+//! Detects stale reads from the clients' calls alone, without searching the whole history.
+//!
+//! A read is stale if a newer value was acknowledged before the read began, and every write of the returned value had
+//! completed before that newer value was first written. No linearizable history contains such a read.
+
+use crate::machine::key_value::WORD_KEY;
+use crate::protocol::command::{CallId, Operation, Reply};
+use crate::protocol::consequence::StaleRead;
+use crate::protocol::shared_map::SharedMap;
+use std::rc::Rc;
+
+/// What the clients have written and read.
+#[derive(Clone, Debug, Default)]
+pub struct Reads {
+    /// The calls that have no reply yet.
+    open: SharedMap<CallId, Rc<Open>>,
+    /// The writes of each key and value.
+    writes: SharedMap<(String, String), Writes>,
+    /// For each key, the newest value that a client knows to have been written.
+    newest: SharedMap<String, Newest>,
+}
+
+#[derive(Debug)]
+enum Open {
+    Write { key: String, value: String, asked: u64 },
+    Read { key: String, newest: Option<Newest> },
+}
+
+/// All writes of one value to one key.
+#[derive(Clone, Debug)]
+struct Writes {
+    first_asked: u64,
+    last_answered: u64,
+    unanswered: u64,
+}
+
+/// A value that took effect no earlier than a given step.
+#[derive(Clone, Debug)]
+struct Newest {
+    value: String,
+    since: u64,
+}
+
+impl Reads {
+    /// Records a new call.
+    pub fn ask(&mut self, call: CallId, operation: &Operation, step: u64) {
+        let (key, value) = match operation {
+            Operation::Put { key, value } => (key.clone(), value.clone()),
+            Operation::Word(word) => (WORD_KEY.to_string(), word.clone()),
+            Operation::Get { key } => {
+                let read = Open::Read { key: key.clone(), newest: self.newest.get(key).cloned() };
+                self.open.insert(call, Rc::new(read));
+                return;
+            }
+            _ => return,
+        };
+        let first = || Writes { first_asked: step, last_answered: 0, unanswered: 0 };
+        self.writes.get_or_insert_with((key.clone(), value.clone()), first).unanswered += 1;
+        self.open.insert(call, Rc::new(Open::Write { key, value, asked: step }));
+    }
+
+    /// Records a reply, and returns the read that it completes if that read is stale.
+    pub fn hear(&mut self, call: CallId, reply: &Reply, step: u64) -> Option<StaleRead> {
+        if matches!(reply, Reply::NotLeader(_)) {
+            return None;
+        }
+        match (&*self.open.remove(&call)?, reply) {
+            (Open::Write { key, value, asked }, _) => {
+                let id = (key.clone(), value.clone());
+                let known = self.writes.get(&id)?;
+                let unanswered = known.unanswered - 1;
+                self.writes.insert(id, Writes { last_answered: step, unanswered, ..*known });
+                self.learn(key, value, *asked);
+                None
+            }
+            (Open::Read { key, newest }, Reply::Value(read)) => {
+                let writes = read.as_ref().map(|it| self.writes.get(&(key.clone(), it.clone())));
+                let over_since = match writes.map(Option::<&Writes>::cloned) {
+                    None => 0,
+                    // The value comes from the load or from a given disk, so its age is unknown.
+                    Some(None) => return None,
+                    Some(Some(writes)) => {
+                        self.learn(key, read.as_ref()?, writes.first_asked);
+                        Some(writes.last_answered).filter(|_| writes.unanswered == 0)?
+                    }
+                };
+                let newer = newest.as_ref().filter(|it| over_since < it.since)?;
+                let latest = self.newest.get(key).filter(|it| Some(&it.value) != read.as_ref());
+                Some(StaleRead {
+                    client: call.client.to_string(),
+                    key: Some(key.clone()),
+                    read: read.clone(),
+                    current: Some(latest.unwrap_or(newer).value.clone()),
+                })
+            }
+            (Open::Read { .. }, _) => None,
+        }
+    }
+
+    fn learn(&mut self, key: &String, value: &str, since: u64) {
+        if self.newest.get(key).is_none_or(|known| known.since < since) {
+            self.newest.insert(key.clone(), Newest { value: value.to_string(), since });
+        }
+    }
+}

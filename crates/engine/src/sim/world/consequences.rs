@@ -1,0 +1,112 @@
+//! Keeps the observer's record of consequences up to date, and decides when a consequence holds the headline.
+
+use super::*;
+use crate::protocol::consequence::{Consequence, Overwrite};
+use crate::protocol::headline::Claim;
+use crate::sim::consequences::{Consequences, Noticed};
+
+impl World {
+    /// What the observer has noticed so far.
+    pub fn consequences(&self) -> &Consequences {
+        &self.observer.consequences
+    }
+
+    /// The last step that was not a heartbeat, a ping, a keep-alive or a reply to one.
+    pub fn last_notable_step(&self) -> u64 {
+        self.observer.routine.last_notable
+    }
+
+    /// The consequence that holds the headline. It does so until the user acts, a command is committed, a leader is elected,
+    /// or the headline that it hides changes.
+    pub fn headline_consequence(&self) -> Option<&Noticed> {
+        let hidden = self.consequences().hides?;
+        let last = self.consequences().recent().last()?;
+        // After a violation, only the loss of committed data or a stale read is worse news.
+        let is_worse = match &*last.what {
+            Consequence::Overwritten(it) => it.was_committed,
+            Consequence::StaleRead(_) | Consequence::Violated { .. } => true,
+            Consequence::LeaseExpired { .. } | Consequence::SessionExpired { .. } => false,
+        };
+        let is_current = last.step == self.steps || self.state_headline().0 == hidden;
+        (is_current && (is_worse || self.breaches.is_empty())).then_some(last)
+    }
+
+    /// The headline that describes the state, whatever the last consequence was.
+    pub(super) fn state_headline(&self) -> (&'static str, Claim) {
+        if let Some(&Breach { invariant, .. }) = self.breaches.last() {
+            return Consequence::Violated { invariant, node: None }.headline(self.cluster());
+        }
+        let cuts: Vec<(NodeId, NodeId)> = self.links.cuts().collect();
+        self.speed_headline()
+            .unwrap_or_else(|| self.protocol.headline(&self.ghost, &self.witness(), &cuts))
+    }
+
+    pub(super) fn note_overwrite(&mut self, mut overwrite: Overwrite) {
+        let Some(first) = overwrite.entries.first() else { return };
+        overwrite.was_committed = self.observer.is_committed(first);
+        // A service numbers its calls differently, and its clients time out by themselves.
+        if !self.cluster().has_programs() {
+            for entry in &overwrite.entries {
+                if entry.command.call().is_some_and(|call| !self.load.has(call.client)) {
+                    self.observer.consequences.track(entry);
+                }
+            }
+        }
+        self.observer.consequences.notice(self.steps, Rc::new(Consequence::Overwritten(overwrite)));
+    }
+
+    /// Checks a reply from a node that has applied `applied` commands.
+    pub(super) fn note_reply(&mut self, call: CallId, reply: &Reply, applied: u64) {
+        self.observer.routine.is_eventful = true;
+        // A node that has applied the whole log returns the current value, even if that value comes from a duplicate write.
+        let is_current = self.protocol.profile().roles.len() > 1
+            && applied >= self.observer.committed_len() as u64;
+        let record = &mut self.observer.consequences;
+        if let Some(read) = record.reads.hear(call, reply, self.steps).filter(|_| !is_current) {
+            record.notice(self.steps, Rc::new(Consequence::StaleRead(read)));
+            if record.first_stale_read.is_none() {
+                record.first_stale_read = record.recent().last().cloned();
+            }
+        }
+    }
+
+    /// Updates the record at the end of a step.
+    pub(super) fn note_consequences(&mut self, event: &Event) {
+        let (service, step) = (self.protocol.service(), event.step);
+        let is_idle =
+            service.is_some_and(|it| self.leader.is_some() && it.is_idle(&self.ghost, self.now));
+        let record = &mut self.observer.consequences;
+        if event.by_hand && event.kind.is_intervention() {
+            record.forget_before(step);
+        } else if event.elected || (event.committed && !is_idle) {
+            record.hides = None;
+        }
+        if let Some((at, what)) = service.and_then(|it| it.consequence(&self.ghost))
+            && *at == step
+        {
+            record.notice(step, what.clone());
+        }
+        if let Some(invariant) = event.broke.last() {
+            record.notice(step, Rc::new(Consequence::Violated { invariant, node: event.node }));
+        }
+        if record.recent().last().is_some_and(|it| it.step == step) {
+            self.observer.consequences.hides = Some(self.state_headline().0);
+            self.observer.routine.stands_out = true;
+        }
+        if self.consequences().is_tracking() {
+            self.note_lost_writes();
+        }
+        self.observer.routine.note(event, is_idle);
+    }
+
+    /// An overwritten write is lost once a different entry is committed at its index.
+    fn note_lost_writes(&mut self) {
+        let commands = self.observer.committed_len() as u64;
+        for entry in self.observer.consequences.take_decided(commands) {
+            if let Some(call) = entry.command.call().filter(|_| !self.observer.is_committed(&entry))
+            {
+                self.observer.consequences.note_lost(call, self.steps);
+            }
+        }
+    }
+}
