@@ -46,6 +46,8 @@ names! {
         Cluster = "cluster",
         /// The run as editable text.
         Editor = "editor",
+        /// The controls of a lab's toolbar that a phone has no room for.
+        More = "more",
     }
 }
 

@@ -5,6 +5,7 @@ mod branches;
 mod cluster;
 mod compare;
 mod invariants;
+mod more;
 mod presets;
 mod request;
 mod search;
@@ -36,6 +37,7 @@ fn sheet(state: &LabState) -> Html {
         Sheet::Keys => (tr!("Keyboard shortcuts"), keys(KEYS, state.view_options.has_keys)),
         Sheet::Presets => (tr!("Scenarios"), presets::presets(state)),
         Sheet::Branches => (tr!("Branches"), branches::branches(state)),
+        Sheet::More => (tr!("More"), more::more(state)),
         Sheet::Share => (tr!("Share"), share::share(state)),
         Sheet::Search => {
             (tr!("Search"), search(&state.sharing.search.query, Some(search::events(state))))

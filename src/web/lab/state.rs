@@ -15,7 +15,7 @@ use crate::session::Session;
 use crate::session::scene::Scene;
 use crate::sim::event::EventKind;
 use crate::sim::world::Setup;
-use crate::web::action::UiAction;
+use crate::web::action::{Sheet, UiAction};
 use crate::web::crash::{self, Notes};
 use std::rc::Rc;
 
@@ -128,6 +128,10 @@ impl LabState {
         }
         let Some(action) = input::resolve(self, action) else { return };
         let (run, playback, options) = (&mut self.run, &mut self.playback, &mut self.view_options);
+        // Like any menu, More closes when one of its controls is used.
+        options.sheet.take_if(|it| {
+            *it == Sheet::More && !matches!(action, UiAction::Sheet(_) | UiAction::Close)
+        });
         match action {
             UiAction::StepBy(1) => {
                 if !playback.step(run) {

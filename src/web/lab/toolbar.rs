@@ -5,13 +5,11 @@ use crate::language::{lookup, tr};
 use crate::link::route::Route;
 use crate::link::{Query, View};
 use crate::session::scene::Scene;
-use crate::web::player::header::{Toolbar, branch_button, labeled, tool, view_tab, views};
+use crate::web::player::header::{Toolbar, branch_button, labeled, view_tab, views};
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
 pub fn toolbar(state: &LabState) -> Toolbar {
-    let branches = &state.run.shown.branches;
-    let current = branches.iter().position(|branch| branch.is_current).unwrap_or_default();
     Toolbar {
         title: html! {
             <>
@@ -24,15 +22,25 @@ pub fn toolbar(state: &LabState) -> Toolbar {
                         <span class="heading" title={heading.to_string()}>{ heading }</span>
                     }
                 </h1>
-                { branch_button(state.run.shown.branch(), current, branches.len()) }
-                { labeled("btn", icon::BOLT, tr!("Scenarios"), "sheet presets") }
-                { labeled("btn", icon::RULES, tr!("Settings"), "sheet settings") }
+                { branch(state) }
+                { labeled("btn named", icon::BOLT, tr!("Scenarios"), "sheet presets") }
+                { labeled("btn named", icon::SLIDERS, tr!("Settings"), "sheet settings") }
+                <button type="button" class="btn quiet overflow" aria-haspopup="dialog" data-do="sheet more">
+                    { tr!("More") }{ icon(icon::MORE) }
+                </button>
             </>
         },
         center: tabs(state.view_options.view),
-        tools: tool(icon::RESET, tr!("Reset and start a new run"), "reset"),
+        tools: labeled("btn quiet unnamed", icon::RESET, tr!("Reset and start a new run"), "reset"),
         can_present: true,
     }
+}
+
+/// The button that opens the list of branches.
+pub fn branch(state: &LabState) -> Html {
+    let branches = &state.run.shown.branches;
+    let current = branches.iter().position(|branch| branch.is_current).unwrap_or_default();
+    branch_button(state.run.shown.branch(), current, branches.len())
 }
 
 /// "5 nodes", or the number of nodes in each role if the roles differ: "2 + 5 + 1".

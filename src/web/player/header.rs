@@ -35,12 +35,21 @@ pub fn header(toolbar: Option<Toolbar>, open: Option<Sheet>) -> Html {
                     { tools }
                     if !is_embed {
                         { tool(icon::HELP, tr!("Keyboard shortcuts (?)"), "sheet keys") }
-                        if can_present { { labeled("btn quiet", icon::SCREEN, tr!("Present"), "present") } }
-                        { labeled("btn pri", icon::SHARE, tr!("Share"), "sheet share") }
+                        { present_and_share(can_present) }
                     }
                 </div>
             }
         </header>
+    }
+}
+
+/// The last buttons of every toolbar.
+pub fn present_and_share(can_present: bool) -> Html {
+    html! {
+        <>
+            if can_present { { labeled("btn quiet", icon::SCREEN, tr!("Present"), "present") } }
+            { labeled("btn pri", icon::SHARE, tr!("Share"), "sheet share") }
+        </>
     }
 }
 

@@ -49,8 +49,8 @@ pub const CLOCK: &str = "M12 4a8 8 0 1 0 .1 0zM12 8v4.500l3 2";
 /// Two of the same.
 pub const COPY: &str = "M9 9h11v11H9zM15 9V4H4v11h5";
 
-/// Options and rules.
-pub const RULES: &str = "M12 3l8 3v6c0 5-3.500 8-8 9-4.500-1-8-4-8-9V6z";
+/// Settings.
+pub const SLIDERS: &str = "M4 8h8M17 8h3M4 16h3M12 16h8M14.500 5.500a2.500 2.500 0 1 0 .1 0zM9.500 13.500a2.500 2.500 0 1 0 .1 0z";
 /// A book.
 pub const BOOK: &str = "M5 4h11a3 3 0 0 1 3 3v13H8a3 3 0 0 1-3-3zM5 17a3 3 0 0 1 3-3h11";
 /// A magnifying glass.

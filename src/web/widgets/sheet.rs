@@ -12,6 +12,7 @@ pub const STYLE: &str = include_str!("../../../static/sheets.css");
 /// The elements that can take the focus when a sheet opens, in order of preference.
 const FIRST_IN_SHEET: &[&str] = &[
     ".sheet .body :is(input,select,textarea)",
+    ".sheet .presets a",
     ".sheet .links a",
     ".sheet .body button",
     ".sheet button",
@@ -19,7 +20,8 @@ const FIRST_IN_SHEET: &[&str] = &[
 
 /// A sheet with its title and close button. `outcome` reports the last action in it.
 pub fn frame(sheet: Sheet, title: &str, body: Html, outcome: &str) -> Html {
-    let is_menu = matches!(sheet, Sheet::Labs | Sheet::Language | Sheet::Menu | Sheet::Cluster);
+    let is_menu =
+        matches!(sheet, Sheet::Labs | Sheet::Language | Sheet::Menu | Sheet::Cluster | Sheet::More);
     html! {
         <>
             if is_menu { <div class="backdrop" data-do="close" /> }
