@@ -3,28 +3,18 @@
 use super::NO_RULE;
 use crate::catalog::entries;
 use crate::find::{ADVERSARY, Case};
-use crate::language::{lookup, msg, tr};
+use crate::language::{lookup, tr};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocols::theory;
 use crate::web::player::Playable;
 use crate::web::player::header::Toolbar;
+use crate::web::topics::rules::topic_at;
 use yew::prelude::*;
-
-/// The rules that begin a topic, with its heading. Only Raft has enough rules to need topics.
-const TOPICS: [(&str, &str); 7] = [
-    ("raft.refuse-log", msg!("Leader election")),
-    ("raft.persist-term", msg!("Persistent state")),
-    ("raft.refuse-old-term", msg!("Log replication")),
-    ("raft.commit-current-term", msg!("Committing and applying")),
-    ("raft.one-change-at-a-time", msg!("Membership changes")),
-    ("raft.snapshot-has-sessions", msg!("Snapshots")),
-    ("raft.read-after-own-entry", msg!("Reads and leases")),
-];
 
 pub struct List(pub &'static dyn AnyProtocol);
 
 fn topic(case: &Case) -> Option<&'static str> {
-    TOPICS.iter().find(|(rule, _)| *rule == case.rule.id).map(|(_, heading)| lookup(heading))
+    topic_at(case.rule.id).map(lookup)
 }
 
 fn card(address: String, title: &str, about: &str) -> Html {

@@ -155,6 +155,7 @@ fn add_protocol(sections: &mut Sections, protocol: &'static dyn AnyProtocol) {
         sections.add(&prose, source(choice.section).into_iter().chain([choice.asks, choice.says]));
     }
     for case in Case::all(protocol) {
+        sections.add(&prose, [case.title]);
         sections.add("find-page", case.guesses().into_iter().chain([case.title]));
     }
 }

@@ -1,32 +1,81 @@
 //! The Settings sheet for the cluster, network, disk, timers and rules. Each option can be reset to its default.
 
-use crate::language::{lookup, tr};
+use crate::language::{lookup, msg, tr};
 use crate::protocol::options::{OptionKind, OptionSpec, OptionValue};
 use crate::protocol::rule::{Rule, Switch};
 use crate::web::lab::state::LabState;
+use crate::web::topics::{self, Topic};
 use crate::web::widgets::field::Field;
+use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
 use yew::prelude::*;
 
 /// Draws all settings. Changing the cluster starts a new run. Any other change is a step, so stepping back undoes it.
 pub fn settings(state: &LabState) -> Html {
-    let session = state.run.session();
     html! {
         <>
-            <h3>{ tr!("Cluster") }</h3>
-            <p class="dim">{ tr!("Changing these settings starts a new run.") }</p>
-            { super::cluster::size_and_seed(state) }
-            <h3>{ tr!("Network, disk and timers") }</h3>
-            <p class="dim">{ tr!("Changes to these settings take effect at the current step.") }</p>
-            { manual("network", tr!("Deliver messages manually"), state.run.shown.scene.network_manual) }
-            { manual("timers", tr!("Trigger timers manually"), state.run.shown.scene.timers_manual) }
-            { for session.options().iter().map(|(choice, setting)| option(choice, setting, session.default_of(choice))) }
-            { locals(state) }
-            <h3>{ tr!("Rules") }</h3>
-            <p class="dim">{ tr!("Turning a rule off disables it on every node. Each rule has a note that explains what can go wrong without it.") }</p>
-            { for session.rules().iter().filter(|(rule, _)| rule.can_be_off()).map(|(it, on)| rule(it, *on)) }
+            <section class="size">
+                <h3>{ tr!("Cluster") }</h3>
+                <p class="dim">{ tr!("Changing these settings starts a new run.") }</p>
+                { super::cluster::size_and_seed(state) }
+            </section>
+            <section>
+                <h3>{ tr!("Network, disk and timers") }</h3>
+                <p class="dim">{ tr!("Changes to these settings take effect at the current step.") }</p>
+                { options(state) }
+                { locals(state) }
+            </section>
+            <section>
+                <h3>{ tr!("Rules") }</h3>
+                <p class="dim">{ tr!("Turn a rule off to see what goes wrong without it.") }</p>
+                { rules(state) }
+            </section>
         </>
     }
+}
+
+/// Draws a group that opens on a click. `status` says what differs from the defaults, and `contents` what is inside.
+fn group(heading: &str, status: Html, contents: String, body: Html) -> Html {
+    html! {
+        <details>
+            <summary><b>{ lookup(heading) }</b>{ status }<span class="dim">{ contents }</span>{ icon(icon::MORE) }</summary>
+            <div>{ body }</div>
+        </details>
+    }
+}
+
+fn changed(count: usize) -> Html {
+    html! { if count > 0 { <span class="chg">{ tr!("{count} changed", count) }</span> } }
+}
+
+fn options(state: &LabState) -> Html {
+    let (session, scene) = (state.run.session(), &state.run.shown.scene);
+    let topic = |(heading, options): Topic<(&'static OptionSpec, OptionValue)>| {
+        let switch = match heading {
+            topics::NETWORK => {
+                Some(("network", tr!("Deliver messages manually"), scene.network_manual))
+            }
+            topics::TIMERS => Some(("timers", tr!("Trigger timers manually"), scene.timers_manual)),
+            _ => None,
+        };
+        let differing =
+            options.iter().filter(|(it, value)| value.to_string() != session.default_of(it));
+        let count = differing.count() + usize::from(switch.is_some_and(|(.., is_on)| is_on));
+        let names: Vec<&str> = options.iter().map(|(it, _)| it.name).collect();
+        let body = html! {
+            <>
+                { switch.map(|(what, says, is_on)| manual(what, says, is_on)) }
+                { for options.iter().map(|(it, value)| option(it, value, session.default_of(it))) }
+            </>
+        };
+        group(heading, changed(count), names.join(", "), body)
+    };
+    let mut all = topics::options(session.options().into_iter().map(|it| (it.0.name, it)));
+    // Timers can be triggered manually even if the protocol has no option for them.
+    if all.iter().all(|(heading, _)| *heading != topics::TIMERS) {
+        all.insert(1, (topics::TIMERS, Vec::new()));
+    }
+    all.into_iter().map(topic).collect()
 }
 
 /// Draws the per-link and per-node overrides, and a field for adding more.
@@ -35,17 +84,37 @@ fn locals(state: &LabState) -> Html {
         let field = memo(Field { action: Some(action), value, is_code: true, ..Field::default() });
         html! { <label><span>{ label }</span>{ field }</label> }
     };
-    let known = state.run.session().local_options().into_iter();
-    html! {
+    let known = state.run.session().local_options();
+    let status = changed(known.len());
+    let body = html! {
         <>
-            <h3>{ tr!("Per-link and per-node settings") }</h3>
             <p class="dim">{ tr!("For example, type \"latency A-B 46ms\", \"disk B 5ms\" or \"region B east-us\".") }</p>
             <div class="locals">
                 { field("set".to_string(), "do set {}".to_string(), String::new()) }
-                { for known.map(|(option, value)| field(option.to_string(), format!("do set {option} {{}}"), value)) }
+                { for known.into_iter().map(|(option, value)| field(option.to_string(), format!("do set {option} {{}}"), value)) }
             </div>
         </>
-    }
+    };
+    group(msg!("Per-link and per-node settings"), status, String::new(), body)
+}
+
+fn rules(state: &LabState) -> Html {
+    let all = state.run.session().rules();
+    let is_on = |rule: &'static Rule| all.contains(&(rule, true));
+    let topic = |(heading, rules): Topic<(&'static Rule, &'static str)>| {
+        let count = rules.iter().filter(|(it, _)| !is_on(it)).count();
+        let status =
+            html! { if count > 0 { <span class="off">{ tr!("{count} off", count) }</span> } };
+        let body = rules.iter().map(|(it, name)| rule(it, name, is_on(it))).collect();
+        let size = if rules.len() == 1 {
+            tr!("1 rule").to_string()
+        } else {
+            tr!("{count} rules", count = rules.len())
+        };
+        group(heading, status, size, body)
+    };
+    let rules: Vec<_> = all.iter().map(|(rule, _)| *rule).collect();
+    topics::rules::group(&rules).into_iter().map(topic).collect()
 }
 
 fn manual(what: &'static str, says: &'static str, is_manual: bool) -> Html {
@@ -87,9 +156,7 @@ fn option(choice: &'static OptionSpec, setting: &OptionValue, default: &str) -> 
             <label for={name}><code>{ name }</code></label>
             { control }
             <p class="mid">{ lookup(choice.description) }</p>
-            if is_default {
-                <span class="dim">{ tr!("default") }</span>
-            } else {
+            if !is_default {
                 <button type="button" class="btn" data-do={format!("do set {name} {default}")}>
                     { tr!("Reset to {default}", default) }
                 </button>
@@ -98,7 +165,8 @@ fn option(choice: &'static OptionSpec, setting: &OptionValue, default: &str) -> 
     }
 }
 
-fn rule(rule: &'static Rule, is_on: bool) -> Html {
+/// Draws a rule's switch. What the rule says is a tooltip until the rule is off, when the reader needs to know it.
+fn rule(rule: &'static Rule, name: &'static str, is_on: bool) -> Html {
     let next = if is_on { "off" } else { "on" };
     let breaks = match rule.switch {
         Switch::Safety { breaks, .. } => {
@@ -111,11 +179,12 @@ fn rule(rule: &'static Rule, is_on: bool) -> Html {
         Switch::Fixed => String::new(),
     };
     html! {
-        <label class={if is_on { "row" } else { "row off" }}>
+        <label class={if is_on { "row" } else { "row off" }} title={lookup(rule.says)}>
             <input type="checkbox" checked={is_on} data-do={format!("do rule {next} {}", rule.id)} />
             <span>
-                { lookup(rule.says) }{ " " }<span class="cite">{ lookup(rule.section) }</span>
-                <span class="dim">{ format!(" {breaks}") }</span>
+                <b>{ lookup(name) }</b>
+                if !is_on { <small>{ lookup(rule.says) }</small> }
+                <small class="dim">{ format!("{breaks} ({})", lookup(rule.section)) }</small>
             </span>
         </label>
     }

@@ -1,0 +1,89 @@
+//! The short names and the topics of the rules that can be turned off.
+
+use super::Topic;
+use crate::find::listed_rules;
+use crate::language::msg;
+use crate::protocol::rule::Rule;
+
+/// The rules that begin a topic, with its heading. Only Raft has enough rules to need several topics.
+const TOPICS: [(&str, &str); 7] = [
+    ("raft.refuse-log", msg!("Leader election")),
+    ("raft.persist-term", msg!("Persistent state")),
+    ("raft.refuse-old-term", msg!("Log replication")),
+    ("raft.commit-current-term", msg!("Committing and applying")),
+    ("raft.one-change-at-a-time", msg!("Membership changes")),
+    ("raft.snapshot-has-sessions", msg!("Snapshots")),
+    ("raft.read-after-own-entry", msg!("Reads and leases")),
+];
+
+/// The headings of the services' safety rules, by the start of their ids.
+const SERVICES: [(&str, &str); 4] = [
+    ("etcd.", "etcd"),
+    ("kubernetes.", "Kubernetes"),
+    ("zookeeper.", "ZooKeeper"),
+    ("recipe.", msg!("Recipes")),
+];
+
+/// The short names of the rules that no invariant depends on. "Find a bug" names the others.
+const NAMES: [(&str, &str); 17] = [
+    ("raft.reset-timer-on-grant", msg!("Reset the election timer only when granting a vote")),
+    ("raft.catch-up-first", msg!("Let a new server catch up before it votes")),
+    ("paxos.accept-promised", msg!("Accept the proposal that was promised")),
+    ("multi-paxos.fill-gaps", msg!("Fill gaps with no-ops")),
+    ("multi-paxos.send-again", msg!("Resend values that a follower lacks")),
+    ("zab.lead-if-followed", msg!("Become leader when a quorum already follows")),
+    ("zab.reach-leader", msg!("Give up on an unreachable leader")),
+    ("zab.commit-present", msg!("Send a late follower the latest committed zxid")),
+    ("kubernetes.expect-own-creates", msg!("Count pods that are still being created")),
+    ("kubernetes.judge-by-own-clock", msg!("Time a Lease with the local clock")),
+    ("kubernetes.stop-unless-renewed", msg!("Stop leading if the Lease is not renewed")),
+    ("recipe.watch-next-lower", msg!("Watch only the previous client in the queue")),
+    ("recipe.check-epoch", msg!("Check the controller epoch on every write")),
+    ("recipe.register-again", msg!("Register again after the session expires")),
+    ("recipe.watch-again", msg!("Set the watch again after it fires")),
+    ("recipe.pass-when-gone", msg!("Pass a barrier only once it is gone")),
+    ("recipe.take-by-deleting", msg!("Take an item only by deleting it")),
+];
+
+/// The English heading of the topic that begins with this rule.
+pub fn topic_at(rule: &str) -> Option<&'static str> {
+    TOPICS.iter().find(|(first, _)| *first == rule).map(|(_, heading)| *heading)
+}
+
+/// Groups the rules that can be turned off, in the order of "Find a bug". Each comes with its short English name.
+pub fn group(rules: &[&'static Rule]) -> Vec<Topic<(&'static Rule, &'static str)>> {
+    let find = |id: &str| rules.iter().copied().find(|rule| rule.id == id);
+    let mut topics: Vec<Topic<_>> = Vec::new();
+    for (rule, name) in listed_rules().filter_map(|(_, row)| Some((find(row.rule)?, row.title))) {
+        let service = SERVICES.iter().find(|(start, _)| rule.id.starts_with(start));
+        let current = topics.last().map(|(heading, _)| *heading);
+        let heading = topic_at(rule.id).or(service.map(|it| it.1)).or(current);
+        match topics.last_mut() {
+            Some((_, rules)) if heading == current => rules.push((rule, name)),
+            _ => topics.push((heading.unwrap_or(msg!("Safety rules")), vec![(rule, name)])),
+        }
+    }
+    let others: Vec<_> = NAMES.iter().filter_map(|(id, name)| Some((find(id)?, *name))).collect();
+    topics.extend((!others.is_empty()).then_some((msg!("Liveness and efficiency"), others)));
+    topics
+}
+
+#[cfg(test)]
+mod tests {
+    use super::group;
+    use crate::catalog;
+
+    #[test]
+    fn every_rule_that_can_be_turned_off_is_listed_once() {
+        for protocol in catalog::loaded() {
+            let rules = protocol.profile().rules;
+            let mut listed: Vec<&str> =
+                group(rules).iter().flat_map(|it| &it.1).map(|(rule, _)| rule.id).collect();
+            let mut expected: Vec<&str> =
+                rules.iter().filter(|rule| rule.can_be_off()).map(|rule| rule.id).collect();
+            listed.sort_unstable();
+            expected.sort_unstable();
+            assert_eq!(listed, expected);
+        }
+    }
+}
