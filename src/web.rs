@@ -38,7 +38,11 @@ mod pages;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod player;
 #[cfg(target_arch = "wasm32")]
+mod site;
+#[cfg(target_arch = "wasm32")]
 pub(crate) mod speed;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod topics;
 #[cfg(target_arch = "wasm32")]
 mod widgets;
 

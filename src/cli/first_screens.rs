@@ -53,6 +53,7 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     let mut screens = Screens::default();
     screens.add("", "", &["home"], &chunks(HERO));
     screens.add("learn", "Lessons", &["learn"], &[]);
+    screens.add("glossary", "Lessons", &["learn"], &[]);
     screens.add("studio", "Embed", &["studio"], &[]);
     screens.add("notes", "Notes", &["notes_window"], &[]);
     screens.add("multi-raft", "Multi-Raft", &["fleet", "raft"], &[]);

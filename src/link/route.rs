@@ -8,6 +8,10 @@ use super::quotable;
 use crate::catalog::find_protocol;
 use crate::language::tr;
 
+/// The address of the glossary, which is a section of the list of lessons.
+#[cfg(target_arch = "wasm32")]
+pub(crate) const GLOSSARY: &str = "#/glossary";
+
 /// A page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
@@ -86,6 +90,7 @@ impl Route {
             ["lab", protocol] => {
                 Route::Lab { protocol: protocol.to_string(), query: query.to_string() }
             }
+            ["glossary"] => Route::Learn { lesson: String::new(), query: String::new() },
             ["notes"] => Route::Notes,
             ["compare"] | ["compare", _] => Route::Compare {
                 script: parts.get(1).unwrap_or(&"").to_string(),

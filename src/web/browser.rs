@@ -147,6 +147,11 @@ pub fn is_low() -> bool {
     media("(max-height: 720px)").is_some_and(|query| query.matches())
 }
 
+/// True if the window is as narrow as a phone.
+pub fn is_narrow() -> bool {
+    media("(max-width: 699px)").is_some_and(|query| query.matches())
+}
+
 /// True if the reader asked for less motion.
 pub fn prefers_reduced_motion() -> bool {
     media("(prefers-reduced-motion: reduce)").is_some_and(|query| query.matches())

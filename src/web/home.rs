@@ -8,24 +8,22 @@ use super::hero::{self, HERO};
 use super::lab::host::{Handled, HostProp, LabHost};
 use super::lab::state::LabState;
 use super::lab::{Lab, LabParts};
-use super::learn::{continue_link, course_overview};
+use super::learn::{continue_link, syllabus};
 use super::pages::Draw;
 use super::player::header::header;
 use super::player::page::Page;
-use super::player::site::{self, Entry};
+use super::site;
 use super::widgets::icon::{self, icon};
 use crate::language::tr;
 use crate::lesson::course::lessons;
 use crate::render::layout::Beside;
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The start page's styles, in addition to those in index.html.
-const STYLE: &str = concat!(
-    include_str!("../../static/start.css"),
-    include_str!("../../static/cards.css"),
-    include_str!("../../static/course.css")
-);
+const STYLE: &str = include_str!("../../static/start.css");
 
 lazy!(CODE: Draw, home, STYLE, |it, _, _| page(it));
 
@@ -66,12 +64,15 @@ impl LabHost for Hero {
 
     /// Lays out the header, the introduction and the cluster.
     fn view(&self, state: &LabState, parts: &LabParts) -> Html {
+        let is_disturbed = hero::is_disturbed(state);
         html! {
             <>
                 { header(None, state.view_options.sheet) }
                 <div class="words">
-                    { told(state, parts) }
-                    <p class="ways">{ acts(state) }{ continue_link() }</p>
+                    <h1>{ tr!("An interactive guide to distributed consensus") }</h1>
+                    { introduction() }
+                    <p class="ways">{ button(state) }</p>
+                    <p class={classes!("narration", is_disturbed.then_some("live"))}>{ hero::narration(state.on_stage().0, is_disturbed) }</p>
                 </div>
                 { parts.picture() }
                 { parts.panel() }
@@ -97,21 +98,19 @@ impl LabHost for Hero {
     }
 }
 
-/// Shows the introduction, or the current headline once the reader has intervened.
-fn told(state: &LabState, parts: &LabParts) -> Html {
-    if !hero::is_disturbed(state) {
-        return html! {
-            <>
-                <h1>{ tr!("An interactive guide to distributed consensus") }</h1>
-                <p class="brief">{ tr!("Learn how Paxos, Raft and ZAB keep servers in agreement when nodes crash and networks fail. Try it on this live Raft cluster.") }</p>
-            </>
-        };
-    }
-    html! { <><h1 class="state">{ state.on_stage().0.headline.clone() }</h1>{ parts.brief() }</> }
+/// Says what the site is, with the protocols' names in bold.
+fn introduction() -> Html {
+    let names = tr!("Paxos, Raft and ZAB");
+    let sentence = tr!(
+        "Learn how {names} keep servers in agreement when nodes crash and networks fail.",
+        names
+    );
+    let (before, after) = sentence.split_once(names).unwrap_or_default();
+    html! { <p class="brief">{ before }<b>{ names }</b>{ after }</p> }
 }
 
 /// Draws a button that restarts a crashed node, or else crashes the leader.
-fn acts(state: &LabState) -> Html {
+fn button(state: &LabState) -> Html {
     let scene = &state.run.shown.scene;
     let (nodes, leader) = (&scene.nodes, scene.leader());
     let down = nodes.iter().find(|node| !node.up);
@@ -120,7 +119,11 @@ fn acts(state: &LabState) -> Html {
         (None, leader) => ("crash", &nodes[leader.unwrap_or_default()]),
     };
     let name = &node.name;
-    let says = if node.up { tr!("Crash {name}", name) } else { tr!("Restart {name}", name) };
+    let says = match (node.up, leader) {
+        (false, _) => tr!("Restart {name}", name),
+        (true, Some(_)) => tr!("Crash the leader").to_string(),
+        (true, None) => tr!("Crash {name}", name),
+    };
     html! {
         <button type="button" class="btn pri lg" data-do={format!("do {verb} {}", node.name)}>
             { icon(icon::POWER) }{ says }
@@ -132,48 +135,58 @@ fn page(page: &Page) -> Html {
     html! {
         <main class="home">
             <Lab protocol={HERO} page={page.clone()} host={HostProp(Rc::new(Hero))} />
-            <ul class="quarter" aria-label={tr!("Questions")}>
-                { way("#/lab/raft?scenario=half-done-write", tr!("What happens to my write when the leader dies?"), tr!("Watch it happen")) }
-                { way("#/learn/quorums/4", tr!("Why run 3 or 5 nodes, but not 4?"), tr!("Lesson 2, part 4")) }
-                { way("#/compare/lost-leader", tr!("How long does failover take?"), tr!("Compare")) }
-                { way("#/lab/raft?scenario=isolated-leader", tr!("Can there be two leaders?"), tr!("Watch it happen")) }
-            </ul>
-            { course_overview() }
-            <section aria-labelledby="labs">
-                <h2 id="labs">{ tr!("Experiment in a lab") }</h2>
-                <p class="mid">{ tr!("Crash nodes, partition the network and drop messages. You can rewind to any step and try something else.") }</p>
-                <ul class="cards">
-                    { for site::labs().into_iter().chain(site::tools()).map(card) }
-                </ul>
+            { entrances() }
+            <section class="syllabus" aria-labelledby="lessons">
+                { syllabus() }
+                if location::has_folder() { <a class="aside" href="./reference.html">{ tr!("Scenario language reference") }</a> }
             </section>
-            <ul class="quarter" aria-label={tr!("Featured scenarios")}>
-                { way("#/lab/zookeeper?scenario=paused-holder", tr!("Two clients believe they hold the same lock."), "ZooKeeper") }
-                { way("#/lab/raft?scenario=figure-8", tr!("An entry stored on a majority can still be overwritten."), tr!("Raft, Figure 8")) }
-                { way("#/lab/etcd?scenario=kubectl-apply", tr!("Follow a kubectl apply command into the Raft log."), tr!("Kubernetes and etcd")) }
-                { way("#/compare/half-finished-write", tr!("Three protocols recover from the same crash."), tr!("Raft, Multi-Paxos and ZAB side by side")) }
-            </ul>
-            <ul class="quarter tools" aria-label={tr!("Tools")}>
-                { way("#/studio", tr!("Embed a cluster in your docs"), tr!("One line of HTML")) }
-                { way("#/learn", tr!("Teach a class"), &tr!("Open any of the {count} lessons and press P to present it", count = lessons().count())) }
-                if location::has_folder() { { way("./reference.html", tr!("Write your own scenario"), tr!("Scenario language reference")) } }
-            </ul>
         </main>
     }
 }
 
-/// Draws a link whose text is a question or a claim.
-fn way(address: &'static str, says: &'static str, place: &str) -> Html {
-    html! { <li><a href={address}><b>{ says }</b><span>{ place }{ icon(icon::ONWARD) }</span></a></li> }
-}
-
-fn card(Entry { address, picture, title, description, .. }: Entry) -> Html {
-    html! {
-        <li>
-            <a class="card" href={address}>
-                <svg class="icon" width="54" height="54" viewBox="0 0 54 54" aria-hidden="true"><path d={picture} /></svg>
-                <b>{ title }</b>
-                <span class="dim">{ description }</span>
-            </a>
-        </li>
-    }
+/// Draws the three ways in: for students, for people who want to experiment, and for teachers.
+fn entrances() -> Html {
+    let entrance = |picture: &'static str, title: &str, text: &str, first: Html, second: Html| {
+        html! { <section><h2>{ icon(picture) }{ title }</h2><p>{ text }</p><div>{ first }{ second }</div></section> }
+    };
+    let link = |class: &'static str, address: &'static str, label: &str| {
+        html! { <a {class} href={address}>{ label }</a> }
+    };
+    // The menu belongs to the header, which is inside the lab and does not receive this page's actions.
+    let open_labs = |_| {
+        if let Some(Ok(menu)) =
+            browser::find("[data-do='sheet labs']").map(JsCast::dyn_into::<HtmlElement>)
+        {
+            menu.click();
+        }
+    };
+    let learn = entrance(
+        icon::BOOK,
+        tr!("Learn"),
+        &tr!(
+            "{count} short lessons, from quorums to etcd. Predict what the cluster will do, then see it run.",
+            count = lessons().count()
+        ),
+        continue_link(),
+        link("aside", "#/learn/raft-roles", tr!("Skip to Raft")),
+    );
+    let experiment = entrance(
+        icon::BOLT,
+        tr!("Experiment in a lab"),
+        tr!(
+            "Crash nodes, partition the network and drop messages. You can rewind to any step and try something else."
+        ),
+        link("btn lg", "#/lab/raft", tr!("Open the Raft lab")),
+        html! { <button type="button" class="aside" aria-haspopup="dialog" onclick={open_labs}>{ tr!("See all labs") }</button> },
+    );
+    let teach = entrance(
+        icon::SCREEN,
+        tr!("Teach or embed"),
+        tr!(
+            "Present a run in class, or put a live cluster in your own page with one line of HTML."
+        ),
+        link("btn lg", site::STORY, tr!("Build a story")),
+        link("aside", "#/studio", tr!("Embed a lab")),
+    );
+    html! { <div class="entrances">{ learn }{ experiment }{ teach }</div> }
 }

@@ -9,8 +9,10 @@ mod lecture;
 mod lesson;
 mod score;
 mod storage;
+mod syllabus;
 
-pub use course::{continue_link, course_overview};
+pub use course::continue_link;
+pub use syllabus::syllabus;
 
 use super::browser::{StyleSheet, files};
 use super::embed::parent::{Event, post};
@@ -39,11 +41,8 @@ use lesson::LabLesson;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub const STYLE: &str = concat!(
-    include_str!("../../static/learn.css"),
-    include_str!("../../static/start.css"),
-    include_str!("../../static/course.css")
-);
+pub const STYLE: &str =
+    concat!(include_str!("../../static/learn.css"), include_str!("../../static/course.css"));
 
 /// The CSS class of a list of lessons.
 const LIST: &str = "course-page";

@@ -18,7 +18,6 @@ mod playable;
 pub mod search;
 pub mod share;
 mod sheets;
-pub mod site;
 mod slides;
 
 pub use component::player;

@@ -121,9 +121,9 @@ fn a_click_on_crash_before_the_program_has_arrived_crashes_the_leader_once() {
     let name = &scene.nodes[leader].name;
     browser.run(async |page| {
         gate.hold(page, "").await?;
-        page.press_button(&format!("Crash {name}")).await?;
+        page.press_button("Crash the leader").await?;
         page.sees("#boot-status", &format!("{name} will crash")).await?;
-        page.press_button(&format!("Crash {name}")).await?;
+        page.press_button("Crash the leader").await?;
         gate.release(page).await?;
         assert_eq!(set_of(page, CRASHED).await?, [format!("node-{leader}")].into());
         page.reach_control("button", &format!("Restart {name}")).await?;

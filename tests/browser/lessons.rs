@@ -69,7 +69,7 @@ fn a_whole_lesson_is_played_by_keyboard() {
         // The progress is stored, in this browser alone.
         page.open("").await?;
         let done =
-            format!("document.querySelector('.path .done a[href=\"#/learn/{}\"]')", lesson.id);
+            format!("document.querySelector('.syllabus .done a[href=\"#/learn/{}\"]')", lesson.id);
         page.until("the lesson is done after a reload", &done).await?;
         page.open("#/learn").await?;
         let code: String = page

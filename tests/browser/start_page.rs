@@ -39,7 +39,8 @@ fn one_press_crashes_the_leader_and_its_successor_is_seen_to_be_elected() {
         println!("{watched} ms, {flights:?}");
         assert!(watched < 10_000.0, "{watched} ms");
         assert!(flights.len() >= 2 && flights.iter().all(|flight| *flight >= 450.0), "{flights:?}");
-        page.until("its words", "document.querySelector('h1.state')").await?;
+        page.sees(".narration", "won a majority of the votes").await?;
+        page.sees("h1", "An interactive guide").await?;
         page.screenshot("start-page-elected").await?;
         page.assert_no_console_errors().await
     });

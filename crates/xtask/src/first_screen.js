@@ -84,7 +84,6 @@
   const offerCrash = () => {
     const picture = find(".first-picture").dataset;
     const button = find("#early-crash");
-    button.append(`Crash ${picture.leader}`);
     button.hidden = false;
     const status = find("#boot-status > span");
     const waiting = status.textContent;

@@ -1,4 +1,4 @@
-//! The course overview on the start page, and the full list of lessons with the glossary and the reader's progress.
+//! The full list of lessons with the glossary and the reader's progress.
 
 use super::storage;
 use crate::language::{lookup, tr};
@@ -7,6 +7,7 @@ use crate::lesson::course::{
 };
 use crate::lesson::progress::Progress;
 use crate::link::lesson_source::LessonSource;
+use crate::link::route::GLOSSARY;
 use crate::web::browser;
 use crate::web::widgets::icon::{self, icon};
 use wasm_bindgen::JsCast;
@@ -29,46 +30,8 @@ pub fn continue_link() -> Html {
     html! { <a class="btn lg" href={address}>{ says }</a> }
 }
 
-/// Draws the course as a path of lessons.
-pub fn course_overview() -> Html {
-    let progress = storage::load_progress();
-    let present = present(&progress);
-    let (all, done) = (lessons().count(), lessons().filter(|it| is_done(it, &progress)).count());
-    let says = match done {
-        0 => tr!("{all} short, interactive lessons.", all),
-        _ => tr!("{all} short, interactive lessons. You have completed {done}.", all, done),
-    };
-    html! {
-        <section class="course" aria-labelledby="lessons">
-            <h2 id="lessons">{ tr!("Take the course") }</h2>
-            <p class="mid">{ says }{ " " }<a class="web" href="#/learn">{ tr!("See the lesson descriptions and the glossary") }</a></p>
-            <div class="path">{ for COURSE.iter().map(|part| leg(part, &progress, present)) }</div>
-        </section>
-    }
-}
-
-fn leg(part: &CoursePart, progress: &Progress, present: Option<&Entry>) -> Html {
-    let stop = |entry: &Entry| {
-        let (class, sign, says) = sign(entry, progress, present);
-        html! {
-            <li {class}>
-                <a href={address(entry, progress)}>
-                    <span class="dot">{ sign }</span>
-                    <span>{ lookup(entry.title) }<span class="sr">{ says }</span></span>
-                </a>
-            </li>
-        }
-    };
-    html! {
-        <section class="leg" aria-label={lookup(part.title)}>
-            <h3>{ lookup(part.title) }<span class="dim">{ lookup(part.says) }</span></h3>
-            <ol>{ for part.lessons.iter().map(stop) }</ol>
-        </section>
-    }
-}
-
 /// Returns the CSS class, icon and screen reader text for a lesson's progress.
-fn sign(
+pub(super) fn sign(
     entry: &Entry,
     progress: &Progress,
     present: Option<&Entry>,
@@ -80,17 +43,17 @@ fn sign(
     }
 }
 
-fn is_done(entry: &Entry, progress: &Progress) -> bool {
+pub(super) fn is_done(entry: &Entry, progress: &Progress) -> bool {
     progress.count(entry.id) >= usize::from(entry.parts)
 }
 
 /// The first lesson that the reader has not completed.
-fn present(progress: &Progress) -> Option<&'static Entry> {
+pub(super) fn present(progress: &Progress) -> Option<&'static Entry> {
     lessons().find(|entry| !is_done(entry, progress))
 }
 
 /// The URL of a lesson's first incomplete part. Part 1 gets the lesson's own URL, so that review questions come first.
-fn address(entry: &Entry, progress: &Progress) -> String {
+pub(super) fn address(entry: &Entry, progress: &Progress) -> String {
     let parts = usize::from(entry.parts);
     match (0..parts).find(|part| !progress.has(entry.id, *part)) {
         None | Some(0) => format!("#/learn/{}", entry.id),
@@ -103,6 +66,11 @@ fn address(entry: &Entry, progress: &Progress) -> String {
 pub fn List() -> Html {
     let progress = use_state(storage::load_progress);
     let said = use_state(|| "");
+    use_effect_with((), |()| {
+        if browser::location::fragment().starts_with(GLOSSARY) {
+            browser::find("#terms").inspect(|heading| heading.scroll_into_view());
+        }
+    });
     let take = {
         let (progress, said) = (progress.clone(), said.clone());
         Callback::from(move |event: SubmitEvent| {

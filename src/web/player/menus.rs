@@ -1,10 +1,10 @@
 //! The menus of the header.
 
-use super::site::{self, Entry};
 use crate::language::{LANGUAGES, tr};
 use crate::web::action::Sheet;
 use crate::web::browser::location;
 use crate::web::language;
+use crate::web::site::{self, Entry};
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 

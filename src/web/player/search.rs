@@ -1,10 +1,10 @@
 //! The search for pages, lessons, scenarios and terms.
 
-use super::site;
 use crate::language::{is_translating, lookup, tr};
 use crate::lesson::course::{ABOUT, ASKED, TERMS, headword, lessons};
 use crate::presets::PRESETS;
 use crate::web::action::CommonTask;
+use crate::web::site;
 use yew::prelude::*;
 
 /// True if every word of a query begins some word of the text. A plural also finds its singular.
@@ -66,7 +66,7 @@ fn results(query: &str, events: Option<Html>) -> Html {
         <>
             if !lessons.is_empty() {
                 <h3>{ tr!("Lessons") }</h3>
-                <ul class="presets">{ for lessons }</ul>
+                <ul class="links">{ for lessons }</ul>
             }
             if !terms.is_empty() {
                 <h3>{ tr!("Glossary") }</h3>
@@ -77,7 +77,7 @@ fn results(query: &str, events: Option<Html>) -> Html {
             }
             if !pages.is_empty() {
                 <h3>{ tr!("Labs and scenarios") }</h3>
-                <ul class="presets">{ for pages }</ul>
+                <ul class="links">{ for pages }</ul>
             }
             if is_empty && events.is_none() { <p class="dim" role="status">{ tr!("Nothing matches these words.") }</p> }
             { events }

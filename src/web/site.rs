@@ -1,6 +1,7 @@
-//! The list of pages, from which the menus, the start page and the search are built.
+//! The list of pages, from which the menus and the search are built.
 
 use crate::language::{lookup, tr};
+use crate::link::route::GLOSSARY;
 use crate::protocols::ProtocolEntry;
 use crate::{catalog, presets};
 
@@ -11,17 +12,10 @@ pub struct Entry {
     pub description: &'static str,
     /// Further English words that the search finds it by.
     pub keywords: &'static str,
-    /// The outline of the picture on its card, in a square of 54 units.
-    pub picture: &'static str,
 }
 
-const LEADERLESS: &str = "M6 20h14M34 20h14M13 13v14M41 13v14M20 20h14";
-const LEADER: &str = "M27 12 11 24M27 12l16 12M16 40l11-28 11 28M11 24l5 16M43 24l-5 16";
-const SQUARES: &str = "M11 11h33v33H11zM22 11v33M33 11v33M11 22h33M11 33h33";
-const COLUMNS: &str = "M9 11h15v32H9zM30 11h15v32H30zM9 19h15M30 27h15";
-const PLOT: &str = "M10 11v32h35M16 36l9-12h7l11-11";
-const MAGNIFIER: &str = "M24 11a13 13 0 1 0 .1 0zM33.500 33.500 44 44";
-const ZIGZAG: &str = "M8 12h38M8 42h38M10 27l6-9 7 18 7-18 7 18 6-9";
+/// The address of the story editor.
+pub const STORY: &str = "#/lab/raft?story=1";
 
 /// Systems that people search for, with the protocol that each runs, or one close to it.
 const SYSTEMS: [(&str, &str); 5] = [
@@ -42,7 +36,6 @@ pub fn lab(entry: &ProtocolEntry) -> Entry {
         title: lookup(entry.title),
         description: lookup(entry.description),
         keywords: SYSTEMS.iter().find(|(name, _)| *name == entry.name).map_or("", |it| it.1),
-        picture: if entry.leads { LEADER } else { LEADERLESS },
     }
 }
 
@@ -53,7 +46,6 @@ pub fn labs() -> Vec<Entry> {
         title: "Multi-Raft",
         description: tr!("Run thousands of Raft groups, as CockroachDB and TiKV do."),
         keywords: "range region shard",
-        picture: SQUARES,
     };
     catalog::entries().map(lab).chain([multi_raft]).collect()
 }
@@ -66,7 +58,6 @@ pub fn tools() -> Vec<Entry> {
             title: tr!("Compare"),
             description: tr!("Run the same scenario on several protocols, side by side."),
             keywords: "comparison versus",
-            picture: COLUMNS,
         },
         Entry {
             address: "#/speed".to_string(),
@@ -75,14 +66,12 @@ pub fn tools() -> Vec<Entry> {
                 "Measure latency and throughput, and compare them with what theory predicts."
             ),
             keywords: "speed benchmark experiment regions plot",
-            picture: PLOT,
         },
         Entry {
             address: "#/find".to_string(),
             title: tr!("Find a bug"),
             description: tr!("Turn off one rule and find a minimal counterexample."),
             keywords: "model checker explore",
-            picture: MAGNIFIER,
         },
         Entry {
             address: "#/find/adversary".to_string(),
@@ -91,7 +80,6 @@ pub fn tools() -> Vec<Entry> {
                 "The adversary delivers every message, yet Paxos never chooses a value."
             ),
             keywords: "flp livelock termination",
-            picture: ZIGZAG,
         },
     ]
 }
@@ -103,14 +91,19 @@ pub fn teaching() -> Vec<Entry> {
         title,
         description,
         keywords,
-        picture: "",
     };
     vec![
         entry(
             "#/learn",
             tr!("Lessons"),
             tr!("Take the course, or present a lesson in class."),
-            "learn glossary",
+            "learn course tutorial",
+        ),
+        entry(
+            GLOSSARY,
+            tr!("Glossary"),
+            tr!("Look up the terms that the lessons define."),
+            "terms definitions vocabulary",
         ),
         entry(
             "#/studio",
