@@ -29,15 +29,23 @@ pub enum Square {
     Follower,
     Leaderless,
     Stopped,
+    QuiescedLeader,
+    QuiescedFollower,
 }
 
 impl Square {
-    pub const ALL: [Square; 4] =
-        [Square::Leader, Square::Follower, Square::Leaderless, Square::Stopped];
+    pub const ALL: [Square; 6] = [
+        Square::Leader,
+        Square::Follower,
+        Square::Leaderless,
+        Square::Stopped,
+        Square::QuiescedLeader,
+        Square::QuiescedFollower,
+    ];
 
     /// Its name in style sheets.
     pub fn name(self) -> &'static str {
-        ["leads", "follows", "leaderless", "stopped"][self as usize]
+        ["leads", "follows", "leaderless", "stopped", "quiesced-leads", "quiesced"][self as usize]
     }
 }
 
@@ -108,6 +116,8 @@ pub struct Moment<'a> {
     pub session: &'a FleetSession,
     pub at: Micros,
     pub seen: Cow<'a, Overview>,
+    /// The range whose replicas are marked among all others.
+    pub marked: Option<RangeId>,
 }
 
 impl<'a> Moment<'a> {
@@ -118,7 +128,7 @@ impl<'a> Moment<'a> {
         } else {
             Cow::Borrowed(&history.present)
         };
-        Moment { session, at, seen }
+        Moment { session, at, seen, marked: None }
     }
 
     pub fn stores(&self) -> impl Iterator<Item = (StoreId, StoreStatus)> + Clone {
@@ -132,8 +142,10 @@ impl<'a> Moment<'a> {
 
     pub fn square(&self, range: &RangeStatus, store: StoreId) -> Square {
         match range.leader {
+            Some(leader) if leader == store && range.is_asleep => Square::QuiescedLeader,
             Some(leader) if leader == store => Square::Leader,
             _ if self.seen.stores[store.index()].health != Health::Up => Square::Stopped,
+            Some(_) if range.is_asleep => Square::QuiescedFollower,
             Some(_) => Square::Follower,
             None => Square::Leaderless,
         }

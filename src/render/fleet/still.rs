@@ -57,6 +57,7 @@ pub(crate) fn stores(flow: &mut Flow, moment: &Moment, Room { width, height }: R
         (Square::Leader, 0, tr!("leader")),
         (Square::Follower, 74, tr!("follower")),
         (Square::Leaderless, 160, tr!("leaderless")),
+        (Square::QuiescedFollower, 256, tr!("quiesced")),
     ] {
         pen.rect(square.name(), (x, y - 10), (11, 11), 2);
         pen.text("lab2", x + 16, y, says);
@@ -87,6 +88,10 @@ pub(crate) fn stores(flow: &mut Flow, moment: &Moment, Room { width, height }: R
                 let _ = write!(data, "M{x} {y}h{side}v{side}h-{side}z");
             }
             pen.path(kind.name(), x, y + 10, &data);
+        }
+        if let Some(place) = squares.iter().position(|(range, _)| Some(*range) == moment.marked) {
+            let ((left, top), side) = (grid.corner(place), grid.side() as i32 + 4);
+            pen.rect("marked", (x + left as i32 - 2, y + 8 + top as i32), (side, side), 2);
         }
         for (place, (range, kind)) in squares.iter().enumerate().filter(|_| grid.side() >= LABELED)
         {

@@ -1,5 +1,6 @@
 //! What the Multi-Raft page needs from a lesson that is played on it.
 
+use crate::fleet::descriptor::RangeId;
 use crate::protocol::time::Micros;
 use crate::session::fleet::FleetSession;
 use crate::web::action::UiAction;
@@ -24,6 +25,10 @@ pub trait Guide {
         is_replaying: bool,
         act: &Callback<UiAction>,
     ) -> Html;
+    /// The range that the text is about, whose replicas are marked.
+    fn range(&self) -> Option<RangeId> {
+        None
+    }
     /// True if the next step is the lesson's own.
     fn waits(&self) -> bool;
     /// Carries out a command. If the run advanced, returns the time from which to replay it.

@@ -114,9 +114,10 @@ impl FleetPage {
 
     pub(super) fn moment(&self) -> Option<Moment<'_>> {
         let session = self.session.as_ref()?;
+        let marked = self.selected.or_else(|| self.guide()?.range());
         Some(match &self.past {
-            Some((at, seen)) => Moment { session, at: *at, seen: Cow::Borrowed(seen) },
-            None => Moment::new(session, session.fleet().now()),
+            Some((at, seen)) => Moment { session, at: *at, seen: Cow::Borrowed(seen), marked },
+            None => Moment { marked, ..Moment::new(session, session.fleet().now()) },
         })
     }
 

@@ -124,7 +124,8 @@ impl Squares {
         if let Some((x, y)) = ring.map(corner) {
             let unit = gloo_utils::window().device_pixel_ratio().round();
             let (own_fill, own_edge) = &self.colors[squares[ring?].1 as usize];
-            let [(ink, _), .., (paper, _)] = &self.colors[..] else { return None };
+            let [ink, paper] =
+                [Square::Leader, Square::Stopped].map(|it| &self.colors[it as usize].0);
             for (color, out) in [
                 (paper, 7.0),
                 (ink, 5.0),

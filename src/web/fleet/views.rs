@@ -126,9 +126,10 @@ impl FleetPage {
             let (name, count) = (store_name(id), measure.counts[id.index()]);
             let named = |(range, square): &(RangeId, Square)| {
                 let requests = moment.range(*range).map_or(0, |it| it.requests);
+                let is_marked = moment.marked == Some(*range);
                 let is_hot = *square == Square::Leader && requests > measure.fair.max(20);
                 html! {
-                    <button type="button" class={classes!(square.name(), is_hot.then_some("hot"))} title={square.name()}
+                    <button type="button" class={classes!(square.name(), is_hot.then_some("hot"), is_marked.then_some("marked"))} title={square.name()}
                         aria-pressed={(self.selected == Some(*range)).to_string()} data-do={Command::Select(range.to_string())}>
                         { range.to_string() }
                         if is_hot { { format!(" {requests}/s") } }
@@ -149,7 +150,7 @@ impl FleetPage {
                         <div class="named">{ for squares.iter().map(named) }</div>
                     } else {
                         <div class="squares">
-                            <Squares squares={squares.clone()} most={most.next_multiple_of(20) as u32} selected={self.selected} looks={self.looks} act={&self.act}
+                            <Squares squares={squares.clone()} most={most.next_multiple_of(20) as u32} selected={moment.marked} looks={self.looks} act={&self.act}
                                 label={counted(squares.len() as u32, "replica")} />
                         </div>
                     }
@@ -163,7 +164,10 @@ impl FleetPage {
                     <span><i class="leads" />{ tr!("leader") }</span>
                     <span><i class="follows" />{ tr!("follower") }</span>
                     <span><i class="leaderless" />{ tr!("leaderless: {count}", count = grouped(tally.leaderless.into())) }</span>
-                    <span>{ tr!("quiesced: {count}", count = grouped(tally.asleep.into())) }</span>
+                    <span><i class="quiesced" />{ tr!("quiesced: {count}", count = grouped(tally.asleep.into())) }</span>
+                    if let Some(range) = moment.marked {
+                        <span><i class="marked" />{ tr!("replica of {range}", range) }</span>
+                    }
                     <span class="fair">{ tr!("fair share: {count}", count = grouped(measure.fair.into())) }</span>
                     if end - start < moment.seen.ranges.len() && self.curve.size.width > 0 {
                         <b class="fewer">{ tr!("Only r{first} to r{end} fit on this screen. All {ranges} are still simulated and counted.", first = start + 1, end, ranges = counted(tally.ranges, "range")) }</b>
