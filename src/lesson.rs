@@ -16,12 +16,16 @@ pub mod collection;
 pub mod compile;
 pub mod course;
 mod format_1;
+mod format_4;
 #[cfg(not(target_arch = "wasm32"))]
 mod markdown;
+mod picture;
 pub mod player;
 pub mod progress;
 pub mod prose;
 pub mod solution;
+
+pub use picture::Picture;
 
 use crate::scenario::parse::{first_word, parse};
 use prose::{Prose, Text};
@@ -31,7 +35,7 @@ use serde::{Deserialize, Serialize};
 pub const FORMAT: u8 = 1;
 
 /// The version of the compiled format.
-const COMPILED: u8 = 4;
+const COMPILED: u8 = 5;
 
 /// The first bytes of compiled lessons; the version follows.
 const MARK: &[u8] = b"quorarium";
@@ -99,6 +103,12 @@ impl Part {
     /// The number of its goals.
     pub fn goals(&self) -> usize {
         self.blocks.iter().filter(|block| matches!(block, Block::Do(_))).count()
+    }
+
+    /// True if its picture shows the latency breakdown at some point.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn shows_latency(&self) -> bool {
+        self.blocks.iter().any(|block| matches!(block, Block::Picture(it) if it.shows_latency()))
     }
 
     /// True if it begins by setting up a new cluster.
@@ -184,6 +194,8 @@ pub enum Block {
     Shows(Vec<(Detail, Text)>),
     /// From here on, the picture outlines the election and commit quorums.
     Quorums,
+    /// From here on, the picture shows this count and these extras.
+    Picture(Picture),
 }
 
 /// A question, asked while the simulation is paused.
@@ -234,6 +246,20 @@ pub struct Do {
     pub allows: Vec<String>,
     /// A status line whose values update with the cluster. It may be empty.
     pub reading: Text,
+    /// The alternatives that [`Do::lost`] consists of, each with the reason that the reader is given. It is empty if the
+    /// author gave no reasons.
+    pub reasons: Vec<(String, Text)>,
+}
+
+impl Do {
+    /// The conditions under which the goal can no longer be reached, each with its reason, which may be empty.
+    pub(crate) fn ways_to_lose(&self) -> Vec<(&str, &Text)> {
+        static NO_REASON: Text = Text::new();
+        match self.reasons.is_empty() && !self.lost.is_empty() {
+            true => vec![(&self.lost, &NO_REASON)],
+            false => self.reasons.iter().map(|(lost, reason)| (&**lost, reason)).collect(),
+        }
+    }
 }
 
 /// Why bytes could not be decoded as a lesson.
@@ -253,7 +279,7 @@ impl std::fmt::Display for DecodeError {
             ),
             DecodeError::OtherVersion(version) => write!(
                 f,
-                "This lesson was compiled for format {version}, but this page reads only formats 1 and {COMPILED}. Recompile it with the same release of Quorarium as this page."
+                "This lesson was compiled for format {version}, but this page reads only formats 1, 4 and {COMPILED}. Recompile it with the same release of Quorarium as this page."
             ),
         }
     }
@@ -273,6 +299,8 @@ impl Lesson {
     pub fn from_bytes(bytes: &[u8]) -> Result<Lesson, DecodeError> {
         let (lesson, rest) = match bytes.strip_prefix(MARK) {
             Some([COMPILED, data @ ..]) => postcard::take_from_bytes::<Lesson>(data),
+            Some([4, data @ ..]) => postcard::take_from_bytes::<format_4::Lesson>(data)
+                .map(|(lesson, rest)| (lesson.into(), rest)),
             Some([1, data @ ..]) => postcard::take_from_bytes::<format_1::Lesson>(data)
                 .map(|(lesson, rest)| (lesson.into(), rest)),
             Some([other, ..]) => return Err(DecodeError::OtherVersion(*other)),

@@ -191,8 +191,10 @@ fn solve(
     wrong: &mut Vec<PlayError>,
 ) -> Result<(), PlayError> {
     let errors = |player: &Player, session: &dyn Simulation| -> Vec<(usize, String)> {
-        let error =
-            |goal: &Goal| goal.task.lost.parse::<Condition>().ok()?.holds(session.facts()).err();
+        let error = |goal: &Goal| {
+            let mut ways = goal.task.ways_to_lose().into_iter();
+            ways.find_map(|(lost, _)| lost.parse::<Condition>().ok()?.holds(session.facts()).err())
+        };
         player.goals().filter_map(|(block, goal)| Some((block, error(goal)?))).collect()
     };
     let before = errors(player, session);
@@ -206,7 +208,8 @@ fn solve(
     Ok(())
 }
 
-/// Checks that every highlighted target exists when the text that refers to it is shown.
+/// Checks that every highlighted target exists when the text that refers to it is shown, and likewise every node that a
+/// count names.
 fn look(player: &Player, session: &dyn Simulation, looked: &mut usize, wrong: &mut Vec<PlayError>) {
     // A scene contains every log, so it is built only if some text points at it.
     let scene = LazyCell::new(|| session.scene());
@@ -246,6 +249,15 @@ fn look(player: &Player, session: &dyn Simulation, looked: &mut usize, wrong: &m
             }
         }
         focus.iter().for_each(|target| need(block, target));
+    }
+    for (block, seen) in player.seen().iter().enumerate().skip(*looked) {
+        if let ShownBlock::Plain(Block::Picture(picture)) = seen
+            && let Some(scene) = scene.as_ref()
+            && let Err(message) = picture.emphasis().and_then(|it| it.check(scene))
+        {
+            let error = Diagnostic::at(1, message);
+            wrong.push(PlayError { part: player.part(), block: Some(block), error });
+        }
     }
     *looked = player.seen().len();
 }

@@ -399,6 +399,9 @@ fn script(part: &Part) -> Vec<&str> {
                         .map(String::as_str),
                 );
             }
+            Block::Picture(picture) => {
+                all.extend(picture.show.iter().chain([&picture.count]).map(String::as_str));
+            }
             _ => {}
         }
     }

@@ -1,6 +1,7 @@
 //! Compiles the text of a lesson: its front matter, prose and blocks. Every error has a line number.
 
 mod blocks;
+mod goal;
 mod lint;
 
 use super::markdown;

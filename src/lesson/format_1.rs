@@ -84,6 +84,7 @@ impl From<Block> for super::Block {
                 buttons: Vec::new(),
                 allows: Vec::new(),
                 reading: Text::new(),
+                reasons: Vec::new(),
             }),
             Block::Compare(name) => Self::Compare(name),
             Block::Note(paragraphs) => Self::Note(paragraphs),

@@ -11,7 +11,8 @@ pub use script::{perform, statements};
 pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, resolve_target};
-use super::{Block, Lesson, Predict};
+use super::{Block, Lesson, Picture, Predict};
+use crate::render::emphasis::Emphasis;
 use crate::render::target::Target;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
@@ -210,6 +211,30 @@ impl Player {
         focus.iter().filter_map(|target| resolve_target(target, &scene)).collect()
     }
 
+    /// The latest `picture` block that the reader has come to. One that follows a goal applies once that goal is reached.
+    pub fn picture(&self) -> Option<&Picture> {
+        let open = self.goals().find(|(_, goal)| !goal.is_reached).map(|(block, _)| block);
+        self.seen[..open.unwrap_or(self.seen.len())].iter().rev().find_map(|seen| match seen {
+            ShownBlock::Plain(Block::Picture(picture)) => Some(picture),
+            _ => None,
+        })
+    }
+
+    /// The count and the extras of the stage. Words that this release does not know leave the stage as it is.
+    pub(crate) fn emphasis(&self) -> Emphasis {
+        self.picture().and_then(|picture| picture.emphasis().ok()).unwrap_or_default()
+    }
+
+    /// True if the latency of the last write is broken down next to the stage.
+    pub(crate) fn shows_latency(&self) -> bool {
+        self.picture().is_some_and(Picture::shows_latency)
+    }
+
+    /// True if the picture outlines the quorums that elected a leader or committed an entry.
+    pub(crate) fn outlines_quorums(&self) -> bool {
+        self.seen.contains(&ShownBlock::Plain(Block::Quorums))
+    }
+
     /// True if a single click on a message delivers it.
     pub fn delivers(&self) -> bool {
         self.goals().find(|(_, goal)| !goal.is_reached).is_some_and(|(_, goal)| goal.task.delivers)
@@ -313,7 +338,9 @@ impl Player {
             // All goals are shown at once. The prose that closes a part is shown when they are reached.
             let waits = match self.pending() {
                 Pending::Moves(_) | Pending::Question(_) => true,
-                Pending::Goals => !matches!(block, Block::Do(_) | Block::Note(_)),
+                Pending::Goals => {
+                    !matches!(block, Block::Do(_) | Block::Note(_) | Block::Picture(_))
+                }
                 Pending::Nothing => false,
             };
             if waits {
@@ -360,6 +387,7 @@ impl Player {
             | Block::Experiment(_)
             | Block::Remember(_)
             | Block::Shows(_)
+            | Block::Picture(_)
             | Block::Quorums => ShownBlock::Plain(block),
             Block::Scenario(_) => ShownBlock::Moves(false),
             Block::Predict(mut predict) => {
@@ -371,8 +399,11 @@ impl Player {
             }
             Block::Do(mut task) => {
                 task.goal = filled(&task.goal, facts, &mut wrong);
-                // The reading is filled in each time it is drawn. This call only checks for errors.
+                // The reading and the reasons are filled in each time they are needed. These calls only check for errors.
                 filled(&task.reading, facts, &mut wrong);
+                for (_, reason) in &task.reasons {
+                    filled(reason, facts, &mut wrong);
+                }
                 for hint in &mut task.hints {
                     *hint = filled(hint, facts, &mut wrong);
                 }
@@ -383,6 +414,7 @@ impl Player {
                     was_shown: false,
                     in_reach: None,
                     is_lost: false,
+                    reason: Text::new(),
                 })
             }
         };
@@ -413,9 +445,11 @@ impl Player {
         for (goal, reached) in goals.zip(reached) {
             is_new |= reached && !goal.is_reached;
             goal.is_reached |= reached;
-            let is_bounded = !goal.task.lost.is_empty() && !goal.is_reached;
-            goal.is_lost = is_bounded && holds(&goal.task.lost, session) == Ok(true);
-            if is_bounded && !goal.is_lost {
+            let ways = if goal.is_reached { Vec::new() } else { goal.task.ways_to_lose() };
+            let lost = ways.iter().find(|(lost, _)| holds(lost, session) == Ok(true));
+            let reason = lost.map(|(_, reason)| filled(reason, session.facts(), &mut Vec::new()));
+            (goal.is_lost, goal.reason) = (lost.is_some(), reason.unwrap_or_default());
+            if !ways.is_empty() && !goal.is_lost {
                 let BranchPoint { branch, at } = session.point();
                 goal.in_reach = Some(Bookmark { branch, step: at.step });
             }

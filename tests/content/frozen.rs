@@ -5,7 +5,7 @@ use crate::languages::{english, shown, speak};
 use quorarium::language::file::File;
 use quorarium::lesson::check::check;
 use quorarium::lesson::compile::{self, Source};
-use quorarium::lesson::{DecodeError, Lesson};
+use quorarium::lesson::{Block, DecodeError, Detail, Lesson};
 use quorarium::presets;
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
@@ -13,6 +13,7 @@ use std::process::Command;
 const GERMAN: &str = include_str!("../data/frozen/de-8f70330.toml");
 const FORMAT_1: &[u8] = include_bytes!("../data/frozen/old-own-97bc6ca.lesson");
 const FORMAT_4: &[u8] = include_bytes!("../data/frozen/old-own-8f70330.lesson");
+const FORMAT_5: &[u8] = include_bytes!("../data/frozen/own-format5.lesson");
 
 /// Runs the command line on a sample, and returns what it prints.
 fn quorarium(arguments: &[&str]) -> String {
@@ -23,7 +24,7 @@ fn quorarium(arguments: &[&str]) -> String {
 }
 
 #[test]
-fn compiled_lessons_of_both_formats_equal_their_source_and_can_be_played() {
+fn compiled_lessons_of_formats_1_and_4_equal_their_source_and_can_be_played() {
     let source = compile::read(include_str!("../data/frozen/old-own.md")).unwrap();
     for bytes in [FORMAT_1, FORMAT_4] {
         let lesson = Lesson::from_bytes(bytes).unwrap();
@@ -34,11 +35,33 @@ fn compiled_lessons_of_both_formats_equal_their_source_and_can_be_played() {
 }
 
 #[test]
-fn a_damaged_lesson_of_format_1_is_an_error() {
-    for length in 0..FORMAT_1.len() {
-        assert_eq!(Lesson::from_bytes(&FORMAT_1[..length]), Err(DecodeError::Foreign), "{length}");
+fn a_course_lesson_of_format_4_keeps_its_place_and_its_lost_condition() {
+    let lesson =
+        Lesson::from_bytes(include_bytes!("../data/frozen/why-agree-format4.lesson")).unwrap();
+    assert_eq!((lesson.place.map(|it| it.of), lesson.translations.len()), (Some(42), 2));
+    assert!(lesson.parts[0].hides.contains(&Detail::Clock));
+    let goal = lesson.parts[3].blocks.iter().find_map(|block| match block {
+        Block::Do(goal) => Some((&*goal.lost, goal.reasons.len())),
+        _ => None,
+    });
+    assert_eq!(goal, Some(("count(state[leader] = B) = 3", 0)));
+}
+
+#[test]
+fn a_compiled_lesson_of_format_5_equals_its_source() {
+    let source = compile::read(include_str!("../data/frozen/own-format5.md")).unwrap();
+    assert_eq!(Lesson::from_bytes(FORMAT_5).as_ref(), Ok(&source.lesson));
+    check(&source).unwrap();
+}
+
+#[test]
+fn a_damaged_lesson_of_any_format_is_an_error() {
+    for bytes in [FORMAT_1, FORMAT_4, FORMAT_5] {
+        for length in 0..bytes.len() {
+            assert_eq!(Lesson::from_bytes(&bytes[..length]), Err(DecodeError::Foreign), "{length}");
+        }
+        assert_eq!(Lesson::from_bytes(&[bytes, &[0]].concat()), Err(DecodeError::Foreign));
     }
-    assert_eq!(Lesson::from_bytes(&[FORMAT_1, &[0]].concat()), Err(DecodeError::Foreign));
 }
 
 #[test]

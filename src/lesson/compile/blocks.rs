@@ -3,7 +3,8 @@
 use super::super::markdown::{self, RawBlock, RawPart};
 use super::super::player::statements;
 use super::super::prose::{LinkTarget, Prose, Text};
-use super::super::{Block, Choice, Detail, Do, Part, Predict, has_cluster};
+use super::super::{Block, Choice, Detail, Part, Picture, Predict, has_cluster};
+use super::goal::DoText;
 use super::{BlockLines, PartLines, from_toml, lines};
 use crate::catalog;
 use crate::compare::{COMPARISONS, find_comparison};
@@ -11,7 +12,6 @@ use crate::experiment::Experiment;
 use crate::protocol::digest::Digest;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::grammar;
 use crate::scenario::parse::{parse, parse_line};
 use crate::scenario::phrase::CheckVerb;
 use crate::scenario::statement::{Place, Statement};
@@ -21,6 +21,7 @@ use crate::session::Session;
 use crate::session::Simulation;
 use crate::session::fleet::FleetSession;
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use toml::Spanned;
@@ -40,26 +41,11 @@ struct PredictText {
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct DoText {
-    goal: Spanned<String>,
-    check: Spanned<String>,
-    #[serde(default = "nothing")]
-    lost: Spanned<String>,
-    hints: Spanned<Vec<Spanned<String>>>,
-    solution: Spanned<String>,
+struct PictureText {
     #[serde(default)]
-    focus: Vec<String>,
+    count: String,
     #[serde(default)]
-    delivers: bool,
-    #[serde(default)]
-    buttons: Vec<(String, Spanned<String>)>,
-    #[serde(default)]
-    allows: Vec<Spanned<String>>,
-    reading: Option<Spanned<String>>,
-}
-
-fn nothing() -> Spanned<String> {
-    Spanned::new(0..0, String::new())
+    show: Vec<String>,
 }
 
 fn one_step() -> Spanned<String> {
@@ -128,6 +114,12 @@ impl Reader<'_> {
                     "only goals, notes and prose can follow a goal, because learners reach it in different ways: start a new part",
                 );
             }
+            if matches!((&blocks[..], &block), ([Block::Picture(_)], Block::Scenario(_))) {
+                self.complain(
+                    line,
+                    "a part's opening scenario must come first: move the picture block below it",
+                );
+            }
             has_goals |= matches!(block, Block::Do(_));
             blocks.push(block);
             lines_of_blocks.push(BlockLines { begins: line, statements });
@@ -141,7 +133,7 @@ impl Reader<'_> {
 
     /// A fenced block, and the line before its statements.
     fn fence(&mut self, word: &str, text: &str, line: u32, is_first: bool) -> Option<(Block, u32)> {
-        const WORDS: [&str; 10] = [
+        const WORDS: [&str; 11] = [
             "scenario",
             "predict",
             "do",
@@ -151,6 +143,7 @@ impl Reader<'_> {
             "remember",
             "shows",
             "quorums",
+            "picture",
             "text",
         ];
         match word {
@@ -158,20 +151,9 @@ impl Reader<'_> {
                 self.scenario(text, line, is_first);
                 Some((Block::Scenario(text.to_string()), line))
             }
-            "predict" => match from_toml::<PredictText>(text, line + 1) {
-                Ok(read) => Some(self.predict(read, text, line)),
-                Err(wrong) => {
-                    self.wrong.push(wrong);
-                    None
-                }
-            },
-            "do" => match from_toml::<DoText>(text, line + 1) {
-                Ok(read) => Some(self.goal(read, text, line)),
-                Err(wrong) => {
-                    self.wrong.push(wrong);
-                    None
-                }
-            },
+            "predict" => self.toml(text, line).map(|read| self.predict(read, text, line)),
+            "do" => self.toml::<DoText>(text, line).map(|read| self.goal(read, text, line)),
+            "picture" => self.toml(text, line).map(|read| (self.picture(read, line), line)),
             "note" => {
                 let notes = markdown::prose(text, line + 1, &mut self.wrong);
                 notes.iter().for_each(|(line, prose)| self.proof_read(prose, *line));
@@ -194,20 +176,15 @@ impl Reader<'_> {
                 }
                 Some((Block::Experiment(text.to_string()), line))
             }
-            "shows" => match from_toml::<BTreeMap<Spanned<Detail>, String>>(text, line + 1) {
-                Ok(read) => {
-                    let at = |span: Range<usize>| line + 1 + lines(text, span.start);
-                    let shown = read.into_iter().map(|(detail, says)| {
-                        let line = at(detail.span());
-                        (detail.into_inner(), self.text(&says, line))
-                    });
-                    Some((Block::Shows(shown.collect()), line))
-                }
-                Err(wrong) => {
-                    self.wrong.push(wrong);
-                    None
-                }
-            },
+            "shows" => {
+                let read: BTreeMap<Spanned<Detail>, String> = self.toml(text, line)?;
+                let at = |span: Range<usize>| line + 1 + lines(text, span.start);
+                let shown = read.into_iter().map(|(detail, says)| {
+                    let line = at(detail.span());
+                    (detail.into_inner(), self.text(&says, line))
+                });
+                Some((Block::Shows(shown.collect()), line))
+            }
             "quorums" => {
                 if !text.trim().is_empty() {
                     self.complain(
@@ -227,6 +204,33 @@ impl Reader<'_> {
                 None
             }
         }
+    }
+
+    /// Parses the TOML of the block that begins on a line.
+    fn toml<T: DeserializeOwned>(&mut self, text: &str, line: u32) -> Option<T> {
+        from_toml(text, line + 1).map_err(|wrong| self.wrong.push(wrong)).ok()
+    }
+
+    fn picture(&mut self, PictureText { count, show }: PictureText, line: u32) -> Block {
+        let picture = Picture { count, show };
+        let checked = picture.emphasis().and_then(|emphasis| {
+            let Some(cluster) = &self.cluster else { return Ok(()) };
+            match (cluster.scene(), emphasis.range()) {
+                (Some(_), Some(_)) => Err("only a Multi-Raft picture can show a range".to_string()),
+                (None, _)
+                    if !picture.count.is_empty()
+                        || picture.show.iter().any(|it| !it.starts_with("range")) =>
+                {
+                    Err("a Multi-Raft picture can only show a range: write show = [\"range r1\"]"
+                        .to_string())
+                }
+                _ => Ok(()),
+            }
+        });
+        if let Err(message) = checked {
+            self.complain(line + 1, message);
+        }
+        Block::Picture(picture)
     }
 
     fn remember(&mut self, text: &str, line: u32) -> Block {
@@ -263,7 +267,7 @@ impl Reader<'_> {
         scenario.statements().for_each(|(at, statement)| self.check_words(statement, line + at));
     }
 
-    fn moves(&mut self, text: &str, before: u32) {
+    pub(super) fn moves(&mut self, text: &str, before: u32) {
         if statements(text).next().is_none() {
             self.complain(before + 1, "this block has no statements");
         }
@@ -330,53 +334,7 @@ impl Reader<'_> {
         (Block::Predict(Predict { ask, until, choices, focus: read.focus }), before)
     }
 
-    fn goal(&mut self, read: DoText, text: &str, line: u32) -> (Block, u32) {
-        let at = |span: Range<usize>| line + 1 + lines(text, span.start);
-        if read.hints.get_ref().is_empty() {
-            self.complain(at(read.hints.span()), "a goal needs at least one hint");
-        }
-        let before = before_statements(&read.solution, text, line);
-        self.moves(read.solution.get_ref(), before);
-        self.condition(read.check.get_ref(), at(read.check.span()));
-        if !read.lost.get_ref().is_empty() {
-            self.condition(read.lost.get_ref(), at(read.lost.span()));
-        }
-        let goal = self.text(read.goal.get_ref(), at(read.goal.span()));
-        let hints = read
-            .hints
-            .get_ref()
-            .iter()
-            .map(|hint| self.text(hint.get_ref(), at(hint.span())))
-            .collect();
-        for (_, moves) in &read.buttons {
-            self.moves(moves.get_ref(), before_statements(moves, text, line));
-        }
-        for allowed in &read.allows {
-            let verb = allowed.get_ref().split(' ').next().unwrap_or_default();
-            if let Err(message) = grammar::check_verb(verb) {
-                self.complain(at(allowed.span()), message);
-            }
-        }
-        let buttons =
-            read.buttons.into_iter().map(|(says, moves)| (says, moves.into_inner())).collect();
-        let reading =
-            read.reading.map(|it| self.text(it.get_ref(), at(it.span()))).unwrap_or_default();
-        let task = Do {
-            goal,
-            check: read.check.into_inner(),
-            lost: read.lost.into_inner(),
-            hints,
-            solution: read.solution.into_inner(),
-            focus: read.focus,
-            delivers: read.delivers,
-            buttons,
-            allows: read.allows.into_iter().map(Spanned::into_inner).collect(),
-            reading,
-        };
-        (Block::Do(task), before)
-    }
-
-    fn condition(&mut self, text: &str, line: u32) {
+    pub(super) fn condition(&mut self, text: &str, line: u32) {
         match text.parse::<Condition>() {
             Ok(condition) => self.check_condition(condition, line),
             Err(fault) => self.complain(line, format!("\"{text}\": {}", fault.message)),
@@ -396,7 +354,7 @@ impl Reader<'_> {
         }
     }
 
-    fn text(&mut self, text: &str, line: u32) -> Text {
+    pub(super) fn text(&mut self, text: &str, line: u32) -> Text {
         let words = markdown::text(text, line, &mut self.wrong);
         self.proof_read(&Prose::Paragraph(words.clone()), line);
         words
@@ -404,7 +362,7 @@ impl Reader<'_> {
 }
 
 /// The line before a value's statements. A triple-quoted string may begin on the next line.
-fn before_statements(value: &Spanned<String>, text: &str, line: u32) -> u32 {
+pub(super) fn before_statements(value: &Spanned<String>, text: &str, line: u32) -> u32 {
     let at = value.span().start;
     let begins_below = text
         .get(at..)

@@ -1,5 +1,6 @@
 //! The blocks of a part as they are shown, and the errors in them.
 
+use super::super::prose::Text;
 use super::super::{Block, Do, Predict};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::bookmark::Bookmark;
@@ -63,6 +64,8 @@ pub struct Goal {
     pub in_reach: Option<Bookmark>,
     /// True if it can no longer be reached from the current position.
     pub is_lost: bool,
+    /// Why it can no longer be reached. It is empty if it still can, or if the author gave no reason.
+    pub reason: Text,
 }
 
 /// What the reader's next click will do.

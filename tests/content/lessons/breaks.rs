@@ -213,6 +213,22 @@ const GOALS: &[Break] = &[
         "```do\nlost = \"A.log.lenght > 5\"\ngoal = \"See it fail\"\ncheck = \"leader = none\"",
         "cannot evaluate `lost`",
     ),
+    put(
+        "check = \"leader = none\"",
+        "lost = [\"A.up = false\", \"A is down.\"]\ncheck = \"leader = none\"",
+        "must be a pair",
+    ),
+    put(
+        "check = \"leader = none\"",
+        "lost = [[\"B.up = false\", \" \"]]\ncheck = \"leader = none\"",
+        "this reason is empty",
+    ),
+    at(
+        "canidate",
+        "check = \"leader = none\"",
+        "lost = [\n[\"B.up = false\", \"B is down.\"],\n[\"B.role = canidate\", \"B timed out.\"],\n]\ncheck = \"leader = none\"",
+        "did you mean \"candidate\"?",
+    ),
     put("See it fail", "See {count(role = canidate)} fail", "did you mean \"candidate\"?"),
     put("request x=1", "reqest x=1", "unknown statement \"reqest\", did you mean \"request\"?"),
     put("solution = \"crash A\"", "solution = \"crash D\"", "D"),
@@ -324,6 +340,24 @@ fn prose() {
 #[test]
 fn parts_and_their_scenarios() {
     all_are_found(PARTS);
+}
+
+#[test]
+fn picture_blocks() {
+    const PROSE: &str = "The vote is on its way.";
+    all_are_found(&[
+        at("count =", PROSE, "```picture\ncount = \"vots\"\n```", "unknown count \"vots\""),
+        at("count =", PROSE, "```picture\ncount = \"votes for Z\"\n```", "unknown node \"Z\""),
+        at("show =", PROSE, "```picture\nshow = [\"latensy\"]\n```", "can also show latency"),
+        at("show =", PROSE, "```picture\nshow = [\"range r1\"]\n```", "only a Multi-Raft picture"),
+        at("extras =", PROSE, "```picture\nextras = []\n```", "unknown field `extras`"),
+        at(
+            "``` scenario",
+            "```scenario\nsettle",
+            "```picture\n```\n``` scenario\nsettle",
+            "move the picture block",
+        ),
+    ]);
 }
 
 #[test]

@@ -1,0 +1,31 @@
+//! A part's choice of what its picture shows.
+
+use crate::render::emphasis::Emphasis;
+use serde::{Deserialize, Serialize};
+
+/// The extra that a lesson draws next to the stage rather than on it.
+const LATENCY: &str = "latency";
+
+/// The count and the extras of a picture, in the author's words. [`Emphasis`] lists the words.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Picture {
+    /// The count, such as `votes for B`. If it is empty, the picture counts whatever is in progress.
+    pub count: String,
+    /// The extras, such as `values`.
+    pub show: Vec<String>,
+}
+
+impl Picture {
+    /// Parses the words that concern the stage.
+    pub(crate) fn emphasis(&self) -> Result<Emphasis, String> {
+        Emphasis::parse(&self.count, &[])?;
+        let extras: Vec<String> = self.show.iter().filter(|it| *it != LATENCY).cloned().collect();
+        Emphasis::parse(&self.count, &extras)
+            .map_err(|message| format!("{message}. A lesson can also show {LATENCY}"))
+    }
+
+    /// True if the latency of the last write is broken down next to the stage.
+    pub(crate) fn shows_latency(&self) -> bool {
+        self.show.iter().any(|extra| extra == LATENCY)
+    }
+}
