@@ -10,6 +10,7 @@ use super::browser::lazy::lazy;
 use super::browser::worker;
 use super::player::page::Page;
 use super::player::player;
+use crate::session::Session;
 use figure::{Figure, Room};
 use yew::prelude::*;
 
@@ -27,11 +28,13 @@ pub struct Speed {
     pub page: fn(&Page, &str, &str) -> Html,
     /// Draws the plot of an experiment inside a lesson's text.
     pub figure: fn(AttrValue) -> Html,
+    /// Draws the latency breakdown of a lesson's last write, in a wide and a narrow size.
+    pub breakdown: fn(&Session) -> Option<[Html; 2]>,
     /// Runs an experiment in a worker.
     pub work: fn(),
 }
 
-lazy!(CODE: Speed, speed, STYLE, Speed { page, figure, work: worker::work::<job::Job> });
+lazy!(CODE: Speed, speed, STYLE, Speed { page, figure, breakdown: strip::breakdown, work: worker::work::<job::Job> });
 
 fn page(page: &Page, name: &str, query: &str) -> Html {
     let name = name.to_string();

@@ -5,6 +5,7 @@ use crate::experiment::strip::Strip;
 use crate::experiment::{Experiment, figure};
 use crate::language::{lookup, tr};
 use crate::render::Frame;
+use crate::session::Session;
 use crate::web::browser;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
@@ -40,6 +41,15 @@ impl Playing {
         let now = (time - began) / SLOWER;
         (now < strip.total()).then(|| Playing { began: Some(began), now, ..Playing::begin(ctx) })
     }
+}
+
+/// Draws the strip of a session's last write for a lesson, in a wide and a narrow size.
+pub fn breakdown(session: &Session) -> Option<[Html; 2]> {
+    let strip = Strip::of_last_write(session)?;
+    Some(Strip::LOW.map(|frame| {
+        let (shapes, label) = (Rc::new(strip.draw_low(frame)), strip.words());
+        html! { <div class="plot t1">{ memo(Picture { shapes, frame, label, role: "img" }) }</div> }
+    }))
 }
 
 impl Figure {
