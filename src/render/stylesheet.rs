@@ -48,6 +48,7 @@ pub(crate) fn of_document(own: &str) -> String {
         between(SHARED, "*{", "svg text{"),
         between(include_str!("../../static/header.css"), ".brand{", ".site nav{"),
         between(include_str!("../../static/learn.css"), "/* What has not been", "@media"),
+        include_str!("../../static/speed-pictures.css"),
         own,
     ];
     compact(&parts.concat())

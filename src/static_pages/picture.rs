@@ -5,10 +5,11 @@ use super::File;
 use super::prose::escaped;
 use crate::compare::{self, Comparison, find_comparison};
 use crate::experiment::measurement::Measurement;
+use crate::experiment::strip::Strip;
 use crate::experiment::{self, Experiment};
 use crate::language::{lookup, tr};
-use crate::lesson::player::{Pending, Player, ShownBlock};
-use crate::lesson::{Block, Detail};
+use crate::lesson::Detail;
+use crate::lesson::player::{Pending, Player};
 use crate::render::fleet::{self, Moment};
 use crate::render::layout::Beside;
 use crate::render::ring::RING;
@@ -41,10 +42,11 @@ pub trait Drawn: Simulation {
 
 impl Drawn for Session {
     fn picture(&self, player: &Player) -> Picture {
-        let (scene, hides) = (self.scene(), &player.lesson().parts[player.part()].hides);
-        let (stage, before) = (stage::of(&scene), self.previous_scene());
-        let has_quorums = player.seen().contains(&ShownBlock::Plain(Block::Quorums));
-        let quorums = if has_quorums { self.quorums() } else { Vec::new() };
+        let (mut scene, hides) = (self.scene(), &player.lesson().parts[player.part()].hides);
+        let (stage, mut before) = (stage::of(&scene), self.previous_scene());
+        let emphasis = player.emphasis();
+        before.iter_mut().chain([&mut scene]).for_each(|scene| emphasis.apply(scene));
+        let quorums = if player.outlines_quorums() { self.quorums() } else { Vec::new() };
         let sizes = SIZES.map(|(size, frame)| {
             let beside = beside(&scene, frame, hides);
             let mut shapes =
@@ -63,13 +65,24 @@ impl Drawn for Session {
             (stage.describe)(&scene)
         );
         Picture::Inline(format!(
-            "<figure><div class=\"stage {}{hidden}{asking}\" role=\"img\" aria-label=\"{}\">{}</div>{}</figure>",
+            "<figure><div class=\"stage {}{hidden}{asking}\" role=\"img\" aria-label=\"{}\">{}</div>{}{}</figure>",
             self.protocol(),
             escaped(&label),
             sizes.concat(),
+            breakdown(self, player).unwrap_or_default(),
             caption(&scene, hides)
         ))
     }
+}
+
+/// The latency breakdown of the last write in both sizes, if the part shows it.
+fn breakdown(session: &Session, player: &Player) -> Option<String> {
+    let strip = player.shows_latency().then(|| Strip::of_last_write(session))??;
+    let sizes = SIZES.iter().zip(Strip::LOW).map(|((size, _), frame)| {
+        format!("<div class=\"{size}\">{}</div>", svg::document(&strip.draw_low(frame), frame, ""))
+    });
+    let (label, sizes) = (escaped(&strip.words()), sizes.collect::<String>());
+    Some(format!("<div class=\"plot t1\" role=\"img\" aria-label=\"{label}\">{sizes}</div>"))
 }
 
 /// A narrow ring has room for either its logs or its count with a single entry. Its reader cannot select another entry, so

@@ -2,6 +2,7 @@
 //! each lesson is a separate file.
 
 mod article;
+mod breakdown;
 mod course;
 mod experiment;
 mod fleet;
@@ -34,7 +35,8 @@ use crate::protocols::ProtocolEntry;
 use crate::render::stage;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
-use crate::web::browser::lazy::lazy;
+use crate::web::browser::lazy::{Loaded, lazy};
+use crate::web::speed::{self, Speed};
 use course::List;
 use fleet::FleetLessons;
 use lesson::LabLesson;
@@ -79,7 +81,8 @@ pub enum Needed {
 
 /// The code that a part runs on.
 pub enum Code {
-    Cluster(&'static ProtocolEntry),
+    /// A protocol, and the code and styles of the latency breakdown if the part shows it.
+    Cluster(&'static ProtocolEntry, Option<Loaded<Speed>>),
     Fleet(FleetLessons, &'static str),
 }
 
@@ -89,6 +92,8 @@ pub struct Learn {
     part: Option<Html>,
     /// The Multi-Raft styles, once a part has needed them.
     style: Option<StyleSheet>,
+    /// The styles of the latency breakdown, while the part shows it.
+    breakdown_style: Option<StyleSheet>,
     problem: String,
 }
 
@@ -97,7 +102,13 @@ impl Component for Learn {
     type Properties = LearnProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let mut learn = Learn { lesson: None, part: None, style: None, problem: String::new() };
+        let mut learn = Learn {
+            lesson: None,
+            part: None,
+            style: None,
+            breakdown_style: None,
+            problem: String::new(),
+        };
         learn.load(ctx);
         learn
     }
@@ -191,8 +202,10 @@ impl Learn {
                 self.style.get_or_insert_with(|| StyleSheet::new(style));
                 Ok((pages.draw)(page, query, (lesson, source, part)))
             }
-            Code::Cluster(entry) => {
-                let lesson = LabLesson::enter(page, lesson, source, part, entry)?;
+            Code::Cluster(entry, speed) => {
+                self.breakdown_style = speed.map(|it| StyleSheet::new(it.style));
+                let speed = speed.map(|it| it.code);
+                let lesson = LabLesson::enter(page, (lesson, source, part), entry, speed)?;
                 let (key, host) =
                     (lesson.part.address(), embedded::around(page, HostProp(Rc::new(lesson))));
                 Ok(html! { <Lab {key} protocol={entry.name} page={page.clone()} {host} /> })
@@ -266,7 +279,11 @@ async fn code(lesson: &Lesson, part: usize) -> Result<Code, String> {
     let entry = protocol(lesson, part)?;
     stage::fetch(entry).await.map_err(|_| missing(entry.title))?;
     if !lesson.has_fleet(part) {
-        return Ok(Code::Cluster(entry));
+        let speed = match lesson.parts[part].shows_latency() {
+            true => Some((speed::CODE.load)().await.map_err(|_| missing(tr!("Performance")))?),
+            false => None,
+        };
+        return Ok(Code::Cluster(entry, speed));
     }
     let loaded = (fleet::CODE.load)().await.map_err(|_| missing("Multi-Raft"))?;
     Ok(Code::Fleet(loaded.code, loaded.style))
@@ -297,9 +314,8 @@ fn subjects(lesson: &Lesson) -> Vec<&'static str> {
     for (index, part) in lesson.parts.iter().enumerate() {
         all.extend(protocol(lesson, index).map(|entry| entry.name));
         all.extend(lesson.has_fleet(index).then_some("multi-raft-page"));
-        all.extend(
-            part.blocks.iter().any(|it| matches!(it, Block::Experiment(_))).then_some("speed-page"),
-        );
+        let has_plot = part.blocks.iter().any(|it| matches!(it, Block::Experiment(_)));
+        all.extend((has_plot || part.shows_latency()).then_some("speed-page"));
     }
     all
 }

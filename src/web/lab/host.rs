@@ -108,6 +108,8 @@ pub struct Lecture {
     pub buttons: Vec<(String, String)>,
     /// The lecturer's notes.
     pub notes: Vec<String>,
+    /// A diagram that goes below the picture. It may be empty.
+    pub figure: Html,
     /// The next stop of the lesson.
     pub stop: Pending,
     /// The URL of the previous part.

@@ -11,6 +11,7 @@ use crate::language::{lookup, tr};
 use crate::lesson::player::Pending;
 use crate::presets;
 use crate::render::Shape;
+use crate::render::emphasis::Emphasis;
 use crate::session::bookmark::Bookmark;
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::lazy;
@@ -168,6 +169,10 @@ impl LabHost for Presenter {
             </>
         };
         presentation.view(&page::address(state), Some(state.playback.is_playing), buttons)
+    }
+
+    fn emphasis(&self) -> Emphasis {
+        self.inner.as_ref().map(|inner| inner.emphasis()).unwrap_or_default()
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {

@@ -32,6 +32,8 @@ pub struct RunState<'a> {
     pub is_past: bool,
     /// Whether a replay is in progress.
     pub is_replaying: bool,
+    /// A diagram of the run that goes below the text. It may be empty.
+    pub figure: Html,
 }
 
 impl LessonPart {
@@ -143,6 +145,7 @@ impl LessonPart {
                 if state.is_past && matches!(waits, Pending::Moves(_) | Pending::Question(_)) && !state.is_replaying {
                     <p class="dim">{ tr!("You are viewing an earlier step. The lesson continues from the end of the run.") }</p>
                 }
+                { state.figure.clone() }
                 <span class="end" />
                 </div>
                 <nav class="turn" aria-label={tr!("Lesson navigation")}>
@@ -195,20 +198,25 @@ impl LessonPart {
     }
 
     fn inlines(&self, at: usize, text: &Text, act: &Callback<UiAction>) -> Html {
-        let mut is_after_link = false;
-        let part = |part: &Inline| {
-            // A line can break after a button, so a word joiner keeps the following punctuation on the same line.
-            let is_kept = std::mem::replace(&mut is_after_link, matches!(part, Inline::Link(..)));
-            match part {
-                Inline::Words(words)
-                    if is_kept && words.starts_with(['.', ',', ':', ';', '?', ')']) =>
-                {
-                    html! { <>{ "\u{2060}" }{ words }</> }
+        let mut parts = text.iter().peekable();
+        let mut drawn = Vec::new();
+        while let Some(part) = parts.next() {
+            let is_button = matches!(
+                part,
+                Inline::Link(_, LinkTarget::Look(_) | LinkTarget::Rule(_) | LinkTarget::Term(_))
+            );
+            let inline = self.inline(at, part, act);
+            // Browsers may break a line after any button, so a button and the punctuation after it are kept together.
+            drawn.push(match parts.next_if(|next| is_button && matches!(next, Inline::Words(_))) {
+                Some(Inline::Words(words)) => {
+                    let rest = words.trim_start_matches(['.', ',', ':', ';', '?', '!', ')']);
+                    let marks = &words[..words.len() - rest.len()];
+                    html! { <><span class="unbroken">{ inline }{ marks }</span>{ rest }</> }
                 }
-                _ => self.inline(at, part, act),
-            }
-        };
-        text.iter().map(part).collect()
+                _ => inline,
+            });
+        }
+        drawn.into_iter().collect()
     }
 
     fn inline(&self, at: usize, part: &Inline, act: &Callback<UiAction>) -> Html {
@@ -394,7 +402,13 @@ impl LessonPart {
                     }) }
                     if let Some(place) = goal.in_reach.as_ref().filter(|_| goal.is_lost) {
                         <p class="astray" role="status">
-                            { tr!("You can no longer reach this goal. ") }
+                            <span>
+                                if goal.reason.is_empty() {
+                                    { tr!("You can no longer reach this goal. ") }
+                                } else {
+                                    <b>{ tr!("You can no longer reach this goal:") }</b>{ " " }{ self.text(at, &goal.reason, act) }
+                                }
+                            </span>
                             <button type="button" class="btn" data-do={format!("do {}", place.statement())}>
                                 { icon(icon::BACK) }{ tr!("Rewind to step {step}", step = place.step) }
                             </button>

@@ -89,7 +89,7 @@ pub fn List() -> Html {
         })
     };
     let present = present(&progress);
-    let lesson = |(entry, about): (&Entry, &&'static str)| {
+    let lesson = |(entry, (number, about)): (&Entry, (usize, &&'static str))| {
         let (class, dot, says) = sign(entry, &progress, present);
         let count = progress.count(entry.id).min(usize::from(entry.parts));
         html! {
@@ -97,9 +97,9 @@ pub fn List() -> Html {
                 <span class="dot">{ dot }</span>
                 <div>
                     <a class="name" href={address(entry, &progress)}>
-                        { lookup(entry.title) }<span class="sr">{ says }</span>
+                        { format!("{number}. {}", lookup(entry.title)) }<span class="sr">{ says }</span>
                     </a>
-                    <p>{ lookup(about) }</p>
+                    <p>{ with_code(lookup(about)) }</p>
                     <p class="dim">
                         { tr!("{minutes} minutes, {count} of {parts} parts completed", minutes = entry.minutes, count, parts = entry.parts) }
                     </p>
@@ -109,7 +109,7 @@ pub fn List() -> Html {
     };
     let mut glossary = TERMS.to_vec();
     glossary.sort_by_key(|(name, _)| name.to_lowercase());
-    let mut abouts = ABOUT.iter();
+    let mut abouts = (1..).zip(ABOUT);
     let part = |part: &CoursePart| {
         html! {
             <section aria-label={lookup(part.title)}>
@@ -157,10 +157,19 @@ pub fn List() -> Html {
     }
 }
 
+/// Draws a built-in lesson's description, in which backticks enclose code.
+fn with_code(text: &str) -> Html {
+    let piece = |(place, piece): (usize, &str)| match place % 2 {
+        0 => html! { piece },
+        _ => html! { <code class="mono">{ piece }</code> },
+    };
+    text.split('`').enumerate().map(piece).collect()
+}
+
 /// Draws the lesson list of a third-party course.
 pub fn outline(folder: &str, outline: &Outline) -> Html {
     let progress = storage::load_progress();
-    let lesson = |it: &Listed| {
+    let lesson = |(number, it): (usize, &Listed)| {
         let count = progress.count(&it.id).min(it.parts);
         let address =
             LessonSource::InCourse(folder.to_string(), it.id.clone()).in_course(Some(&it.id));
@@ -168,7 +177,7 @@ pub fn outline(folder: &str, outline: &Outline) -> Html {
             <li class={(count == it.parts).then_some("done")}>
                 <span class="dot">if count == it.parts { { icon(icon::TICK) } }</span>
                 <div>
-                    <a class="name" href={address} lang={it.lang.clone()}>{ &it.title }</a>
+                    <a class="name" href={address} lang={it.lang.clone()}>{ format!("{number}. {}", it.title) }</a>
                     <p lang={it.lang.clone()}>{ &it.about }</p>
                     <p class="dim">{ tr!("{minutes} minutes, {count} of {parts} parts completed", minutes = it.minutes, count, parts = it.parts) }</p>
                 </div>
@@ -178,7 +187,7 @@ pub fn outline(folder: &str, outline: &Outline) -> Html {
     html! {
         <div class="home learnlist">
             <div><h1 lang={outline.lessons.first().map(|it| it.lang.clone())}>{ &outline.title }</h1></div>
-            <section><ol class="lessons">{ for outline.lessons.iter().map(lesson) }</ol></section>
+            <section><ol class="lessons">{ for (1..).zip(&outline.lessons).map(lesson) }</ol></section>
         </div>
     }
 }

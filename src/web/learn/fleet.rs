@@ -82,7 +82,13 @@ impl Guide for LessonPart {
         let options = Vec::new();
         LessonPart::story(
             self,
-            &RunState { facts: session.fleet(), options, is_past, is_replaying },
+            &RunState {
+                facts: session.fleet(),
+                options,
+                is_past,
+                is_replaying,
+                figure: Html::default(),
+            },
             act,
         )
     }

@@ -6,10 +6,11 @@ use crate::lesson::Block;
 use crate::lesson::player::{Outcome, Player, Question, ShownBlock};
 use crate::lesson::prose::{Prose, plain};
 use crate::web::lab::host::{Lecture, LectureQuestion, LessonCommand};
+use yew::Html;
 
 impl LessonPart {
     /// Builds the lecture for a part, up to the player's current position.
-    pub(super) fn lectured(&self, player: &Player) -> Lecture {
+    pub(super) fn lectured(&self, player: &Player, figure: Html) -> Lecture {
         let parts = &self.lesson.parts;
         let page = parts.get(self.at);
         let ahead =
@@ -39,6 +40,7 @@ impl LessonPart {
             questions: questions.collect(),
             goals: player.goals().map(|(_, goal)| plain(&goal.task.goal)).collect(),
             notes: seen.chain(ahead).flat_map(notes).collect(),
+            figure,
             stop: player.pending(),
             before: self.before().map(|part| self.address_of(part)),
             after: self.next(),

@@ -1,6 +1,8 @@
 //! Tracks the reader's progress through a part of a lesson, and hosts the lab that the part is played in.
 
 use super::article::RunState;
+use super::breakdown::Breakdown;
+use super::fleet::PartOf;
 use super::score::{self, Grader};
 use super::{order, storage};
 use crate::language::{lookup, tr};
@@ -8,10 +10,11 @@ use crate::lesson::player::{Pending, Player, ShownBlock, Simulation, statements}
 use crate::lesson::progress::Progress;
 use crate::lesson::prose::{LinkTarget, resolve_target};
 use crate::lesson::solution::Solution;
-use crate::lesson::{Block, Detail, Lesson};
+use crate::lesson::{Detail, Lesson};
 use crate::link::lesson_source::LessonSource;
 use crate::protocols::ProtocolEntry;
 use crate::render::Shape;
+use crate::render::emphasis::Emphasis;
 use crate::render::layout::Beside;
 use crate::render::target::Target;
 use crate::session::Session;
@@ -27,6 +30,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::toolbar::tabs;
 use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
+use crate::web::speed::Speed;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -221,6 +225,10 @@ impl LessonPart {
             now.solution.1.iter().for_each(|text| score::hand_in(text, self.grade));
         }
         if now.drawn.seen() != now.player.seen() {
+            let lost = |player: &Player| player.goals().filter(|(_, goal)| goal.is_lost).count();
+            if lost(&now.player) > lost(&now.drawn) {
+                now.new = &[".goals .astray"];
+            }
             if now.drawn.pending() != now.player.pending() {
                 // Scrolling to the end and then to the new section shows all of the section if it fits, and otherwise its
                 // start.
@@ -256,16 +264,17 @@ pub struct LabLesson {
     entry: &'static ProtocolEntry,
     /// The initial state, held until the lab opens it.
     fresh: RefCell<Option<LabState>>,
+    /// The latency breakdown, if the part shows it.
+    breakdown: Option<RefCell<Breakdown>>,
 }
 
 impl LabLesson {
     /// Starts a part, or resumes it if the reader is returning from a lab.
     pub fn enter(
         page: &Page,
-        lesson: Rc<Lesson>,
-        source: LessonSource,
-        at: usize,
+        (lesson, source, at): PartOf,
         entry: &'static ProtocolEntry,
+        speed: Option<Speed>,
     ) -> Result<LabLesson, String> {
         let here = Destination::Lesson(page.lesson_address(&source, at));
         let back = page
@@ -283,12 +292,15 @@ impl LabLesson {
                     tr!("Couldn't open this part: {why}.", why = wrong.error.message)
                 })?;
                 let mut state = LabState::new(session);
-                state.view_options.shows_quorums = outlines_quorums(&player);
+                state.view_options.shows_quorums = player.outlines_quorums();
                 (player, state)
             }
         };
         state.sharing.host_address = Some(location::page() + &source.address(at));
+        let mut breakdown = speed.map(Breakdown::new);
+        breakdown.iter_mut().for_each(|it| it.update(state.run.session()));
         Ok(LabLesson {
+            breakdown: breakdown.map(RefCell::new),
             part: LessonPart::new(page, source, player, Solution::grade::<Session>),
             entry,
             fresh: RefCell::new(Some(state)),
@@ -313,6 +325,16 @@ impl LabLesson {
             && state.run.bookmark.is_none()
             && !state.playback.is_replaying()
             && state.run.session().position() == state.run.session().last_step()
+    }
+
+    /// Draws the latency breakdown for one of its places, if the part shows it.
+    fn breakdown(&self, place: fn(&Breakdown, &Player) -> Html) -> Html {
+        let draw = |it: &RefCell<Breakdown>| place(&it.borrow(), &self.part.now.borrow().drawn);
+        self.breakdown.as_ref().map(draw).unwrap_or_default()
+    }
+
+    fn has_goals(&self) -> bool {
+        self.part.lesson.parts.get(self.part.at).is_some_and(|part| part.goals() > 0)
     }
 
     fn run_command(&self, state: &mut LabState, command: LessonCommand) -> Handled {
@@ -364,6 +386,7 @@ impl LabLesson {
             LessonCommand::Restart => match Player::enter(self.part.lesson.clone(), self.part.at) {
                 Ok((player, session)) => {
                     state.replace(session);
+                    self.breakdown.iter().for_each(|it| it.borrow_mut().clear());
                     now.player = player;
                     now.stops.clear();
                     now.opened = None;
@@ -387,10 +410,14 @@ impl LabHost for LabLesson {
     fn class(&self) -> String {
         let hidden = Detail::ALL.into_iter().filter(|detail| self.part.hides(*detail));
         let hidden: String = hidden.map(|detail| format!(" no-{}", detail.name())).collect();
-        // The picture hides some numbers while a question is open, because they could give away the answer.
-        let is_asking = matches!(self.part.now.borrow().drawn.pending(), Pending::Question(_));
-        let asking = if is_asking { " asking" } else { "" };
-        format!("app lab led {}{hidden}{asking}", self.entry.name)
+        let now = self.part.now.borrow();
+        let asks = |player: &Player| matches!(player.pending(), Pending::Question(_));
+        // Some numbers and the headline could give away the answer to a question. The numbers return with the answer's
+        // text. The headline returns earlier, to narrate the steps that lead to the answer.
+        let asking = if asks(&now.drawn) { " asking" } else { "" };
+        let unanswered = if asks(&now.player) { " unanswered" } else { "" };
+        let acting = if now.drawn.goals().next().is_some() { " acting" } else { "" };
+        format!("app lab led {}{hidden}{asking}{unanswered}{acting}", self.entry.name)
     }
 
     /// The prose beside the stage, and a smaller dock.
@@ -401,18 +428,19 @@ impl LabHost for LabLesson {
             options: session.options(),
             is_past: session.position() < session.last_step(),
             is_replaying,
+            figure: self.breakdown(Breakdown::in_text),
         };
         let toolbar = self.part.toolbar(tabs(state.view_options.view), tr!("Open in lab"));
-        let has_goals = self.part.now.borrow().drawn.pending() == Pending::Goals;
         html! {
             <>
                 { header(Some(toolbar), state.view_options.sheet) }
                 { parts.notices() }
                 { self.part.story(&run, &parts.dispatch()) }
                 { parts.view() }
+                { self.breakdown(Breakdown::below_stage) }
                 if !self.part.hides(Detail::Clock) {
-                    // The dock suggests actions only while the reader has a goal to reach.
-                    { parts.dock(has_goals, !self.part.hides(Detail::Timeline)) }
+                    // The dock suggests actions only in a part that has goals.
+                    { parts.dock(self.has_goals(), !self.part.hides(Detail::Timeline)) }
                 }
             </>
         }
@@ -420,6 +448,10 @@ impl LabHost for LabLesson {
 
     fn beside(&self) -> Beside {
         if self.part.hides(Detail::Count) { Beside::Logs } else { Beside::All }
+    }
+
+    fn emphasis(&self) -> Emphasis {
+        self.part.now.borrow().drawn.emphasis()
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
@@ -464,8 +496,9 @@ impl LabHost for LabLesson {
         now.focus = now.player.focus(state.run.session());
         state.asked_for = now.player.asked_for();
         if now.drawn.seen() != now.player.seen() {
-            state.view_options.shows_quorums = outlines_quorums(&now.player);
+            state.view_options.shows_quorums = now.player.outlines_quorums();
         }
+        self.breakdown.iter().for_each(|it| it.borrow_mut().update(state.run.session()));
         self.part.catch_up(now, state.run.session());
     }
 
@@ -474,7 +507,8 @@ impl LabHost for LabLesson {
     }
 
     fn lecture(&self) -> Option<Lecture> {
-        Some(self.part.lectured(&self.part.now.borrow().player))
+        let figure = self.breakdown(Breakdown::below_stage);
+        Some(self.part.lectured(&self.part.now.borrow().player, figure))
     }
 
     fn highlight(&self, _: &LabState, shapes: &mut [Shape]) {
@@ -491,11 +525,6 @@ impl LabHost for LabLesson {
             }
         }
     }
-}
-
-/// True if the picture should outline the quorums that elected a leader or committed an entry.
-fn outlines_quorums(player: &Player) -> bool {
-    player.seen().contains(&ShownBlock::Plain(Block::Quorums))
 }
 
 /// Maps a variable or a log entry to the node that represents it in the picture.

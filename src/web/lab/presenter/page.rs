@@ -38,7 +38,10 @@ pub(super) fn slide(
         address: &address(state),
         picture: html! {
             <>
-                <section class="stagebox" aria-label={tr!("Cluster")}>{ parts.picture() }</section>
+                <section class="stagebox" aria-label={tr!("Cluster")}>
+                    { parts.picture() }
+                    { for lecture.map(|it| it.figure.clone()) }
+                </section>
                 if let Some(lecture) = lecture.filter(|it| !it.buttons.is_empty()) {
                     <p class="offers">
                         { for lecture.buttons.iter().map(|(label, action)| html! { <button type="button" class="btn" data-do={action.clone()}>{ label }</button> }) }
