@@ -1,0 +1,109 @@
+//! What a part's picture shows, and what a reader is told when a goal can no longer be reached.
+
+use super::{COURSE, source};
+use quorarium::experiment::strip::Strip;
+use quorarium::lesson::player::{Pending, Player, perform, statements};
+use quorarium::lesson::prose::plain;
+use quorarium::lesson::{Block, Lesson};
+use quorarium::session::Session;
+use std::rc::Rc;
+
+const OWN: &str = include_str!("../../data/frozen/own-format5.md");
+
+fn enter(text: &str) -> (Player, Session) {
+    Player::enter(Rc::new(source(text).lesson), 0).unwrap()
+}
+
+fn built_in(id: &str, part: usize) -> (Player, Session) {
+    let (_, source) = COURSE.lessons.iter().find(|(_, it)| it.lesson.id == id).unwrap();
+    Player::enter(Rc::new(source.lesson.clone()), part - 1).unwrap()
+}
+
+/// Performs statements, and returns the reason why the first goal is lost, if it is.
+fn lost_after(player: &mut Player, session: &mut Session, moves: &str) -> Option<String> {
+    perform(session, moves).unwrap();
+    player.update_goals(session);
+    let (_, goal) = player.goals().next().unwrap();
+    goal.is_lost.then(|| plain(&goal.reason))
+}
+
+#[test]
+fn a_picture_block_after_a_goal_applies_once_the_goal_is_reached() {
+    let (mut player, mut session) = enter(OWN);
+    assert_eq!(player.picture().unwrap().count, "replicas for A");
+    lost_after(&mut player, &mut session, "request x=1\nsettle");
+    assert_eq!(player.picture().unwrap().count, "none");
+    assert!(player.picture().unwrap().show.is_empty() && player.is_done());
+}
+
+#[test]
+fn each_way_to_lose_a_goal_has_its_own_reason() {
+    let (mut player, mut session) = enter(OWN);
+    let start = session.position();
+    let mut lost = |moves: &str| lost_after(&mut player, &mut session, moves);
+    assert_eq!(lost("crash A").unwrap(), "A has crashed, and it will restart as a follower.");
+    assert_eq!(lost(&format!("switch main at {start}")), None);
+    assert!(lost("timeout B\nsettle").unwrap().starts_with("A has moved on to term "));
+}
+
+#[test]
+fn a_lost_condition_needs_no_reason() {
+    let (before, rest) = OWN.split_once("lost = [").unwrap();
+    let (_, after) = rest.split_once("\n]\n").unwrap();
+    let (mut player, mut session) = enter(&format!("{before}lost = \"A.up = false\"\n{after}"));
+    assert_eq!(lost_after(&mut player, &mut session, "crash A").unwrap(), "");
+}
+
+#[test]
+fn resuming_c1_before_c2_has_written_is_explained() {
+    let (mut player, mut session) = built_in("zookeeper-fencing", 4);
+    let moves = "set fencing on\nresume c1\nrun until resource.writes = [c1]";
+    assert!(lost_after(&mut player, &mut session, moves).unwrap().contains("c2 must write first"));
+}
+
+/// The parts that have a goal with a `lost` condition.
+fn parts_that_can_be_lost(lesson: &Lesson) -> impl Iterator<Item = usize> {
+    let can_be_lost = |block: &Block| matches!(block, Block::Do(goal) if !goal.lost.is_empty());
+    (0..lesson.own_parts()).filter(move |part| lesson.parts[*part].blocks.iter().any(can_be_lost))
+}
+
+#[test]
+fn every_built_in_lost_has_a_reason_and_never_holds_during_the_solution() {
+    for (path, source) in COURSE.all() {
+        let lesson = Rc::new(source.lesson.clone());
+        for part in parts_that_can_be_lost(&lesson) {
+            let (mut player, mut session) = Player::enter(lesson.clone(), part).unwrap();
+            while let Pending::Moves(_) | Pending::Question(_) = player.pending() {
+                player.go_on(&mut session).unwrap();
+            }
+            let tasks: Vec<_> = player.goals().map(|(_, goal)| goal.task.clone()).collect();
+            for task in tasks {
+                assert_eq!(task.lost.is_empty(), task.reasons.is_empty(), "{path}: {}", task.lost);
+                for (_, line) in statements(&task.solution) {
+                    perform(&mut session, line).unwrap();
+                    player.update_goals(&mut session);
+                    let lost = player.goals().find(|(_, goal)| goal.is_lost);
+                    assert_eq!(lost.map(|(_, goal)| &goal.task.lost), None, "{path}: {line}");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn the_latency_breakdown_follows_the_last_write_of_the_run() {
+    let words = |session: &Session| Strip::of_last_write(session).map(|strip| strip.words());
+    let (mut player, mut session) = built_in("where-3-ms-go", 3);
+    assert_eq!(words(&session), None, "it would give away the answer");
+    player.go_on(&mut session).unwrap();
+    let fast = "0 client + 1 A's disk + 0.5 to C + 1 C's disk + 0.5 reply = 3 ms";
+    assert_eq!(words(&session).unwrap(), fast);
+    player.go_on(&mut session).unwrap();
+    let slow = "0 client + 1 A's disk + 0.5 to B + 10 B's disk + 0.5 reply = 12 ms";
+    assert_eq!(words(&session).unwrap(), slow);
+    for (part, total) in [(2, 3.0), (4, 3.0), (5, 1.0), (7, 2.0)] {
+        let (player, session) = built_in("where-3-ms-go", part);
+        assert!(player.picture().unwrap().show.contains(&"latency".to_string()));
+        assert_eq!(Strip::of_last_write(&session).map(|it| it.total()), Some(total), "{part}");
+    }
+}
