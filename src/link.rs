@@ -43,6 +43,8 @@ pub struct Link {
     pub is_presented: bool,
     /// The page that the run was opened from, `from`, as an address that begins with `#`.
     pub from: Option<String>,
+    /// The step at which the reader left the scenario, `left`. Its title and its captions end there.
+    pub left: Option<u64>,
 }
 
 /// Where the scenario of a link comes from.
@@ -104,6 +106,7 @@ impl Link {
             ("b", link.branch.take().is_some()),
             ("f", link.fingerprint.take().is_some()),
             ("from", link.from.take().is_some()),
+            ("left", link.left.take().is_some()),
         ];
         link.source.take_if(|_| is_named);
         let foreign = foreign.iter().filter(|(_, is_said)| *is_said);
@@ -131,6 +134,9 @@ impl Link {
             "b" if value.is_empty() => return Err(tr!("does not name a branch")),
             "b" => self.branch = Some(value),
             "k" => self.step = Some(digits(&value, 10).ok_or(tr!("is not a valid step number"))?),
+            "left" => {
+                self.left = Some(digits(&value, 10).ok_or(tr!("is not a valid step number"))?)
+            }
             "f" => {
                 let whole = Some(&value).filter(|value| value.len() == 16);
                 let number = whole.and_then(|value| digits(value, 16));
@@ -182,6 +188,7 @@ impl Link {
             source.unwrap_or_default(),
             ("k", self.step.map(|step| step.to_string())),
             ("b", self.branch.clone()),
+            ("left", self.left.map(|step| step.to_string())),
             ("v", self.view.map(|view| view.name().to_string())),
             ("f", self.fingerprint.map(|number| format!("{number:016x}"))),
             ("theme", self.is_dark.map(|dark| if dark { "dark" } else { "light" }.to_string())),

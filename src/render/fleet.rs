@@ -210,8 +210,16 @@ impl<'a> Moment<'a> {
         self.remarks().take_while(move |it| it.at + Micros(seconds * SECOND.0) > self.at)
     }
 
+    /// True if the reader has left the built-in scenario by this instant.
+    pub(crate) fn has_left_scenario(&self) -> bool {
+        self.session.left_at.is_some_and(|left_at| left_at <= self.at)
+    }
+
     /// The scenario's title or its note, as of this instant.
     pub fn caption(&self, kind: AnnotationKind) -> &str {
+        if self.has_left_scenario() {
+            return "";
+        }
         let said = self.session.moves_until(self.at).rev().find_map(|(_, it)| it.annotation(kind));
         let word = &format!("{} ", kind.word());
         let said =

@@ -8,6 +8,7 @@ use super::{Anchor, Form, Frame, Point, Shape, node, px, svg};
 use crate::language::{lookup, msg, tr};
 use crate::protocol::inspect::Vocabulary;
 use crate::session::Session;
+use crate::session::consequences::{LostWrite, rules_off_label};
 use crate::session::scene::{NodeScene, Scene};
 use crate::sim::trace::TraceLine;
 use std::fmt::Write;
@@ -48,7 +49,8 @@ pub fn picture(session: &Session, width: u32, style: &str) -> String {
     let letters = usize::try_from((across - 2 * MARGIN) / 8).unwrap_or_default();
     let stage_height = STAGE.min(STAGE / 2 + across / 4);
     let scene = session.scene();
-    let words = words(session, letters);
+    let mut words = words(session, letters);
+    words.extend(warnings(&scene, letters));
     let head = wrapped(&heading_and_place(session, &scene), letters);
     let line_y = |line: usize| LINE * i32::try_from(line).unwrap_or_default();
     let headline = 24 + line_y(head.len()) + 30;
@@ -191,4 +193,12 @@ fn words(session: &Session, letters: usize) -> Vec<(&'static str, String)> {
         .iter()
         .flat_map(|(class, text)| wrapped(text, letters).into_iter().map(|line| (*class, line)));
     lines.collect()
+}
+
+/// The lines about lost writes and about the rules that are off.
+fn warnings(scene: &Scene, letters: usize) -> impl Iterator<Item = (&'static str, String)> {
+    let consequences = &scene.consequences;
+    let lost = consequences.lost.iter().map(LostWrite::sentence);
+    let sentences = lost.chain(rules_off_label(&consequences.rules_off));
+    sentences.flat_map(move |text| wrapped(&text, letters)).map(|line| ("strong", line))
 }

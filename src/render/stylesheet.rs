@@ -5,6 +5,7 @@ use super::css::{DARK_QUERY, compact};
 const TOKENS: &str = include_str!("../../static/tokens.css");
 const SHARED: &str = include_str!("../../static/ui.css");
 const LAB: &str = include_str!("../../static/lab.css");
+const CONSEQUENCES: &str = include_str!("../../static/consequences.css");
 const TIMELINE: &str = include_str!("../../static/timeline.css");
 
 /// The colors of a still.
@@ -34,6 +35,7 @@ pub fn stylesheet(theme: Theme) -> String {
         between(TOKENS, ".t0{", "/* focus"),
         between(SHARED, "svg text{", "/* ---- panel"),
         between(LAB, "/* ---- stage ----", "/* ---- panel"),
+        between(CONSEQUENCES, "/* ---- marks", "/* ---- words"),
     ];
     compact(&parts.concat())
 }

@@ -13,6 +13,7 @@ use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::membership::Configuration;
 use crate::session::Session;
 use crate::session::scene::{BranchSummary, Scene};
+use crate::sim::consequences::Consequences;
 use crate::sim::event::EventKind;
 use crate::sim::history::{NOBODY, Record};
 use crate::sim::linearize::CallRecord;
@@ -69,6 +70,8 @@ pub struct TimelineData<'a> {
     pub first_members: &'a [String],
     /// The clients' calls up to the current step, or `None` if they have no row.
     pub calls: Option<&'a [CallRecord]>,
+    /// The observer's record, which says which calls are lost.
+    pub consequences: Option<&'a Consequences>,
     /// The lanes of a service.
     pub lanes: &'a [Lane],
     /// True if the window is so short that only the leaders and the ruler are drawn.
@@ -116,6 +119,7 @@ pub fn of(
         members: &session.members(),
         first_members: &session.first_members(),
         calls: calls.as_deref(),
+        consequences: Some(session.world().consequences()),
         lanes: &lanes,
         is_low,
     };

@@ -79,6 +79,8 @@ pub struct FleetSession {
     line: u32,
     wait: Option<Wait>,
     checks: Checks,
+    /// The time at which the reader left a built-in scenario, after which its title and its note no longer apply.
+    pub(crate) left_at: Option<Micros>,
 }
 
 impl FleetSession {
@@ -91,6 +93,7 @@ impl FleetSession {
             moves: Vec::new(),
             script: VecDeque::new(),
             line: 0,
+            left_at: None,
             wait: None,
             checks: Checks::default(),
         })

@@ -1,5 +1,6 @@
 //! The scene after one step, without any protocol's types: everything that a picture or a table needs.
 
+use super::consequences::Consequences;
 use super::extras::Extras;
 use crate::language::tr;
 use crate::protocol::cluster::{MemberRole, NodeId};
@@ -70,6 +71,8 @@ pub struct Scene {
     pub lower_ballots: usize,
     /// The names of the violated invariants, in order.
     pub broken: Vec<&'static str>,
+    /// The overwritten entries, stale reads and other consequences since the user last acted.
+    pub consequences: Consequences,
 }
 
 impl Scene {
@@ -346,9 +349,11 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
     let (says, claim) = world.headline();
     let nodes: Vec<NodeScene> =
         world.cluster().nodes().map(|node| node_scene(world, node)).collect();
-    let extras = Extras::of(world);
+    let consequences = Consequences::of(world);
+    let extras = Extras { index: consequences.overwritten_index(), ..Extras::of(world) };
     Scene {
-        count: extras.default_count(claim.count, &nodes),
+        count: extras.default_count(claim.count, &nodes).filter(|_| !consequences.holds_headline),
+        consequences,
         vocabulary: world.protocol().profile().vocabulary,
         service: world.service_view(),
         roles: world.protocol().profile().roles,

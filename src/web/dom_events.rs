@@ -98,9 +98,12 @@ pub fn key(event: &Event) -> Option<Pressed> {
     Some(Pressed { name, key })
 }
 
-/// Stops a click from moving the focus, so that Space still toggles playback afterward.
+/// Stops a click from moving the focus, so that Space still toggles playback afterward. The Play button does take the
+/// focus, because Space does the same there.
 pub fn keep_focus(event: &Event) {
-    let is_pressed = |it: Element| it.closest("button, [data-key]").is_ok_and(|it| it.is_some());
+    let is_pressed = |it: Element| {
+        it.closest("button:not([data-do=play]), [data-key]").is_ok_and(|it| it.is_some())
+    };
     if element(event.target()).is_some_and(is_pressed) {
         event.prevent_default();
     }

@@ -62,6 +62,8 @@ pub(crate) mod toolbar;
 mod turns;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod views;
+#[cfg(target_arch = "wasm32")]
+mod words;
 
 #[cfg(target_arch = "wasm32")]
 pub use component::{Lab, LabProps};

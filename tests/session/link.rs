@@ -30,6 +30,7 @@ fn link() -> impl Strategy<Value = Link> {
             is_dark,
             is_presented,
             from: None,
+            left: None,
         })
 }
 

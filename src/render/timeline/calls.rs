@@ -4,7 +4,7 @@
 use super::scale::Scale;
 use super::{BAND, TimelineData};
 use crate::language::tr;
-use crate::protocol::command::{Reply, written};
+use crate::protocol::command::{CallId, Reply, written};
 use crate::render::layout::count;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 
@@ -19,13 +19,17 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
             .unwrap_or_default()
             .get(place + 1)
             .map(|next| scale.x(next.invoked).0 - 20);
-        let end = call.answered.as_ref().map_or(history.step.max(call.invoked), |(step, _)| *step);
+        let id = CallId { client: call.client, sequence: call.sequence };
+        let lost_in = history.consequences.and_then(|record| record.lost_in(id));
+        let end = call.answered.as_ref().map(|(step, _)| *step).or(lost_in);
+        let end = end.unwrap_or(history.step.max(call.invoked));
         let left = scale.x(call.invoked).0;
         let right = scale.x(end).0.min(next.unwrap_or(i32::MAX)).max(left + LEAST);
         let command = written(&call.operation.to_string());
         let (class, words) = match &call.answered {
             Some((_, Reply::Service(answer))) => ("call done", format!("{command}: {answer}")),
             Some(_) => ("call done", tr!("{command} done", command)),
+            None if lost_in.is_some() => ("call lost", tr!("{command} lost", command)),
             None => ("call", tr!("{command} waiting for a reply", command)),
         };
         let form = Form::Rect {
@@ -37,12 +41,14 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
         let fits = |text: &String| 64 * count(text.chars().count()) + 140 <= right - left;
         let brief = match &call.answered {
             Some((_, Reply::Service(answer))) => answer.to_string(),
+            None if lost_in.is_some() => tr!("lost").to_string(),
             _ => command,
         };
         if let Some(text) = [words, brief].into_iter().find(fits) {
-            // A service's reply is right-aligned, so that it appears at the time when it arrived.
+            // A service's reply and the loss of a write are right-aligned, so that they appear when they happened.
             let (x, anchor) = match call.answered {
                 Some((_, Reply::Service(_))) => (right - left - 90, Anchor::End),
+                None if lost_in.is_some() => (right - left - 90, Anchor::End),
                 _ => (90, Anchor::Start),
             };
             parts.push(Shape::text("word", "", Point::new(x, 143), anchor, text));

@@ -30,6 +30,7 @@ fn drawn(session: &Session, step: u64, width: u32) -> Timeline {
         first_members: &names,
         lanes: &[],
         calls: None,
+        consequences: None,
         is_low: false,
     }
     .draw(width)
@@ -121,6 +122,7 @@ fn the_parts_of_the_band_tile_the_line() {
         first_members: &names,
         lanes: &[],
         calls: None,
+        consequences: None,
         is_low: false,
     };
     let stretches = history.stretches();

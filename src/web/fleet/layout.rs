@@ -11,7 +11,9 @@ use crate::render::Frame;
 use crate::render::fleet::{Moment, counted, seconds, timeline};
 use crate::scenario::statement::AnnotationKind;
 use crate::web::player::Playable;
-use crate::web::player::header::{Toolbar, branch_button, labeled, view_tab, views};
+use crate::web::player::header::{
+    Toolbar, branch_button, labeled, rules_off_chip, view_tab, views,
+};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
@@ -33,6 +35,12 @@ impl FleetPage {
                     <div>
                         <@{if self.guide.is_some() { "h2" } else { "h1" }} class="says">{ headline }</@>
                         <p class="because">{ why }</p>
+                        if let Some((name, at)) = self.departure.as_ref().filter(|_| moment.has_left_scenario()) {
+                            <p class="departure">
+                                { tr!("You left the scenario at {time}.", time = seconds(*at)) }
+                                { button("btn", tr!("Return to the scenario"), Command::Preset(name.clone())) }
+                            </p>
+                        }
                     </div>
                     { self.stage(&moment) }
                 </div>
@@ -101,6 +109,8 @@ impl FleetPage {
             return guide.toolbar(tabs);
         }
         let branch = self.branches.get(self.branch).map_or("", |branch| &branch.name);
+        let rules_off = self.session.iter().flat_map(|it| &it.fleet().options().rules_off);
+        let rules_off: Vec<&str> = rules_off.map(|rule| rule.id).collect();
         let title = html! {
             <>
                 <p class="crumb">
@@ -115,6 +125,7 @@ impl FleetPage {
                 { branch_button(branch, self.branch, self.branches.len()) }
                 { labeled("btn", icon::BOLT, tr!("Scenarios"), "sheet presets") }
                 { labeled("btn", icon::PEN, tr!("Edit script"), "sheet editor") }
+                { rules_off_chip(&rules_off, "sheet editor") }
             </>
         };
         Toolbar { title, center: tabs, tools: Html::default(), can_present: true }

@@ -40,6 +40,8 @@ pub struct FleetPage {
     pub(super) guide: Option<(Box<dyn Guide>, Enter)>,
     /// The built-in scenario that is shown, as long as the reader has not acted on it.
     pub(super) preset: Option<String>,
+    /// The built-in scenario that the reader has left by acting on it, and the time of that action.
+    pub(super) departure: Option<(String, Micros)>,
     pub(super) branches: Vec<Branch>,
     /// The index of the current branch.
     pub(super) branch: usize,
@@ -69,6 +71,7 @@ impl FleetPage {
             loading: None,
             guide: None,
             preset: None,
+            departure: None,
             branches: Vec::new(),
             branch: 0,
             clock: Clock::default(),

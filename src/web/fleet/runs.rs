@@ -8,6 +8,7 @@ use crate::fleet::descriptor::RangeId;
 use crate::fleet::record::Unrecorded;
 use crate::language::tr;
 use crate::link::{Link, Query};
+use crate::protocol::time::Micros;
 use crate::render::fleet::seconds;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_line;
@@ -105,11 +106,13 @@ impl FleetPage {
         match purpose {
             Purpose::Open(range) => return self.open_range(&session, range),
             Purpose::Branch(statements) => {
-                let name = tr!("from {time}", time = seconds(session.fleet().now()));
+                let at = session.fleet().now();
+                let name = tr!("from {time}", time = seconds(at));
                 if let Err(error) = begin(&mut session, statements) {
                     return self.handle.notify(refusal(&error.message));
                 }
-                (self.branch, self.preset) = (self.branches.len(), None);
+                self.branch = self.branches.len();
+                self.leave_preset(at);
                 self.branches.push(Branch { name, saved: Wanted::default() });
                 self.show(session);
                 self.clock.play_unasked();
@@ -123,6 +126,7 @@ impl FleetPage {
                     self.handle.notify(tr!("This state differs from the one that was shared. Either the run was stopped early, or this version of Quorarium simulates the run differently."));
                     self.handle.notify(tr!("Older links may replay differently because PreVote, CheckQuorum, failover and leadership transfers now work as they do in CockroachDB and TiKV."));
                 }
+                self.departure = None;
                 let main = Branch { name: "main".to_string(), saved: Wanted::default() };
                 let left = LEFT.take().filter(|it| it.fingerprint == session.fingerprint());
                 (self.branches, self.branch) =
@@ -139,8 +143,8 @@ impl FleetPage {
         session: FleetSession,
         Wanted { preset, at, range, view, plays, opens_range, .. }: Wanted,
     ) {
-        self.show(session);
         (self.preset, self.selected, self.view) = (preset, range, view);
+        self.show(session);
         at.iter().zip(&self.session).for_each(|(at, session)| self.clock.seek(session, *at));
         if plays && self.handle.may_autoplay() {
             self.clock.play_unasked();
@@ -151,7 +155,15 @@ impl FleetPage {
         }
     }
 
-    pub(super) fn show(&mut self, session: FleetSession) {
+    /// Records that the run departs from its built-in scenario at this time, unless it has done so earlier.
+    fn leave_preset(&mut self, at: Micros) {
+        let earlier = self.departure.take().map(|(name, earlier)| (name, earlier.min(at)));
+        self.departure = self.preset.take().map(|name| (name, at)).or(earlier);
+    }
+
+    pub(super) fn show(&mut self, mut session: FleetSession) {
+        session.left_at =
+            self.departure.as_ref().filter(|_| self.preset.is_none()).map(|(_, at)| *at);
         self.clock.begin(&session);
         (self.session, self.past, self.drawn) = (Some(session), None, Drawn::default());
     }
@@ -180,8 +192,10 @@ impl FleetPage {
             self.load(&text, Purpose::Branch(statements));
             return Ok(());
         }
-        let begun = begin(session, statements);
-        self.preset = None;
+        let (at, begun) = (session.fleet().now(), begin(session, statements));
+        self.leave_preset(at);
+        let Some(session) = &mut self.session else { return Ok(()) };
+        session.left_at = self.departure.as_ref().map(|(_, at)| *at);
         begun.map_err(|error| refusal(&error.message))?;
         if !session.is_busy() {
             self.clock.play_unasked();

@@ -119,6 +119,9 @@ impl Component for Lab {
             }
             Message::Frame(at) => {
                 self.next_frame = None;
+                // The start page plays on, and a lesson decides for itself where to stop.
+                state.playback.pauses_at_consequences =
+                    ctx.props().host.is_none() || state.sharing.is_embedded;
                 state.tick(at);
             }
             Message::Sources(file) => self.sources.came(file),

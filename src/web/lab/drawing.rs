@@ -81,7 +81,7 @@ impl Drawing {
         has_views: bool,
         is_presented: bool,
     ) -> bool {
-        let is_captioned = state.run.session().caption().is_some();
+        let is_captioned = state.run.caption().is_some() || state.run.departure.is_some();
         let (view, has_panel) = (state.view_options.view, state.view_options.panel.is_some());
         let height = self.views.height();
         let room = (view, has_views, height, is_captioned, has_panel, is_presented);
@@ -132,7 +132,8 @@ impl Drawing {
             let before = before.map(|before| emphasized(before, &emphasis));
             let (stage, seen) =
                 (state.run.stage(), Seen { selected: key.2, before: before.as_deref() });
-            let mut beside = (stage.beside)(scene, &(stage.layout)(scene, self.frame, kind), seen);
+            let mut beside =
+                stage.marked_beside(scene, &(stage.layout)(scene, self.frame, kind), seen);
             if let Some(host) = host {
                 host.highlight(state, &mut beside);
             }

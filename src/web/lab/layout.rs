@@ -6,11 +6,10 @@ use super::timeline::timeline;
 use super::toolbar::toolbar;
 use super::turns::Part;
 use super::view_options::Panel;
-use super::{sheets, views};
-use crate::language::{lookup, tr};
+use super::{sheets, views, words};
+use crate::language::tr;
 use crate::link::View;
 use crate::render::{Shape, stage};
-use crate::sim::trace::SIMULATION;
 use crate::web::action::{CommonTask, UiAction};
 use crate::web::lab::state::LabState;
 use crate::web::player::header::header;
@@ -126,22 +125,9 @@ impl LabParts<'_> {
         })
     }
 
-    /// Describes the last step and its reason, and cites the paper's section as a button that opens the Why panel.
+    /// Draws the sentence that explains the headline.
     pub fn brief(&self) -> Html {
-        // During a step's animation, the text still describes the scene on the stage.
-        let step = self.state.on_stage().0.step;
-        let Some(line) = self.state.run.shown.line_of(step) else {
-            return html! { <p class="brief">{ self.state.run.advice() }</p> };
-        };
-        let (says, why, section) = line.brief();
-        html! {
-            <p class="brief">
-                <b>{ says.to_string() }</b>{ " " }{ why.to_string() }{ " " }
-                if section != lookup(SIMULATION) {
-                    <button type="button" class="cite" title={tr!("Why?")} data-do="panel why">{ section.to_string() }</button>
-                }
-            </p>
-        }
+        words::brief(self.state)
     }
 
     /// The view that the reader chose, and the panel if it is open.
@@ -182,9 +168,7 @@ impl LabParts<'_> {
                     </aside>
                 }
                 <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
-                if let Some(caption) = state.run.session().caption() {
-                    <p class="remark">{ lookup(caption).to_string() }</p>
-                }
+                { words::caption(state, "remark") }
             </section>
         }
     }

@@ -29,6 +29,8 @@ pub struct Playback {
     flights: (Vec<(Micros, Micros)>, Micros),
     /// Whether the simulation is playing.
     pub is_playing: bool,
+    /// Whether playback pauses at an overwritten entry, an expiry or a stale read. It always pauses at a violation.
+    pub pauses_at_consequences: bool,
     /// The displayed time, which is at or after the current step and before the next one.
     pub clock: Micros,
     /// Whether the reader prefers reduced motion, in which case steps are not animated.
@@ -46,6 +48,7 @@ impl Playback {
             replay_to: None,
             flights: Default::default(),
             is_playing: false,
+            pauses_at_consequences: true,
             clock,
             reduced_motion: false,
             narration: String::new(),
@@ -195,7 +198,7 @@ impl Playback {
     }
 
     fn play(&mut self, run: &mut LabRun, at: f64) {
-        let (before, broken) = (run.session().position(), run.shown.scene.broken.len());
+        let before = run.session().position();
         match self.pace.tick(at, self.reduced_motion) {
             Advance::Time(passed) => {
                 if self.pass(run, passed, at) {
@@ -205,7 +208,7 @@ impl Playback {
             Advance::Step => {
                 // Steps that change nothing are skipped rather than shown separately.
                 for _ in 0..STEPS_A_FRAME_MAX {
-                    self.is_playing = run.take_step();
+                    self.play_step(run);
                     let flights = run.session().telling_flights();
                     let before = std::mem::replace(&mut self.flights, flights);
                     if self.flights != before || !self.is_playing {
@@ -218,12 +221,20 @@ impl Playback {
         }
         if run.session().position() != before {
             run.refresh(self.is_playing);
-            self.narrate(run, before, at);
+            match self.is_playing {
+                true => self.narrate(run, before, at),
+                false => self.narration = run.sentence(),
+            }
         }
-        if run.shown.scene.broken.len() > broken {
-            self.is_playing = false;
-            self.narration = run.sentence();
-        }
+    }
+
+    /// Takes a step during playback, and pauses there if the reader must not miss it.
+    fn play_step(&mut self, run: &mut LabRun) {
+        let is_taken = run.take_step();
+        let is_violation =
+            run.session().record(run.session().position()).is_some_and(|it| it.broke);
+        let pauses = is_violation || (self.pauses_at_consequences && run.has_new_consequence());
+        self.is_playing = is_taken && !pauses;
     }
 
     /// The current playback rate, in simulated microseconds per real millisecond.
@@ -257,10 +268,13 @@ impl Playback {
                 break;
             }
             crash::note_step(position + 1);
-            self.is_playing = run.take_step();
+            self.play_step(run);
             self.pace.stepped(at);
             passed -= takes;
             self.clock = run.session().now();
+            if !self.is_playing {
+                break;
+            }
             // Finding the flights runs a copy of the world ahead. As long as a known flight sets the pace, once per frame
             // is enough.
             is_outdated = self.flights.0.iter().any(|(_, due)| *due > self.clock);

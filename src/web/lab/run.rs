@@ -7,7 +7,10 @@ use crate::protocol::profile::Workload;
 use crate::render::stage::{self, Stage};
 use crate::session::Session;
 use crate::session::bookmark::{Bookmark, BranchPoint};
+use crate::session::consequences::{LostWrite, rules_off_label};
+use crate::session::explanation::Explanation;
 use crate::session::scene::NodeScene;
+use std::rc::Rc;
 
 /// The maximum number of steps to take in search of the next headline.
 const HEADLINE_STEPS: usize = 200;
@@ -25,14 +28,31 @@ pub struct LabRun {
     pub shown: ViewModel,
     /// The explanation that the reader has asked for, if any.
     pub explained: Explained,
+    /// Where the scenario's branches ended when it was opened. The list is empty if it has no title or notes.
+    scenario_ends: Vec<Bookmark>,
+    /// The position at which the reader left the scenario, if that is before the current step.
+    pub departure: Option<Bookmark>,
+    /// The explanation that was shown before, which stays on the screen while a step is animated.
+    explained_before: Option<Rc<Explanation>>,
 }
 
 impl LabRun {
     pub fn new(session: Session) -> LabRun {
         let mut trace_cache = TraceCache::default();
         let shown = trace_cache.read(&session, false, 0);
-        let explained = Explained::default();
-        LabRun { session, trace_cache, stashed: None, earlier: 0, bookmark: None, shown, explained }
+        let scenario_ends = session.scenario_ends();
+        LabRun {
+            departure: session.departure(&scenario_ends),
+            session,
+            trace_cache,
+            stashed: None,
+            earlier: 0,
+            bookmark: None,
+            shown,
+            explained: Explained::default(),
+            scenario_ends,
+            explained_before: None,
+        }
     }
 
     pub fn session(&self) -> &Session {
@@ -70,7 +90,53 @@ impl LabRun {
 
     /// Rebuilds the view model. During playback, it leaves out the scene of the previous step.
     pub fn refresh(&mut self, is_playing: bool) {
+        self.explained_before = self.shown.explanation.take();
         self.shown = self.trace_cache.read(&self.session, is_playing, self.earlier);
+        self.departure = self.session.departure(&self.scenario_ends);
+    }
+
+    /// The sentence below the headline, for the current step or for the one that an animation starts from.
+    pub fn explanation_at(&self, step: u64) -> Option<&Explanation> {
+        if step == self.step() { &self.shown.explanation } else { &self.explained_before }
+            .as_deref()
+    }
+
+    /// Names the rules that are off, if there are any.
+    pub fn rules_off(&self) -> Option<String> {
+        rules_off_label(&self.shown.scene.consequences.rules_off)
+    }
+
+    /// The scenario's title, until the reader leaves the scenario.
+    pub fn heading(&self) -> Option<&str> {
+        self.session.heading().filter(|_| self.departure.is_none()).map(lookup)
+    }
+
+    /// The scenario's caption, until the reader leaves the scenario.
+    pub fn caption(&self) -> Option<&str> {
+        let is_true = |_: &&str| self.session.departure(&self.scenario_ends).is_none();
+        self.session.caption().filter(is_true).map(lookup)
+    }
+
+    /// The step at which the reader left the scenario without starting a branch. A link must carry it, because the text of the
+    /// run does not show it.
+    pub(super) fn left_this_branch_at(&self) -> Option<u64> {
+        self.departure.as_ref().filter(|it| it.branch == self.shown.branch()).map(|it| it.step)
+    }
+
+    /// Treats the actions after this step of the current branch as the reader's own.
+    pub(super) fn end_scenario_at(&mut self, step: u64) {
+        let branch = self.shown.branch();
+        self.scenario_ends
+            .iter_mut()
+            .filter(|it| it.branch == branch)
+            .for_each(|it| it.step = step);
+        self.departure = self.session.departure(&self.scenario_ends);
+    }
+
+    /// True if the current step has a consequence that the reader has not seen at another node yet.
+    pub fn has_new_consequence(&self) -> bool {
+        let last = self.session.world().consequences().recent().last();
+        last.is_some_and(|it| it.step == self.session.position() && !it.is_repeat)
     }
 
     /// Rebuilds all sentences. A run that comes from another page may have been shown in another language there.
@@ -92,7 +158,7 @@ impl LabRun {
         true
     }
 
-    /// Goes forward to the next step with a different headline, or back to the first step of the previous headline.
+    /// Goes forward to the next step with a different headline or a consequence, or back to the first step of the previous headline.
     pub fn go_to_headline(&mut self, is_forward: bool) {
         if !is_forward {
             self.go_to_start_of_headline();
@@ -107,7 +173,7 @@ impl LabRun {
             } else if !self.take_step() {
                 return;
             }
-            if self.headline() != now {
+            if self.headline() != now || self.has_new_consequence() {
                 return;
             }
         }
@@ -120,7 +186,7 @@ impl LabRun {
 
     /// The author's note for the current step. It is hidden on a detour, where it would no longer be true.
     pub fn note(&self) -> Option<&str> {
-        self.session.caption().filter(|_| self.bookmark.is_none()).map(lookup)
+        self.caption().filter(|_| self.bookmark.is_none())
     }
 
     fn go_to_start_of_headline(&mut self) {
@@ -175,16 +241,16 @@ impl LabRun {
 
     /// The headline and the description of the current step, for screen readers.
     pub fn sentence(&self) -> String {
-        match self.shown.line() {
-            Some(line) => {
-                let (headline, (says, why, section)) = (&self.shown.scene.headline, line.brief());
-                format!(
-                    "{} {headline} {says} {why} {section}",
-                    tr!("Step {step}.", step = self.step())
-                )
-            }
-            None => tr!("Start of the run.").to_string(),
-        }
+        let Some(told) = &self.shown.explanation else {
+            return tr!("Start of the run.").to_string();
+        };
+        let (scene, step) = (&self.shown.scene, tr!("Step {step}.", step = self.step()));
+        let lost = scene.consequences.lost.first().filter(|_| !scene.consequences.marks.is_empty());
+        let lost = lost.map(LostWrite::sentence).unwrap_or_default();
+        let meanwhile = told.meanwhile.as_deref().unwrap_or_default();
+        let parts =
+            [&*step, &scene.headline, &told.says, &told.why, told.source(), &lost, meanwhile];
+        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
     }
 
     /// What to do at the start. If no event is due, the reader has to act first.

@@ -366,4 +366,6 @@ fn changes(statement: &Statement) -> bool {
 }
 
 #[cfg(test)]
+mod consequence_tests;
+#[cfg(test)]
 mod tests;

@@ -1,11 +1,13 @@
 //! A lab's part of the header: its name, its branch, its views and the way back to the page that opened it.
 
 use super::state::LabState;
-use crate::language::{lookup, tr};
+use crate::language::tr;
 use crate::link::route::Route;
 use crate::link::{Query, View};
 use crate::session::scene::Scene;
-use crate::web::player::header::{Toolbar, branch_button, labeled, view_tab, views};
+use crate::web::player::header::{
+    Toolbar, branch_button, labeled, rules_off_chip, view_tab, views,
+};
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
@@ -18,13 +20,14 @@ pub fn toolbar(state: &LabState) -> Toolbar {
                     <button type="button" class="about" title={tr!("Change the protocol or the cluster size")} aria-haspopup="dialog" data-do="sheet cluster">
                         <b>{ format!("{}, {}", state.run.title(), size(&state.run.shown.scene)) }</b>{ icon(icon::MORE) }
                     </button>
-                    if let Some(heading) = state.run.session().heading().map(lookup) {
+                    if let Some(heading) = state.run.heading() {
                         <span class="heading" title={heading.to_string()}>{ heading }</span>
                     }
                 </h1>
                 { branch(state) }
                 { labeled("btn named", icon::BOLT, tr!("Scenarios"), "sheet presets") }
                 { labeled("btn named", icon::SLIDERS, tr!("Settings"), "sheet settings") }
+                { rules_off_chip(&state.run.shown.scene.consequences.rules_off, "sheet settings") }
                 <button type="button" class="btn quiet overflow" aria-haspopup="dialog" data-do="sheet more">
                     { tr!("More") }{ icon(icon::MORE) }
                 </button>

@@ -1,6 +1,8 @@
 //! The view model of a step, which is rebuilt whenever the step changes.
 
-use crate::language::tr;
+use crate::language::{msg, tr};
+use crate::protocol::fact::fill;
+use crate::session::explanation::Explanation;
 use crate::session::scene::{BranchSummary, Scene};
 use crate::session::{InvariantStatus, Session};
 use crate::sim::event::Cause;
@@ -32,6 +34,8 @@ pub struct ViewModel {
     pub before: Option<Rc<Scene>>,
     /// The surrounding steps with their descriptions, in order.
     pub lines: Rc<Vec<StepLine>>,
+    /// The sentence below the headline, or `None` at step 0.
+    pub explanation: Option<Rc<Explanation>>,
     /// The last recorded step.
     pub last_step: u64,
     pub branches: Rc<Vec<BranchSummary>>,
@@ -68,13 +72,18 @@ impl ViewModel {
 
 /// Caches the lines of consecutive steps of the current branch.
 #[derive(Default)]
-pub(super) struct TraceCache(VecDeque<StepLine>);
+pub(super) struct TraceCache {
+    lines: VecDeque<StepLine>,
+    /// The last step that was not a heartbeat, and the line that explains the headline there.
+    cause: Option<(u64, Option<TraceLine>)>,
+}
 
 impl TraceCache {
     /// Discards the lines after this step, because the later steps have changed.
     pub fn forget_after(&mut self, step: u64) {
-        while self.0.back().is_some_and(|line| line.trace.event.step > step) {
-            self.0.pop_back();
+        self.cause.take_if(|(notable, _)| *notable > step);
+        while self.lines.back().is_some_and(|line| line.trace.event.step > step) {
+            self.lines.pop_back();
         }
     }
 
@@ -87,33 +96,48 @@ impl TraceCache {
         ViewModel {
             scene: Rc::new(session.scene()),
             before: if is_playing { None } else { session.previous_scene().map(Rc::new) },
-            lines: Rc::new(self.0.iter().cloned().collect()),
+            explanation: self.explain(session).map(Rc::new),
+            lines: Rc::new(self.lines.iter().cloned().collect()),
             last_step,
             branches: Rc::new(session.branches()),
-            invariants: Rc::new(session.invariants()),
+            invariants: Rc::new(invariants(session)),
             fingerprint: session.fingerprint(),
         }
     }
 
+    fn explain(&mut self, session: &Session) -> Option<Explanation> {
+        let (step, notable) = (session.position(), session.world().last_notable_step());
+        let line = self.lines.iter().find(|line| line.trace.event.step == step)?;
+        if notable == step {
+            return Some(session.explanation(&line.trace, None));
+        }
+        self.cause.take_if(|(known, _)| *known != notable);
+        let (_, cause) = self.cause.get_or_insert_with(|| {
+            let cause = session.cause_of_headline();
+            (notable, session.tell(cause, cause).pop())
+        });
+        Some(session.explanation(&line.trace, cause.as_ref()))
+    }
+
     fn tell(&mut self, session: &Session, from: u64, to: u64) {
         self.forget_after(to);
-        while self.0.front().is_some_and(|line| line.trace.event.step < from) {
-            self.0.pop_front();
+        while self.lines.front().is_some_and(|line| line.trace.event.step < from) {
+            self.lines.pop_front();
         }
-        let first = self.0.front().map_or(to + 1, |line| line.trace.event.step);
+        let first = self.lines.front().map_or(to + 1, |line| line.trace.event.step);
         if from < first {
-            let later = std::mem::take(&mut self.0);
+            let later = std::mem::take(&mut self.lines);
             session.tell(from, first - 1).into_iter().for_each(|line| self.add(line));
             // With the earlier steps known, more of these may be idle heartbeats.
             later.into_iter().for_each(|line| self.add_told(line.trace));
         }
-        let last = self.0.back().map_or(from - 1, |line| line.trace.event.step);
+        let last = self.lines.back().map_or(from - 1, |line| line.trace.event.step);
         session.tell(last + 1, to).into_iter().for_each(|line| self.add(line));
     }
 
     /// Caches a line if it directly follows the last cached one. Otherwise [`TraceCache::read`] rebuilds it when needed.
     pub fn go_on(&mut self, line: TraceLine) {
-        if self.0.back().is_some_and(|last| last.trace.event.step + 1 == line.event.step) {
+        if self.lines.back().is_some_and(|last| last.trace.event.step + 1 == line.event.step) {
             self.add(line);
         }
     }
@@ -131,12 +155,28 @@ impl TraceCache {
         };
         let is_idle_heartbeat =
             of_heartbeat && !event.changed && !event.by_hand && event.broke.is_empty();
-        self.0.push_back(StepLine { trace, is_idle_heartbeat });
+        self.lines.push_back(StepLine { trace, is_idle_heartbeat });
     }
 
     fn is_quiet(&self, step: u64) -> bool {
-        let first = self.0.front().map_or(step + 1, |line| line.trace.event.step);
+        let first = self.lines.front().map_or(step + 1, |line| line.trace.event.step);
         let place = step.checked_sub(first).and_then(|place| usize::try_from(place).ok());
-        place.and_then(|place| self.0.get(place)).is_some_and(|line| line.is_idle_heartbeat)
+        place.and_then(|place| self.lines.get(place)).is_some_and(|line| line.is_idle_heartbeat)
     }
+}
+
+/// The protocol's invariants. Linearizability is a property of the clients' history instead, so it is listed only once a stale
+/// read has violated it.
+fn invariants(session: &Session) -> Vec<InvariantStatus> {
+    let mut all = session.invariants();
+    if let Some(noticed) = session.world().consequences().first_stale_read() {
+        let (says, claim) = noticed.what.headline(session.world().cluster());
+        all.push(InvariantStatus {
+            name: "Linearizability",
+            section: msg!("Herlihy and Wing, 1990"),
+            says: msg!("Every operation appears to take effect at one instant between its request and its reply."),
+            broken: Some((noticed.step, fill(says, &claim.facts).trim_end_matches('.').to_string())),
+        });
+    }
+    all
 }

@@ -3,6 +3,7 @@
 use crate::language::tr;
 use crate::link::route::Route;
 use crate::session::branch_name::shown_name;
+use crate::session::consequences::rules_off_label;
 use crate::web::action::Sheet;
 use crate::web::browser::location;
 use crate::web::language;
@@ -138,4 +139,14 @@ pub fn branch_button(name: &str, index: usize, count: usize) -> Html {
             </button>
         }
     }
+}
+
+/// The warning that a rule is off. It opens the sheet in which the rule can be turned on again.
+pub fn rules_off_chip(ids: &[&str], action: &'static str) -> Option<Html> {
+    let label = rules_off_label(ids)?;
+    Some(html! {
+        <button type="button" class="btn rule-off" title={ids.join(", ")} data-do={action}>
+            { icon(icon::CROSS) }<span>{ label }</span>
+        </button>
+    })
 }

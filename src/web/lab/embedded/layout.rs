@@ -1,12 +1,13 @@
 //! The layout of an embedded lab: the headline, the picture, and one bar.
 
 use super::host::EmbedHost;
-use crate::language::{lookup, tr};
+use crate::language::tr;
 use crate::link::View;
 use crate::web::embed::bar::{self, Progress};
 use crate::web::embed::options::Panel;
 use crate::web::lab::LabParts;
 use crate::web::lab::state::LabState;
+use crate::web::lab::words;
 use yew::prelude::*;
 
 pub fn lay_out(frame: &EmbedHost, state: &LabState, parts: &LabParts) -> Html {
@@ -15,12 +16,13 @@ pub fn lay_out(frame: &EmbedHost, state: &LabState, parts: &LabParts) -> Html {
     let unread = state.sharing.is_opening && options.is_packed();
     html! {
         <>
-            <h1 class="sr">{ state.run.session().heading().map(lookup).unwrap_or(state.run.title()).to_string() }</h1>
+            <h1 class="sr">{ state.run.heading().unwrap_or(state.run.title()).to_string() }</h1>
             { parts.notices() }
             if options.has(Panel::Caption) { { caption(state, parts) } }
             if state.view_options.view == View::Stage {
                 <section class={if unread { "stagebox unread" } else { "stagebox" }} aria-label={tr!("Cluster")}>
                     { parts.picture() }
+                    if !options.has(Panel::Caption) { { words::rules_off_badge(state) } }
                     <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
                 </section>
                 { parts.panel() }
@@ -37,9 +39,7 @@ fn caption(state: &LabState, parts: &LabParts) -> Html {
     html! {
         <div class="caption">
             { parts.words() }
-            if let Some(remark) = state.run.session().caption() {
-                <p class="mid">{ lookup(remark).to_string() }</p>
-            }
+            { words::caption(state, "mid") }
         </div>
     }
 }

@@ -2,6 +2,7 @@
 
 use super::PresenterState;
 use crate::language::{lookup, tr};
+use crate::session::consequences::LostWrite;
 use crate::web::lab::host::{Lecture, LectureQuestion};
 use crate::web::lab::state::LabState;
 use crate::web::present::slides::{Round, Slide};
@@ -58,17 +59,20 @@ pub(super) fn caption<'a>(
 /// the caption is the scenario's title if it has one.
 fn step<'a>(state: &LabState, now: &PresenterState) -> Caption<'a> {
     let session = state.run.session();
-    let stop = now.story.present(state.run.step()).filter(|_| state.run.bookmark.is_none());
+    let is_on_story = state.run.bookmark.is_none() && state.run.departure.is_none();
+    let stop = now.story.present(state.run.step()).filter(|_| is_on_story);
     let note = stop.map(|stop| stop.note.clone()).unwrap_or_default();
     let empty = String::new;
     if let Some(heading) = session.heading().filter(|_| state.run.step() == 0) {
         return Caption::Words(lookup(heading).to_string(), note, empty());
     }
     let headline = if note.is_empty() { state.run.shown.scene.headline.clone() } else { note };
-    match state.run.shown.line() {
-        Some(line) => {
-            let (says, why, section) = line.brief();
-            Caption::Words(headline, format!("{says} {why}"), section.to_string())
+    match state.run.explanation_at(state.run.step()) {
+        Some(told) => {
+            let consequences = &state.run.shown.scene.consequences;
+            let lost = consequences.lost.first().filter(|_| consequences.holds_headline);
+            let why = lost.map_or_else(|| told.why.clone(), LostWrite::sentence);
+            Caption::Words(headline, format!("{} {why}", told.says), told.source().to_string())
         }
         None => Caption::Words(headline, state.run.advice(), empty()),
     }

@@ -8,6 +8,7 @@ use crate::web::browser::location;
 use crate::web::lab::LabParts;
 use crate::web::lab::host::{Lecture, LectureQuestion};
 use crate::web::lab::state::LabState;
+use crate::web::lab::words::rules_off_badge;
 use crate::web::present::font_size::{fit, fit_choices};
 use crate::web::present::slide::{self, Layout};
 use crate::web::widgets::icon::{self, icon};
@@ -21,6 +22,10 @@ pub(super) fn slide(
 ) -> Html {
     let (caption, step, last) =
         (caption(state, lecture, now), state.run.step(), state.run.shown.last_step);
+    // At a stop of a story or a lesson, the audience does not need to read about heartbeats.
+    let is_stepping = lecture.is_none() && state.run.note().is_none() && !state.playback.is_playing;
+    let meanwhile = state.run.explanation_at(step).and_then(|told| told.meanwhile.as_ref());
+    let meanwhile = meanwhile.filter(|_| is_stepping);
     let layout = Layout {
         words: words(&caption, lecture.map(|it| it.lang.clone())),
         status: html! {
@@ -33,6 +38,7 @@ pub(super) fn slide(
                 }
                 <p>{ tr!("Step {step} of {last}", step, last) }</p>
                 { invariants(state) }
+                { rules_off_badge(state) }
             </>
         },
         address: &address(state),
@@ -47,6 +53,7 @@ pub(super) fn slide(
                         { for lecture.buttons.iter().map(|(label, action)| html! { <button type="button" class="btn" data-do={action.clone()}>{ label }</button> }) }
                     </p>
                 }
+                if let Some(meanwhile) = meanwhile { <p class="meanwhile">{ meanwhile }</p> }
                 { parts.notices() }
                 { parts.panel() }
                 <p class="refusal" aria-hidden="true">{ &state.refusal }</p>

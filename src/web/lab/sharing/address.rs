@@ -81,6 +81,7 @@ impl LabState {
             fingerprint: Some(shown.fingerprint),
             is_presented: self.view_options.is_presenting,
             from: self.sharing.from.clone(),
+            left: self.run.left_this_branch_at(),
             ..Link::default()
         };
         let session = self.run.session();

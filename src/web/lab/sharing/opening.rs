@@ -122,6 +122,7 @@ impl LabState {
             link.fingerprint.is_some() && !(missed.is_empty() && opened.problems.is_empty());
         let correction = correction(opened.session.protocol()).filter(|_| differs);
         self.replace(opened.session);
+        link.left.into_iter().for_each(|step| self.run.end_scenario_at(step));
         self.playback.narration = self.run.sentence();
         self.refusal.clear();
         self.view_options.sheet = None;

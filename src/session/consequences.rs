@@ -1,0 +1,227 @@
+//! The recent consequences as a scene shows them: marks for the picture, and sentences that explain them.
+
+use crate::language::{lookup, tr};
+use crate::protocol::cluster::NodeId;
+use crate::protocol::command::{CallId, written};
+use crate::protocol::consequence::{Consequence, LostEntry, Overwrite, StaleRead};
+use crate::protocol::epoch::Epoch;
+use crate::protocol::fact::fill;
+use crate::protocol::value::Value;
+use crate::sim::world::World;
+
+/// The maximum number of entries or keys that a sentence lists.
+const LISTED: usize = 3;
+
+/// What has happened since the user last acted, and what the reader must be told about it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Consequences {
+    /// The marks in the picture, oldest first.
+    pub marks: Vec<Mark>,
+    /// True if a consequence holds the headline.
+    pub holds_headline: bool,
+    /// The clients whose last writes can never be committed.
+    pub lost: Vec<LostWrite>,
+    /// The IDs of the rules that are off.
+    pub rules_off: Vec<&'static str>,
+}
+
+/// A mark in the picture.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Mark {
+    /// An entry that a node has lost, which is drawn struck out.
+    Entry {
+        /// The node's index in the cluster.
+        node: usize,
+        /// The entry's index in the log.
+        index: u64,
+        /// The entry's term, ballot or epoch.
+        epoch: Epoch,
+        /// The entry's command.
+        command: String,
+        /// What happened to it: "overwritten".
+        label: String,
+    },
+    /// A few words next to a node or a client.
+    Tag {
+        /// The name of the node or the client.
+        name: String,
+        /// The words.
+        label: String,
+        /// True if a guarantee is violated.
+        is_violation: bool,
+    },
+}
+
+/// A write that can never be committed, while its client still waits for a reply.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LostWrite {
+    /// The client's name.
+    pub client: String,
+    /// The command, as papers write it.
+    pub command: String,
+}
+
+impl LostWrite {
+    /// What an observer can say about the write.
+    pub fn sentence(&self) -> String {
+        let LostWrite { client, command } = self;
+        tr!("{command} can never be committed, and {client} has not been told.", command, client)
+    }
+}
+
+impl Consequences {
+    pub(super) fn of(world: &World) -> Consequences {
+        let record = world.consequences();
+        let lost = world.clients().iter().filter_map(|(client, state)| {
+            record.lost_in(CallId { client, sequence: state.sequence })?;
+            let command = written(&state.operation.to_string());
+            state.heard.is_none().then(|| LostWrite { client: client.to_string(), command })
+        });
+        Consequences {
+            marks: record.recent().iter().filter_map(|it| mark(world, &it.what)).collect(),
+            holds_headline: world.headline_consequence().is_some(),
+            lost: lost.collect(),
+            rules_off: world.rules_off().iter().map(|rule| rule.id).collect(),
+        }
+    }
+
+    /// The index of the entry that the headline is about, if an entry was overwritten.
+    pub(super) fn overwritten_index(&self) -> Option<u64> {
+        match self.marks.last().filter(|_| self.holds_headline)? {
+            Mark::Entry { index, .. } => Some(*index),
+            Mark::Tag { .. } => None,
+        }
+    }
+}
+
+/// Names the rules that are off, or returns `None` if all rules are on.
+pub(crate) fn rules_off_label(ids: &[&str]) -> Option<String> {
+    let short = |id: &&'_ str| id.split_once('.').map_or(*id, |(_, name)| name).to_string();
+    match ids {
+        [] => None,
+        [id] => Some(tr!("Rule off: {rule}", rule = short(id))),
+        _ => Some(tr!("{count} rules off", count = ids.len())),
+    }
+}
+
+fn mark(world: &World, consequence: &Consequence) -> Option<Mark> {
+    let name = |node: NodeId| world.cluster().name(node).to_string();
+    let (name, label, is_violation) = match consequence {
+        Consequence::Overwritten(it) => {
+            let first = it.entries.first()?;
+            let word = if it.is_truncation { tr!("truncated") } else { tr!("overwritten") };
+            return Some(Mark::Entry {
+                node: it.node.index(),
+                index: first.index,
+                epoch: first.epoch,
+                command: command(first),
+                label: match it.entries.len() - 1 {
+                    0 => word.to_string(),
+                    more => format!("+{more} {word}"),
+                },
+            });
+        }
+        Consequence::StaleRead(StaleRead { client, key, current, .. }) => {
+            let key = key.as_deref().unwrap_or(tr!("revision"));
+            let label = match current {
+                Some(value) => tr!("stale: {key} is {value}", key, value),
+                None => tr!("stale: {key} is deleted", key),
+            };
+            // A service offers some reads that may be stale, and has its own invariants for the others.
+            (client.clone(), label, !world.cluster().has_programs())
+        }
+        Consequence::LeaseExpired { lease, .. } => {
+            (name(world.leader()?), tr!("lease {lease} expired", lease), false)
+        }
+        Consequence::SessionExpired { client, .. } => {
+            (client.clone(), tr!("session expired").to_string(), false)
+        }
+        Consequence::Violated { invariant, node } => {
+            (name((*node)?), tr!("{invariant} violated", invariant), true)
+        }
+    };
+    Some(Mark::Tag { name, label, is_violation })
+}
+
+fn command(entry: &LostEntry) -> String {
+    written(&entry.command.operation().brief())
+}
+
+/// Lists the first few items in prose.
+fn listed(items: impl ExactSizeIterator<Item = String>) -> String {
+    let more = items.len().saturating_sub(LISTED);
+    let rest = (more > 0).then(|| tr!("{count} more", count = more));
+    let items = items.take(LISTED).chain(rest).map(Value::Word).collect();
+    fill("{items}", &[("items", Value::List(items))])
+}
+
+/// What happened, why, and the section of the paper if one applies. A violation is explained by its own step instead.
+pub(super) fn explain(world: &World, what: &Consequence) -> Option<(String, String, &'static str)> {
+    let deleted = |paths: &[String]| match paths {
+        [] => String::new(),
+        _ => tr!("This deletes {keys}.", keys = listed(paths.iter().cloned())),
+    };
+    Some(match what {
+        Consequence::Overwritten(overwrite) => explain_overwrite(world, overwrite),
+        Consequence::StaleRead(read) => explain_read(world, read),
+        Consequence::LeaseExpired { lease, keys } => (
+            tr!("Lease {lease} was not renewed in time, so the leader revoked it.", lease),
+            deleted(keys),
+            "",
+        ),
+        Consequence::SessionExpired { client, znodes } => (
+            tr!("The leader did not hear from {client} in time, so it closed the session.", client),
+            deleted(znodes),
+            "",
+        ),
+        Consequence::Violated { .. } => return None,
+    })
+}
+
+fn explain_overwrite(world: &World, overwrite: &Overwrite) -> (String, String, &'static str) {
+    let [node, leader] = [overwrite.node, overwrite.leader].map(|it| world.cluster().name(it));
+    let entries = listed(overwrite.entries.iter().map(command));
+    let place = lookup(world.protocol().profile().vocabulary.place);
+    let index = overwrite.entries.first().map_or(0, |entry| entry.index);
+    let says = match overwrite.is_truncation {
+        true => tr!("{node} deletes {entries} to match {leader}'s log.", node, entries, leader),
+        false => tr!(
+            "{leader} has a different entry at {place} {index}, so {node} deletes {entries}.",
+            leader,
+            place,
+            index,
+            node,
+            entries
+        ),
+    };
+    let why = match overwrite.was_committed {
+        true => tr!("A committed entry must never be deleted."),
+        false if world.breaches().is_empty() => tr!("No committed entry is lost."),
+        false => "",
+    };
+    (says, why.to_string(), lookup(overwrite.rule.section))
+}
+
+fn explain_read(world: &World, stale: &StaleRead) -> (String, String, &'static str) {
+    let [read, current] =
+        [&stale.read, &stale.current].map(|it| it.as_deref().unwrap_or(tr!("none")));
+    let client = &stale.client;
+    let says = match &stale.key {
+        Some(key) => {
+            tr!("{client} read {key} = {read}, but {key} is {current}.", client, key, read, current)
+        }
+        None => tr!(
+            "{client} read revision {read}, but the store is at revision {current}.",
+            client,
+            read,
+            current
+        ),
+    };
+    let why = match world.cluster().has_programs() {
+        true => tr!("The server replied from its own replica, which is behind."),
+        false => tr!(
+            "The newer value was visible before the read began, so the history is not linearizable."
+        ),
+    };
+    (says, why.to_string(), "")
+}

@@ -1,0 +1,56 @@
+//! The words around a lab's picture: the sentence below the headline, the scenario's caption, and the rules that are off.
+
+use super::state::LabState;
+use crate::language::tr;
+use crate::web::widgets::icon::{self, icon};
+use yew::prelude::*;
+
+/// Explains the headline, and cites the paper's section as a button that opens the Why panel.
+pub fn brief(state: &LabState) -> Html {
+    // During a step's animation, the text still describes the scene on the stage.
+    let scene = state.on_stage().0;
+    let Some(told) = state.run.explanation_at(scene.step) else {
+        return html! { <p class="brief">{ state.run.advice() }{ " " }{ off(state.run.rules_off()) }</p> };
+    };
+    let consequences = &scene.consequences;
+    let lost = consequences.lost.first().filter(|_| !consequences.marks.is_empty());
+    html! {
+        <p class="brief">
+            <b>{ &told.says }</b>{ " " }{ &told.why }{ " " }
+            if !told.section.is_empty() {
+                <button type="button" class="cite" title={tr!("Why?")} data-do="panel why">{ &told.section }</button>
+            }
+            { off(told.rules_off.clone()) }
+            if let Some(lost) = lost {
+                <span class="aside lost">{ " " }{ lost.sentence() }</span>
+            }
+            if let Some(meanwhile) = told.meanwhile.as_ref().filter(|_| !state.playback.is_playing) {
+                <span class="aside">{ " " }{ meanwhile }</span>
+            }
+        </p>
+    }
+}
+
+fn off(label: Option<String>) -> Option<Html> {
+    Some(html! { <span class="off">{ label? }</span> })
+}
+
+/// The scenario's caption, or a way back to the scenario once the reader has left it.
+pub fn caption(state: &LabState, class: &'static str) -> Option<Html> {
+    let Some(left) = &state.run.departure else {
+        return Some(html! { <p {class}>{ state.run.caption()? }</p> });
+    };
+    Some(html! {
+        <p class={classes!(class, "departure")}>
+            { tr!("You left the scenario at step {step}.", step = left.step) }
+            <button type="button" class="btn" data-do={format!("do {}", left.statement())}>
+                { icon(icon::RETURN) }{ tr!("Return to the scenario") }
+            </button>
+        </p>
+    })
+}
+
+/// The warning on a slide or in an embed that a rule is off.
+pub fn rules_off_badge(state: &LabState) -> Option<Html> {
+    Some(html! { <p class="rule-off">{ state.run.rules_off()? }</p> })
+}
