@@ -12,6 +12,7 @@ pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, resolve_target};
 use super::{Block, Lesson, Picture, Predict};
+use crate::fleet::descriptor::RangeId;
 use crate::render::emphasis::Emphasis;
 use crate::render::target::Target;
 use crate::scenario::condition::Condition;
@@ -223,6 +224,11 @@ impl Player {
     /// The count and the extras of the stage. Words that this release does not know leave the stage as it is.
     pub(crate) fn emphasis(&self) -> Emphasis {
         self.picture().and_then(|picture| picture.emphasis().ok()).unwrap_or_default()
+    }
+
+    /// The range whose replicas a Multi-Raft picture marks.
+    pub(crate) fn range(&self) -> Option<RangeId> {
+        self.emphasis().range().map(RangeId)
     }
 
     /// True if the latency of the last write is broken down next to the stage.

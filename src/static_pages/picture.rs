@@ -116,8 +116,8 @@ fn caption(scene: &Scene, hides: &[Detail]) -> String {
 }
 
 impl Drawn for FleetSession {
-    fn picture(&self, _: &Player) -> Picture {
-        let moment = Moment::new(self, self.fleet().now());
+    fn picture(&self, player: &Player) -> Picture {
+        let moment = Moment { marked: player.range(), ..Moment::new(self, self.fleet().now()) };
         let draw = |width, style: &str| fleet::still::compact(&moment, width, style);
         Picture::stills(draw, moment.claim().0)
     }

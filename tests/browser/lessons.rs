@@ -309,3 +309,29 @@ fn a_lesson_of_somebody_elses_opens_and_can_do_no_harm() {
         Ok(())
     });
 }
+
+#[test]
+fn the_answer_brings_the_headline_and_the_breakdown_and_a_lost_goal_says_why() {
+    const STAGE: &str = "return document.querySelector('.stage').getBoundingClientRect().top";
+    const HAS_HEADLINE: &str =
+        "getComputedStyle(document.querySelector('.headline')).visibility === 'visible'";
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.open("#/learn/where-3-ms-go/1").await?;
+        let before = page.evaluate(STAGE).await?;
+        assert!(!page.is_true(HAS_HEADLINE).await?);
+        assert_eq!(page.count(".breakdown svg").await?, 0);
+        page.press("[data-do='guide on']").await?;
+        page.until("the breakdown", "document.querySelector('.breakdown svg')?.ariaLabel.endsWith('= 3 ms')").await?;
+        assert!(page.is_true(HAS_HEADLINE).await?);
+        assert_eq!(page.evaluate(STAGE).await?.json(), before.json(), "the picture has moved");
+
+        page.visit("#/learn/raft-reads/2").await?;
+        page.press_labeled(".acts-now button", "Crash A").await?;
+        page.until("the reason", "document.querySelector('.goals .astray')?.textContent.includes('goal: A no longer believes')").await?;
+        page.press_labeled(".goals .astray button", "Rewind").await?;
+        page.until("the goals are open again", "!document.querySelector('.goals .astray')").await?;
+        page.assert_no_console_errors().await
+    });
+}

@@ -1,6 +1,6 @@
 //! Draws a strip to scale.
 
-use super::Strip;
+use super::{Piece, Strip};
 use crate::experiment::figure;
 use crate::experiment::plot::handle;
 use crate::language::tr;
@@ -131,7 +131,7 @@ impl Strip {
             if piece.from == piece.to {
                 pen.rect(body, (from.0, from.1 - half), (to.0 - from.0, 2 * half), 5);
                 if to.0 - from.0 > 60 {
-                    pen.centred(words, from.0.midpoint(to.0), from.1 + 6, "fsync");
+                    pen.centred(words, from.0.midpoint(to.0), from.1 + 6, &self.label(piece));
                 }
             } else if piece.to == self.leader {
                 arrow(&mut pen, "flight back", (from.0, from.1 - half + 4), (to.0, to.1 + 18));
@@ -151,6 +151,14 @@ impl Strip {
             pen.before("series", right - 22, upper - 8, tr!("committed"));
         }
         pen
+    }
+
+    /// The label of an fsync. One that outlasts the write is cut off, so its label gives its real length.
+    fn label(&self, fsync: &Piece) -> String {
+        match fsync.ends > self.total() {
+            true => format!("fsync ({} ms)", figure(fsync.ends - fsync.begins)),
+            false => "fsync".to_string(),
+        }
     }
 
     /// Draws the terms of the sum, each above its piece if there is room.

@@ -3,6 +3,7 @@
 use super::article::RunState;
 use super::lesson::{LessonPart, button};
 use super::score::Grader;
+use crate::fleet::descriptor::RangeId;
 use crate::language::tr;
 use crate::lesson::Lesson;
 use crate::lesson::player::{Pending, Player, perform};
@@ -56,8 +57,8 @@ fn draw(page: &Page, query: &str, (lesson, source, at): PartOf) -> Html {
 }
 
 fn stills(lesson: Rc<Lesson>, part: usize) -> Option<Stills> {
-    let (_, session) = Player::enter_on::<FleetSession>(lesson, part).ok()?;
-    let moment = Moment::new(&session, session.fleet().now());
+    let (player, session) = Player::enter_on::<FleetSession>(lesson, part).ok()?;
+    let moment = Moment { marked: player.range(), ..Moment::new(&session, session.fleet().now()) };
     let picture = still::picture(&moment, COLUMN, &stylesheet(Theme::Auto));
     Some(Stills { picture, diagram: None, caption: moment.claim().0 })
 }
@@ -91,6 +92,10 @@ impl Guide for LessonPart {
             },
             act,
         )
+    }
+
+    fn range(&self) -> Option<RangeId> {
+        self.now.borrow().drawn.range()
     }
 
     fn waits(&self) -> bool {
