@@ -255,7 +255,7 @@ fn look(player: &Player, session: &dyn Simulation, looked: &mut usize, wrong: &m
             && let Some(scene) = scene.as_ref()
             && let Err(message) = picture.emphasis().and_then(|it| it.check(scene))
         {
-            let error = Diagnostic::at(1, message);
+            let error = Diagnostic::of_line(1, message);
             wrong.push(PlayError { part: player.part(), block: Some(block), error });
         }
     }
