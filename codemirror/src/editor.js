@@ -1,0 +1,104 @@
+// The entry point of the bundle: a CodeMirror editor for any language, with the few calls that the page needs.
+import { history, historyKeymap, insertNewline, standardKeymap } from "@codemirror/commands";
+import { Annotation, EditorState, Transaction } from "@codemirror/state";
+import { EditorView, highlightActiveLine, highlightActiveLineGutter, keymap, lineNumbers } from "@codemirror/view";
+import { completion, helpPanel, highlighting } from "./language.js";
+import { marks, setMarks } from "./marks.js";
+import { problems, setProblems } from "./problems.js";
+import { theme } from "./theme.js";
+
+/** @import { Language, Problem, Settings } from "./types.js" */
+
+/** Marks the changes that the page made, which are not reported back to it. */
+const fromPage = Annotation.define();
+
+/**
+ * Creates an empty editor in a shadow root of `host`. Only there does CodeMirror use constructed style sheets, which the page's content
+ * security policy allows.
+ * @param {HTMLElement} host
+ * @param {Settings} settings
+ * @param {Language & { edited: (text: string) => void, run: () => void }} page
+ */
+export function mount(host, settings, page) {
+  const root = host.attachShadow({ mode: "open", delegatesFocus: true });
+  const view = new EditorView({
+    root,
+    parent: root,
+    extensions: [
+      theme,
+      settings.hasMarks ? marks : [],
+      lineNumbers(),
+      highlightActiveLine(),
+      highlightActiveLineGutter(),
+      history(),
+      highlighting(page),
+      completion(page, settings),
+      helpPanel(page, settings),
+      problems,
+      keymap.of([
+        { key: "Mod-Enter", run: () => (page.run(), true) },
+        { key: "Enter", run: insertNewline, shift: insertNewline },
+        ...standardKeymap,
+        ...historyKeymap,
+      ]),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ "aria-label": settings.label, tabindex: "0" }),
+      EditorState.phrases.of({ Completions: settings.completions }),
+      // The page opens a dropped file, so the editor must not insert it as well.
+      EditorView.domEventHandlers({ drop: event => Boolean(event.dataTransfer?.files.length) }),
+      EditorView.updateListener.of(({ docChanged, transactions, state }) => {
+        if (docChanged && !transactions.some(it => it.annotation(fromPage))) page.edited(state.doc.toString());
+      }),
+    ],
+  });
+  // Outside the shadow root, a key seems to come from a plain element, so the page would take it for one of its shortcuts.
+  root.addEventListener("keydown", event => {
+    if (/** @type {KeyboardEvent} */ (event).key !== "Escape") event.stopPropagation();
+  });
+
+  let hasText = false;
+  return {
+    /**
+     * Replaces only the part that differs, so that the cursor and the scroll position stay.
+     * @param {string} text
+     * @param {number[]} marked
+     */
+    setText(text, marked) {
+      const changes = difference(view.state.doc.toString(), view.state.toText(text).toString());
+      // Undo brings back a discarded draft, but never the empty editor from before the first text.
+      const annotations = [fromPage.of(true), Transaction.addToHistory.of(hasText)];
+      view.dispatch({ changes, effects: setMarks.of(marked), annotations });
+      hasText = true;
+    },
+    /** @param {Problem[]} found */
+    setProblems(found) {
+      view.dispatch({ effects: setProblems.of(found) });
+    },
+    /** @param {number} number */
+    goToLine(number) {
+      const { to } = view.state.doc.line(Math.min(Math.max(number, 1), view.state.doc.lines));
+      view.dispatch({ selection: { anchor: to }, effects: EditorView.scrollIntoView(to, { yMargin: 66 }) });
+    },
+    /** @param {number} cursor */
+    focus(cursor) {
+      view.dispatch({ selection: { anchor: Math.min(cursor, view.state.doc.length) } });
+      view.focus();
+    },
+    destroy: () => view.destroy(),
+  };
+}
+
+/**
+ * The single change that turns one text into another, or no change if they are equal.
+ * @param {string} before
+ * @param {string} after
+ */
+function difference(before, after) {
+  if (before === after) return [];
+  const shorter = Math.min(before.length, after.length);
+  let start = 0;
+  let end = 0;
+  while (start < shorter && before[start] === after[start]) start++;
+  while (end < shorter - start && before.at(-1 - end) === after.at(-1 - end)) end++;
+  return [{ from: start, to: before.length - end, insert: after.slice(start, after.length - end) }];
+}

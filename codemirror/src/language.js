@@ -1,0 +1,121 @@
+// Highlighting, completion and help. The page answers every question about the language, so no grammar is repeated here.
+import {
+  acceptCompletion,
+  autocompletion,
+  completionKeymap,
+  currentCompletions,
+  selectedCompletionIndex,
+} from "@codemirror/autocomplete";
+import { Prec, RangeSetBuilder } from "@codemirror/state";
+import { Decoration, EditorView, keymap, showPanel, tooltips } from "@codemirror/view";
+import { element, withCode } from "./dom.js";
+
+/** @import { Completion, CompletionContext } from "@codemirror/autocomplete" */
+/** @import { EditorState } from "@codemirror/state" */
+/** @import { Language, Settings } from "./types.js" */
+
+/** @param {Language} language */
+export function highlighting(language) {
+  return EditorView.decorations.of(({ state, viewport }) => {
+    const spans = /** @type {RangeSetBuilder<Decoration>} */ (new RangeSetBuilder());
+    for (let at = viewport.from; at < viewport.to; ) {
+      const line = state.doc.lineAt(at);
+      for (const { from, to, style } of language.highlight(line.text)) {
+        spans.add(line.from + from, line.from + to, Decoration.mark({ class: `tok-${style}` }));
+      }
+      at = line.to + 1;
+    }
+    return spans.finish();
+  });
+}
+
+/**
+ * @param {Language} language
+ * @param {Settings} settings
+ */
+export function completion(language, settings) {
+  /** The part of a word that the current options complete. */
+  let typed = "";
+
+  /** @param {CompletionContext} context */
+  function source({ state, pos, explicit }) {
+    const line = state.doc.lineAt(pos);
+    const before = line.text.slice(0, pos - line.from);
+    if (!explicit && !before.trim()) return null;
+    const { from, options } = language.complete(state.doc.toString(), before);
+    typed = before.slice(from);
+    return {
+      from: line.from + from,
+      filter: false,
+      getMatch: (/** @type {Completion} */ { label }) => {
+        const at = label.toLowerCase().indexOf(typed.toLowerCase());
+        return at < 0 ? [] : [at, at + typed.length];
+      },
+      options: options.map(({ label, detail, help }) => ({
+        label,
+        detail,
+        info: () => element("div", "", element("div", "", ...withCode(help)), element("div", "insert-hint", ...withCode(settings.insertHint))),
+      })),
+    };
+  }
+
+  /**
+   * The list also opens after a space or a finished word. There Enter starts a new line, unless the reader has moved in the list.
+   * @param {EditorView} view
+   */
+  function acceptIfIntended(view) {
+    const isUnfinished = typed !== "" && currentCompletions(view.state).every(({ label }) => label !== typed);
+    return (isUnfinished || Boolean(selectedCompletionIndex(view.state))) && acceptCompletion(view);
+  }
+
+  return [
+    autocompletion({
+      override: [source],
+      icons: false,
+      defaultKeymap: false,
+      interactionDelay: 0,
+      activateOnCompletion: ({ label }) => /[.="(]$/.test(label),
+      positionInfo: () => ({}),
+    }),
+    // Tab is taken only while the list is open, so it still moves the focus out of the editor.
+    Prec.high(
+      keymap.of([
+        { key: "Tab", run: acceptCompletion },
+        { key: "Enter", run: acceptIfIntended },
+        ...completionKeymap.filter(({ key }) => key !== "Enter"),
+      ]),
+    ),
+    tooltips({ tooltipSpace }),
+  ];
+}
+
+/** The part of the window that an on-screen keyboard leaves free. */
+function tooltipSpace() {
+  const { offsetLeft = 0, offsetTop = 0, width = innerWidth, height = innerHeight } = visualViewport ?? {};
+  const margin = 8;
+  return { left: offsetLeft + margin, top: offsetTop + margin, right: offsetLeft + width - margin, bottom: offsetTop + height - margin };
+}
+
+/**
+ * A panel below the text that explains the statement at the cursor.
+ * @param {Language} language
+ * @param {Settings} settings
+ */
+export function helpPanel(language, settings) {
+  const dom = element("div", "help");
+  dom.id = "help";
+  /** @param {EditorState} state */
+  function show(state) {
+    const help = language.help(state.doc.lineAt(state.selection.main.head).text);
+    const parts = help ? [element("b", "", help.usage), " ", ...withCode(help.text)] : withCode(settings.helpHint);
+    dom.replaceChildren(...parts);
+    dom.title = dom.textContent ?? "";
+  }
+  return [
+    showPanel.of(view => {
+      show(view.state);
+      return { dom, update: update => void ((update.docChanged || update.selectionSet) && show(update.state)) };
+    }),
+    EditorView.contentAttributes.of({ "aria-describedby": dom.id }),
+  ];
+}
