@@ -13,6 +13,7 @@ use size::{LATER, OFFLINE};
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::bundles;
+use crate::code_mirror;
 use crate::data;
 use crate::first_screen;
 use crate::install;
@@ -48,7 +49,7 @@ const FIRST_PICTURE: &str = "<!-- the first picture -->";
 
 /// Makes a release build of the page, unless `dist/` is up to date.
 pub fn build_unless_fresh(project: &Project) -> Result<()> {
-    if sources::is_built(&project.root) {
+    if sources::is_built(&project.root) && code_mirror::is_in_page(project) {
         return Ok(());
     }
     build(project, Profile::Release)
@@ -64,12 +65,13 @@ pub fn build(project: &Project, profile: Profile) -> Result<()> {
     // The data comes first, because the boot script lists some of its files.
     dist.written.extend(data::write(project, &dist.folder)?);
     let mut style = style(project, &links, &mut dist)?;
+    let editor = editor(project, &mut dist)?;
     let mut page = String::new();
     let mut at = 0;
     for link in &links {
         page += &html[at..link.span.start];
         page += &match &link.kind {
-            Kind::Rust { bin } => program(project, profile, bin, &mut dist)?,
+            Kind::Rust { bin } => editor.clone() + &program(project, profile, bin, &mut dist)?,
             // All style sheets are bundled into one, which replaces the first link.
             Kind::Css { .. } => std::mem::take(&mut style),
             Kind::CopyDir { href } | Kind::CopyFile { href } => {
@@ -119,6 +121,15 @@ fn style(project: &Project, links: &[Link], dist: &mut Dist) -> Result<String> {
     }
     let name = dist.write_hashed("style", "css", style::merged(&sheets)?.as_bytes())?;
     Ok(format!("<link rel=\"stylesheet\" href=\"./{name}\">"))
+}
+
+/// Writes the CodeMirror bundle, and returns the tag by which an editor finds it. Without the bundle there is no tag.
+fn editor(project: &Project, dist: &mut Dist) -> Result<String> {
+    let Some(bundle) = code_mirror::bundle(project)? else { return Ok(String::new()) };
+    dist.write(code_mirror::LICENSE_FILE, bundle.licenses.as_bytes())?;
+    let stem = format!("{}codemirror", LATER[0]);
+    let name = dist.write_hashed(&stem, "js", bundle.script.as_bytes())?;
+    Ok(format!("<meta name=\"{}\" content=\"./{name}\">\n", code_mirror::META))
 }
 
 /// Replaces the placeholder in index.html with the picture of the start page's cluster.

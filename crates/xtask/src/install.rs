@@ -57,12 +57,11 @@ pub fn packages(folder: &Path) -> Result<()> {
     let npm = on_path("npm").context("npm is not on the PATH: install Node.js and npm")?;
     let mut command = Command::new(npm);
     command.args(["ci", "--ignore-scripts", "--no-audit", "--no-fund"]).current_dir(folder);
-    run(&mut command).with_context(|| {
-        format!("could not install the npm packages that the tests need in {}", folder.display())
-    })
+    run(&mut command)
+        .with_context(|| format!("could not install the npm packages in {}", folder.display()))
 }
 
-/// A program that tests need, under any of its names.
+/// A program that the build or the tests need, under any of its names.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Tool {
     Chromium,
@@ -198,7 +197,7 @@ pub fn tools(tools: &[Tool]) -> Result<()> {
         return Ok(());
     }
     let names = missing.iter().map(|tool| tool.name()).collect::<Vec<_>>().join(", ");
-    println!("the tests need these missing tools: {names}");
+    println!("these tools are missing: {names}");
     let advice = format!("install {names} on the PATH, then run this command again");
     let Some(manager) = MANAGERS.iter().find(|manager| on_path(manager.program).is_some()) else {
         bail!("{advice} (xtask found no supported package manager)");

@@ -8,6 +8,7 @@ mod base;
 mod bench;
 mod build;
 mod bundles;
+mod code_mirror;
 mod data;
 mod digest;
 mod files;

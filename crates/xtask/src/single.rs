@@ -14,6 +14,7 @@ use serde_json::json;
 use size::{LATER, OFFLINE};
 
 use crate::build;
+use crate::code_mirror;
 use crate::digest::{base64, sha256};
 use crate::files;
 use crate::join_scripts;
@@ -41,7 +42,7 @@ pub fn single_file(project: &Project, out: &Path) -> Result<()> {
 /// The page of a folder, with everything that it loads.
 pub fn of_folder(dist: &Path) -> Result<String> {
     let html = static_pages::unlinked(&read_text(dist, "index.html")?);
-    let mut inlined = Inlined { page: String::new(), policy: Vec::new() };
+    let mut inlined = Inlined { page: String::new(), policy: Vec::new(), scripts: Vec::new() };
     let mut at = 0;
     for tag in tags(&html)? {
         inlined.page += &html[at..tag.span.start];
@@ -49,6 +50,7 @@ pub fn of_folder(dist: &Path) -> Result<String> {
         at = tag.span.end;
     }
     inlined.page += &html[at..];
+    inlined.policy.push(format!("script-src '{}' 'wasm-unsafe-eval'", inlined.scripts.join("' '")));
     let policy = inlined.policy.join("; ");
     build::with_policy(&inlined.page, &format!("{}; {policy}", build::NOTHING_ELSE))
 }
@@ -57,6 +59,8 @@ pub fn of_folder(dist: &Path) -> Result<String> {
 struct Inlined {
     page: String,
     policy: Vec<String>,
+    /// The digests of the scripts that may run.
+    scripts: Vec<String>,
 }
 
 impl Inlined {
@@ -69,6 +73,15 @@ impl Inlined {
             ("meta", _, Some("Content-Security-Policy")) => {}
             // A page from a disk may start no worker.
             ("meta", ..) if tag.get("name") == Some("worker") => {}
+            // The bundle is among the packed files. The editor unpacks it when it opens, and runs it as an inline script.
+            ("meta", ..) if tag.get("name") == Some(code_mirror::META) => {
+                let name = tag.get("content").unwrap_or_default().trim_start_matches("./");
+                self.scripts.push(sha256(&read_text(dist, name)?));
+                self.page += &format!(
+                    "<meta name=\"{}\" content=\"{name}\" data-packed>",
+                    code_mirror::META
+                );
+            }
             ("link", Some("stylesheet"), _) => self.style(dist, href)?,
             ("link", Some("icon"), _) => {
                 self.policy.push("img-src data:".to_owned());
@@ -98,7 +111,7 @@ impl Inlined {
         let scripts = join_scripts::joined(name, |path| read_text(dist, path))?;
         let script = build::slim(&format!("{}{scripts}", include_str!("single.js")));
         let script = contained(&script, name)?;
-        self.policy.push(format!("script-src '{}' 'wasm-unsafe-eval'", sha256(script)));
+        self.scripts.push(sha256(script));
         // The tag that ends it stands in the page already.
         self.page += &format!("<script type=\"module\">{script}");
         Ok(())
@@ -180,6 +193,7 @@ mod tests {
         let dist = env::temp_dir().join(format!("quorarium-single-{}", process::id()));
         let page = "<!doctype html>\n<head>\n\
             <meta http-equiv=\"Content-Security-Policy\" content=\"img-src *\">\n\
+            <meta name=\"codemirror\" content=\"./later/c.js\">\n\
             <link rel=\"modulepreload\" href=\"./a.js\">\n\
             <link rel=\"stylesheet\" href=\"./s.css\"><link rel=\"icon\" href=\"./i.svg\">\n\
             <script type=\"module\" src=\"./a.js\"></script></head>\n<body><p>x</p></body>\n";
@@ -193,6 +207,7 @@ mod tests {
             ("p.wasm", "program"),
             ("fonts/f.woff2", "font"),
             ("later/l.bin", "later"),
+            ("later/c.js", "editor"),
             ("sources/s.json", "{}"),
             ("lessons/l.lesson", "lesson"),
             ("experiments/list.bin", ""),
@@ -212,9 +227,10 @@ mod tests {
         let style = between(&whole, "<style>", "</style>");
         assert!(script.contains("const fetch = ") && script.contains("const b = () => 0;"));
         assert_eq!(style, "@font-face{src:url(data:font/woff2;base64,Zm9udA==)}");
-        for text in [script, style] {
-            assert!(policy.contains(&format!("-src '{}'", sha256(text))), "{policy}");
-        }
+        assert!(policy.contains(&format!("style-src '{}'", sha256(style))), "{policy}");
+        let scripts = format!("script-src '{}' '{}'", sha256("editor"), sha256(script));
+        assert!(policy.contains(&scripts), "{policy}");
+        assert!(whole.contains("content=\"later/c.js\" data-packed>"));
         assert!(policy.starts_with("default-src 'none'") && !policy.contains("unsafe-inline"));
         assert_eq!(whole.matches("Content-Security-Policy").count(), 1);
         assert_eq!(between(&whole, "id=\"files\">", "</script>"), base64(&packed));

@@ -7,7 +7,10 @@ use std::path::Path;
 use std::time::SystemTime;
 
 /// The files and folders of the workspace that affect the page.
-const SOURCES: [&str; 9] = [
+const SOURCES: [&str; 12] = [
+    "codemirror/src",
+    "codemirror/build.js",
+    "codemirror/package-lock.json",
     "crates/engine",
     "crates/xtask",
     "src",

@@ -30,7 +30,7 @@ const STAGES: &[Stage] = &[
     Stage { name: "api", work: |project, _| public_api::check(project) },
     Stage { name: "native", work: |project, _| native(project) },
     Stage { name: "real", work: real },
-    Stage { name: "page", work: |project, _| build::build(project, Profile::Release) },
+    Stage { name: "page", work: |project, _| page(project) },
     Stage { name: "types", work: |project, _| types::check(project) },
     Stage { name: "wasm", work: |project, _| wasm(project) },
     Stage { name: "browser", work: browser },
@@ -222,6 +222,11 @@ fn wasm(project: &Project) -> Result<()> {
 fn browser(project: &Project, remarks: &mut Remarks) -> Result<()> {
     install::tools(install::FOR_CHROMIUM)?;
     test_in(project, remarks, &[], &[])
+}
+
+fn page(project: &Project) -> Result<()> {
+    install::tools(&[install::Tool::Node, install::Tool::Npm])?;
+    build::build(project, Profile::Release)
 }
 
 fn sites(project: &Project, remarks: &mut Remarks) -> Result<()> {

@@ -8,6 +8,7 @@ use std::process::Command;
 use anyhow::{Context, Result, bail};
 
 use crate::build;
+use crate::code_mirror;
 use crate::install;
 use crate::npm;
 use crate::project::{Project, on_path, run};
@@ -16,15 +17,20 @@ use crate::project::{Project, on_path, run};
 const FOLDER: &str = "tests/types";
 const FILES: [&str; 4] = ["example.ts", "element.ts", "package.json", "tsconfig.json"];
 
-/// The page's scripts that have JSDoc types.
-const TYPED_SCRIPTS: [&str; 2] =
-    ["crates/xtask/src/first_screen.js", "crates/xtask/src/prefetch.js"];
+/// The page's scripts that have JSDoc types. The compiler also checks what they import.
+const TYPED_SCRIPTS: [&str; 4] = [
+    "crates/xtask/src/first_screen.js",
+    "crates/xtask/src/prefetch.js",
+    "codemirror/build.js",
+    "codemirror/src/editor.js",
+];
 
 /// Puts the project together as somebody would who has installed the package, compiles it and runs it.
 pub fn check(project: &Project) -> Result<()> {
     let node = on_path("node").context("node is not on the PATH: install Node.js and npm")?;
     let from = project.root.join(FOLDER);
     install::packages(&from)?;
+    install::packages(&project.root.join(code_mirror::FOLDER))?;
     let here = project.root.join("target/types");
     let package = here.join("node_modules/quorarium");
     npm::build(project, &package)?;
@@ -44,7 +50,7 @@ pub fn check(project: &Project) -> Result<()> {
     let config = format!("{FOLDER}/eslint.config.js");
     run(Command::new(&node)
         .arg(from.join("node_modules/eslint/bin/eslint.js"))
-        .args(["--max-warnings", "0", "--config", &config, &config])
+        .args(["--max-warnings", "0", "--config", &config, &config, code_mirror::FOLDER])
         .args(TYPED_SCRIPTS)
         .current_dir(&project.root))?;
     run(Command::new(&node).arg("example.js").current_dir(&here))?;
