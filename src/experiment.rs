@@ -75,6 +75,12 @@ pub enum Parameter {
     Seed,
 }
 
+impl Parameter {
+    /// The parameters that are not options of the cluster.
+    pub(crate) const OWN: [Parameter; 4] =
+        [Parameter::Nodes, Parameter::Leader, Parameter::Down, Parameter::Seed];
+}
+
 /// A parameter at one value.
 #[derive(Clone, Debug)]
 pub struct Setting {

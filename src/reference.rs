@@ -4,7 +4,8 @@
 use crate::link::Link;
 use crate::protocol::domain::Domain;
 use crate::protocol::erased::AnyProtocol;
-use crate::scenario::grammar::forms::{FORMS, GROUPS};
+use crate::scenario::grammar::conditions::CONDITIONS;
+use crate::scenario::grammar::forms::{GROUPS, ROWS};
 use crate::scenario::parse::parse;
 use crate::scenario::statement::Statement;
 use crate::session::Session;
@@ -23,24 +24,6 @@ Common variations such as `150 ms`, `A, B, C` and `x := 1` are accepted too.";
 
 /// A cluster with a leader and one committed write: the examples of conditions are true of it.
 const WRITTEN: &str = "timeout A\nsettle\nrequest x=1\nsettle";
-
-/// Each kind of condition: its form, its meaning, and one that is true after [`WRITTEN`].
-#[rustfmt::skip]
-const CONDITIONS: &[(&str, &str, &str)] = &[
-    ("NODE.VARIABLE", "Reads a node's variable, using its name in the paper. The node can also be `leader`. A crashed node has only the variables that are on its disk.", "B.votedFor = A and leader.currentTerm = 1"),
-    ("VARIABLE[INDEX], log.length, log.terms", "Reads one element of a variable, the length of a log, or the terms of its entries. Log indexes start at 1.", "A.log[2] = 1:x=1 and A.nextIndex[B] = 3 and A.state[x] = 1 and A.log.terms = [1 1]"),
-    ("any.VARIABLE, all.VARIABLE, majority.VARIABLE", "Tests a variable on several nodes. `any` needs at least one node that is up, `all` needs every node that is up, and `majority` needs more than half of all nodes.", "any.role = leader and all.currentTerm = 1 and majority.log.length = 2"),
-    ("= != < <= > >=", "Compares numbers, durations, words or lists. `none` means that there is no value. It is an error to compare a variable with a word that it can never hold: each protocol below lists the values of such variables. The other variables hold numbers, durations, `true` or `false`, or your own commands and values.", "leader != none and A.commitIndex > 1 and A.commitIndex >= 2 and B.commitIndex < 3 and time <= 1ms"),
-    ("LIST contains ELEMENT", "True if a list contains the element, or if a string contains the substring.", "A.log contains 1:x=1"),
-    ("count(CONDITION)", "Counts the nodes that are up and satisfy the condition.", "count(role = follower) = 2"),
-    ("not, and, or, ( )", "Combines conditions. `not` binds tightest, then `and`, then `or`.", "not (leader = B or leader = C)"),
-    ("cited RULE-ID", "True if the last action applied this rule. Inside `run until`, `always` and `never`, it is true if the last event applied the rule.", "cited raft.commit-majority"),
-    ("holds(\"PROPERTY\")", "True if the named invariant has held so far. You can also name one of the properties listed below.", "holds(\"Election Safety\") and holds(\"Linearizability\")"),
-    ("leader, committed, chosen", "`leader` is the current leader (the one with the highest term, if there are several). `committed` lists every command committed so far. `chosen` is the chosen value in Basic Paxos.", "leader = A and committed = [x=1]"),
-    ("safe, violated, broken", "`safe` is true if no invariant has been violated. `violated` is the name of the first invariant that was violated, and `broken` lists all of them.", "safe and violated = none and broken = []"),
-    ("time, inFlight, lost, sent.KIND, delivered.KIND", "`time` is the simulated time. The others count the messages that are in flight, were lost, were sent and were delivered.", "inFlight = 0 and lost = 0 and sent.RequestVote = 2 and delivered.RequestVote = 2"),
-    ("waiting, answered, latency, throughput", "`waiting` lists the clients that are waiting for a reply. `answered` counts the completed requests, both writes and reads. `latency` is how long the last write took, and `throughput` is the number of writes completed per second during that time.", "waiting = []"),
-];
 
 /// The scenarios that `llms.txt` has whole.
 #[rustfmt::skip]
@@ -66,9 +49,9 @@ pub fn entries() -> Vec<(&'static str, Vec<Entry>)> {
         let cluster = if has_cluster { "" } else { "cluster raft 3\n" };
         Entry { usage, says, example: format!("{cluster}{lines}\n") }
     };
-    let statements = FORMS
+    let statements = ROWS
         .iter()
-        .map(|group| group.iter().map(|it| entry(it.usage, it.about.0, it.about.1)).collect());
+        .map(|group| group.iter().map(|it| entry(it.form.usage, it.says, it.example)).collect());
     let conditions = CONDITIONS
         .iter()
         .map(|(usage, says, holds)| entry(usage, says, &format!("{WRITTEN}\nexpect {holds}")));

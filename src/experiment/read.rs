@@ -137,7 +137,7 @@ impl Reader {
     }
 
     fn parameter(&self, name: &Word) -> Result<Parameter, Diagnostic> {
-        let mut all = vec![Parameter::Nodes, Parameter::Leader, Parameter::Down, Parameter::Seed];
+        let mut all = Parameter::OWN.to_vec();
         all.extend(self.options.iter().map(|it| Parameter::Option(Word::new(*it))));
         let names: Vec<String> = all.iter().map(Parameter::to_string).collect();
         let index = names.iter().position(|it| *it == name.text);

@@ -1,6 +1,7 @@
 //! The readers of statements. Their table is in `forms`.
 
 mod cluster;
+pub mod conditions;
 pub mod forms;
 
 use self::forms::{FORMS, Form};
@@ -34,7 +35,7 @@ pub(super) fn statement(tokens: &[Token]) -> Result<Statement, Diagnostic> {
 }
 
 fn forms() -> impl Iterator<Item = &'static Form> {
-    FORMS.iter().copied().flatten()
+    FORMS.iter()
 }
 
 /// True if a statement begins with this word.

@@ -21,7 +21,7 @@ const NULLS: [&str; 7] = ["None", "NONE", "null", "Null", "NULL", "nil", "undefi
 #[derive(Default)]
 pub(crate) struct Introduced {
     /// The nodes that it adds.
-    nodes: Vec<String>,
+    pub nodes: Vec<String>,
     /// Those of [`NULLS`] that it uses as data.
     nulls: Vec<&'static str>,
 }

@@ -1,34 +1,56 @@
 //! The table of statements: the form of each, its reader, what it does, and an example. The parser reads lines by it,
-//! and the reference is printed from it.
+//! the reference is printed from it, and the editor takes its completions and help from it.
 
 use super::*;
 use crate::scenario::phrase::{ExperimentVerb, FleetVerb, MessageVerb};
 
 type Reader = fn(&mut TokenReader) -> Result<Statement, Diagnostic>;
 
-/// One row.
+/// What the parser needs of a statement.
+#[derive(Clone, Copy)]
 pub struct Form {
     /// The form, its first word first.
     pub usage: &'static str,
     /// The reader for the rest of the line.
     pub(super) read: Reader,
-    /// What it does, and a scenario that shows it; without a cluster that runs on three nodes of Raft. The page is spared both.
-    #[cfg(not(target_arch = "wasm32"))]
-    pub about: (&'static str, &'static str),
 }
 
-const fn form(
-    usage: &'static str,
-    read: Reader,
-    _says: &'static str,
-    _example: &'static str,
-) -> Form {
-    Form {
-        usage,
-        read,
-        #[cfg(not(target_arch = "wasm32"))]
-        about: (_says, _example),
+/// A statement with its documentation.
+pub struct Row {
+    pub form: Form,
+    /// What the statement does, as Markdown.
+    pub says: &'static str,
+    /// A scenario that shows it. Without a `cluster` line, it runs on three Raft nodes.
+    #[cfg_attr(
+        target_arch = "wasm32",
+        expect(dead_code, reason = "only the reference prints examples")
+    )]
+    pub example: &'static str,
+}
+
+const fn form(usage: &'static str, read: Reader, says: &'static str, example: &'static str) -> Row {
+    Row { form: Form { usage, read }, says, example }
+}
+
+/// The forms of all [`ROWS`]. They are copied out at compile time, so that a page downloads the documentation only with the editor.
+pub(super) static FORMS: [Form; count()] = {
+    let mut forms = [ROWS[0][0].form; count()];
+    let (mut group, mut row, mut at) = (0, 0, 0);
+    while at < forms.len() {
+        forms[at] = ROWS[group][row].form;
+        at += 1;
+        (group, row) = if row + 1 < ROWS[group].len() { (group, row + 1) } else { (group + 1, 0) };
     }
+    forms
+};
+
+const fn count() -> usize {
+    let (mut group, mut count) = (0, 0);
+    while group < ROWS.len() {
+        count += ROWS[group].len();
+        group += 1;
+    }
+    count
 }
 
 impl Form {
@@ -38,9 +60,8 @@ impl Form {
     }
 }
 
-/// The subject of each group of [`FORMS`].
-#[cfg(not(target_arch = "wasm32"))]
-pub const GROUPS: [&str; FORMS.len()] = [
+/// The subject of each group of [`ROWS`].
+pub const GROUPS: [&str; ROWS.len()] = [
     "Setup",
     "Settings",
     "Annotations",
@@ -58,7 +79,7 @@ pub const GROUPS: [&str; FORMS.len()] = [
 
 /// Every statement, in groups.
 #[rustfmt::skip]
-pub const FORMS: &[&[Form]] = &[
+pub const ROWS: &[&[Row]] = &[
     &[
         form("cluster PROTOCOL 5, cluster PROTOCOL A B C or cluster PROTOCOL ROLE=2 ROLE=5", |words| Ok(Statement::Cluster(cluster::cluster(words)?)),
             "Chooses the protocol and its nodes (1 to 9, and in Basic Paxos up to 9 for each role). By default, the nodes are named A, B, C and so on. Basic Paxos takes counts of `proposers`, `acceptors` and `learners`, and `multi-raft` takes counts of `stores`, `ranges`, `replicas` and `zones`.",
