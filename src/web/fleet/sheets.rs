@@ -5,6 +5,7 @@ use super::page::FleetPage;
 use super::parts::button;
 use super::runs::Branch;
 use crate::assist::check::{Check, all_errors};
+use crate::assist::values::Values;
 use crate::fleet::Fleet;
 use crate::language::{lookup, msg, tr};
 use crate::protocol::invariant::Invariant;
@@ -55,10 +56,14 @@ impl FleetPage {
             }
             Sheet::Editor => {
                 let (label, text) = (tr!("This run as text"), self.script().unwrap_or_default());
+                let values = self.session.as_ref().map(|session| {
+                    let values = Values::of(session.fleet());
+                    Callback::from(move |()| values.clone())
+                });
                 (
                     tr!("Script"),
                     html! {
-                        <Editor {label} {text} rejected={self.rejected.clone()} draft_key="multi-raft"
+                        <Editor {label} {text} {values} rejected={self.rejected.clone()} draft_key="multi-raft"
                             check={errors as Check} on_run={self.handle.dispatch().reform(UiAction::Text)} />
                     },
                 )

@@ -1,6 +1,8 @@
 //! The editor for a scenario, a comparison or an experiment. It checks the text while the reader types, runs only a text without
 //! errors, and keeps any other text in the browser's storage.
 
+mod code_mirror;
+mod field;
 mod plain;
 
 use crate::assist::check::{self, Check, is_error};
@@ -11,7 +13,10 @@ use crate::link::few;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::web::browser::files;
 use crate::web::browser::lazy::load_protocols;
+use field::Field;
 use gloo_timers::callback::Timeout;
+use std::cell::Cell;
+use std::rc::Rc;
 use yew::prelude::*;
 
 /// How long the reader has to stop typing before the text is checked.
@@ -22,11 +27,13 @@ const PAUSE_MS: u32 = 500;
 pub struct Rejected {
     pub text: String,
     errors: Vec<Diagnostic>,
+    /// An editor takes the text only once, so that reopening it does not undo the reader's corrections.
+    is_taken: Rc<Cell<bool>>,
 }
 
 impl Rejected {
     pub fn new(text: String, errors: &[Diagnostic]) -> Rejected {
-        Rejected { text, errors: errors.to_vec() }
+        Rejected { text, errors: errors.to_vec(), is_taken: Rc::default() }
     }
 
     /// The first few errors, for a page that has no editor.
@@ -70,7 +77,7 @@ pub struct Props {
     /// In live mode there is no Run button, and the editor fills the height of its parent, which should be a flex column.
     #[prop_or_default]
     pub is_live: bool,
-    /// A text that the page could not run. It becomes the draft whenever this property changes.
+    /// A text that the page could not run. It becomes the draft.
     #[prop_or_default]
     pub rejected: Option<Rejected>,
     /// Numbers the `note` lines in the gutter, from 1.
@@ -112,8 +119,12 @@ pub struct Editor {
     /// The text that was run last.
     running: AttrValue,
     problems: Vec<Diagnostic>,
-    /// The wait for a pause in typing. It is set until the text has been checked.
+    /// True from an edit until the problems of the new text are known.
+    is_checking: bool,
+    /// The wait for a pause in typing.
     pause: Option<Timeout>,
+    go_to: Option<GoTo>,
+    send: Callback<Message>,
     reported: Status,
 }
 
@@ -132,7 +143,8 @@ impl Editor {
         files::store(&draft::storage_name(&props.draft_key), &stored);
     }
 
-    fn check(&self, ctx: &Context<Self>, should_run: bool) {
+    fn check(&mut self, ctx: &Context<Self>, should_run: bool) {
+        (self.is_checking, self.pause) = (true, None);
         let (text, check) = (self.shown.clone(), ctx.props().check);
         ctx.link().send_future(async move {
             let problems = match load_protocols(&check::without_bad_lines(&text)).await {
@@ -143,15 +155,25 @@ impl Editor {
         });
     }
 
-    fn show_rejected(&mut self, ctx: &Context<Self>, rejected: &Rejected) {
+    fn go_to_line(&mut self, line: u32) {
+        self.go_to =
+            Some(GoTo { line, serial: self.go_to.map_or(0, |it| it.serial.wrapping_add(1)) });
+    }
+
+    /// Makes a newly rejected text the draft. Returns false if there is none.
+    fn take_rejected(&mut self, props: &Props) -> bool {
+        let Some(rejected) = props.rejected.as_ref().filter(|it| !it.is_taken.replace(true)) else {
+            return false;
+        };
         (self.shown, self.problems) = (rejected.text.clone().into(), rejected.errors.clone());
-        self.store(ctx.props());
+        self.store(props);
+        true
     }
 
     fn footer(&self, ctx: &Context<Self>) -> Html {
         let Props { is_live, children, .. } = ctx.props();
         let Status { is_draft, error_line } = self.status();
-        let is_waiting = is_draft && self.pause.is_none();
+        let is_waiting = is_draft && !self.is_checking;
         let send = |message: fn() -> Message| ctx.link().callback(move |_| message());
         html! {
             <div class="editor-footer">
@@ -161,7 +183,8 @@ impl Editor {
                 <p role="status">
                     if let Some(line) = error_line {
                         <b>{ tr!("Error on line {line}.", line) }</b>{ " " }
-                        if is_draft { { tr!("The page shows the last valid run.") } }
+                        if is_draft && !self.running.is_empty() { { tr!("The page shows the last valid run.") } }
+                        <span class="sr">{ for self.problems.iter().find(|it| is_error(it)).map(|it| format!(" {}", it.message)) }</span>
                     } else if is_waiting {
                         { tr!("This draft has not been run yet.") }
                     }
@@ -180,17 +203,21 @@ impl Component for Editor {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let Props { text, draft_key, rejected, .. } = ctx.props();
+        let Props { text, draft_key, .. } = ctx.props();
         let stored = files::stored(&draft::storage_name(draft_key));
         let mut editor = Editor {
             shown: draft::decode(&stored).map_or(text.clone(), |it| it.to_string().into()),
             running: text.clone(),
             problems: Vec::new(),
+            is_checking: false,
             pause: None,
+            go_to: ctx.props().go_to,
+            send: ctx.link().callback(|message| message),
             reported: Status::default(),
         };
-        if let Some(rejected) = rejected {
-            editor.show_rejected(ctx, rejected);
+        // The stored draft is cleared if the run has become the same text.
+        if !editor.take_rejected(ctx.props()) && !stored.is_empty() {
+            editor.store(ctx.props());
         }
         if editor.is_draft() {
             editor.check(ctx, false);
@@ -200,17 +227,18 @@ impl Component for Editor {
 
     fn changed(&mut self, ctx: &Context<Self>, previous: &Props) -> bool {
         let props = ctx.props();
+        if let Some(request) = props.go_to.filter(|_| props.go_to != previous.go_to) {
+            self.go_to_line(request.line);
+        }
         if props.text != previous.text {
             let follows = !self.is_draft();
             self.running = props.text.clone();
             if follows && self.is_draft() {
                 (self.shown, self.problems) = (props.text.clone(), Vec::new());
+                (self.is_checking, self.pause) = (false, None);
             }
         }
-        if let Some(rejected) =
-            props.rejected.as_ref().filter(|_| props.rejected != previous.rejected)
-        {
-            self.show_rejected(ctx, rejected);
+        if self.take_rejected(props) {
             self.check(ctx, false);
         }
         true
@@ -221,7 +249,7 @@ impl Component for Editor {
         match message {
             Message::Edited(text) => {
                 let link = ctx.link().clone();
-                self.shown = text.into();
+                (self.shown, self.is_checking) = (text.into(), true);
                 self.pause =
                     Some(Timeout::new(PAUSE_MS, move || link.send_message(Message::Paused)));
                 self.store(props);
@@ -230,16 +258,20 @@ impl Component for Editor {
             Message::Run => self.check(ctx, true),
             Message::Discard => {
                 (self.shown, self.running) = (props.text.clone(), props.text.clone());
-                (self.problems, self.pause) = (Vec::new(), None);
+                (self.problems, self.is_checking, self.pause) = (Vec::new(), false, None);
                 self.store(props);
             }
             Message::Checked(text, ..) if text != self.shown => return false,
             Message::Checked(text, problems, should_run) => {
-                (self.problems, self.pause) = (problems, None);
-                if should_run && !self.problems.iter().any(is_error) {
-                    self.running = text.clone();
-                    self.store(props);
-                    props.on_run.emit(text.to_string());
+                (self.problems, self.is_checking) = (problems, false);
+                match self.status().error_line {
+                    None if should_run => {
+                        self.running = text.clone();
+                        self.store(props);
+                        props.on_run.emit(text.to_string());
+                    }
+                    Some(line) if should_run && !props.is_live => self.go_to_line(line),
+                    _ => {}
                 }
             }
         }
@@ -247,11 +279,12 @@ impl Component for Editor {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { label, is_live, .. } = ctx.props();
+        let Props { label, is_live, marks_notes, values, .. } = ctx.props();
         html! {
-            <div class={classes!("text-editor", is_live.then_some("live"))}>
-                <label for="text" class={is_live.then_some("sr")}>{ label }</label>
-                { plain::view(&self.shown, &self.problems, ctx.link().callback(Message::Edited)) }
+            <div class={classes!("text-editor", is_live.then_some("live"))} aria-busy={self.is_checking.then_some("true")}>
+                if !is_live { <p class="label">{ label }</p> }
+                <Field {label} text={&self.shown} problems={self.problems.clone()} is_checked={!self.is_checking}
+                    marks_notes={*marks_notes} values={values.clone()} go_to={self.go_to} send={&self.send} />
                 { self.footer(ctx) }
             </div>
         }

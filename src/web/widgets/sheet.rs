@@ -11,7 +11,7 @@ pub const STYLE: &str = include_str!("../../../static/sheets.css");
 
 /// The elements that can take the focus when a sheet opens, in order of preference.
 const FIRST_IN_SHEET: &[&str] = &[
-    ".sheet .body :is(input,select,textarea)",
+    ".sheet .body :is(input,select,textarea,.code.rich)",
     ".sheet .presets a",
     ".sheet .links a",
     ".sheet .body button",

@@ -1,11 +1,19 @@
-//! The plain text area that the editor shows until CodeMirror has been downloaded, and instead of it if that fails.
+//! The plain text area, with line numbers and a list of problems.
 
 use crate::scenario::diagnostic::Diagnostic;
-use crate::web::dom_events;
+use crate::web::{browser, dom_events};
+use gloo_utils::document;
+use js_sys::Reflect;
+use web_sys::Element;
 use yew::prelude::*;
 
-/// The text with its line numbers, and all its problems below it.
-pub(super) fn view(text: &AttrValue, problems: &[Diagnostic], on_edit: Callback<String>) -> Html {
+pub(super) fn area(
+    area: &NodeRef,
+    label: &AttrValue,
+    text: &AttrValue,
+    problems: &[Diagnostic],
+    on_edit: Callback<String>,
+) -> Html {
     let oninput = Callback::from(move |event: InputEvent| {
         if let Some(field) = dom_events::element(event.target()) {
             on_edit.emit(dom_events::value(&field));
@@ -19,13 +27,36 @@ pub(super) fn view(text: &AttrValue, problems: &[Diagnostic], on_edit: Callback<
     };
     html! {
         <>
-            <div class="code plain mono">
-                <div class="gutter" aria-hidden="true">{ for (1..rows).map(number) }</div>
-                <textarea id="text" rows={rows.to_string()} wrap="off" spellcheck="false" autocapitalize="off" {oninput} value={text.clone()} />
-            </div>
-            if !problems.is_empty() {
-                <div class="wrong" role="alert" tabindex="0">{ for problems.iter().map(|it| html! { <p>{ it.sentence() }</p> }) }</div>
-            }
+            <div class="gutter" aria-hidden="true">{ for (1..rows).map(number) }</div>
+            <textarea id="text" ref={area} aria-label={label} rows={rows.to_string()} wrap="off" spellcheck="false" autocapitalize="off" {oninput} value={text} />
         </>
+    }
+}
+
+pub(super) fn problems(problems: &[Diagnostic]) -> Html {
+    html! {
+        if !problems.is_empty() {
+            <div class="wrong" tabindex="0">{ for problems.iter().map(|it| html! { <p>{ it.sentence() }</p> }) }</div>
+        }
+    }
+}
+
+/// The offset of the cursor, if the text area has the focus.
+pub(super) fn cursor(area: &NodeRef) -> Option<u32> {
+    let area =
+        area.cast::<Element>().filter(|area| document().active_element().as_ref() == Some(area))?;
+    Some(Reflect::get(&area, &"selectionStart".into()).ok()?.as_f64()? as u32)
+}
+
+/// Puts the cursor at the start of a line, and scrolls to it.
+pub(super) fn go_to_line(area: &NodeRef, text: &str, line: u32) {
+    let Some(area) = area.cast::<Element>() else { return };
+    let earlier = text.split_inclusive('\n').take(line.saturating_sub(1) as usize);
+    let offset = earlier.map(|it| it.encode_utf16().count()).sum::<usize>() as f64;
+    for end in ["selectionStart", "selectionEnd"] {
+        let _ = Reflect::set(&area, &end.into(), &offset.into());
+    }
+    if line > 1 {
+        browser::scroll_to(&format!(".gutter span:nth-child({line})"));
     }
 }

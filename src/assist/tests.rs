@@ -1,0 +1,152 @@
+//! Tests the editor's errors, completions, highlighting and help against the parser and the simulator.
+
+use super::check::{self, is_error};
+use super::*;
+use crate::reference;
+use crate::session::open::open_scenario;
+
+const RAFT: &str = "cluster raft 3\ntimers manual\ntimeout B\nsettle\n";
+
+fn options(text: &str, line: &str) -> Vec<Completion> {
+    let values = Values::of(open_scenario(RAFT).unwrap().session.facts());
+    (SCENARIOS.complete)(&format!("{text}\n{line}"), line, &values).options
+}
+
+fn labels(text: &str, line: &str) -> String {
+    options(text, line).into_iter().map(|it| it.label).collect::<Vec<_>>().join(" ")
+}
+
+fn error_lines(text: &str) -> Vec<u32> {
+    check::scenario(text).iter().filter(|it| is_error(it)).map(|it| it.line).collect()
+}
+
+#[test]
+fn errors_of_every_kind_are_found_together() {
+    let text = "cluster raft 3\nset latncy 5ms\nset disk fast\ncrsh A\nrun 1s\ncrash F\nexpect A.role = boss\nrestart G";
+    assert_eq!(error_lines(text), [2, 3, 4, 6, 7, 8]);
+}
+
+#[test]
+fn the_consequences_of_an_error_are_not_reported() {
+    assert_eq!(error_lines("cluster raft 3\nrun 1 lightyear\nrequest x=1\nexpect leader = A"), [2]);
+    assert_eq!(error_lines("title Mine\nclustr raft 3\ncrash A"), [2]);
+    assert_eq!(error_lines("title Mine\ncluster rat 3\ncrash A"), [2]);
+    assert_eq!(error_lines("cluster raft 3\nrequest x=1\ncrsh A"), [2, 3]);
+}
+
+#[test]
+fn an_unmet_expectation_is_a_warning_and_a_long_run_is_no_problem() {
+    let problems = check::scenario("cluster raft 3\nexpect leader = A");
+    assert!(matches!(&problems[..], [only] if only.line == 2 && !is_error(only)), "{problems:?}");
+    assert_eq!(check::scenario("cluster raft 3\nrun 1000s"), []);
+}
+
+#[test]
+fn the_protocol_of_a_text_with_errors_can_still_be_read() {
+    assert_eq!(check::without_bad_lines("crsh A\ncluster zab 3"), "\ncluster zab 3");
+}
+
+#[test]
+fn each_position_offers_the_words_that_fit_it() {
+    for (line, expected) in [
+        ("cr", "crash"),
+        ("crash", ""),
+        ("crash ", "A B C leader"),
+        ("crash A ", ""),
+        ("timers ", "auto manual"),
+        ("run ", "until"),
+        ("run 5", ""),
+        ("request x=1 ", "as to"),
+        ("request x=1 as c2 to ", "A B C leader"),
+        ("partition A B | ", "A B C leader"),
+        ("cut A-", "A B C"),
+        ("deliver A->B Req", "RequestVote RequestVoteReply Request"),
+        ("set pre", "pre-vote"),
+        ("set pre-vote ", "on off"),
+        ("set machine e", "etcd"),
+        ("rule off maj", "raft.majority"),
+        ("given A cur", "currentTerm="),
+        ("expect B.vo", "votedFor"),
+        ("expect B.role = f", "follower following"),
+        ("expect count(ro", "role"),
+        ("expect leader=", "A B C none"),
+        ("expect sent.RequestVoteR", "RequestVoteReply"),
+        ("expect holds(\"Election S", "Election Safety\")"),
+        ("run until leader = B ", "within and or"),
+        ("run until leader = B and a", "A. any. all. answered"),
+        ("note cr", ""),
+        ("crash A # cr", ""),
+        ("spl", ""),
+    ] {
+        assert_eq!(labels(RAFT, line), expected, "{line:?}");
+    }
+}
+
+#[test]
+fn completion_follows_the_cluster_of_the_text() {
+    assert_eq!(labels("cluster raft X Y\ncrsh X\nadd Z", "crash "), "X Y Z leader");
+    assert_eq!(labels("cluster paxos 3", "deliver P1->A1 Prom"), "Promise");
+    assert_eq!(labels("", "cluster paxos acc"), "acceptors=");
+    assert_eq!(labels("compare raft 3\ncompare zab 3", "in raft timeo"), "timeout");
+    assert_eq!(labels("compare raft 3", "compare raft 3 with pre-vote="), "on off");
+    assert_eq!(labels("cluster multi-raft", "spl"), "split");
+    assert_eq!(labels("cluster multi-raft", "set dead"), "dead-after");
+    assert_eq!(
+        labels("cluster raft 3\nvary disk 0ms..1ms", "measure t"),
+        "throughput time-to-leader"
+    );
+}
+
+#[test]
+fn variables_come_with_their_current_values() {
+    let detail = |line| options(RAFT, line).remove(0).detail;
+    assert_eq!(detail("expect A.currentT"), "1");
+    assert_eq!(detail("expect leader.ro"), "leader");
+    assert_eq!(detail("expect lea"), "B");
+    assert_eq!(detail("crash "), "follower");
+}
+
+#[test]
+fn highlighting_agrees_with_the_parser() {
+    let styled = |line: &'static str| {
+        let spans = (SCENARIOS.highlight)(line).into_iter();
+        spans.map(|span| format!("{}:{}", span.style, &line[span.range])).collect::<Vec<_>>()
+    };
+    assert_eq!(
+        styled(" request é=1 to B # why "),
+        ["statement:request", "keyword:to", "comment:# why"]
+    );
+    assert_eq!(styled("note Go to # 1 "), ["statement:note", "prose:Go to # 1"]);
+    assert_eq!(styled("deliver #41"), ["statement:deliver"]);
+    assert_eq!(styled("branch \"at"), ["statement:branch"]);
+    assert!(styled("crsh A").is_empty());
+}
+
+#[test]
+fn help_tells_statements_with_the_same_first_word_apart() {
+    let usage = |line| (SCENARIOS.help)(line).map(|help| help.usage);
+    assert_eq!(usage("transfer to A"), Some("transfer to A"));
+    assert_eq!(usage("transfer r1 to s2"), Some("transfer RANGE to STORE"));
+    assert_eq!(usage("# transfer"), None);
+}
+
+/// Types every example of the reference letter by letter, with a multibyte letter in place of each `e`.
+#[test]
+fn every_example_can_be_typed() {
+    let examples = reference::entries().into_iter().flat_map(|(_, entries)| entries);
+    let mut lines: Vec<String> = Vec::new();
+    examples.for_each(|entry| lines.extend(entry.example.lines().map(str::to_string)));
+    lines.sort();
+    lines.dedup();
+    for line in lines {
+        assert!((SCENARIOS.help)(&line).is_some(), "{line}");
+        let (verb, rest) = line.split_once(' ').unwrap_or((&line, ""));
+        let line = format!("{verb} {}", rest.replace('e', "é"));
+        for before in line.char_indices().map(|(at, _)| &line[..at]) {
+            let from = (SCENARIOS.complete)("", before, &Values::default()).from;
+            assert!(before.is_char_boundary(from), "{before}");
+            let spans = (SCENARIOS.highlight)(before);
+            assert!(spans.iter().all(|span| before.get(span.range.clone()).is_some()), "{before}");
+        }
+    }
+}
