@@ -9,6 +9,9 @@ import { theme } from "./theme.js";
 
 /** @import { Language, Problem, Settings } from "./types.js" */
 
+/** The room in pixels that is kept below the cursor for an error message. */
+const MESSAGE_HEIGHT = 56;
+
 /** Marks the changes that the page made, which are not reported back to it. */
 const fromPage = Annotation.define();
 
@@ -56,6 +59,12 @@ export function mount(host, settings, page) {
     if (/** @type {KeyboardEvent} */ (event).key !== "Escape") event.stopPropagation();
   });
 
+  // CodeMirror draws only the visible lines, so the host offers the whole text in the way that a text area does.
+  Object.defineProperty(host, "value", {
+    get: () => view.state.doc.toString(),
+    set: insert => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
+  });
+
   let hasText = false;
   return {
     /**
@@ -72,12 +81,15 @@ export function mount(host, settings, page) {
     },
     /** @param {Problem[]} found */
     setProblems(found) {
-      view.dispatch({ effects: setProblems.of(found) });
+      // New messages above the cursor would push it out of sight.
+      const { head } = view.state.selection.main;
+      const scroll = view.hasFocus && found.length ? [EditorView.scrollIntoView(head, { yMargin: MESSAGE_HEIGHT })] : [];
+      view.dispatch({ effects: [setProblems.of(found), ...scroll] });
     },
     /** @param {number} number */
     goToLine(number) {
       const { to } = view.state.doc.line(Math.min(Math.max(number, 1), view.state.doc.lines));
-      view.dispatch({ selection: { anchor: to }, effects: EditorView.scrollIntoView(to, { yMargin: 66 }) });
+      view.dispatch({ selection: { anchor: to }, effects: EditorView.scrollIntoView(to, { yMargin: MESSAGE_HEIGHT }) });
     },
     /** @param {number} cursor */
     focus(cursor) {
