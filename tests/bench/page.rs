@@ -106,7 +106,7 @@ async fn throttle(page: &Page, times: u32) -> WebDriverResult<()> {
 /// The frames while an experiment runs, and the time from Stop to the end of the frame that says so.
 async fn experiment(page: &Page, name: &str, text: &str) -> WebDriverResult<()> {
     page.open("#/speed/slow-follower").await?;
-    page.run_experiment(text).await?;
+    page.run_text(text).await?;
     tokio::time::sleep(Duration::from_secs(2)).await;
     page.until("runs, or an estimate", "document.querySelector('progress')?.value > 0 || document.body.textContent.includes('take about')").await?;
     if page.text(".status").await?.contains("take about") {

@@ -144,16 +144,6 @@ impl Page {
         self.execute(script, vec![json!(selector)]).await.map(drop)
     }
 
-    /// Writes an experiment into the editor, and runs it.
-    pub async fn run_experiment(&self, text: &str) -> WebDriverResult<()> {
-        let script = "const field = document.querySelector('.editor textarea');
-            field.value = arguments[0];
-            field.dispatchEvent(new InputEvent('input', { bubbles: true }))";
-        self.execute(script, vec![json!(text)]).await?;
-        self.press(".editor .btn").await?;
-        self.settle().await
-    }
-
     /// Waits until the first element of a selector has these words.
     pub async fn sees(&self, selector: &str, text: &str) -> WebDriverResult<()> {
         self.until(

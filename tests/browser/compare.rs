@@ -83,17 +83,6 @@ impl Page {
         );
         self.evaluate(&script).await?.convert()
     }
-
-    /// Writes a script into the sheet, and runs it.
-    async fn run_script(&self, text: &str) -> WebDriverResult<()> {
-        self.reach_control("form.editor button", "Run").await?;
-        let script = "const field = document.querySelector('form.editor textarea');
-            field.value = arguments[0];
-            field.dispatchEvent(new Event('input', { bubbles: true }))";
-        self.execute(script, vec![json!(text)]).await?;
-        self.press("form.editor button[type=submit]").await?;
-        self.settle().await
-    }
 }
 
 #[test]
@@ -227,19 +216,15 @@ fn a_bad_line_keeps_the_text_and_a_good_one_runs() {
     browser.run(async |page| {
         page.compare("one-command").await?;
         page.press_button("Edit script").await?;
-        page.until("the keyboard in it", "document.activeElement.matches('form.editor textarea')").await?;
+        page.until("the keyboard in it", "document.activeElement.matches('#text')").await?;
         let bad = "title Mine?\ncompare raft 3\ncompare multi-paxos 3\ncrsh A\n";
-        page.run_script(bad).await?;
-        let errors = page.texts("form.editor .wrong p").await?;
-        assert_eq!(errors, ["Line 4: unknown statement \"crsh\", did you mean \"crash\"?"]);
-        let kept: String = page
-            .evaluate("return document.querySelector('form.editor textarea').value")
-            .await?
-            .convert()?;
-        assert_eq!(kept, bad.trim_end());
+        page.run_text(bad).await?;
+        let errors = page.in_editor(".problem").await?;
+        assert_eq!(errors, ["Unknown statement \"crsh\", did you mean \"crash\"?"]);
+        assert_eq!(page.editor_text().await?, bad);
         assert_eq!(page.text("h1").await?, "What does a command cost?", "what was shown stays");
         let good = "title Mine?\nnote Three nodes.\ncompare raft 3\ncompare multi-paxos 3\nwatch x=1\ntimeout A\nrun 30ms\nrequest x=1\nrun 30ms\n";
-        page.run_script(good).await?;
+        page.run_text(good).await?;
         page.until("the new script", "document.querySelector('h1').textContent === 'Mine?'").await?;
         assert_eq!(page.texts(".col .stage .node").await?.len(), 6);
         let answers = page.texts(".answer").await?;
@@ -364,7 +349,7 @@ fn an_automatic_check_finds_nothing_in_the_comparisons() {
                 page.until("something", "document.querySelector('h1')").await?;
                 if place == "edit" {
                     page.press_button("Edit script").await?;
-                    page.run_script("crsh A").await?;
+                    page.run_text("crsh A").await?;
                 }
                 for (width, height) in [SIZES[0], SIZES[3]] {
                     page.viewport(width, height).await?;

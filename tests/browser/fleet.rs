@@ -20,8 +20,7 @@ async fn press(page: &Page, selector: &str) -> WebDriverResult<()> {
 /// What the page says that it has run, run natively: both must have had the same events.
 async fn same_natively(page: &Page, watched: Option<RangeId>) -> WebDriverResult<FleetSession> {
     page.press_button("Edit script").await?;
-    page.reach_control("textarea", "").await?;
-    let text = page.find(By::Css("textarea")).await?.value().await?.expect("a text");
+    let text = page.editor_text().await?;
     page.act("close").await?;
     let session = FleetSession::run(&text, watched).expect(&text);
     assert_eq!(page.fingerprint().await?, format!("{:016x}", session.fingerprint()), "{text}");
@@ -63,7 +62,8 @@ fn a_store_dies_its_leaders_return_and_a_square_opens_as_a_lab() {
         page.act("do split r1 at zz").await?;
         page.sees(".notice", "choose a key inside").await?;
         page.act("text cluster multi-raft ranges=1000000").await?;
-        page.sees(".wrong", "write ranges=20000").await?;
+        page.sees(".editor-footer", "write ranges=20000").await?;
+        page.press_button("Discard draft").await?;
         page.act("close").await?;
         assert_eq!(page.fingerprint().await?, end);
 

@@ -89,7 +89,7 @@ const MOMENT: &str = "const all = selector => [...document.querySelectorAll(sele
         branch: all('.top .branch span')[0]?.textContent ?? 'main',
         view: all('[data-do*=\"view \"][aria-pressed=true]')[0]?.dataset.do.split(' ').at(-1),
         nodes: [...all('g.node[data-key^=node-][aria-label]').map(node), ...all('.store').map(store)].map(it => it.join(' ')),
-        text: all('.editor textarea')[0]?.value,
+        text: all('#text')[0]?.value,
         runs: all('.figure .run').length,
         notice: all('.toast, [role=alert]:not(.sr)').map(it => it.textContent).join(' ').trim(),
     }";

@@ -22,6 +22,7 @@ mod compare;
 mod course;
 mod download;
 mod drawn;
+mod editor;
 mod element;
 mod embed;
 mod etcd;

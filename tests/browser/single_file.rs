@@ -55,6 +55,8 @@ fn one_file_is_the_whole_page() {
         page.sees(".status", "No shorter counterexample exists.").await?;
         page.open("#/compare/one-command").await?;
         page.query(By::Css(".run")).first().await?;
+        page.press_button("Edit script").await?;
+        assert!(page.in_editor(".tok-statement").await?.contains(&"compare".to_string()));
         page.is_on_its_own().await
     });
 }

@@ -95,7 +95,7 @@ fn a_worker_gives_the_native_numbers_and_an_outlier_opens() {
                 site::root().join(format!("content/experiments/{name}.scenario")),
             )?;
             page.evaluate("heard = 0").await?;
-            page.run_experiment(&text).await?;
+            page.run_text(&text).await?;
             let experiment = Experiment::open(&text).expect(name);
             let native = Measurement::whole(&experiment).expect(name);
             measured(page).await?;
@@ -126,16 +126,14 @@ fn a_worker_gives_the_native_numbers_and_an_outlier_opens() {
         page.press_button("Restore the original").await?;
         page.sees("h1", "One slow follower adds no latency.").await?;
         let wrong = FOURTH.replace("rtt", "rt");
-        page.run_experiment(&wrong).await?;
-        page.sees(".wrong", "Line 6, column 16: unknown name").await?;
-        assert_eq!(page.find(By::Css("textarea")).await?.value().await?, Some(wrong));
-        assert_eq!(page.text(".gutter .bad").await?, "6");
+        page.run_text(&wrong).await?;
+        assert!(page.in_editor(".problem").await?[0].starts_with("Unknown name"));
+        assert_eq!(page.editor_text().await?, wrong);
+        assert_eq!(page.in_editor(".cm-lineNumbers .wrong-line").await?, ["6"]);
         assert!(page.count(".plot").await? > 0, "the previous plot stays");
         // Thousands of millions of events, which no machine does in a minute.
-        page.run_experiment(
-            "cluster raft 5\nset clients 4\nvary seed 1..1000000\nmeasure throughput",
-        )
-        .await?;
+        page.run_text("cluster raft 5\nset clients 4\nvary seed 1..1000000\nmeasure throughput")
+            .await?;
         page.sees(".status", "These 1,000,000 runs will take about").await?;
         page.evaluate(WATCH_WORKERS).await?;
         page.find(By::Css(".status .btn")).await?.click().await?;

@@ -1,0 +1,76 @@
+//! The editor of Compare, Performance, Multi-Raft and the lab: CodeMirror, its drafts, and the text area that stands in for it.
+
+use serde_json::json;
+use thirtyfour::prelude::*;
+
+use crate::harness::Browser;
+use crate::page::Page;
+
+impl Page {
+    /// The whole text in the editor.
+    pub async fn editor_text(&self) -> WebDriverResult<String> {
+        self.settle().await?;
+        self.evaluate("return document.querySelector('#text').value").await?.convert()
+    }
+
+    /// The texts of the elements inside CodeMirror that match a selector.
+    pub async fn in_editor(&self, selector: &str) -> WebDriverResult<Vec<String>> {
+        self.settle().await?;
+        let script = "return [...document.querySelector('#text').shadowRoot.querySelectorAll(arguments[0])].map(it => it.textContent)";
+        self.execute(script, vec![json!(selector)]).await?.convert()
+    }
+
+    /// Replaces the text in the editor, and presses Run.
+    pub async fn run_text(&self, text: &str) -> WebDriverResult<()> {
+        self.reach_control(".text-editor .rich", "").await?;
+        self.execute("document.querySelector('#text').value = arguments[0]", vec![json!(text)])
+            .await?;
+        self.press_labeled(".editor-footer button", "Run").await?;
+        self.settle().await
+    }
+}
+
+#[test]
+fn typing_offers_completions_and_a_text_with_errors_survives_a_reload() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/compare/one-command").await?;
+        page.press_button("Edit script").await?;
+        let original = page.editor_text().await?;
+        // The cursor starts on the first line. The letters are also shortcuts of the page, which must not fire.
+        page.keys("note Is p/f a key?\ncrsh A\nset pre-v").await?;
+        let is_offered =
+            "document.querySelector('#text').shadowRoot.querySelector('[role=option]')";
+        page.until("the completions", is_offered).await?;
+        page.keys(Key::Tab + " maybe\n").await?;
+        let draft = format!("note Is p/f a key?\ncrsh A\nset pre-vote maybe\n{original}");
+        assert_eq!(page.editor_text().await?, draft);
+        page.keys(Key::Tab + "").await?;
+        assert!(page.is_true("document.activeElement.textContent === 'Run'").await?);
+
+        page.open("#/compare/one-command").await?;
+        page.press_button("Edit script").await?;
+        assert_eq!(page.editor_text().await?, draft);
+        assert_eq!(page.in_editor(".word-error").await?, ["crsh", "maybe"]);
+        page.press_button("Discard draft").await?;
+        assert_eq!(page.editor_text().await?, original);
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn without_the_bundle_a_text_area_shows_every_error() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/compare/one-command").await?;
+        page.evaluate(
+            "document.querySelector('meta[name=codemirror]').content = './later/none.js'",
+        )
+        .await?;
+        page.press_button("Edit script").await?;
+        page.settle().await?;
+        page.keys("crsh A\nset latncy 5ms\n").await?;
+        page.sees(".text-editor .wrong p:nth-child(1)", "Line 1: unknown statement").await?;
+        page.sees(".text-editor .wrong p:nth-child(2)", "Line 2, column 5").await
+    });
+}
