@@ -19,6 +19,7 @@ pub mod members;
 pub mod mermaid;
 pub mod message;
 pub mod node;
+pub(crate) mod partition;
 pub(crate) mod pen;
 pub mod quorum;
 pub mod recipes;

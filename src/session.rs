@@ -19,6 +19,7 @@ pub mod fleet;
 mod given;
 pub mod json;
 pub mod open;
+pub(crate) mod partition;
 mod perform;
 mod resolve;
 pub mod runner;

@@ -3,6 +3,7 @@
 //! of acceptors that promised or accepted the ballot.
 
 use super::layout::{Beside, Bounds, Layout, Rows, count, tenths};
+use super::partition;
 use super::ring::WIDE;
 use super::stage::{Seen, Stage};
 use super::{Anchor, Form, Frame, Length, Point, Shape, hue, node};
@@ -13,8 +14,15 @@ use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
 use crate::session::scene::Scene;
 
 /// The nodes in columns, and the ballots.
-pub static BALLOTS: Stage =
-    Stage { layout, beside, describe, lanes: |_| Vec::new(), has_members_on_the_right: true };
+pub static BALLOTS: Stage = Stage {
+    layout: |scene, frame, beside| {
+        partition::grouped(scene, frame, &|it| layout(scene, it, beside))
+    },
+    beside: |scene, layout, seen| partition::behind(scene, layout, beside(scene, layout, seen)),
+    describe,
+    lanes: |_| Vec::new(),
+    has_members_on_the_right: true,
+};
 
 /// The space for the ballot numbers and values above the rows, and for the counts below them.
 const HEAD: i32 = 440;
@@ -55,6 +63,12 @@ fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {
         ports: Vec::new(),
         lettered: vec![Bounds { left: table.0, top: 0, right: table.1, bottom }],
         without_figure: NodeSet::EMPTY,
+        partition: partition::Areas::default(),
+    };
+    // The lines to the learners start where the table ends, or at the acceptors while it is empty.
+    let table_end = match scene.ballots.len() {
+        0 => middle + radius + 100,
+        ballots => table.1.min(table.0 + COLUMN * count(ballots)) + 100,
     };
     let mut before = 0..0;
     for (column, (part, size)) in parts.into_iter().enumerate() {
@@ -73,7 +87,7 @@ fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {
             let below = Point::new(x, place.y.0 + radius + 270);
             let has_room = !is_sized && frame.width >= WIDE && own.pitch > 2 * radius + 700;
             layout.captions.push(has_room.then_some((below, Anchor::Middle)));
-            layout.ends.push(is_sized.then_some(layout.rows.log.1 + 100));
+            layout.ends.push(is_sized.then_some(table_end));
             layout.places.push(place);
         }
         let here = start..layout.places.len();
@@ -81,6 +95,20 @@ fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {
         before = here;
     }
     layout
+}
+
+/// Names each role above its column. In a narrow picture, the ballots need that room.
+fn titles(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+    let titles = [tr!("Proposers"), tr!("Acceptors"), tr!("Learners")];
+    let top = layout.places.iter().map(|at| at.y.0).min().unwrap_or_default() - layout.outer();
+    let mut first = 0;
+    let title = |((_, size), title): ((_, usize), &str)| {
+        let at = Point::new(layout.places[first].x.0, top - 130);
+        first += size;
+        Shape::text(format!("role{first}"), "lab2", at, Anchor::Middle, title)
+    };
+    let has_room = scene.ballots.is_empty() || !layout.frame.is_narrow();
+    scene.parts().into_iter().zip(titles).filter(|_| has_room).map(title).collect()
 }
 
 /// The indexes of the acceptors.
@@ -111,6 +139,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
             column(scene, (ballot, seen.before), layout, place, has_words)
         })
         .collect();
+    all.extend(titles(scene, layout));
     if let Some(counted) = &scene.count
         && layout.frame.width >= WIDE
     {

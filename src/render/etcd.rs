@@ -8,6 +8,7 @@ mod kubernetes;
 mod logs;
 
 use super::layout::{Beside, Layout, Rows, count};
+use super::partition;
 use super::pen::{Pen, at, fitted};
 use super::stage::{Seen, Stage, describe_service};
 use super::target::Target;
@@ -20,8 +21,15 @@ use crate::services::etcd::view::View;
 use crate::session::scene::{NodeScene, Scene};
 
 /// The service above, the cluster below.
-pub static ETCD: Stage =
-    Stage { layout, beside, describe: describe_service, lanes, has_members_on_the_right: true };
+pub static ETCD: Stage = Stage {
+    layout: |scene, frame, beside| {
+        partition::grouped(scene, frame, &|it| layout(scene, it, beside))
+    },
+    beside: |scene, layout, seen| partition::behind(scene, layout, beside(scene, layout, seen)),
+    describe: describe_service,
+    lanes,
+    has_members_on_the_right: true,
+};
 
 /// The width of a letter of code, rounded up, and the height of a line.
 const LETTER: i32 = 8;
@@ -60,7 +68,7 @@ impl<'s> Plan<'s> {
             (0..scene.nodes.len()).filter(|at| are(&scene.nodes[*at])).collect()
         };
         let (members, apis) =
-            (those(&|it| it.program.is_none()), those(&|it| it.program == Some(&API_SERVER)));
+            (scene.members_by_side(), those(&|it| it.program == Some(&API_SERVER)));
         let (width, height, is_narrow) =
             (frame.width as i32, frame.height as i32, frame.is_narrow());
         let is_small = width < 800 || height < 400;
@@ -184,6 +192,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         ports: Vec::new(),
         lettered: Vec::new(),
         without_figure: (0..size).filter(is_hidden).map(id).collect::<NodeSet>(),
+        partition: partition::Areas::default(),
     };
     for (row, member) in plan.members.iter().enumerate() {
         layout.places[*member] = plan.member(row);

@@ -1,7 +1,9 @@
 //! The places in a picture: the nodes, the links between them, and beside each node its row.
 
+use super::partition::Areas;
 use super::{Anchor, Form, Frame, Point};
 use crate::protocol::cluster::NodeSet;
+use crate::scenario::phrase::NODES_MAX;
 
 /// The places of everything. All lengths are tenths of a pixel.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,6 +32,8 @@ pub struct Layout {
     pub without_figure: NodeSet,
     /// Places with words, which a message crosses without its own.
     pub lettered: Vec<Bounds>,
+    /// The sides of a network partition.
+    pub(crate) partition: Areas,
 }
 
 /// The end of a link.
@@ -60,6 +64,8 @@ pub struct Rows {
     pub mark: i32,
     /// The bracket that holds them together.
     pub bracket: i32,
+    /// How far each row is from its usual place, because a partition groups the rows by side.
+    pub(crate) shifts: [i32; NODES_MAX as usize],
 }
 
 /// What stands beside the nodes of a ring.
@@ -94,7 +100,15 @@ impl Rows {
         let rows = count(rows.max(1));
         let pitch = ((bottom - top) / rows).clamp(PITCH_LEAST, PITCH);
         let first = (top + bottom - pitch * (rows - 1)) / 2;
-        Rows { first, pitch, role: None, log: (0, 0), mark: 0, bracket: 0 }
+        Rows {
+            first,
+            pitch,
+            role: None,
+            log: (0, 0),
+            mark: 0,
+            bracket: 0,
+            shifts: Default::default(),
+        }
     }
 
     /// The same, however far apart they are.
@@ -105,7 +119,15 @@ impl Rows {
 
     /// The middle of a row.
     pub fn middle(self, row: usize) -> i32 {
-        self.first + self.pitch * count(row)
+        self.first + self.pitch * count(row) + self.shifts.get(row).unwrap_or(&0)
+    }
+
+    /// Moves the middle of a row to this height.
+    pub(crate) fn move_to(&mut self, row: usize, middle: i32) {
+        let by = middle - self.middle(row);
+        if let Some(shift) = self.shifts.get_mut(row) {
+            *shift += by;
+        }
     }
 
     /// The radius of the nodes.
@@ -163,6 +185,11 @@ impl Bounds {
 const AROUND: i32 = 90;
 
 impl Layout {
+    /// True if the picture shows the sides of a network partition.
+    pub(crate) fn is_partitioned(&self) -> bool {
+        self.partition != Areas::default()
+    }
+
     /// The distance from a node's middle to the edge of everything that is drawn around it.
     pub fn outer(&self) -> i32 {
         self.radius + AROUND

@@ -3,6 +3,7 @@
 
 use super::layout::{Beside, Layout, Rows, count, tenths};
 use super::node::latest_view;
+use super::partition;
 use super::stage::{Seen, Stage};
 use super::target::Target;
 use super::{Anchor, Form, Frame, Length, Point, Shape, hue};
@@ -14,8 +15,15 @@ use crate::protocol::inspect::{MemberGroup, MembersView};
 use crate::session::scene::{MessageEnd, Scene};
 
 /// The row of nodes, with the quorum brackets.
-pub static MEMBERS: Stage =
-    Stage { layout, beside, describe, lanes: |_| Vec::new(), has_members_on_the_right: true };
+pub static MEMBERS: Stage = Stage {
+    layout: |scene, frame, beside| {
+        partition::grouped(scene, frame, &|it| layout(scene, it, beside))
+    },
+    beside: |scene, layout, seen| partition::behind(scene, layout, beside(scene, layout, seen)),
+    describe,
+    lanes: |_| Vec::new(),
+    has_members_on_the_right: true,
+};
 
 /// The minimum width that leaves room for titles on the left.
 const WITH_TITLES: u32 = 640;
@@ -98,6 +106,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         ports: Vec::new(),
         lettered: Vec::new(),
         without_figure: NodeSet::EMPTY,
+        partition: partition::Areas::default(),
     }
 }
 
@@ -257,7 +266,8 @@ fn bracket(
 ) -> Shape {
     let top = heights.brackets + heights.bracket * count(at);
     let nodes: Vec<i32> = group.nodes.iter().map(|node| layout.places[node.index()].x.0).collect();
-    let (first, last) = (nodes.first().copied().unwrap_or(0), nodes.last().copied().unwrap_or(0));
+    let (first, last) =
+        (nodes.iter().min().copied().unwrap_or(0), nodes.iter().max().copied().unwrap_or(0));
     let is_narrow = layout.frame.is_narrow();
     let half = layout.rows.pitch * 40 / 100;
     let depth = if heights.bracket < 900 { 60 } else { 110 };

@@ -7,6 +7,7 @@ mod columns;
 mod tree;
 
 use super::layout::{Beside, Bounds, Layout, Port, Rows, count};
+use super::partition;
 use super::pen::{Pen, at};
 use super::stage::{Seen, Stage, describe_service};
 use super::timeline::{Lane, Span};
@@ -19,8 +20,15 @@ use crate::services::recipe::{Kind, resource};
 use crate::session::scene::Scene;
 
 /// The rows, and the servers beside or above them.
-pub static RECIPES: Stage =
-    Stage { layout, beside, describe: describe_service, lanes, has_members_on_the_right: true };
+pub static RECIPES: Stage = Stage {
+    layout: |scene, frame, beside| {
+        partition::grouped(scene, frame, &|it| layout(scene, it, beside))
+    },
+    beside: |scene, layout, seen| partition::behind(scene, layout, beside(scene, layout, seen)),
+    describe: describe_service,
+    lanes,
+    has_members_on_the_right: true,
+};
 
 /// The height of a path of the tree, with its gap.
 const PATH: i32 = 28;
@@ -83,9 +91,7 @@ impl<'s> Plan<'s> {
         Plan {
             scene,
             view,
-            members: (0..scene.nodes.len())
-                .filter(|it| scene.nodes[*it].program.is_none())
-                .collect(),
+            members: scene.members_by_side(),
             resource: scene.nodes.iter().position(|it| is_protected && it.name == resource::NAME),
             is_large: pitch >= 130 && slack >= 100,
             wall: beliefs + 16 + share(20) + slack.min(0) / 3,
@@ -162,10 +168,13 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
             (plan.right, plan.top + PATH * count(plan.paths)),
         )],
         without_figure: (0..size).filter(is_hidden).map(|it| NodeId(it as u8)).collect(),
+        partition: partition::Areas::default(),
     };
     for (place, member) in plan.members.iter().enumerate() {
         layout.places[*member] = plan.server(place);
-        layout.links.extend(plan.members[..place].iter().rev().map(|other| (*other, *member)));
+        layout.links.extend(
+            plan.members[..place].iter().rev().map(|it| (*it.min(member), *it.max(member))),
+        );
     }
     // In a row, short links must be drawn on top of long ones.
     sort_by_number(&mut layout.links, |(from, to)| (size + from - to) as u64);

@@ -1,6 +1,7 @@
 //! The stage of a protocol whose nodes are all alike: a ring, in which each node stands at the height of its own row.
 
 use super::layout::{Beside, Layout, Rows, count, tenths};
+use super::partition::{self, Areas, Bands};
 use super::stage::Stage;
 use super::{Anchor, Frame, Point, node, rows};
 use crate::protocol::cluster::NodeSet;
@@ -9,7 +10,9 @@ use crate::session::scene::{NodeScene, Scene};
 /// The ring, the logs, and what counts.
 pub static RING: Stage = Stage {
     layout,
-    beside: rows::shapes,
+    beside: |scene, layout, seen| {
+        partition::behind(scene, layout, rows::shapes(scene, layout, seen))
+    },
     describe: rows::describe,
     lanes: |_| Vec::new(),
     has_members_on_the_right: false,
@@ -30,6 +33,19 @@ pub const WIDE: u32 = 1_100;
 const LARGE: i32 = 500;
 
 fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
+    let has_long_name = scene.nodes.iter().any(|node| node::is_long(&node.name, 200));
+    let foot = if has_long_name { FOOT_WITH_NAME - FOOT } else { 0 };
+    match Bands::new(scene, frame, beside, foot) {
+        Some(bands) => {
+            let layout = rings(scene, frame, beside, Some(&bands));
+            bands.add_to(scene, layout)
+        }
+        None => partition::grouped(scene, frame, &|frame| rings(scene, frame, beside, None)),
+    }
+}
+
+/// Lays out the nodes as one ring, or as one ring in each band of a partition.
+fn rings(scene: &Scene, frame: Frame, beside: Beside, bands: Option<&Bands>) -> Layout {
     let size = scene.nodes.len();
     // Beside a lesson the ring gives way, so that four entries fit: if it can spare the room, or entries carry whole ballots.
     let is_tight = matches!(beside, Beside::All)
@@ -39,7 +55,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     // Long names stand below their nodes.
     let is_long = |node: &NodeScene| node::is_long(&node.name, rows.radius());
     let foot = if scene.nodes.iter().any(is_long) { FOOT_WITH_NAME } else { FOOT };
-    let rows = Rows::between(HEAD, tenths(frame.height) - foot, size);
+    let rows = bands.map_or(Rows::between(HEAD, tenths(frame.height) - foot, size), |it| it.rows);
     let rows = match beside {
         Beside::All => columns(frame, rows, is_tight),
         Beside::Logs => {
@@ -50,12 +66,15 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         Beside::Writes => {
             Rows { log: (tenths(frame.width) * 57 / 100, tenths(frame.width) - 100), ..rows }
         }
+        Beside::Nothing if bands.is_some() => rows,
         Beside::Nothing => Rows::spread(HEAD / 2, tenths(frame.height) - foot, size),
     };
     let (left, right) = (
         if frame.is_narrow() { 40 } else { tenths(frame.width) / 40 },
         end(frame, beside, is_tight),
     );
+    // A band keeps its left end free for clients.
+    let left = left + bands.map_or(0, |_| if right >= 4_000 { 1_300 } else { 360 });
     let radius = match beside {
         Beside::Nothing => (rows.pitch * 2 / 5).min(LARGE).min((right - left) / 8),
         _ if frame.is_narrow() => rows.radius().min(260),
@@ -67,11 +86,16 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     let (middle, across) = ((left + right) / 2, (right - left) / 2 - radius - overhang.max(100));
     let across = across.min(rows.pitch * (count(size) - 1) * 6 / 10).max(0);
     let place = |row: usize| {
+        let (rank, size) = bands.map_or((row, size), |bands| bands.rank(row));
         // From -1000 at the top to 1000 at the bottom.
-        let height = if size > 1 { 2_000 * count(row) / (count(size) - 1) - 1_000 } else { 0 };
-        let aside =
-            if is_tight && size == 3 { across } else { across * half_chord(height) / 1_000 };
-        let x = if row % 2 == 1 { middle + aside } else { middle - aside };
+        let height = if size > 1 { 2_000 * count(rank) / (count(size) - 1) - 1_000 } else { 0 };
+        let aside = match (size, bands) {
+            (2, Some(_)) => across * 7 / 10,
+            (3, Some(_)) if rank == 2 => across / 3,
+            (3, _) if is_tight || bands.is_some() => across,
+            _ => across * half_chord(height) / 1_000,
+        };
+        let x = if rank % 2 == 1 { middle + aside } else { middle - aside };
         Point::new(x, rows.middle(row))
     };
     let caption = |row| Some((Point::new(rows.role?, rows.middle(row)), Anchor::Start));
@@ -88,6 +112,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         ports: Vec::new(),
         lettered: Vec::new(),
         without_figure: NodeSet::EMPTY,
+        partition: Areas::default(),
     }
 }
 

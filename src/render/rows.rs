@@ -54,7 +54,7 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
         Beside::Writes => return writes(scene, layout.rows),
         Beside::Nothing => return Vec::new(),
     }
-    let mut all = lines(scene, layout.rows);
+    let mut all = if layout.is_partitioned() { Vec::new() } else { lines(scene, layout.rows) };
     // A narrow picture shows either entries or marks, depending on what the headline counts.
     let has_both = !layout.frame.is_narrow();
     let counted = scene.count.as_ref().filter(|_| layout.beside == Beside::All);
@@ -74,7 +74,9 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
             let nodes = 0..scene.nodes.len();
             all.extend(nodes.filter_map(|place| mark(scene, (counted, before), place, layout)));
         }
-        all.extend(tally::shapes(scene, counted, layout));
+        if !layout.partition.replaces_count() {
+            all.extend(tally::shapes(scene, counted, layout));
+        }
     }
     all
 }

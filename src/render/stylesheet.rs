@@ -36,6 +36,7 @@ pub fn stylesheet(theme: Theme) -> String {
         between(SHARED, "svg text{", "/* ---- panel"),
         between(LAB, "/* ---- stage ----", "/* ---- panel"),
         between(CONSEQUENCES, "/* ---- marks", "/* ---- words"),
+        between(include_str!("../../static/partition.css"), "/* ---- sides", "/* ---- page"),
     ];
     compact(&parts.concat())
 }

@@ -276,6 +276,8 @@ pub struct ClientScene {
     pub command: String,
     /// Its last reply: `done`, a value, or nothing yet.
     pub heard: Option<String>,
+    /// The index of the node that it last sent a command to, or was redirected to.
+    pub node: usize,
 }
 
 /// A branch of the history, as the timeline lists it.
@@ -343,6 +345,7 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
                 sequence: client.sequence,
                 command: client.operation.to_string(),
                 heard: client.heard.as_ref().map(heard),
+                node: client.target.index(),
             }
         });
     let (ballots, lower_ballots) = world.ballots(BALLOTS);

@@ -1,0 +1,127 @@
+//! The sides of a network partition, and whether each side has a quorum.
+
+use super::Session;
+use super::scene::{NodeScene, Scene};
+use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::protocol::inspect::{Glyph, NodeView};
+use crate::protocol::profile::Workload;
+use crate::protocols::quorum::majority;
+use crate::sim::action::Action;
+
+/// Members that can exchange no message with any member outside the side.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Side {
+    pub nodes: NodeSet,
+    /// The side's nodes that are neither crashed nor paused.
+    pub running: NodeSet,
+    /// The groups of which a quorum needs a majority. Joint consensus has two.
+    pub voters: Vec<NodeSet>,
+    /// This is `None` if the protocol has no quorums.
+    pub has_quorum: Option<bool>,
+}
+
+/// Splits the members into groups that no working link connects, not even in one direction.
+fn groups(members: NodeSet, cuts: &[(usize, usize)]) -> Vec<NodeSet> {
+    let is_cut = |a: NodeId, b: NodeId| cuts.contains(&(a.index(), b.index()));
+    let (mut all, mut rest) = (Vec::new(), members);
+    while let Some(first) = rest.iter().next() {
+        let mut group = NodeSet::from(first);
+        let joins = |group: NodeSet, b| group.iter().any(|a| !is_cut(a, b) || !is_cut(b, a));
+        while let Some(next) = (rest - group).iter().find(|node| joins(group, *node)) {
+            group.insert(next);
+        }
+        rest = rest - group;
+        all.push(group);
+    }
+    all
+}
+
+/// True if the nodes include a majority of every group.
+pub(crate) fn is_quorum(nodes: NodeSet, voters: &[NodeSet]) -> bool {
+    voters.iter().all(|group| (nodes & *group).len() >= majority(group.len()))
+}
+
+impl Scene {
+    /// The nodes that satisfy a condition.
+    pub(crate) fn nodes_where(&self, holds: impl Fn(&NodeScene) -> bool) -> NodeSet {
+        let nodes = (0..).map(NodeId).zip(&self.nodes);
+        nodes.filter(|(_, node)| holds(node)).map(|(id, _)| id).collect()
+    }
+
+    /// The names of these nodes, separated by spaces as in a scenario.
+    pub(crate) fn spelled(&self, nodes: NodeSet) -> String {
+        nodes.iter().map(|node| &*self.nodes[node.index()].name).collect::<Vec<_>>().join(" ")
+    }
+
+    /// True if the protocol elects a leader.
+    pub(crate) fn has_leaders(&self) -> bool {
+        self.roles.iter().any(|(glyph, _)| *glyph == Glyph::Hexagon)
+    }
+
+    /// The voting groups according to these nodes. In Raft, a node uses the latest configuration in its log, so the node
+    /// that leads or could win an election decides.
+    pub(crate) fn voters_known_to(&self, nodes: NodeSet) -> Vec<NodeSet> {
+        let views = nodes.iter().filter_map(|node| self.nodes[node.index()].view.as_deref());
+        let rank = |view: &&NodeView| {
+            (view.log.last().map(|cell| (cell.epoch, cell.index)), view.covered, view.leads)
+        };
+        let known = views.max_by_key(rank).and_then(|view| view.members.as_ref());
+        match known.filter(|it| !it.voters().is_empty()).or(self.members.as_ref()) {
+            Some(members) => members.groups.iter().map(|group| group.nodes).collect(),
+            None => vec![self.nodes_where(|node| {
+                node.program.is_none() && node.part.is_none_or(|part| part.sized)
+            })],
+        }
+    }
+
+    /// The sides, in the order of their first nodes. The list is empty unless the network is partitioned.
+    pub(crate) fn sides(&self) -> Vec<Side> {
+        if self.cuts.is_empty() {
+            return Vec::new();
+        }
+        let groups = groups(self.nodes_where(|node| node.program.is_none()), &self.cuts);
+        let has_quorums = self.has_leaders() || self.workload != Workload::Requests;
+        let side = |nodes: &NodeSet| {
+            let running = *nodes & self.nodes_where(|node| node.up && !node.paused);
+            let voters = self.voters_known_to(*nodes);
+            // More links may be cut within the side, and a leader needs a round trip to each node of its quorum.
+            let reached = |a: NodeId| {
+                let is_whole = |a: NodeId, b: NodeId| !self.cuts.contains(&(a.index(), b.index()));
+                running.iter().filter(|b| is_whole(a, *b) && is_whole(*b, a)).collect()
+            };
+            let has_quorum = running.iter().any(|node| is_quorum(reached(node), &voters));
+            Side { nodes: *nodes, running, has_quorum: has_quorums.then_some(has_quorum), voters }
+        };
+        groups.iter().filter(|_| groups.len() > 1).map(side).collect()
+    }
+
+    /// The indexes of the members, side by side.
+    pub(crate) fn members_by_side(&self) -> Vec<usize> {
+        let groups = groups(self.nodes_where(|node| node.program.is_none()), &self.cuts);
+        groups.into_iter().flat_map(NodeSet::iter).map(NodeId::index).collect()
+    }
+}
+
+impl Session {
+    /// Each step of the current branch that cuts or heals links, with the groups of members that it leaves. A single group
+    /// means that links are cut without a partition, and no group means that every link works.
+    pub(crate) fn network_changes(&self) -> Vec<(u64, Vec<NodeSet>)> {
+        let history = &self.context.history;
+        let members = self.world().cluster().running(None);
+        let (mut cuts, mut changes) = (Vec::new(), Vec::new());
+        let ends = |(from, to): &(NodeId, NodeId)| (from.index(), to.index());
+        for (branch, shared) in history.ancestry().into_iter().rev() {
+            let actions = history.branches()[branch].actions().iter();
+            for (before, action) in actions.take_while(|(before, _)| *before < shared.step) {
+                let (Action::Cut(links) | Action::Heal(links)) = action else { continue };
+                cuts.retain(|cut| links.iter().all(|link| ends(link) != *cut));
+                if matches!(action, Action::Cut(_)) {
+                    cuts.extend(links.iter().map(ends));
+                }
+                let left = if cuts.is_empty() { Vec::new() } else { groups(members, &cuts) };
+                changes.push((before + 1, left));
+            }
+        }
+        changes
+    }
+}
