@@ -17,6 +17,8 @@ pub struct Flight<'a> {
     pub to: Point,
     /// True if their label is worth showing now.
     pub is_told: bool,
+    /// True if they wait for manual delivery, so that the clock does not determine their position.
+    pub(crate) is_waiting: bool,
     /// The layout, which determines whether a path is straight or arcs over nodes.
     pub layout: &'a Layout,
 }
@@ -26,9 +28,14 @@ pub struct Flight<'a> {
 pub struct Spot {
     done: i32,
     is_told: bool,
+    /// True if there is room around the message for a finger-sized click area.
+    is_roomy: bool,
 }
 
 const HEIGHT: i32 = 260;
+
+/// The minimum size of a target for a finger.
+const FINGER: i32 = 440;
 
 /// The maximum length of a label, which is enough for the longest message name in the papers.
 const LETTERS: usize = "InstallSnapshot".len();
@@ -48,25 +55,37 @@ impl Flight<'_> {
     pub fn spot(&self, clock: Micros, taken: &[Bounds]) -> Spot {
         let whole = length(self.to.x.0 - self.from.x.0, self.to.y.0 - self.from.y.0);
         let (least, most) = (whole * SEEN.0 / 100, whole * SEEN.1 / 100);
-        let done = i64::from(whole) * i64::from(share(self.messages[0], clock)) / 1_000;
+        // Waiting messages are drawn past the middle, where the paths from one sender have spread out.
+        let share = if self.is_waiting { 650 } else { share(self.messages[0], clock) };
+        let done = i64::from(whole) * i64::from(share) / 1_000;
         let done = i32::try_from(done).unwrap_or_default().clamp(least, most);
         let is_free = |spot: &Spot| !taken.iter().any(|other| other.meets(&self.bounds(*spot)));
-        let near = |is_told: bool| {
+        let near = |is_told: bool, is_roomy: bool| {
             let all = (0..=whole / STRIDE).flat_map(|by| [done + by * STRIDE, done - by * STRIDE]);
             let all = all.filter(|done| (least..=most).contains(done));
-            all.map(move |done| Spot { done, is_told })
+            all.map(move |done| Spot { done, is_told, is_roomy })
         };
-        // A label stays at its message's exact position, but a count may shift along the path.
-        let reach = if self.messages.len() > 1 { usize::MAX } else { 1 };
+        // A label stays at its message's exact position, but a count or a waiting message may shift along the path.
+        let reach = if self.messages.len() > 1 || self.is_waiting { usize::MAX } else { 1 };
         let hides_words =
             |spot: &Spot| self.layout.lettered.iter().any(|it| it.meets(&self.bounds(*spot)));
-        let told = near(true).take(reach).filter(|it| !self.text().is_empty() && !hides_words(it));
-        told.chain(near(false)).find(is_free).unwrap_or(Spot { done, is_told: false })
+        let is_legible = |spot: &Spot| {
+            !self.text().is_empty()
+                && !hides_words(spot)
+                && self.bounds(*spot).is_in(self.layout.frame)
+        };
+        let rooms = || [true, false].into_iter().filter(|is_roomy| self.is_waiting || !is_roomy);
+        let told = rooms().flat_map(|is_roomy| near(true, is_roomy).take(reach)).filter(is_legible);
+        let mut all = told.chain(near(false, false));
+        all.find(is_free).unwrap_or(Spot { done, is_told: false, is_roomy: false })
     }
 
     /// The label of a single message, or the count of several.
     fn text(&self) -> String {
         match self.messages[..] {
+            [only] if self.is_waiting && only.word.is_empty() => {
+                node::shortened(only.kind, LETTERS)
+            }
             [only] if self.is_told => node::shortened(&only.word, LETTERS),
             [_] => String::new(),
             _ => self.messages.len().to_string(),
@@ -87,7 +106,8 @@ impl Flight<'_> {
     /// The bounds of the message at this spot.
     pub fn bounds(&self, spot: Spot) -> Bounds {
         let (width, height) = self.size(spot);
-        Bounds::around(self.place(spot), width, height)
+        let least = if spot.is_roomy { FINGER } else { 0 };
+        Bounds::around(self.place(spot), width.max(least), height.max(least))
     }
 
     fn size(&self, spot: Spot) -> (i32, i32) {
@@ -97,6 +117,7 @@ impl Flight<'_> {
                 (self.text().chars().map(width).sum::<i32>() + 240, HEIGHT)
             }
             (true, _) => (2 * NUMBERED, 2 * NUMBERED),
+            (false, _) if self.is_waiting => (2 * NUMBERED, 2 * NUMBERED),
             (false, _) => (2 * DOT, 2 * DOT),
         }
     }
@@ -120,6 +141,12 @@ impl Flight<'_> {
         let text = if spot.is_told { self.text() } else { String::new() };
         if spot.is_told && self.messages.len() == 1 {
             parts.insert(0, self.arrow(spot, width));
+        }
+        if spot.is_roomy {
+            let width = width.max(FINGER);
+            let form =
+                Form::Rect { width: Length(width), height: Length(FINGER), corner: Length(0) };
+            parts.insert(0, Shape::new("hit", "hit", Point::new(-width / 2, -FINGER / 2), form));
         }
         if !text.is_empty() {
             parts.push(Shape::text("word", "ht", Point::new(0, 46), Anchor::Middle, &*text));

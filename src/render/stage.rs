@@ -248,6 +248,9 @@ fn cut_mark(key: String, at: Point) -> Shape {
 /// The position of a client. Clients are stacked in the lower left corner, or side by side under a row of nodes, where
 /// the count takes the space above them.
 fn client_position(index: usize, layout: &Layout) -> Point {
+    if let Some((_, at, _)) = layout.partition.clients.get(index) {
+        return *at;
+    }
     let corner = Point::new(260, tenths(layout.frame.height) - 200);
     let width = (layout.places[0].x.0 - layout.rows.pitch / 2).max(400);
     let fit = if layout.is_row { (tenths(layout.frame.width) / width).max(1) } else { 1 };
@@ -269,7 +272,9 @@ fn fitting_exchange(client: &ClientScene, layout: &Layout) -> String {
         false if layout.rows.role.is_some() && is_above => layout.rows.log.0,
         false => layout.places.last().map_or(0, |it| it.x.0 - layout.outer()),
     };
-    let fits = |text: &String| count(text.chars().count()) * LETTER <= end - 460;
+    let in_side = layout.partition.clients.iter().find(|(name, ..)| *name == client.name);
+    let room = in_side.map_or(end - 460, |(.., room)| *room);
+    let fits = |text: &String| count(text.chars().count()) * LETTER <= room;
     let reply = client.heard.as_deref().unwrap_or(tr!("waiting")).to_string();
     [exchange(client), reply].into_iter().find(fits).unwrap_or_default()
 }
@@ -339,7 +344,15 @@ fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Ve
             Some(_) => look.frame.width >= 800 && (is_program(from) || is_program(to)),
             None => is_labeled,
         };
-        let flight = Flight { messages, from: from_edge, to: to_edge, is_told: is_labeled, layout };
+        let is_waiting = scene.network_manual;
+        let flight = Flight {
+            messages,
+            from: from_edge,
+            to: to_edge,
+            is_told: is_labeled || is_waiting,
+            is_waiting,
+            layout,
+        };
         let spot = flight.spot(look.clock, &taken);
         taken.push(flight.bounds(spot));
         let way = tr!("from {from} to {to}", from = scene.name_of(from), to = scene.name_of(to));
@@ -348,12 +361,14 @@ fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Ve
     drawn.unzip()
 }
 
-/// The messages in flight, grouped by direction, starting with the direction of the oldest.
+/// The messages in flight, grouped by direction, starting with the direction of the oldest. A few messages that wait for
+/// manual delivery are not grouped, so that the reader can pick each one.
 fn by_direction(scene: &Scene) -> Vec<(&MessageEnd, &MessageEnd, Vec<&MessageScene>)> {
     let mut ways: Vec<(&MessageEnd, &MessageEnd, Vec<&MessageScene>)> = Vec::new();
+    let groups = !scene.network_manual || scene.messages.len() > 10;
     for message in &scene.messages {
         let (from, to) = (&message.from, &message.to);
-        match ways.iter_mut().find(|(start, end, _)| (*start, *end) == (from, to)) {
+        match ways.iter_mut().find(|(start, end, _)| groups && (*start, *end) == (from, to)) {
             Some((_, _, messages)) => messages.push(message),
             None => ways.push((from, to, vec![message])),
         }

@@ -3,6 +3,7 @@
 mod branches;
 mod calls;
 mod members;
+mod network;
 mod ruler;
 pub mod scale;
 
@@ -103,11 +104,12 @@ pub fn of(
 ) -> Timeline {
     let names = scene.names();
     let leads = |(glyph, _): &(Glyph, &str)| *glyph == Glyph::Hexagon;
-    let lanes = (stage::of(scene).lanes)(scene);
+    let mut lanes = (stage::of(scene).lanes)(scene);
     // With a lock, the lanes already show what clients wait for. With Kubernetes, the row of calls is shown from the start.
     let has_lock = scene.recipes().is_some_and(|view| view.lock.is_some());
     let calls =
         Some(session.calls()).filter(|calls| !(has_lock || calls.is_empty() && lanes.is_empty()));
+    lanes.extend(Some(network::lane(session)).filter(|(_, spans)| !spans.is_empty()));
     let history = TimelineData {
         has_leaders: scene.roles.iter().any(leads) || !scene.proposers().is_empty(),
         names: &names,
@@ -145,6 +147,7 @@ impl TimelineData<'_> {
         if width < NARROW {
             self.band(&scale, true, &mut shapes);
             self.marks(&scale, &mut shapes);
+            network::shade(self, &scale, 320, &mut shapes);
             shapes.push(knob(scale.x(self.step)));
             return Timeline { shapes, width, height: 32, track: 32, scale };
         }
@@ -162,6 +165,7 @@ impl TimelineData<'_> {
             members::lane(self, &scale, title, spans, bottom, &mut shapes);
             bottom += ROW * 10;
         }
+        network::shade(self, &scale, bottom + if self.is_low { 120 } else { 0 }, &mut shapes);
         if self.branches.len() > 1 && !self.is_low {
             let rows = branches::shapes(self.branches, &scale, width, bottom - 20, &mut shapes);
             bottom += i32::try_from(rows).unwrap_or_default() * 200;
@@ -173,11 +177,11 @@ impl TimelineData<'_> {
         Timeline { shapes, width, height, track: 32, scale }
     }
 
-    /// Marks the user's actions as dots on the band of leaders, and marks the invariant violations.
+    /// Marks the user's actions as dots on the upper edge of the band of leaders, clear of its labels, and marks the invariant violations.
     fn marks(&self, scale: &Scale, shapes: &mut Vec<Shape>) {
         let (mut acts, mut broken) = (String::new(), String::new());
         for (step, record) in self.steps() {
-            let at = Point { x: scale.x(step), y: px(BAND_TOP + BAND / 2) };
+            let at = Point { x: scale.x(step), y: px(BAND_TOP - 1) };
             if record.broke {
                 broken.push_str(&format!("M{} 4V30", at.x));
             } else if record.by_hand && changes_nodes(record.kind) {
