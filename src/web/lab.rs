@@ -11,7 +11,11 @@ pub mod input;
 pub mod playback;
 pub mod run;
 pub mod sharing;
+#[cfg(any(target_arch = "wasm32", test))]
+mod splits;
 pub mod state;
+#[cfg(any(target_arch = "wasm32", test))]
+mod suggestions;
 pub mod transition;
 pub mod view_model;
 pub mod view_options;
@@ -54,7 +58,7 @@ pub(crate) mod sheets;
 pub(crate) mod tasks;
 #[cfg(target_arch = "wasm32")]
 mod timeline;
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(target_arch = "wasm32", test))]
 mod timer;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod toolbar;

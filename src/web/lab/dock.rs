@@ -19,9 +19,7 @@ pub fn dock(state: &LabState, has_acts: bool) -> Html {
                 <b>{ tr!("Step {step}", step) }</b>{ " " }{ tr!("of {last}", last) }
             </button>
             <span class="grow" />
-            if has_acts {
-                <div class="acts-now" role="group" aria-label={tr!("Suggested actions")}>{ acts(state) }</div>
-            }
+            if has_acts { { acts(state) } }
             { invariants(&state.run.shown.invariants) }
         </>
     };
