@@ -100,6 +100,10 @@ pub enum UiAction {
     ToLesson,
     /// Switches between light and dark.
     Theme,
+    /// Adds the node at this index to the side of a new partition, or removes it. `None` starts or stops choosing.
+    ChooseSide(Option<u8>),
+    /// Shows the reason why a disabled button does nothing.
+    Refuse(String),
 }
 
 impl UiAction {
@@ -134,6 +138,9 @@ impl UiAction {
             ("open", target) => UiAction::Open(target.parse().ok()?),
             ("ask", place) => UiAction::OpenRequest(place.parse().ok()?),
             ("notable", by) => UiAction::Notable(by.parse().ok()?),
+            ("choose", "") => UiAction::ChooseSide(None),
+            ("choose", place) => UiAction::ChooseSide(Some(place.parse().ok()?)),
+            ("refuse", reason) => UiAction::Refuse(reason.to_string()),
             ("close", "") => UiAction::Close,
             ("view", view) => UiAction::View(View::parse(view)?),
             ("spacing", spacing) => UiAction::Spacing(Spacing::parse(spacing)?),

@@ -48,6 +48,10 @@ names! {
         Editor = "editor",
         /// The controls of a lab's toolbar that a phone has no room for.
         More = "more",
+        /// The menu of network partitions.
+        Partition = "partition",
+        /// The messages in flight.
+        Messages = "messages",
     }
 }
 

@@ -8,6 +8,7 @@ use super::views::{Look, ViewCache};
 use crate::link::View;
 use crate::render::emphasis::Emphasis;
 use crate::render::layout::Beside;
+use crate::render::partition;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::target::Target;
 use crate::render::{Frame, Point, Shape};
@@ -112,6 +113,7 @@ impl Drawing {
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
         let mut shapes = state.run.stage().shapes(scene, params);
         pointer.show(&mut shapes);
+        partition::mark_chosen(&mut shapes, options.choosing().unwrap_or_default());
         stage::set_tab_stop(&mut shapes, options.selected);
         shapes.splice(0..0, self.views.quorums.iter().cloned());
         if let Some(host) = host {

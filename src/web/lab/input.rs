@@ -2,9 +2,11 @@
 
 use super::run::LabRun;
 use super::state::LabState;
+use crate::protocol::cluster::NodeSet;
 use crate::render::target::Target;
 use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
+use crate::session::scene::Scene;
 use crate::sim::history::Record;
 use crate::web::action::UiAction;
 
@@ -12,7 +14,19 @@ use crate::web::action::UiAction;
 pub fn resolve(lab: &LabState, action: UiAction) -> Option<UiAction> {
     let selected = lab.view_options.selected;
     let inspected = lab.view_options.inspected_node;
+    let is_choosing = lab.view_options.choosing().is_some();
+    let choose = |place: usize| {
+        let mut nodes = choosable(&lab.run.shown.scene).iter();
+        nodes.find(|node| node.index() == place).map(|node| UiAction::ChooseSide(Some(node.0)))
+    };
     match action {
+        UiAction::Press(Target::Node(place)) | UiAction::Open(Target::Node(place))
+            if is_choosing =>
+        {
+            choose(place)
+        }
+        UiAction::OpenSelected if is_choosing => choose(inspected),
+        UiAction::ChooseSide(Some(node)) => choose(node.into()),
         UiAction::Press(target) => press(lab, target),
         UiAction::OpenSelected => Some(UiAction::Open(selected.unwrap_or(Target::Node(inspected)))),
         UiAction::Letter(letter) => match selected {
@@ -44,6 +58,13 @@ pub fn resolve(lab: &LabState, action: UiAction) -> Option<UiAction> {
         }
         other => Some(other),
     }
+}
+
+/// The nodes that the reader can choose for a side: the members, and the programs in use that talk to them directly.
+pub(super) fn choosable(scene: &Scene) -> NodeSet {
+    scene.nodes_where(|node| {
+        node.program.is_none_or(|program| program.server.is_none()) && !node.is_unused()
+    })
 }
 
 /// Handles a click on a target. For most targets, a click toggles the target's panel.

@@ -263,6 +263,12 @@ impl LabRun {
 
     /// Explains that no event is pending, and suggests what to do.
     pub fn needs_request(&self) -> String {
+        if self.shown.scene.network_manual && !self.shown.scene.messages.is_empty() {
+            return tr!(
+                "Messages are waiting. Deliver one, or turn off manual delivery in Settings."
+            )
+            .to_string();
+        }
         let ask = match self.shown.scene.workload {
             Workload::Requests => tr!("Send a request or trigger a timeout"),
             Workload::Proposals(_) => tr!("Propose a value"),

@@ -6,6 +6,8 @@ mod cluster;
 mod compare;
 mod invariants;
 mod more;
+mod messages;
+mod partition;
 mod presets;
 mod request;
 mod search;
@@ -30,6 +32,8 @@ fn sheet(state: &LabState) -> Html {
     let Some(sheet) = state.view_options.sheet else { return Html::default() };
     let (title, body) = match sheet {
         Sheet::Request => (lookup(state.run.shown.scene.request_label()), request::request(state)),
+        Sheet::Messages => (tr!("Messages in flight"), messages::messages(state)),
+        Sheet::Partition => (tr!("Partition the network"), partition::partition(state)),
         Sheet::Settings => (tr!("Settings and rules"), settings::settings(state)),
         Sheet::Cluster => (tr!("Protocol and cluster size"), cluster::switcher(state)),
         Sheet::About => (state.run.title(), about::about(state)),

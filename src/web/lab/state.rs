@@ -155,6 +155,8 @@ impl LabState {
                 playback.is_playing &= !matches!(target, Target::Message(_));
             }
             UiAction::OpenRequest(place) => options.open_request(place),
+            UiAction::ChooseSide(node) => options.choose_side(node),
+            UiAction::Refuse(reason) => self.refusal = reason,
             UiAction::Close => options.close(),
             UiAction::View(view) => options.view = view,
             UiAction::NextView => options.view = options.view.next(),
@@ -246,7 +248,10 @@ impl LabState {
             Ok(()) => {
                 run.forget_after(position);
                 // The sheet closes so that the reader can watch the result.
-                if matches!(statement, Statement::Request { .. } | Statement::Propose { .. }) {
+                if matches!(
+                    statement,
+                    Statement::Request { .. } | Statement::Propose { .. } | Statement::Partition(_)
+                ) {
                     self.view_options.sheet = None;
                 }
                 if matches!(statement, Statement::Switch { .. } | Statement::Branch { .. }) {

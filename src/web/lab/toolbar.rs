@@ -46,15 +46,15 @@ pub fn branch(state: &LabState) -> Html {
     branch_button(state.run.shown.branch(), current, branches.len())
 }
 
-/// "5 nodes", or the number of nodes in each role if the roles differ: "2 + 5 + 1".
+/// "5 nodes", or "5 acceptors" if the nodes have different roles.
 fn size(scene: &Scene) -> String {
     match scene.parts()[..] {
         [(None, 1)] => tr!("1 node").to_string(),
         [(None, count)] => tr!("{count} nodes", count),
-        ref parts => {
-            let counts: Vec<String> = parts.iter().map(|(_, count)| count.to_string()).collect();
-            counts.join(" + ")
-        }
+        ref parts => match parts.iter().find(|(part, _)| part.is_some_and(|it| it.sized)) {
+            Some((_, count @ 2..)) => tr!("{count} acceptors", count),
+            _ => tr!("1 acceptor").to_string(),
+        },
     }
 }
 

@@ -1,6 +1,7 @@
 //! What the reader has chosen to see. None of it is part of the run.
 
 pub use crate::link::View;
+use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::render::target::Target;
 pub use crate::web::action::{EventFilter, Panel, Sheet, Spacing};
 
@@ -29,6 +30,8 @@ pub struct ViewOptions {
     pub sheet: Option<Sheet>,
     /// The node that the client's request is for, if it is not the leader.
     pub request_to: Option<usize>,
+    /// The nodes chosen so far for one side of a partition. It only applies while the Partition menu is open.
+    pub(crate) chosen_side: Option<NodeSet>,
     /// Whether the list of steps hides heartbeats that change nothing.
     pub hides_heartbeats: bool,
     /// The filter on the list of steps.
@@ -56,6 +59,7 @@ impl ViewOptions {
             panel: None,
             sheet: None,
             request_to: None,
+            chosen_side: None,
             hides_heartbeats: false,
             event_filter: None,
             has_keys: true,
@@ -104,8 +108,23 @@ impl ViewOptions {
 
     /// Opens a sheet, or closes it.
     pub fn toggle_sheet(&mut self, sheet: Sheet) {
-        self.request_to = None;
+        (self.request_to, self.chosen_side) = (None, None);
         self.sheet = (self.sheet != Some(sheet)).then_some(sheet);
+    }
+
+    /// The nodes chosen for one side of a partition, or `None` if the reader is not choosing nodes.
+    pub(crate) fn choosing(&self) -> Option<NodeSet> {
+        self.chosen_side.filter(|_| self.sheet == Some(Sheet::Partition))
+    }
+
+    /// Adds a node to the chosen side or removes it. Without a node, this starts or stops choosing.
+    pub(crate) fn choose_side(&mut self, node: Option<u8>) {
+        self.chosen_side = match (self.chosen_side, node.map(NodeId)) {
+            (Some(side), Some(node)) if side.contains(node) => Some(side - NodeSet::from(node)),
+            (Some(side), Some(node)) => Some(side | NodeSet::from(node)),
+            (Some(_), None) => None,
+            (None, _) => Some(NodeSet::EMPTY),
+        };
     }
 
     /// Shows or hides a rule's source code.
@@ -125,6 +144,7 @@ impl ViewOptions {
         self.selected = fresh.selected;
         self.inspected_node = fresh.inspected_node;
         self.request_to = fresh.request_to;
+        self.chosen_side = fresh.chosen_side;
         self.event_filter = fresh.event_filter;
         self.source_rule = fresh.source_rule;
     }

@@ -110,7 +110,7 @@ impl EmbedHost {
             | UiAction::OpenRequest(_)
             | UiAction::Open(_)
             | UiAction::OpenSelected
-            | UiAction::Sheet(Sheet::Request | Sheet::Settings) => {
+            | UiAction::Sheet(Sheet::Request | Sheet::Settings | Sheet::Partition) => {
                 state.refusal = NO_FAULTS.to_string();
                 None
             }

@@ -1,11 +1,12 @@
-//! The layout of an embedded lab: the headline, the picture, and one bar.
+//! The layout of an embedded lab: the headline, the picture, the suggested actions, and one bar.
 
 use super::host::EmbedHost;
 use crate::language::tr;
 use crate::link::View;
 use crate::web::embed::bar::{self, Progress};
-use crate::web::embed::options::Panel;
+use crate::web::embed::options::{Controls, Panel};
 use crate::web::lab::LabParts;
+use crate::web::lab::acts::acts;
 use crate::web::lab::state::LabState;
 use crate::web::lab::words;
 use yew::prelude::*;
@@ -29,6 +30,7 @@ pub fn lay_out(frame: &EmbedHost, state: &LabState, parts: &LabParts) -> Html {
             } else {
                 { parts.view() }
             }
+            if options.has_faults && options.controls == Controls::Full { { acts(state) } }
             { bar(frame, state, parts) }
         </>
     }

@@ -8,6 +8,7 @@ use crate::render::target::Target;
 use crate::scenario::statement::RECIPE;
 use crate::web::action::fill;
 use crate::web::lab::state::LabState;
+use crate::web::lab::suggestions::next_proposal;
 use crate::web::widgets::field::Field;
 use crate::web::widgets::memo::memo;
 use yew::prelude::*;
@@ -119,8 +120,8 @@ fn examples(program: &Program, action: &dyn Fn(&str) -> String) -> Html {
 
 /// Draws the form for proposing a value, for protocols that have no clients.
 fn proposal(state: &LabState, proposers: &[String]) -> Html {
-    let asked =
-        state.view_options.request_to.and_then(|place| state.run.shown.scene.nodes.get(place));
+    let (proposer, value) = next_proposal(state);
+    let proposer = &state.run.shown.scene.nodes[proposer].name;
     html! {
         <>
             <form data-do="do propose {proposer} {value}">
@@ -128,7 +129,7 @@ fn proposal(state: &LabState, proposers: &[String]) -> Html {
                     <span>{ tr!("Value") }</span>
                     { memo(Field {
                         name: Some("value"),
-                        value: state.asked_for.clone().unwrap_or_else(|| "value_X".to_string()),
+                        value,
                         is_code: true,
                         ..Field::default()
                     }) }
@@ -136,8 +137,8 @@ fn proposal(state: &LabState, proposers: &[String]) -> Html {
                 <label>
                     <span>{ tr!("Proposer") }</span>
                     <select name="proposer" class="field">
-                        { for proposers.iter().enumerate().map(|(place, name)| html! {
-                            <option selected={asked.map_or(place == 0, |node| node.name == *name)}>{ name }</option>
+                        { for proposers.iter().map(|name| html! {
+                            <option selected={name == proposer}>{ name }</option>
                         }) }
                     </select>
                 </label>

@@ -1,0 +1,29 @@
+//! The list of messages in flight. With manual delivery, there can be more of them than the picture has room to label.
+
+use crate::language::tr;
+use crate::session::scene::MessageScene;
+use crate::web::lab::state::LabState;
+use yew::prelude::*;
+
+/// Lists each message with buttons to deliver it and to drop it.
+pub fn messages(state: &LabState) -> Html {
+    let scene = &state.run.shown.scene;
+    let row = |MessageScene { number, kind, from, to, summary, .. }: &MessageScene| {
+        let (from, to) = (scene.name_of(from), scene.name_of(to));
+        html! {
+            <li>
+                <button type="button" class="btn offer" data-do={format!("do deliver #{number}")}>
+                    <span>{ tr!("Deliver {kind} {from} → {to}", kind, from, to) }</span>{ " " }
+                    <span class="dim">{ summary }</span>
+                </button>
+                <button type="button" class="btn quiet" data-do={format!("do drop #{number}")}>
+                    { tr!("Drop") }<span class="sr">{ format!(" {kind} {from} → {to}") }</span>
+                </button>
+            </li>
+        }
+    };
+    match scene.messages.is_empty() {
+        true => html! { <p class="mid">{ tr!("No messages are in flight.") }</p> },
+        false => html! { <ul class="offers">{ for scene.messages.iter().map(row) }</ul> },
+    }
+}
