@@ -103,7 +103,10 @@ fn titles(scene: &Scene, layout: &Layout) -> Vec<Shape> {
     let top = layout.places.iter().map(|at| at.y.0).min().unwrap_or_default() - layout.outer();
     let mut first = 0;
     let title = |((_, size), title): ((_, usize), &str)| {
-        let at = Point::new(layout.places[first].x.0, top - 130);
+        let at = Point::new(
+            layout.places[first].x.0.min(tenths(layout.frame.width) - 400).max(400),
+            top - 130,
+        );
         first += size;
         Shape::text(format!("role{first}"), "lab2", at, Anchor::Middle, title)
     };

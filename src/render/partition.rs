@@ -26,6 +26,9 @@ const STRIPE: usize = 110;
 /// Puts the partition behind the shapes that a stage draws beside its nodes.
 pub(super) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shape>) -> Vec<Shape> {
     let Areas { sides, boxes, walls, labels, .. } = &layout.partition;
+    if sides.is_empty() {
+        return beside;
+    }
     let mut parts = Vec::new();
     for (side, bounds) in boxes {
         area(&sides[*side], *bounds, &mut parts);
@@ -53,9 +56,6 @@ pub(super) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shape>) -> Vec<
             }
             parts.push(Shape::text("", "side-label", Point::new(x, y + 145), Anchor::Start, text));
         }
-    }
-    if parts.is_empty() {
-        return beside;
     }
     for (place, part) in parts.iter_mut().enumerate() {
         part.key = format!("part{place}");

@@ -58,7 +58,7 @@ pub(crate) mod sheets;
 pub(crate) mod tasks;
 #[cfg(target_arch = "wasm32")]
 mod timeline;
-#[cfg(any(target_arch = "wasm32", test))]
+#[cfg(target_arch = "wasm32")]
 mod timer;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod toolbar;

@@ -51,6 +51,7 @@ impl FaultContext {
         text.replace("{stands}", self.stands)
             .replace("{node}", "document.querySelector('.stage [data-key=node-{f}]')")
             .replace("{cuts}", "document.querySelectorAll('.stage .hand').length")
+            .replace("{wall}", "document.querySelector('.stage .barrier')")
             .replace("{message}", "document.querySelector('.stage [data-key=message-{m}]')")
             .replace("{link}", "document.querySelector('.stage [data-key={l}]')")
             .replace("{l}", link)
@@ -60,7 +61,6 @@ impl FaultContext {
             .replace("{F}", &self.name)
             .replace("{m}", &self.message)
             .replace("{way}", &self.way)
-            .replace("{links}", &self.links.to_string())
             .replace("{ask}", self.ask)
     }
 }
@@ -88,7 +88,7 @@ pub const OF_NODES: &[Fault] = &[
         before: &[],
         action: "do isolate {F}",
         letter: Some("i"),
-        shows: "{cuts} === {links}",
+        shows: "{cuts} === 0 && {wall}",
         says: "The network is cut at ",
     },
     Fault {
@@ -96,7 +96,7 @@ pub const OF_NODES: &[Fault] = &[
         before: &["do isolate {F}"],
         action: "do heal {F}-*",
         letter: Some("i"),
-        shows: "{cuts} === 0",
+        shows: "{cuts} === 0 && !{wall}",
         says: "Healed: ",
     },
     Fault {

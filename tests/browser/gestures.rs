@@ -106,8 +106,10 @@ fn a_line_around_nodes_parts_them() {
         chain.release().key_up(Key::Shift).perform().await?;
         page.changed(&before, "a line").await?;
         let told = page.told().await?;
-        let cuts = format!("document.querySelectorAll('.stage .hand').length === {}", lab.links);
-        assert!(page.is_true(&cuts).await?, "{told}");
+        assert!(
+            page.is_true("document.querySelector('.stage .barrier') !== null").await?,
+            "{told}"
+        );
         let names = page.names().await?;
         let pair = |(other, its): (usize, &String)| match other < place {
             true => format!("{its}-{name}"),

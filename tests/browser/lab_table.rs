@@ -26,9 +26,8 @@ pub struct Lab {
     pub asks: [&'static str; 2],
     /// The sheet for requests.
     pub form: Form,
-    /// The target of faults: the first node of this role, and the number of links that are drawn to it.
+    /// The target of faults: the first node of this role.
     pub role: &'static str,
-    pub links: usize,
     /// The words of the event in which this node wants to lead.
     pub stands: &'static str,
     /// The key of a link and its ends, the lower place first.
@@ -81,7 +80,6 @@ const LED: Lab = Lab {
     asks: ["request x=1", "request x=2"],
     form: Form { asked: "command", node: ("to", " to B"), says: "c1 sends x←1 to B" },
     role: "follower",
-    links: 4,
     stands: "",
     link: ("link-3-4", ["D", "E"]),
     faults: fault_table::OF_FOLLOWERS,
@@ -116,7 +114,6 @@ pub const LABS: [Lab; 5] = [
         name: "zab",
         role: "following",
         // Servers are linked to their leader alone.
-        links: 1,
         link: ("link-0-4", ["A", "E"]),
         stands: "{F} stops following",
         faults: fault_table::OF_ZAB,
@@ -138,13 +135,8 @@ pub const LABS: [Lab; 5] = [
         logs: false,
         ready: &[],
         asks: ["propose P1 red", "propose P2 blue"],
-        form: Form {
-            asked: "value",
-            node: ("proposer", "P2"),
-            says: "P2 is asked to propose value_X",
-        },
+        form: Form { asked: "value", node: ("proposer", "P2"), says: "P2 is asked to propose Y" },
         role: "acceptor",
-        links: 3,
         link: ("link-0-2", ["P1", "A1"]),
         faults: fault_table::OF_PAXOS,
         notable: &["is asked to propose", "is chosen"],

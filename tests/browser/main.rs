@@ -44,6 +44,7 @@ mod languages;
 mod layout;
 mod lessons;
 mod loading;
+mod partition;
 mod present;
 mod recall;
 mod replay;

@@ -155,6 +155,15 @@ impl Bands {
         for (_, area) in areas.boxes.iter().filter(|_| title > 0) {
             layout.lettered.push(Bounds { bottom: area.top + title, ..*area });
         }
+        if matches!(layout.beside, Beside::All | Beside::Logs) {
+            let (left, right) = layout.rows.log;
+            layout.lettered.push(Bounds {
+                left,
+                top: 0,
+                right,
+                bottom: tenths(layout.frame.height),
+            });
+        }
         areas.add_to(layout)
     }
 }

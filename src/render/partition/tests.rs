@@ -62,7 +62,7 @@ const CASES: &[(&str, &[&str])] = &[
         &["A C: Quorum, 2 of 3 nodes", "B: No quorum, 1 of 3 nodes"],
     ),
     (
-        "cluster raft 3; timeout A; ELECT; run 50ms; add D as learner; run 200ms; partition A D | B C",
+        "cluster raft 3; timeout A; ELECT; run 50ms; add D learner; run 200ms; partition A D | B C",
         &["A D: No quorum, 1 of 3 voters", "B C: Quorum, 2 of 3 voters"],
     ),
     ("cluster raft 3; cut A-B", &[]),

@@ -1,7 +1,7 @@
 //! Picks the actions that the reader is most likely to want in the current state.
 
 use super::state::LabState;
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::written;
 use crate::protocol::inspect::Glyph;
@@ -98,7 +98,10 @@ fn time_out(scene: &Scene) -> Option<Suggestion> {
     let timers = nodes
         .flat_map(|node| node.timers.iter().map(move |timer| (timer.due, &node.name, timer.name)));
     let (_, name, timer) = timers.min_by_key(|(due, ..)| *due)?;
-    let label = super::timer::label_with_node(name, timer);
+    let label = match timer {
+        "heartbeat" => tr!("Send {name}’s heartbeat", name),
+        _ => tr!("Trigger {name}’s {timer} timeout", name, timer = lookup(timer)),
+    };
     Some(Suggestion::new(Kind::Timeout, label, format!("do timeout {name} {timer}")))
 }
 

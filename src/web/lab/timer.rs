@@ -23,11 +23,3 @@ pub(in crate::web) fn label(timer: &str) -> String {
     };
     lookup(label).to_string()
 }
-
-/// The label of such a button outside the panel, where it must name the node.
-pub(in crate::web) fn label_with_node(name: &str, timer: &str) -> String {
-    match timer {
-        "heartbeat" => tr!("Send {name}’s heartbeat", name),
-        _ => tr!("Trigger {name}’s {timer} timeout", name, timer = lookup(timer)),
-    }
-}

@@ -1,0 +1,171 @@
+//! Tests of the suggested actions and the Partition menu.
+
+use super::*;
+use crate::session::open::open_within;
+use crate::web::action::UiAction;
+use crate::web::lab::splits;
+
+/// Opens a lab on a scenario whose lines are separated by semicolons.
+fn lab(lines: &str) -> LabState {
+    let text = lines.replace("; ", "\n").replace("ELECT", "run until leader != none\nrun 50ms");
+    let opened = open_within(&text, None).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    LabState::new(opened.session)
+}
+
+fn act(lab: &mut LabState, action: &str) {
+    lab.apply(UiAction::parse(action).expect("an action"));
+    assert_eq!(lab.refusal, "", "{action}");
+}
+
+fn labels(lab: &LabState) -> Vec<String> {
+    suggestions(lab).into_iter().map(|it| it.label).collect()
+}
+
+fn press(lab: &mut LabState, label: &str) {
+    let button = suggestions(lab).into_iter().find(|it| it.label == label);
+    let button = button.unwrap_or_else(|| panic!("{label} is not in {:?}", labels(lab)));
+    act(lab, &button.action.expect("an enabled button"));
+}
+
+fn menu(lab: &LabState) -> Vec<String> {
+    let scene = &lab.run.shown.scene;
+    let offer = |(label, nodes)| Some(format!("{label}: {}", splits::groups(scene, nodes)?));
+    splits::offered(scene).into_iter().filter_map(offer).collect()
+}
+
+const RAFT: &str = "cluster raft 5; seed 7; ELECT";
+
+#[test]
+fn each_of_two_leaders_gets_a_write_from_its_own_client() {
+    let mut lab = lab(RAFT);
+    assert_eq!(labels(&lab), ["Write at B", "Crash B", "Partition"]);
+    act(&mut lab, "do partition A B | C D E");
+    press(&mut lab, "Write at B");
+    act(&mut lab, "do run 600ms");
+    assert_eq!(labels(&lab), ["Heal all", "Write at B", "Write at C", "Partition"]);
+    press(&mut lab, "Write at C");
+    let clients = &lab.run.shown.scene.clients;
+    let waiting: Vec<_> = clients.iter().map(|it| (&*it.name, it.node, &it.heard)).collect();
+    assert_eq!(waiting, [("c1", 1, &None), ("c2", 2, &None)]);
+    press(&mut lab, "Heal all");
+    act(&mut lab, "do run 200ms");
+    press(&mut lab, "Retry c1");
+    act(&mut lab, "do run 200ms");
+    assert!(lab.run.shown.scene.clients.iter().all(|client| client.heard.is_some()));
+    assert_eq!(labels(&lab), ["Write at C", "Crash C", "Partition"]);
+}
+
+#[test]
+fn a_crash_leaves_write_disabled_and_puts_restart_under_the_pointer() {
+    let mut lab = lab(RAFT);
+    press(&mut lab, "Crash B");
+    assert_eq!(labels(&lab), ["Crash A", "Write (no leader)", "Restart B", "Partition"]);
+    assert!(suggestions(&lab)[1].action.is_err());
+}
+
+#[test]
+fn a_read_can_go_to_the_selected_node() {
+    let mut lab = lab(RAFT);
+    lab.asked_for = Some("get x".to_string());
+    act(&mut lab, "select node-0");
+    assert_eq!(labels(&lab)[..2], ["Read x from A", "Read x from B"]);
+}
+
+#[test]
+fn the_menu_fits_the_cluster() {
+    let cases: [(&str, &[&str]); 5] = [
+        (RAFT, &["Isolate the leader: B | A C D E", "Leader in the minority: A B | C D E"]),
+        (
+            "cluster raft 5; seed 7; ELECT; crash D",
+            &["Isolate the leader: B | A C D E", "Leader in the minority: B D | A C E"],
+        ),
+        ("cluster raft 5; seed 7; ELECT; isolate B", &["Leader in the minority: A B | C D E"]),
+        (
+            "cluster zab 4",
+            &["Isolate A: A | B C D", "A in the minority: A | B C D", "Split in half: A B | C D"],
+        ),
+        (
+            "cluster paxos 3; propose P2 X",
+            &["Isolate P2: P2 | P1 A1 A2 A3 L1", "P2 in the minority: P2 A1 | P1 A2 A3 L1"],
+        ),
+    ];
+    for (lines, expected) in cases {
+        assert_eq!(menu(&lab(lines)), expected, "{lines}");
+    }
+}
+
+#[test]
+fn clicks_on_nodes_choose_a_side_only_while_the_menu_asks_for_one() {
+    let mut lab = lab(RAFT);
+    for action in ["sheet partition", "choose", "press node-3", "choose 0", "choose 1", "choose 1"]
+    {
+        act(&mut lab, action);
+    }
+    act(&mut lab, "choose 200");
+    let side = lab.view_options.choosing().expect("a side");
+    assert_eq!(lab.run.shown.scene.spelled(side), "A D");
+    act(&mut lab, "do partition A D | B C E");
+    act(&mut lab, "press node-3");
+    assert!(lab.view_options.is_about(Target::Node(3)));
+}
+
+#[test]
+fn the_second_proposal_competes_with_the_first() {
+    assert_eq!(next_proposal(&lab("cluster paxos 3")), (0, "X".to_string()));
+    assert_eq!(next_proposal(&lab("cluster paxos 3; propose P1 X")), (1, "Y".to_string()));
+    assert_eq!(next_proposal(&lab("cluster paxos 3; propose P1 X; propose P2 Y")).0, 0);
+}
+
+#[test]
+fn waiting_messages_are_named_and_the_advice_mentions_them() {
+    let lab = lab("cluster paxos 3; network manual; timers manual; propose P1 X");
+    assert_eq!(labels(&lab)[..2], ["Deliver Prepare P1 → A1", "3 messages…"]);
+    assert!(lab.run.needs_request().starts_with("Messages are waiting"));
+}
+
+/// The statements of all enabled buttons and menu items.
+fn statements(lab: &LabState) -> Vec<String> {
+    let scene = &lab.run.shown.scene;
+    let menu = splits::offered(scene).into_iter().filter_map(|it| splits::groups(scene, it.1));
+    let buttons = suggestions(lab).into_iter().filter_map(|it| it.action.ok());
+    let buttons = buttons.filter(|action| action.starts_with("do "));
+    buttons.chain(menu.map(|groups| format!("do partition {groups}"))).collect()
+}
+
+#[test]
+fn every_button_works_and_its_recorded_line_replays() {
+    let starts = [
+        RAFT,
+        "cluster raft 2",
+        "cluster raft 3; network manual; timers manual",
+        "cluster raft 3; seed 7; ELECT; add D; cut A->B",
+        "cluster raft 3; ELECT; pause leader",
+        "cluster multi-paxos 4; ELECT",
+        "cluster zab 3; ELECT",
+        "cluster paxos 3; network manual; propose P1 X",
+        "cluster register 3",
+        "cluster etcd 3; ELECT",
+        "cluster zookeeper 3; ELECT",
+    ];
+    for start in starts {
+        // Each round presses every button on a copy of the run, and then continues with one of the copies.
+        let mut run = lab(start).run.session().to_scenario();
+        for round in 0..6 {
+            let mut recorded = Vec::new();
+            for statement in statements(&lab(&run)) {
+                let mut pressed = lab(&run);
+                pressed.apply(UiAction::parse(&statement).expect("an action"));
+                assert_eq!(pressed.refusal, "", "{statement} after\n{run}");
+                let text = pressed.run.session().to_scenario();
+                assert_eq!(
+                    lab(&text).run.shown.fingerprint,
+                    pressed.run.shown.fingerprint,
+                    "{text}"
+                );
+                recorded.push(text);
+            }
+            run = recorded.swap_remove((recorded.len() - 1 + 2 * round) % recorded.len());
+            run.push_str("\nrun 200ms\n");
+        }
+    }
+}
