@@ -62,7 +62,9 @@ export function mount(host, settings, page) {
   // CodeMirror draws only the visible lines, so the host offers the whole text in the way that a text area does.
   Object.defineProperty(host, "value", {
     get: () => view.state.doc.toString(),
-    set: insert => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } }),
+    set(insert) {
+      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert } });
+    },
   });
 
   let hasText = false;

@@ -37,6 +37,13 @@ export function completion(language, settings) {
   /** The part of a word that the current options complete. */
   let typed = "";
 
+  /** @param {string} help */
+  function info(help) {
+    const parts = help ? [element("div", "", ...withCode(help))] : [];
+    if (!matchMedia("(pointer: coarse)").matches) parts.push(element("div", "insert-hint", ...withCode(settings.insertHint)));
+    return parts.length ? element("div", "", ...parts) : null;
+  }
+
   /** @param {CompletionContext} context */
   function source({ state, pos, explicit }) {
     const line = state.doc.lineAt(pos);
@@ -51,11 +58,7 @@ export function completion(language, settings) {
         const at = label.toLowerCase().indexOf(typed.toLowerCase());
         return at < 0 ? [] : [at, at + typed.length];
       },
-      options: options.map(({ label, detail, help }) => ({
-        label,
-        detail,
-        info: () => element("div", "", element("div", "", ...withCode(help)), element("div", "insert-hint", ...withCode(settings.insertHint))),
-      })),
+      options: options.map(({ label, detail, help }) => ({ label, detail, info: () => info(help) })),
     };
   }
 
@@ -86,6 +89,8 @@ export function completion(language, settings) {
       ]),
     ),
     tooltips({ tooltipSpace }),
+    // Accessibility checkers require that anything which scrolls can take the focus.
+    EditorView.updateListener.of(({ view }) => view.dom.querySelector("[role=listbox]")?.setAttribute("tabindex", "0")),
   ];
 }
 

@@ -49,7 +49,7 @@ export const theme = EditorView.theme({
     border: "1px solid var(--line)", borderRadius: "10px", background: "var(--surface)", boxShadow: "var(--shadow-pop)",
   },
   [`${LIST} > ul`]: {
-    flex: "0 1 auto", minWidth: "0", maxWidth: "none", height: "auto", minHeight: "0", maxHeight: "172px", padding: "4px",
+    flex: "0 1 auto", minWidth: "0", maxWidth: "none", height: "auto", minHeight: "0", maxHeight: "calc(var(--hit) * 2 + 112px)", padding: "4px",
     fontFamily: "var(--font-mono)", fontVariantLigatures: "none",
   },
   [`${LIST} > ul > li`]: {
@@ -65,5 +65,4 @@ export const theme = EditorView.theme({
   },
   ".insert-hint": { color: "var(--ink-3)" },
   ".insert-hint code": { padding: "1px 4px", border: "1px solid var(--line)", borderRadius: "4px", fontSize: "11px" },
-  "@media (pointer: coarse)": { ".insert-hint": { display: "none" } },
 });

@@ -1,5 +1,6 @@
 //! Finds every error in a text, although the code that opens a text stops at the first one.
 
+use crate::experiment::Experiment;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
 use crate::session::open::open_within;
@@ -31,6 +32,14 @@ pub fn scenario(text: &str) -> Vec<Diagnostic> {
             opened.problems.truncate(opened.problems.len() - usize::from(opened.is_truncated));
             opened.problems
         }
+        Err(error) => vec![error],
+    })
+}
+
+/// The [`Check`] for an experiment.
+pub fn experiment(text: &str) -> Vec<Diagnostic> {
+    all_errors(text, |text| match Experiment::open(text) {
+        Ok(experiment) => experiment.invalid_actions(STEPS_MAX),
         Err(error) => vec![error],
     })
 }

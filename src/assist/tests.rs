@@ -1,6 +1,6 @@
 //! Tests the editor's errors, completions, highlighting and help against the parser and the simulator.
 
-use super::check::{self, is_error};
+use super::check::{self, Check, is_error};
 use super::*;
 use crate::reference;
 use crate::session::open::open_scenario;
@@ -16,22 +16,28 @@ fn labels(text: &str, line: &str) -> String {
     options(text, line).into_iter().map(|it| it.label).collect::<Vec<_>>().join(" ")
 }
 
-fn error_lines(text: &str) -> Vec<u32> {
-    check::scenario(text).iter().filter(|it| is_error(it)).map(|it| it.line).collect()
+fn error_lines(check: Check, text: &str) -> Vec<u32> {
+    check(text).iter().filter(|it| is_error(it)).map(|it| it.line).collect()
 }
 
 #[test]
 fn errors_of_every_kind_are_found_together() {
     let text = "cluster raft 3\nset latncy 5ms\nset disk fast\ncrsh A\nrun 1s\ncrash F\nexpect A.role = boss\nrestart G";
-    assert_eq!(error_lines(text), [2, 3, 4, 6, 7, 8]);
+    assert_eq!(error_lines(check::scenario, text), [2, 3, 4, 6, 7, 8]);
 }
 
 #[test]
 fn the_consequences_of_an_error_are_not_reported() {
-    assert_eq!(error_lines("cluster raft 3\nrun 1 lightyear\nrequest x=1\nexpect leader = A"), [2]);
-    assert_eq!(error_lines("title Mine\nclustr raft 3\ncrash A"), [2]);
-    assert_eq!(error_lines("title Mine\ncluster rat 3\ncrash A"), [2]);
-    assert_eq!(error_lines("cluster raft 3\nrequest x=1\ncrsh A"), [2, 3]);
+    assert_eq!(
+        error_lines(
+            check::scenario,
+            "cluster raft 3\nrun 1 lightyear\nrequest x=1\nexpect leader = A"
+        ),
+        [2]
+    );
+    assert_eq!(error_lines(check::scenario, "title Mine\nclustr raft 3\ncrash A"), [2]);
+    assert_eq!(error_lines(check::scenario, "title Mine\ncluster rat 3\ncrash A"), [2]);
+    assert_eq!(error_lines(check::scenario, "cluster raft 3\nrequest x=1\ncrsh A"), [2, 3]);
 }
 
 #[test]
@@ -42,13 +48,22 @@ fn an_unmet_expectation_is_a_warning_and_a_long_run_is_no_problem() {
 }
 
 #[test]
+fn an_experiment_is_checked_beyond_its_setup() {
+    let text = "cluster raft 3\ntimeout F\nvary disk 0ms..2ms by 1ms\nmeasure latency\ncurve 2*dsk";
+    assert_eq!(error_lines(check::experiment, text), [2, 5]);
+    for (name, text) in crate::experiment::EXPERIMENTS {
+        assert_eq!(check::experiment(text), [], "{name}");
+    }
+}
+
+#[test]
 fn the_protocol_of_a_text_with_errors_can_still_be_read() {
     assert_eq!(check::without_bad_lines("crsh A\ncluster zab 3"), "\ncluster zab 3");
 }
 
 #[test]
 fn each_position_offers_the_words_that_fit_it() {
-    for (line, expected) in [
+    let cases = [
         ("cr", "crash"),
         ("crash", ""),
         ("crash ", "A B C leader"),
@@ -66,7 +81,7 @@ fn each_position_offers_the_words_that_fit_it() {
         ("set machine e", "etcd"),
         ("rule off maj", "raft.majority"),
         ("given A cur", "currentTerm="),
-        ("expect B.vo", "votedFor"),
+        ("expect B.vo", "votedFor votesGranted"),
         ("expect B.role = f", "follower following"),
         ("expect count(ro", "role"),
         ("expect leader=", "A B C none"),
@@ -77,9 +92,11 @@ fn each_position_offers_the_words_that_fit_it() {
         ("note cr", ""),
         ("crash A # cr", ""),
         ("spl", ""),
-    ] {
-        assert_eq!(labels(RAFT, line), expected, "{line:?}");
-    }
+    ];
+    let found = cases.iter().map(|(line, _)| (*line, labels(RAFT, line)));
+    let wrong: Vec<_> =
+        found.zip(cases).filter(|((_, found), (_, expected))| found != expected).collect();
+    assert_eq!(wrong, []);
 }
 
 #[test]

@@ -58,6 +58,17 @@ impl Experiment {
         Ok(run)
     }
 
+    /// The invalid actions of the first run, as far as it gets within this many steps.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub(crate) fn invalid_actions(&self, steps: u64) -> Vec<Diagnostic> {
+        let scenario = self.scenario_at(self.point_of(0), None).unwrap_or_default();
+        let Ok(mut session) = Session::open(&scenario) else { return Vec::new() };
+        session.limit(Some(steps));
+        let errors = after_setup(&scenario)
+            .filter_map(|(line, it)| Some(session.perform(it).err()?.on_line(line)));
+        errors.filter(|error| error.kind == ErrorKind::Invalid).collect()
+    }
+
     fn settings_at(&self, (series, value): (usize, usize)) -> impl Iterator<Item = &Setting> {
         self.series[series].settings.iter().chain([&self.values[value]])
     }

@@ -144,6 +144,15 @@ impl Page {
         self.execute(script, vec![json!(selector)]).await.map(drop)
     }
 
+    /// Replaces the text in the editor, and presses Run.
+    pub async fn run_text(&self, text: &str) -> WebDriverResult<()> {
+        self.reach_control(".text-editor .rich", "").await?;
+        self.execute("document.querySelector('#text').value = arguments[0]", vec![json!(text)])
+            .await?;
+        self.press_labeled(".editor-footer button", "Run").await?;
+        self.settle().await
+    }
+
     /// Waits until the first element of a selector has these words.
     pub async fn sees(&self, selector: &str, text: &str) -> WebDriverResult<()> {
         self.until(

@@ -19,15 +19,6 @@ impl Page {
         let script = "return [...document.querySelector('#text').shadowRoot.querySelectorAll(arguments[0])].map(it => it.textContent)";
         self.execute(script, vec![json!(selector)]).await?.convert()
     }
-
-    /// Replaces the text in the editor, and presses Run.
-    pub async fn run_text(&self, text: &str) -> WebDriverResult<()> {
-        self.reach_control(".text-editor .rich", "").await?;
-        self.execute("document.querySelector('#text').value = arguments[0]", vec![json!(text)])
-            .await?;
-        self.press_labeled(".editor-footer button", "Run").await?;
-        self.settle().await
-    }
 }
 
 #[test]

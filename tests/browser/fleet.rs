@@ -63,6 +63,8 @@ fn a_store_dies_its_leaders_return_and_a_square_opens_as_a_lab() {
         page.sees(".notice", "choose a key inside").await?;
         page.act("text cluster multi-raft ranges=1000000").await?;
         page.sees(".editor-footer", "write ranges=20000").await?;
+        page.run_text("cluster multi-raft stores=3 ranges=2\nrun 1s\ncrash s9").await?;
+        page.sees(".editor-footer", "Error on line 3").await?;
         page.press_button("Discard draft").await?;
         page.act("close").await?;
         assert_eq!(page.fingerprint().await?, end);

@@ -22,6 +22,7 @@ use crate::web::browser::{self, location};
 use crate::web::keys::Key;
 use crate::web::lab::host::LessonCommand;
 use crate::web::player::header::Toolbar;
+use crate::web::player::page::Mode;
 use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, Snapshot};
 use crate::web::present::visit_presenting;
 use crate::web::widgets::editor::Rejected;
@@ -151,6 +152,7 @@ impl FleetPage {
                     wanted.preset = None;
                     wanted.at.take_if(|at| *at > session.fleet().now());
                 }
+                Some((session, Purpose::Try(_))) => session.stop(),
                 _ => self.loading = None,
             },
         }
@@ -271,6 +273,9 @@ impl Playable for FleetPage {
             UiAction::NextView => self.view = View::ALL[(self.view as usize + 1) % View::ALL.len()],
             UiAction::Task(words) => {
                 words.parse().into_iter().for_each(|command| self.command(command))
+            }
+            UiAction::Text(text) if self.handle.page.mode == Mode::Alone => {
+                self.load(&text, Purpose::Try(text.clone()));
             }
             UiAction::Text(text) => self.load(&text, Purpose::Show(Wanted::default())),
             _ if self.loading.is_some() => {}

@@ -4,6 +4,7 @@ use super::address::Wanted;
 use super::clock::UNDRAWN_MS;
 use super::page::FleetPage;
 use super::views::Drawn;
+use crate::assist::check::is_error;
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::record::Unrecorded;
 use crate::language::tr;
@@ -25,6 +26,8 @@ use std::cell::Cell;
 pub enum Purpose {
     /// It replaces the current run and its branches.
     Show(Wanted),
+    /// It is a text that the reader supplied, which replaces the current run only if it has no errors.
+    Try(String),
     /// It is the branch with this index.
     Switch(usize),
     /// It continues from the past with these statements, as a new branch.
@@ -58,6 +61,7 @@ impl FleetPage {
         let watched = match &purpose {
             Purpose::Open(range) => Some(*range),
             Purpose::Show(wanted) => wanted.range,
+            Purpose::Try(_) => None,
             Purpose::Switch(_) | Purpose::Branch(_) => self.selected,
         };
         self.clock.pause();
@@ -81,6 +85,11 @@ impl FleetPage {
     /// Spends one frame on the run that is loading.
     pub(super) fn continue_loading(&mut self, mut session: FleetSession, mut purpose: Purpose) {
         if let Err(error) = self.clock.work(&mut session, UNDRAWN_MS) {
+            if let Purpose::Try(text) = &purpose
+                && is_error(&error)
+            {
+                return self.rejected = Some(self.handle.reject(text.clone(), &[error]));
+            }
             self.handle.notify(tr!(
                 "{error} The simulation stopped at that point.",
                 error = error.sentence()
@@ -104,6 +113,7 @@ impl FleetPage {
             branch.saved = replaced;
         }
         match purpose {
+            Purpose::Try(_) => return self.loaded(session, Purpose::Show(Wanted::default())),
             Purpose::Open(range) => return self.open_range(&session, range),
             Purpose::Branch(statements) => {
                 let at = session.fleet().now();

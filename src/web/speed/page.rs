@@ -2,13 +2,12 @@
 
 use super::figure::{Figure, Outcome, Room};
 use super::settings;
-use crate::assist::check::{Check, all_errors};
+use crate::assist::check::{self, Check};
 use crate::experiment::{Experiment, Listed, claim, still};
 use crate::language::{lookup, tr};
 use crate::link::{Link, Query, quotable};
 use crate::render::still::WIDTH;
 use crate::render::stylesheet::{Theme, stylesheet};
-use crate::scenario::diagnostic::Diagnostic;
 use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 use crate::web::browser::lazy::load_protocols;
@@ -163,7 +162,7 @@ impl Experiments {
                 <div class="source">
                     { settings::fields(text) }
                     <Editor label={tr!("Experiment script")} text={text.clone()} rejected={self.rejected.clone()}
-                        {draft_key} check={errors as Check} on_run={self.handle.dispatch().reform(UiAction::Text)} />
+                        {draft_key} check={check::experiment as Check} on_run={self.handle.dispatch().reform(UiAction::Text)} />
                     <p class="mid">
                         { tr!("You can vary any lab option, as well as the parameters \"nodes\", \"leader\", \"down\" and \"seed\". You can measure latency, throughput or time-to-leader. A curve's formula can use any option, as well as rtt (the round-trip time).") }
                     </p>
@@ -198,10 +197,6 @@ impl Experiments {
             </>
         }
     }
-}
-
-fn errors(text: &str) -> Vec<Diagnostic> {
-    all_errors(text, |text| Experiment::open(text).err().into_iter().collect())
 }
 
 /// The built-in experiments, and the text that the address names, if it names one.

@@ -264,6 +264,11 @@ impl Component for Editor {
             Message::Checked(text, ..) if text != self.shown => return false,
             Message::Checked(text, problems, should_run) => {
                 (self.problems, self.is_checking) = (problems, false);
+                // The page may have found an error that shows only in a full run.
+                let rejected = props.rejected.as_ref().filter(|it| it.text == *text && !should_run);
+                if let Some(rejected) = rejected.filter(|_| self.problems.is_empty()) {
+                    self.problems = rejected.errors.clone();
+                }
                 match self.status().error_line {
                     None if should_run => {
                         self.running = text.clone();
