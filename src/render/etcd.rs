@@ -21,15 +21,27 @@ use crate::services::etcd::view::View;
 use crate::session::scene::{NodeScene, Scene};
 
 /// The service above, the cluster below.
-pub static ETCD: Stage = Stage {
-    layout: |scene, frame, beside| {
-        partition::grouped(scene, frame, &|it| layout(scene, it, beside))
-    },
-    beside: |scene, layout, seen| partition::behind(scene, layout, beside(scene, layout, seen)),
-    describe: describe_service,
-    lanes,
-    has_members_on_the_right: true,
-};
+pub static ETCD: Stage = stage::<true>();
+
+/// The same without kubectl's terminal, because the console takes its place.
+pub(super) static ETCD_BESIDE_CONSOLE: Stage = stage::<false>();
+
+const fn stage<const HAS_TERMINAL: bool>() -> Stage {
+    Stage {
+        layout: |scene, frame, beside| {
+            partition::grouped(scene, frame, &|it| {
+                layout(&Plan::new(scene, it, HAS_TERMINAL), it, beside)
+            })
+        },
+        beside: |scene, layout, seen| {
+            let plan = Plan::new(scene, layout.frame, HAS_TERMINAL);
+            partition::behind(scene, layout, beside(&plan, layout, seen))
+        },
+        describe: describe_service,
+        lanes,
+        has_members_on_the_right: true,
+    }
+}
 
 /// The width of a letter of code, rounded up, and the height of a line.
 const LETTER: i32 = 8;
@@ -42,6 +54,8 @@ struct Plan<'s> {
     members: Vec<usize>,
     clients: Vec<usize>,
     kubectl: Option<usize>,
+    /// True if kubectl is drawn as a terminal, and false if it is drawn like the other clients.
+    has_terminal: bool,
     apis: Vec<usize>,
     components: Vec<usize>,
     width: i32,
@@ -63,7 +77,7 @@ struct Plan<'s> {
 }
 
 impl<'s> Plan<'s> {
-    fn new(scene: &'s Scene, frame: Frame) -> Plan<'s> {
+    fn new(scene: &'s Scene, frame: Frame, has_terminal: bool) -> Plan<'s> {
         let those = |are: &dyn Fn(&NodeScene) -> bool| -> Vec<usize> {
             (0..scene.nodes.len()).filter(|at| are(&scene.nodes[*at])).collect()
         };
@@ -75,11 +89,13 @@ impl<'s> Plan<'s> {
         let top = (height * if members.len() > 3 { 48 } else { 56 } / 100).clamp(140, 360);
         let pitch = ((height - top - 14) / count(members.len())).clamp(8, 76);
         let radius = if is_small { 19 } else { (pitch * 2 / 5).min(width / 40).clamp(19, 30) };
-        let is_stacked = is_narrow || (width < 1_000 && top >= 240);
+        let is_stacked = is_narrow || (has_terminal && width < 1_000 && top >= 240);
         let (ring, left) = match (is_narrow, apis.is_empty()) {
             (true, _) => (124, 124),
             (false, true) => (width * 30 / 100, width * 62 / 100),
-            (false, false) if is_stacked => (210, if width < 800 { 224 } else { 320 }),
+            (false, false) if is_stacked || (!has_terminal && width < 900) => {
+                (210, if width < 800 { 224 } else { 320 })
+            }
             (false, false) => {
                 ((width * 17 / 100 + 20).max(200), width * 45 / 100 - 30 * count(apis.len() - 1))
             }
@@ -88,7 +104,8 @@ impl<'s> Plan<'s> {
             scene,
             view: view(scene),
             clients: those(&|it| {
-                it.program.is_some_and(|it| !COMPONENTS.contains(&it)) && !it.is_unused()
+                let is_client = |it| !COMPONENTS.contains(&it) || (*it == KUBECTL && !has_terminal);
+                it.program.is_some_and(is_client) && !it.is_unused()
             }),
             kubectl: those(&|it| it.program == Some(&KUBECTL)).pop(),
             components: those(&|it| {
@@ -103,6 +120,7 @@ impl<'s> Plan<'s> {
                 },
             ),
             margin: if is_narrow { 12 } else { 28 },
+            has_terminal,
             members,
             apis,
             width,
@@ -176,9 +194,11 @@ fn view(scene: &Scene) -> &View {
         .unwrap_or_else(|| unreachable!("this stage is for etcd"))
 }
 
-fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
-    let (plan, size) = (Plan::new(scene, frame), scene.nodes.len());
-    let is_hidden = |place: &usize| scene.nodes[*place].is_unused() || plan.kubectl == Some(*place);
+fn layout(plan: &Plan, frame: Frame, beside: Beside) -> Layout {
+    let (scene, size) = (plan.scene, plan.scene.nodes.len());
+    let is_hidden = |place: &usize| {
+        scene.nodes[*place].is_unused() || (plan.has_terminal && plan.kubectl == Some(*place))
+    };
     let mut layout = Layout {
         frame,
         beside,
@@ -198,27 +218,29 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         layout.places[*member] = plan.member(row);
     }
     match plan.kubectl {
-        Some(kubectl) => kubernetes::place(&plan, kubectl, &mut layout),
-        None => keys::place(&plan, &mut layout),
+        Some(kubectl) => kubernetes::place(plan, kubectl, &mut layout),
+        None => keys::place(plan, &mut layout),
     }
     layout
 }
 
-fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
-    let (plan, mut pen) = (Plan::new(scene, layout.frame), Pen::default());
+fn beside(plan: &Plan, layout: &Layout, seen: Seen) -> Vec<Shape> {
+    let mut pen = Pen::default();
     let selected = match seen.selected {
         Some(Target::Cell(_, index)) => Some(index),
         _ => None,
     };
     match plan.kubectl.zip(plan.view.census.as_ref()) {
         Some((kubectl, status)) => {
-            kubernetes::terminal(&plan, kubectl, &mut pen);
-            kubernetes::components(&plan, layout, status, selected, &mut pen);
+            if plan.has_terminal {
+                kubernetes::terminal(plan, kubectl, &mut pen);
+            }
+            kubernetes::components(plan, layout, status, selected, &mut pen);
         }
-        None => keys::draw(&plan, selected, &mut pen),
+        None => keys::draw(plan, selected, &mut pen),
     }
     if matches!(layout.beside, Beside::All | Beside::Logs) {
-        logs::draw(&plan, selected, layout.beside == Beside::All, &mut pen);
+        logs::draw(plan, selected, layout.beside == Beside::All, &mut pen);
     }
     pen.0
 }

@@ -33,6 +33,9 @@ pub static RECIPES: Stage = Stage {
 /// The height of a path of the tree, with its gap.
 const PATH: i32 = 28;
 
+/// The height of a row's name on a phone.
+const HEADING: i32 = 18;
+
 /// The dimensions that all parts of the picture share.
 struct Plan<'s> {
     scene: &'s Scene,
@@ -48,6 +51,8 @@ struct Plan<'s> {
     radius: i32,
     /// True if there is room for large text.
     is_large: bool,
+    /// The height of the name above each row, or 0 if the names are to the left of the rows or do not fit.
+    heading: i32,
     /// The upper edge of the tree, and the number of its paths that are drawn.
     top: i32,
     paths: usize,
@@ -65,7 +70,7 @@ impl<'s> Plan<'s> {
         let Some(view) = scene.recipes() else { unreachable!("this stage is for recipes") };
         let (width, height) = (frame.width as i32, frame.height as i32);
         let (left, right, top) = match width {
-            ..640 => (6, width - 6, 52),
+            ..640 => (12, width - 12, 52),
             640..900 => (104, width - 124, 4),
             _ => (150, width - 190, 4),
         };
@@ -74,6 +79,10 @@ impl<'s> Plan<'s> {
         let has_nodes = view.lock.is_some() || view.columns.iter().any(|it| it.node.is_some());
         // Each row gets its minimum height. Spare height goes first to more paths of the tree, and the rest is shared.
         let least = PATH + if has_nodes { 76 } else { 6 } + 90 + if is_protected { 40 } else { 0 };
+        // On a phone, each row's name goes above the row, if there is room.
+        let heading =
+            if frame.is_narrow() && height - top - least >= 3 * HEADING - 16 { HEADING } else { 0 };
+        let (top, least) = (top + heading, least + 2 * heading);
         let paths =
             view.paths.len().min(((height - top - least).max(0) * 3 / 4 / PATH) as usize + 1);
         let slack = (height - top - least - PATH * (count(paths) - 1)).clamp(-30, 260);
@@ -82,11 +91,11 @@ impl<'s> Plan<'s> {
         let below = top + PATH * count(paths) + share(8);
         let nodes = if has_nodes { (below + 22, 34 + share(6)) } else { (below, 0) };
         let bars = (
-            nodes.0 + nodes.1 + if has_nodes { 20 } else { 6 } + share(10),
+            nodes.0 + nodes.1 + if has_nodes { 20 } else { 6 } + share(10) + heading,
             20 + share(22) + slack.min(0) / 3,
         );
         let radius = (17 + share(4)).min(pitch / 3).min(if frame.is_narrow() { 19 } else { 26 });
-        let clients = bars.0 + bars.1 + radius + 9 + share(3);
+        let clients = bars.0 + bars.1 + radius + 9 + share(3) + heading;
         let beliefs = clients + radius + 21 + share(4);
         Plan {
             scene,
@@ -95,6 +104,7 @@ impl<'s> Plan<'s> {
             resource: scene.nodes.iter().position(|it| is_protected && it.name == resource::NAME),
             is_large: pitch >= 130 && slack >= 100,
             wall: beliefs + 16 + share(20) + slack.min(0) / 3,
+            heading,
             frame,
             left,
             right,
@@ -222,6 +232,9 @@ fn beside(scene: &Scene, layout: &Layout, _seen: Seen) -> Vec<Shape> {
             &format!("M0 0H{}", plan.right - plan.left.min(28)),
         );
     }
+    if plan.heading > 0 {
+        headings(&plan, pen);
+    }
     if !layout.frame.is_narrow() {
         titles(&plan, pen);
     } else if plan.resource.is_some() {
@@ -263,6 +276,19 @@ fn titles(plan: &Plan, pen: &mut Pen) {
         if y + 18 <= plan.frame.height as i32 {
             pen.text("lab2", x, y + 14, verb);
         }
+    }
+}
+
+/// Draws the rows' names on a phone.
+fn headings(plan: &Plan, pen: &mut Pen) {
+    let [service, session] = plan.view.titles.map(lookup);
+    let rows = [
+        (plan.top, format!("{service} {}", tr!("says"))),
+        (plan.bars.0, format!("{session}: {}", tr!("leader | client"))),
+        (plan.clients - plan.radius - 6, format!("{} {}", tr!("Clients"), tr!("believe"))),
+    ];
+    for (y, text) in rows {
+        pen.text("lab2 heading", plan.left, y - 5, &text);
     }
 }
 

@@ -2,6 +2,7 @@
 
 mod services;
 
+pub(crate) use services::beside_console;
 pub use services::{default_server, fetch};
 
 use super::ballots::BALLOTS;

@@ -49,7 +49,8 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, pen: &mut Pen) {
         }
     }
     if plan.clients.is_empty() {
-        pen.text("lab2", plan.margin, 28, tr!("No requests yet."));
+        pen.text("role now", plan.margin, 28, tr!("Clients"));
+        pen.text("lab2", plan.margin, 48, tr!("No requests yet."));
     }
     let store = &plan.view.store;
     let shown = selected.map_or(store.revision(), |index| plan.view.revision_at(index));
@@ -132,11 +133,16 @@ fn table(plan: &Plan, store: &Store, (left, right): (i32, i32), bottom: i32, pen
     };
     let room = ((bottom - 62) / ROW).max(1) as usize;
     let title = match store.keys.len() {
-        0 => return pen.text("lab2", left, 60, tr!("No keys.")),
         all if all > room => tr!("{room} of {all} keys", room, all),
         _ => tr!("key").to_string(),
     };
     row(pen, "lab2", 56, [&title, tr!("value"), "create", "mod", "version", "lease"]);
+    if store.keys.is_empty() {
+        let mut parts = Pen::default();
+        parts.rect("c", (left, 62), (right - left, ROW), 0);
+        parts.text("lab2", left + 6, 78, tr!("No keys."));
+        pen.group("cell none", parts, None, "");
+    }
     let changed = store.keys.iter().position(|key| key.modified == store.revision()).unwrap_or(0);
     for (place, key) in
         store.keys.iter().skip((changed + 1).saturating_sub(room)).take(room).enumerate()

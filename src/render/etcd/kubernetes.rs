@@ -17,6 +17,7 @@ use crate::services::etcd::view::View;
 fn level(plan: &Plan) -> i32 {
     plan.top
         * match (plan.is_narrow, plan.is_stacked) {
+            (true, _) if !plan.has_terminal => 42,
             (true, _) => 64,
             (false, true) => 56,
             (false, false) => 36,
@@ -67,8 +68,10 @@ pub(super) fn place(plan: &Plan, kubectl: usize, layout: &mut Layout) {
         };
     }
     for (place, client) in (0..).zip(&plan.clients) {
-        let below = if plan.is_stacked { y } else { top + height + radius + 8 };
-        layout.places[*client] = at(left + radius + (2 * radius + 4) * place, below);
+        let below =
+            if plan.is_stacked || !plan.has_terminal { y } else { top + height + radius + 8 };
+        let indent = if plan.has_terminal { 0 } else { 8 };
+        layout.places[*client] = at(left + indent + radius + (2 * radius + 4) * place, below);
     }
     for (place, api) in (0..).zip(&plan.apis) {
         let (x, roof) = (plan.gutter.0 + 12 + (2 * radius + 8) * place, y - radius - 3);
@@ -77,8 +80,10 @@ pub(super) fn place(plan: &Plan, kubectl: usize, layout: &mut Layout) {
             layout.ports.push(Port { from: *api, to: peer, at: here, rise: px(rise).0 });
             layout.ports.push(Port { from: peer, to: *api, at: there, rise: px(rise).0 });
         };
-        let rise = if plan.is_stacked { roof - top - height - 6 } else { roof - 18 };
+        let rise =
+            if plan.is_stacked && plan.has_terminal { roof - top - height - 6 } else { roof - 18 };
         match place {
+            _ if !plan.has_terminal => {}
             _ if plan.is_stacked => {
                 connect(kubectl, at(x - 4, roof), at(x - 4, top + height + 2), 0)
             }
@@ -88,7 +93,7 @@ pub(super) fn place(plan: &Plan, kubectl: usize, layout: &mut Layout) {
         for (row, member) in plan.members.iter().enumerate() {
             connect(*member, at(x - 1, y + radius + 3), at(x - 1, plan.row(row)), 0);
         }
-        for component in &plan.components {
+        for component in plan.components.iter().chain((!plan.has_terminal).then_some(&kubectl)) {
             let place = layout.places[*component];
             connect(
                 *component,
@@ -173,7 +178,7 @@ pub(super) fn components(
     let below = level(plan) + plan.radius + if plan.is_small { 11 } else { 14 };
     for (place, api) in (0..).zip(&plan.apis) {
         let y = level(plan) + LINE * place + if plan.is_stacked { 4 } else { 32 };
-        if plan.width >= 1_000
+        if plan.width >= if plan.has_terminal { 1_000 } else { 700 }
             || (plan.is_stacked && !plan.is_narrow && plan.clients.is_empty() && before(plan) == 0)
         {
             let name = if plan.apis.len() > 1 { &nodes[*api].name } else { tr!("API server") };

@@ -49,22 +49,39 @@ pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, pen: &mut P
     let entry = selected
         .and_then(|index| find(newest, index))
         .or_else(|| newest.log.iter().rfind(|it| !is_routine(it)));
-    let Some((entry, last)) = entry.or(newest.log.last()).zip(newest.log.last()) else { return };
     let first = plan.ring + if has_roles { ROLE + 16 } else { 0 };
-    for before in (1..=(plan.gutter.0 - first) / EARLIER).filter(|it| (*it as u64) < entry.index) {
+    let Some((entry, last)) = entry.or(newest.log.last()).zip(newest.log.last()) else {
+        return empty(plan, if plan.apis.is_empty() { first + 14 } else { plan.gutter.1 }, pen);
+    };
+    // A short log starts next to its members, unless the API servers' lines fix the position of the focused entry.
+    let earlier = ((plan.gutter.0 - first) / EARLIER).min((entry.index - 1).min(99) as i32);
+    let shift = if plan.apis.is_empty() { plan.gutter.0 - first - EARLIER * earlier } else { 0 };
+    let gutter = (plan.gutter.0 - shift, plan.gutter.1 - shift);
+    for before in 1..=earlier {
         column(
             plan,
             entry.index - before as u64,
-            (plan.gutter.0 - EARLIER * before + 4, EARLIER - 4),
+            (gutter.0 - EARLIER * before + 4, EARLIER - 4),
             false,
             pen,
         );
     }
     let width = (plan.width - plan.gutter.1 - if plan.is_narrow { 120 } else { 170 })
         .clamp(24, plan.width / 8 + 60);
-    column(plan, entry.index, (plan.gutter.1, width), true, pen);
+    column(plan, entry.index, (gutter.1, width), true, pen);
     if counts {
-        tally(plan, newest, entry, last.index - entry.index, plan.gutter.1 + width, pen);
+        tally(plan, newest, entry, last.index - entry.index, gutter.1 + width, pen);
+    }
+}
+
+/// Marks the place of each member's log until the log has an entry.
+fn empty(plan: &Plan, left: i32, pen: &mut Pen) {
+    let height = (plan.pitch * 7 / 8).min(52);
+    for row in (0..plan.members.len()).filter(|_| height >= 14) {
+        let (y, mut parts) = (plan.row(row), Pen::default());
+        parts.rect("c", (left, y - height / 2), (EARLIER + 20, height), 4);
+        parts.centred("lab2", left + EARLIER / 2 + 10, y + 4, tr!("empty log"));
+        pen.group("cell none", parts, None, "");
     }
 }
 

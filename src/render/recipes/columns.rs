@@ -21,7 +21,7 @@ pub(super) fn draw(plan: &Plan, column: &Column, x: i32, pen: &mut Pen) {
         );
     }
     let below = plan.nodes.0 + plan.nodes.1;
-    word(plan, column.says, column.holds, x, (below + plan.bars.0) / 2 + 5, pen);
+    word(plan, column.says, column.holds, x, (below + plan.bars.0 - plan.heading) / 2 + 5, pen);
     if let Some(session) = column.session {
         bars(plan, session, x, pen);
     }

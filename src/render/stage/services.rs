@@ -3,7 +3,7 @@
 use super::Stage;
 use crate::language::{lookup, msg};
 use crate::protocols::{Missing, ProtocolEntry};
-use crate::render::etcd::ETCD;
+use crate::render::etcd::{ETCD, ETCD_BESIDE_CONSOLE};
 use crate::render::recipes::RECIPES;
 use crate::services::contract::Service;
 use crate::services::etcd::Etcd;
@@ -62,10 +62,19 @@ pub(super) fn stage(scene: &Scene) -> &'static Stage {
     if scene.recipes().is_some() { recipes } else { etcd }
 }
 
+/// The stage for a scene of a service whose console is open.
+pub(crate) fn beside_console(scene: &Scene) -> &'static Stage {
+    #[cfg(feature = "split")]
+    let etcd = lazy::get(&lazy::ETCD_CONSOLE_STAGE);
+    #[cfg(not(feature = "split"))]
+    let etcd = &ETCD_BESIDE_CONSOLE;
+    if scene.kubectl().is_some() { etcd } else { super::of(scene) }
+}
+
 /// On the page, a service's stages are downloaded in the same file as the service.
 #[cfg(feature = "split")]
 mod lazy {
-    use super::{ETCD, Missing, RECIPES, Stage};
+    use super::{ETCD, ETCD_BESIDE_CONSOLE, Missing, RECIPES, Stage};
     use crate::render::ring::RING;
     use std::pin::Pin;
     use std::sync::OnceLock;
@@ -74,6 +83,7 @@ mod lazy {
 
     pub static RECIPES_STAGE: OnceLock<&Stage> = OnceLock::new();
     pub static ETCD_STAGE: OnceLock<&Stage> = OnceLock::new();
+    pub static ETCD_CONSOLE_STAGE: OnceLock<&Stage> = OnceLock::new();
 
     /// The stage, or the plain ring until it has been fetched.
     pub fn get(stage: &OnceLock<&'static Stage>) -> &'static Stage {
@@ -83,6 +93,7 @@ mod lazy {
     #[wasm_split_helpers::wasm_split(etcd, fallible)]
     pub fn etcd_stages() -> Result<(), Missing> {
         let _ = (RECIPES_STAGE.set(&RECIPES), ETCD_STAGE.set(&ETCD));
+        let _ = ETCD_CONSOLE_STAGE.set(&ETCD_BESIDE_CONSOLE);
         Ok(())
     }
 
