@@ -14,6 +14,9 @@ pub mod api;
 mod assist;
 pub mod catalog;
 pub mod compare;
+// Only the page has a console.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod console;
 mod deprecated;
 pub mod experiment;
 pub mod find;

@@ -8,5 +8,6 @@ pub mod contract;
 pub mod etcd;
 pub mod layer;
 pub mod recipe;
+pub(crate) mod transcript;
 pub mod words;
 pub mod zookeeper;

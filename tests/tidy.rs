@@ -25,7 +25,7 @@ const LAYERS: Layers = &[
     &["sim"],
     &["fleet", "text"],
     &["scenario", "presets.rs"],
-    &["services", "language"],
+    &["services", "console", "language"],
     &["catalog.rs"],
     &["session"],
     &["render"],

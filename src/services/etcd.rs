@@ -5,7 +5,8 @@
 //!
 //! | in etcd | here |
 //! |---|---|
-//! | the API, as `etcdctl` words it | [`command`], [`parse`] |
+//! | the API | [`command`], [`parse`] |
+//! | `etcdctl` itself, for the console | `etcdctl` |
 //! | `mvcc`, `txn` | [`store`] |
 //! | `v3_server.go` | `server` |
 //! | membership in `server.go` and `cluster.go` | `membership` |
@@ -21,6 +22,7 @@ mod calls;
 mod client;
 pub mod command;
 mod design_choices;
+pub(crate) mod etcdctl;
 mod headlines;
 mod invariants;
 pub mod kubernetes;

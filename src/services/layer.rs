@@ -51,6 +51,11 @@ pub(super) struct Node<S> {
     role: &'static str,
 }
 
+/// The service's process on a node.
+pub(crate) fn process_of<S: Service>(node: &dyn AnyNode) -> Option<&S> {
+    Some(&Node::of(node)?.process)
+}
+
 /// The ghosts of the protocol and of the service.
 type Ghosts<S> = (AnyGhost, <S as Service>::Ghost);
 

@@ -5,7 +5,8 @@
 //!
 //! | in ZooKeeper | here |
 //! |---|---|
-//! | the API, as `zkCli` words it | `command`, `parse` |
+//! | the API | `command`, `parse` |
+//! | `zkCli`, for the console | `zkcli` |
 //! | `DataTree`, `PrepRequestProcessor` | `tree` |
 //! | `ZooKeeperServer`, `Leader`, `Learner` | `server` |
 //! | `CommitProcessor`, `ServerCnxn`, `WatchManager` | `connection`, `watches` |
@@ -32,6 +33,7 @@ mod tracker;
 mod tree;
 mod view;
 mod watches;
+pub(crate) mod zkcli;
 mod znodes;
 
 use super::contract::{self, Headline, Nodes, Service};

@@ -5,12 +5,14 @@ use super::command::{Answer, Error, Outcome, Request};
 use super::message::Message;
 use super::mutex::Mutex;
 use super::rules::*;
+use super::store::KeyValue;
 use super::watches::Watches;
 use super::{Outbox, Process, REQUEST_TIMEOUT, Timer, parse};
 use crate::language::msg;
 use crate::services::recipe;
 
 use crate::protocol::cluster::NodeId;
+use crate::protocol::command::Operation;
 use crate::protocol::fact::facts;
 use crate::protocol::inspect::Inspect;
 use crate::protocol::service::{Instruction, Program};
@@ -18,6 +20,7 @@ use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
 use crate::services::contract::{Derived, Text, list};
+use crate::services::transcript::Transcript;
 use std::rc::Rc;
 
 pub static CLIENT: Program = Program {
@@ -55,7 +58,7 @@ pub struct Client {
     calls: Calls,
     /// The instruction behind each pending call.
     open: Vec<(u64, Instruction)>,
-    watches: Watches,
+    pub(super) watches: Watches,
     /// The command that it most recently sent or got a reply to.
     pub(super) last: Option<Instruction>,
     /// The reply to that command.
@@ -64,6 +67,18 @@ pub struct Client {
     seen: u64,
     pub(super) events: SharedVec<Rc<str>>,
     pub(super) mutex: Box<Mutex>,
+    pub(super) transcript: Transcript,
+}
+
+/// What a client adds to its transcript.
+pub(super) enum Output {
+    /// The reply to a command.
+    Reply(Operation, Answer),
+    Event(Rc<KeyValue>),
+    /// A watch has lost its connection to this member.
+    WatchLost(NodeId),
+    /// A watch has resumed on this member, from this revision.
+    WatchResumed(NodeId, u64),
 }
 
 impl Client {
@@ -77,10 +92,12 @@ impl Client {
             seen: 0,
             events: SharedVec::new(),
             mutex: Box::default(),
+            transcript: Transcript::default(),
         }
     }
 
     pub(super) fn send(&mut self, instruction: Instruction, out: &mut Outbox) {
+        self.transcript.command(&instruction);
         if let Some(command) = recipe::Command::of(&instruction.operation) {
             out.report(&instruction, "told");
             return self.mutex.obey(command, instruction.to, &mut self.calls, out);
@@ -114,11 +131,13 @@ impl Client {
             self.seen = self.seen.max(answer.revision);
             return self.mutex.on_reply(number, answer, &mut self.calls, out);
         }
-        let of_watch = self.watches.on_reply(number, &answer, &mut self.calls, out);
+        let of_watch =
+            self.watches.on_reply(number, &answer, &mut self.calls, &mut self.transcript, out);
         let Some(instruction) = of_watch.or_else(|| take(&mut self.open, number)) else { return };
         let said = answer.outcome.to_string();
         out.cite(&HEAR, facts![answer = said]);
         out.report(&instruction, &said);
+        self.transcript.output(Output::Reply(instruction.operation.clone(), answer.clone()));
         self.seen = self.seen.max(answer.revision);
         (self.last, self.heard) = (Some(instruction), Some(answer));
     }
@@ -157,6 +176,7 @@ impl Process for Client {
                     out.cite(&HEAR, facts![answer = Text(&said)]);
                     self.seen = self.seen.max(event.modified);
                     self.events.push(said.into());
+                    self.transcript.output(Output::Event(event.clone()));
                 }
                 if self.mutex.owns(number) {
                     self.mutex.on_event(&events[0], &mut self.calls, out);

@@ -6,6 +6,7 @@
 
 pub mod api;
 mod api_server;
+pub(crate) mod command_line;
 mod component;
 mod controllers;
 mod election;

@@ -19,6 +19,7 @@ use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
 use crate::services::contract::{Derived, list};
 use crate::services::recipe::{CONTENTION, Command, Token, resource};
+use crate::services::transcript::Transcript;
 
 pub static CLIENT: Program = Program {
     role: "client",
@@ -84,6 +85,15 @@ pub struct Client {
     pub(super) clock: Micros,
     /// The session in which its current work began.
     work_session: Option<Session>,
+    pub(super) transcript: Transcript,
+}
+
+/// What a client adds to its transcript.
+pub(super) enum Output {
+    Reply(Request, Outcome),
+    Event(Event),
+    /// The session's new state, and the client's server at that time.
+    State(State, NodeId),
 }
 
 impl Client {
@@ -97,6 +107,7 @@ impl Client {
         {
             return;
         }
+        self.transcript.command(&instruction);
         // A client stays with its server, unless the instruction names another one.
         let mut notices = Vec::new();
         if handle.is_over() {
@@ -174,11 +185,16 @@ impl Client {
         self.clock = out.now();
         let Some(handle) = &mut self.handle else { return };
         for notice in notices {
+            let server = handle.server;
             let mut run = Run::new(&mut self.program, handle, out);
             match notice {
-                Notice::State(state) => run.on_state(state),
+                Notice::State(state) => {
+                    self.transcript.output(Output::State(state, server));
+                    run.on_state(state)
+                }
                 Notice::Event(event) => {
                     self.events.push(event.clone());
+                    self.transcript.output(Output::Event(event.clone()));
                     run.on(Input::Event(event.1));
                 }
                 Notice::Answer(Caller::Recipe(number), request, outcome) => {
@@ -194,7 +210,8 @@ impl Client {
                     }
                     self.heard = Some(outcome)
                 }
-                Notice::Answer(Caller::User(instruction), _, outcome) => {
+                Notice::Answer(Caller::User(instruction), request, outcome) => {
+                    self.transcript.output(Output::Reply(request, outcome.clone()));
                     out.report(&instruction, &outcome.to_string());
                     self.heard = Some(outcome);
                 }

@@ -19,7 +19,7 @@ const FORMS: &[&str] = &[
     "close",
 ];
 
-const FLAGS: [&str; 3] = ["ephemeral", "sequential", "parents"];
+pub const FLAGS: [&str; 3] = ["ephemeral", "sequential", "parents"];
 
 /// A request, and a node that the client creates before it, with all its parents, if it is missing.
 #[derive(Clone)]

@@ -30,7 +30,10 @@ const SECTIONS: [(&str, &[&str]); 9] = [
     ("compare-page", &["src/web/compare", "src/compare"]),
     ("etcd", &["src/services/etcd", "src/render/etcd"]),
     ("zookeeper", &["src/services/zookeeper"]),
-    ("services-page", &["src/services", "src/render/recipes"]),
+    (
+        "services-page",
+        &["src/services", "src/render/recipes", "src/console", "src/web/lab/console"],
+    ),
     ("simulation", &["crates/engine"]),
     ("interface", &["src"]),
 ];

@@ -16,22 +16,24 @@ use crate::services::contract::Text;
 use crate::services::etcd::calls::{Calls, take};
 use crate::services::etcd::message::Message;
 use crate::services::etcd::{Outbox, Process};
+use crate::services::transcript::Transcript;
 use crate::services::words::{Parsed, Words};
 
 const FORMS: &[&str] = &[
     "apply NAME replicas=N",
     "create NAME replicas=N",
     "replace NAME replicas=N [at=VERSION]",
+    "scale NAME replicas=N",
     "get pods [rv=0]",
     "delete NAME or delete pod NAME",
 ];
 
 /// A request, and what follows if it succeeds.
 #[derive(Clone)]
-struct Command(Verb, Then);
+pub(super) struct Command(pub Verb, pub Then);
 
 #[derive(Clone, Copy)]
-enum Then {
+pub(super) enum Then {
     /// It prints this word.
     Print(&'static str),
     /// It prints the objects.
@@ -49,6 +51,14 @@ pub struct Kubectl {
     pub last: Option<(Instruction, Micros)>,
     /// The output of that command.
     pub printed: Option<Printed>,
+    pub(super) transcript: Transcript,
+}
+
+/// What kubectl adds to its transcript: a command's last request, the response, and its short form.
+pub(super) struct Output {
+    pub verb: Verb,
+    pub response: Response,
+    pub text: String,
 }
 
 /// The output of a command.
@@ -97,6 +107,10 @@ impl Kubectl {
                 match verb {
                     "apply" => Command(Verb::Get(id), Then::Apply(replicas)),
                     "create" => create(id, replicas),
+                    "scale" => Command(
+                        Verb::Update(id, Change::Scale(replicas), None),
+                        Then::Print("scaled"),
+                    ),
                     _ => Command(
                         Verb::Update(id, Change::Scale(replicas), words.numbered("at=")?),
                         Then::Print("replaced"),
@@ -109,7 +123,13 @@ impl Kubectl {
     }
 
     pub(crate) fn start(out: &Outbox) -> Kubectl {
-        Kubectl { calls: Calls::new(out), open: Vec::new(), last: None, printed: None }
+        Kubectl {
+            calls: Calls::new(out),
+            open: Vec::new(),
+            last: None,
+            printed: None,
+            transcript: Transcript::default(),
+        }
     }
 
     pub(crate) fn run(&mut self, instruction: Instruction, out: &mut Outbox) {
@@ -117,6 +137,7 @@ impl Kubectl {
             && let Some(command) = command.open::<Command>().cloned()
         {
             (self.last, self.printed) = (Some((instruction.clone(), out.now())), None);
+            self.transcript.command(&instruction);
             self.ask(instruction, command, out);
         }
     }
@@ -132,7 +153,7 @@ impl Kubectl {
 
     fn on_reply(&mut self, number: u64, response: Response, out: &mut Outbox) {
         let Some((instruction, Command(verb, then))) = take(&mut self.open, number) else { return };
-        let text = match (verb, then, &response) {
+        let text = match (verb.clone(), then, &response) {
             (Verb::Get(id), Then::Apply(replicas), Err(Status::NotFound)) => {
                 return self.ask(instruction, create(id, replicas), out);
             }
@@ -160,6 +181,7 @@ impl Kubectl {
         };
         out.cite(&PRINT, facts![text]);
         out.report(&instruction, &text);
+        self.transcript.output(Output { verb, response: response.clone(), text: text.clone() });
         if let Some((_, since)) =
             self.last.as_ref().filter(|(last, _)| last.sequence == instruction.sequence)
         {

@@ -1,0 +1,271 @@
+//! The command lines of etcdctl, kubectl and zkCli, as the lab's console offers them.
+//!
+//! A typed line is translated into a statement of the scenario language, and only that statement is recorded. In the other
+//! direction, a client's [transcript](crate::services::transcript) is printed in the real tool's syntax. Commands and their output
+//! stay in English, as they do in the real tools.
+
+mod complete;
+mod read;
+
+use crate::language::tr;
+use crate::protocol::cluster::{ClientId, NodeId};
+use crate::protocol::command::Operation;
+use crate::scenario::statement::RECIPE;
+use crate::services::contract::Service;
+use crate::services::etcd::etcdctl::Etcdctl;
+use crate::services::etcd::kubernetes::command_line::KubectlLine;
+use crate::services::layer;
+use crate::services::transcript::{Entry, Transcript};
+use crate::services::zookeeper::ZooKeeper;
+use crate::services::zookeeper::zkcli::ZkCli;
+use crate::sim::world::World;
+pub(crate) use read::{Call, quoted, seconds};
+use std::any::Any;
+
+/// The number of transcript entries that are printed, which keeps the cost of a frame constant in a long run.
+const SCROLLBACK: usize = 100;
+
+/// A line of the console.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Line {
+    pub kind: LineKind,
+    pub text: String,
+    /// A detail that the real tool does not print, such as the server that received a command.
+    pub detail: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum LineKind {
+    Command,
+    Output,
+    Event,
+    Error,
+    /// An explanation from the simulator, as opposed to the tool's own output.
+    Remark,
+}
+
+impl LineKind {
+    pub fn line(self, text: impl Into<String>) -> Line {
+        Line { kind: self, text: text.into(), detail: String::new() }
+    }
+}
+
+/// What a typed line asks for.
+#[derive(Debug)]
+pub(crate) enum Plan {
+    /// A statement that makes this client send a request.
+    Request(NodeId, String),
+    /// Any other statement, such as a membership change or a crash.
+    Statement(String),
+    /// Lines that describe the current state, which takes no step.
+    Print(Vec<Line>),
+}
+
+/// Why a line is invalid, and the valid forms that are nearest to it.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Rejection {
+    pub message: String,
+    pub forms: Vec<String>,
+}
+
+/// A command's name, and its usage after the name. In the usage, a placeholder is in capitals.
+pub(crate) type Form = (&'static str, &'static str);
+
+/// The syntax of a command-line tool.
+pub(crate) struct Syntax {
+    /// The tool's names, any of which may precede a command.
+    pub names: &'static [&'static str],
+    pub forms: &'static [Form],
+    /// Each flag with the word that it becomes in a scenario. A flag takes a value if that word ends in `=`.
+    pub flags: &'static [(&'static str, &'static str)],
+    /// The flag that selects a server, including the separator before its value.
+    pub server_flag: &'static str,
+    /// Commands and flags that are not simulated, each with the name of the nearest command that is.
+    pub equivalents: &'static [(&'static str, &'static str)],
+}
+
+/// A command-line tool.
+pub(crate) trait Tool {
+    fn syntax(&self) -> &'static Syntax;
+    /// The transcript of a client that is running.
+    fn transcript<'w>(&self, terminal: &Terminal<'w>) -> Option<&'w Transcript>;
+    /// Translates a command that matches one of the forms.
+    fn plan(&self, call: Call, terminal: &Terminal) -> Result<Plan, String>;
+    /// Writes a recorded command in the tool's syntax, if the tool has an equivalent.
+    fn spell(&self, operation: &Operation) -> Option<String>;
+    /// Formats an output of the transcript.
+    fn print(&self, output: &dyn Any, terminal: &Terminal) -> Vec<Line>;
+    /// The existing values for a placeholder, given the arguments before it.
+    fn values(&self, placeholder: &str, before: &[String], terminal: &Terminal) -> Vec<String>;
+    /// The likely next commands, best first.
+    fn suggest(&self, terminal: &Terminal) -> Vec<String>;
+}
+
+/// One client's command line at the current step.
+#[derive(Clone, Copy)]
+pub(crate) struct Terminal<'w> {
+    pub(crate) world: &'w World,
+    pub node: NodeId,
+    pub(crate) client: ClientId,
+    tool: &'static dyn Tool,
+}
+
+impl<'w> Terminal<'w> {
+    /// The terminals of all clients, with kubectl's first. There are none without a service.
+    pub fn all(world: &'w World) -> Vec<Terminal<'w>> {
+        let terminal = |client: ClientId| {
+            let tool: &dyn Tool = match client {
+                ClientId::KUBECTL => &KubectlLine,
+                _ if world.protocol().profile().name == ZooKeeper::PROFILE.name => &ZkCli,
+                _ => &Etcdctl,
+            };
+            Some(Terminal { world, node: world.cluster().client(client)?, client, tool })
+        };
+        let numbered = (1..).map_while(|number| terminal(ClientId(number)));
+        terminal(ClientId::KUBECTL).into_iter().chain(numbered).collect()
+    }
+
+    pub fn name(&self) -> &'w str {
+        self.name_of(self.node)
+    }
+
+    pub(crate) fn name_of(&self, node: NodeId) -> &'w str {
+        self.world.cluster().name(node)
+    }
+
+    /// The name of the real tool.
+    pub fn tool_name(&self) -> &'static str {
+        self.tool.syntax().names[0]
+    }
+
+    /// The process on a node that is up.
+    pub(crate) fn process<S: Service>(&self, node: NodeId) -> Option<&'w S> {
+        layer::process_of(self.world.host(node).process.as_deref()?)
+    }
+
+    /// The servers that this client can connect to.
+    pub(crate) fn servers(&self) -> Vec<NodeId> {
+        self.world.servers(self.client).iter().collect()
+    }
+
+    /// The start of a line that sends a command to this server, if the client can connect to it.
+    pub fn prefix_for(&self, server: NodeId) -> Option<String> {
+        let (tool, flag) = (self.tool_name(), self.tool.syntax().server_flag);
+        self.servers().contains(&server).then(|| format!("{tool} {flag}{} ", self.name_of(server)))
+    }
+
+    /// The number of entries in the transcript.
+    pub fn entry_count(&self) -> usize {
+        self.tool.transcript(self).map_or(0, |it| it.0.len())
+    }
+
+    /// The most recent entries with their positions, newest first.
+    fn recent(&self) -> Vec<(usize, &'w Entry)> {
+        let entries = self.tool.transcript(self).into_iter().flat_map(|it| it.0.iter().rev());
+        (0..self.entry_count()).rev().zip(entries).take(SCROLLBACK).collect()
+    }
+
+    /// The most recent commands, newest first.
+    pub(crate) fn operations(&self) -> Vec<&'w Operation> {
+        let operation = |(_, entry): (usize, &'w Entry)| match entry {
+            Entry::Command(instruction) => Some(&instruction.operation),
+            Entry::Output(_) => None,
+        };
+        self.recent().into_iter().filter_map(operation).collect()
+    }
+
+    /// The last entry of the transcript, if it is an output.
+    pub(crate) fn last_output(&self) -> Option<&'w dyn Any> {
+        match self.tool.transcript(self)?.0.last()? {
+            Entry::Output(output) => Some(&**output),
+            Entry::Command(_) => None,
+        }
+    }
+
+    /// The step of the most recent command, or 0 if there is none.
+    pub fn last_used(&self) -> u64 {
+        self.world.clients().get(self.client).map_or(0, |it| it.sent_in)
+    }
+
+    /// True if the last command has no reply yet.
+    pub fn is_waiting(&self) -> bool {
+        let client = self.world.clients().get(self.client);
+        self.entry_count() > 0 && client.is_some_and(|it| it.heard.is_none())
+    }
+
+    fn spelled(&self, operation: &Operation) -> String {
+        self.tool.spell(operation).unwrap_or_else(|| operation.to_string())
+    }
+
+    /// The most recent commands as a user would type them, oldest first.
+    pub fn history(&self) -> Vec<String> {
+        self.operations().into_iter().rev().map(|it| self.spelled(it)).collect()
+    }
+
+    /// The transcript's last lines, each with the position of its entry.
+    pub fn lines(&self) -> Vec<(usize, Line)> {
+        let mut all = Vec::new();
+        for (position, entry) in self.recent().into_iter().rev() {
+            let lines = match entry {
+                Entry::Command(it) => vec![Line {
+                    detail: if self.servers().len() > 1 {
+                        format!("→ {}", self.name_of(it.to))
+                    } else {
+                        String::new()
+                    },
+                    ..LineKind::Command.line(self.spelled(&it.operation))
+                }],
+                Entry::Output(output) => self.tool.print(&**output, self),
+            };
+            all.extend(lines.into_iter().map(|line| (position, line)));
+        }
+        all
+    }
+
+    /// True if the client's most recent recipe command started or used a recipe.
+    pub(crate) fn runs_recipe(&self) -> bool {
+        let mut commands = self.operations().into_iter().map(ToString::to_string);
+        commands.find(|it| it.starts_with(RECIPE)).is_some_and(|it| it != "recipe release")
+    }
+
+    /// Describes what the client is doing now, unless it is ready for the next command.
+    pub fn status(&self) -> Option<String> {
+        let (host, name) = (self.world.host(self.node), self.name());
+        match &host.process {
+            None => Some(tr!("{name} has crashed.", name)),
+            Some(_) if host.paused => Some(tr!("{name} is paused.", name)),
+            Some(_) if self.is_waiting() => Some(tr!("Waiting for a reply…").to_string()),
+            Some(process) if self.runs_recipe() => {
+                Some(format!("{name}: {}", process.view(self.world.cluster()).doing))
+            }
+            Some(_) => None,
+        }
+    }
+
+    /// Up to three likely next commands.
+    pub fn suggestions(&self) -> Vec<String> {
+        let host = self.world.host(self.node);
+        match &host.process {
+            None => vec![format!("restart {}", self.name())],
+            Some(_) if host.paused => {
+                vec!["sleep 2".to_string(), format!("resume {}", self.name())]
+            }
+            Some(_) => self.tool.suggest(self).into_iter().take(3).collect(),
+        }
+    }
+}
+
+/// Aligns rows in columns. The cells of a row are separated by tabs.
+pub(crate) fn table(rows: &[String]) -> Vec<Line> {
+    let width = |column: usize| {
+        rows.iter().filter_map(|row| row.split('\t').nth(column)).map(str::len).max().unwrap_or(0)
+    };
+    let line = |row: &String| {
+        let mut text = String::new();
+        for (column, cell) in row.split('\t').enumerate() {
+            text = text + cell + &" ".repeat(width(column) + 2 - cell.len());
+        }
+        LineKind::Output.line(text.trim_end())
+    };
+    rows.iter().map(line).collect()
+}
