@@ -158,7 +158,7 @@ export interface QuorariumStage extends HTMLElement {
   controls: Controls | null;
   /** Whether the reader can inject faults. Defaults to `on`. */
   faults: 'on' | 'off' | null;
-  /** Which panels to show: `none`, or a comma-separated list of `logs`, `caption` and `timeline`. Defaults to all. */
+  /** Which panels to show: `none`, or a comma-separated list of `logs`, `caption`, `timeline` and `console`. Defaults to the first three. */
   panels: string | null;
   /** The view to show, with the same values as `v` in a link: `stage` (the cluster view), `space-time` and so on. */
   view: string | null;

@@ -71,10 +71,13 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     }
     for entry in entries() {
         let (name, title) = (entry.name, format!("{} lab", entry.title));
-        screens.add(&format!("lab/{name}"), &title, &[], &chunks(name));
+        // The lab of a service opens with its console.
+        let needed =
+            [chunks(name), entry.on.iter().map(|_| "console".to_string()).collect()].concat();
+        screens.add(&format!("lab/{name}"), &title, &[], &needed);
         for preset in presets::names(name) {
             let file = presets::file(name, preset);
-            screens.add(&format!("lab/{name}/{preset}"), &title, &[&file], &chunks(name));
+            screens.add(&format!("lab/{name}/{preset}"), &title, &[&file], &needed);
         }
     }
     for lesson in lessons() {

@@ -90,6 +90,8 @@ pub enum UiAction {
     Fetch,
     /// A task about links, files, branches or search.
     Task(String),
+    /// A command of the console.
+    Console(String),
     /// Replaces the current run with this scenario text.
     Text(String),
     /// A command that only the host of the lab understands.
@@ -157,6 +159,7 @@ impl UiAction {
             ("only", only) => UiAction::FilterEvents(Some(only.parse().ok()?)),
             ("earlier", "") => UiAction::Earlier,
             ("task", words) if !words.is_empty() => UiAction::Task(words.to_string()),
+            ("console", words) if !words.is_empty() => UiAction::Console(words.to_string()),
             ("guide", words) if !words.is_empty() => UiAction::HostCommand(words.to_string()),
             ("present", words) => UiAction::Present(words.to_string()),
             ("to-lesson", "") => UiAction::ToLesson,

@@ -5,6 +5,9 @@
 //! display options, and [`sharing`] links, files, branches and search. [`input`] reads all of them to interpret a click or
 //! a key, but changes none.
 
+// Natively, only tests use the console.
+#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
+mod console;
 pub(crate) mod drag;
 pub mod explained;
 pub mod input;

@@ -12,12 +12,21 @@ pub enum Panel {
     Caption,
     /// The timeline slider.
     Timeline,
+    /// The console of etcd, Kubernetes or ZooKeeper.
+    Console,
 }
 
 impl Panel {
     /// Every panel, with its name in URLs.
-    pub const ALL: [(Panel, &str); 3] =
-        [(Panel::Logs, "logs"), (Panel::Caption, "caption"), (Panel::Timeline, "timeline")];
+    pub const ALL: [(Panel, &str); 4] = [
+        (Panel::Logs, "logs"),
+        (Panel::Caption, "caption"),
+        (Panel::Timeline, "timeline"),
+        (Panel::Console, "console"),
+    ];
+
+    /// The panels of an embed that does not list any.
+    pub(crate) const DEFAULT: [Panel; 3] = [Panel::Logs, Panel::Caption, Panel::Timeline];
 }
 
 /// The playback buttons that an embed shows.
@@ -136,7 +145,7 @@ impl Options {
         let mut problems = Vec::new();
         let mut options = Options {
             subject: Subject::Lab { protocol: String::new(), query: String::new() },
-            panels: Panel::ALL.map(|(panel, _)| panel).to_vec(),
+            panels: Panel::DEFAULT.to_vec(),
             controls: Controls::default(),
             has_faults: true,
             theme: Theme::default(),
@@ -363,7 +372,7 @@ mod tests {
             ),
             (
                 "panels=logs,x",
-                "Ignored the value \"logs,x\" for panels, which must be set to none or a list of logs, caption and timeline.",
+                "Ignored the value \"logs,x\" for panels, which must be set to none or a list of logs, caption, timeline and console.",
             ),
             (
                 "fit=frame&fit=frame",

@@ -11,7 +11,7 @@ use super::sharing::ScenarioText;
 use super::state::{LabState, SEED};
 use super::tasks::Task;
 use super::turns::Part;
-use super::{sheets, views};
+use super::{console, sheets, views};
 use crate::catalog::find_protocol;
 use crate::language::tr;
 use crate::link::View;
@@ -43,6 +43,7 @@ pub enum Message {
     Opened,
     /// A control asked for an action.
     Do(UiAction),
+    /// A key was pressed, or the text in a field changed.
     Key(web_sys::Event),
     Loaded(Arrival),
     Task(Task),
@@ -69,7 +70,7 @@ pub struct Lab {
     focus: Focus,
     pointer: Pointer,
     next_frame: Option<AnimationFrame>,
-    _listeners: [EventListener; 8],
+    _listeners: [EventListener; 9],
 }
 
 impl Component for Lab {
@@ -89,6 +90,7 @@ impl Component for Lab {
             next_frame: None,
             _listeners: [
                 listen(ctx, "keydown", |event| Some(Message::Key(event.clone()))),
+                listen(ctx, "input", |event| Some(Message::Key(event.clone()))),
                 listen(ctx, "resize", |_| Some(Message::Resized)),
                 listen(ctx, "pointerdown", |event| Some(Message::Pointer(event.clone()))),
                 listen(ctx, "pointermove", |event| Some(Message::Pointer(event.clone()))),
@@ -101,6 +103,7 @@ impl Component for Lab {
             ],
         };
         lab.arrive(ctx);
+        lab.follow_console(ctx);
         lab.draw(ctx);
         ctx.link().send_message(Message::Opened);
         lab
@@ -142,6 +145,8 @@ impl Component for Lab {
                     Pointed::Action(action) => self.apply(ctx, action),
                 }
             }
+            Message::Key(event)
+                if self.chunks.code(console::CODE).is_some_and(|it| (it.input)(state, &event)) => {}
             Message::Key(event) => {
                 let Some(action) = self.key_action(ctx, &event) else { return false };
                 event.prevent_default();
@@ -191,6 +196,9 @@ impl Component for Lab {
             }
             self.focus.lead(state);
         }
+        if let (Ok(state), Some(console)) = (&mut self.state, self.chunks.code(console::CODE)) {
+            (console.after_render)(state);
+        }
         if let Some(host) = self.host(ctx) {
             host.after_render();
         }
@@ -216,6 +224,9 @@ impl Lab {
             UiAction::Fetch => self.chunks.try_again(),
             UiAction::Source(_) => self.sources.is_wanted = true,
             UiAction::Task(words) => return self.run(ctx, Task::Words(words)),
+            UiAction::Console(words) => {
+                return self.chunks.code(console::CODE).map_or((), |it| (it.apply)(state, &words));
+            }
             UiAction::Text(text) => {
                 state.sharing.is_opening = true;
                 return self.run(ctx, Task::Read(Ok(ScenarioText::Given(text))));
@@ -279,7 +290,16 @@ impl Lab {
         if needs_views {
             load(ctx, self.chunks.request(views::CODE));
         }
+        self.follow_console(ctx);
         self.present(ctx);
+    }
+
+    fn follow_console(&mut self, ctx: &Context<Self>) {
+        // The presenter is not asked, because it outlasts the presentation by one update.
+        let host = ctx.props().host.as_ref().map(|HostProp(host)| &**host);
+        if let Ok(state) = &mut self.state {
+            load(ctx, console::follow(state, host, &mut self.chunks));
+        }
     }
 
     fn draw(&mut self, ctx: &Context<Self>) {

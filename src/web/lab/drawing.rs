@@ -35,8 +35,8 @@ pub struct Drawing {
 }
 
 /// Everything except the window that affects the stage's size: the view, whether the views' code is loaded, the timeline's
-/// height, and whether there is a caption, a panel and a presenter.
-type Room = (View, bool, u32, bool, bool, bool);
+/// height, and whether there is a caption, a panel, a console and a presenter.
+type Room = (View, bool, u32, bool, bool, bool, bool);
 
 fn emphasized(scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
     let mut scene = scene.clone();
@@ -85,7 +85,8 @@ impl Drawing {
         let is_captioned = state.run.caption().is_some() || state.run.departure.is_some();
         let (view, has_panel) = (state.view_options.view, state.view_options.panel.is_some());
         let height = self.views.height();
-        let room = (view, has_views, height, is_captioned, has_panel, is_presented);
+        let room =
+            (view, has_views, height, is_captioned, has_panel, state.console.is_open, is_presented);
         self.room.replace(room) != Some(room)
     }
 
@@ -111,7 +112,7 @@ impl Drawing {
         let emphasis = host.map(LabHost::emphasis).unwrap_or_default();
         let scene = &self.emphasize(scene, &emphasis);
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
-        let mut shapes = state.run.stage().shapes(scene, params);
+        let mut shapes = state.stage().shapes(scene, params);
         pointer.show(&mut shapes);
         partition::mark_chosen(&mut shapes, options.choosing().unwrap_or_default());
         stage::set_tab_stop(&mut shapes, options.selected);
@@ -133,7 +134,7 @@ impl Drawing {
             let before = before.filter(|before| before.step + 1 == scene.step);
             let before = before.map(|before| emphasized(before, &emphasis));
             let (stage, seen) =
-                (state.run.stage(), Seen { selected: key.2, before: before.as_deref() });
+                (state.stage(), Seen { selected: key.2, before: before.as_deref() });
             let mut beside =
                 stage.marked_beside(scene, &(stage.layout)(scene, self.frame, kind), seen);
             if let Some(host) = host {

@@ -48,6 +48,10 @@ pub trait LabHost {
     fn zoom(&self) -> f64 {
         1.0
     }
+    /// True if a service's console is open from the start.
+    fn shows_console(&self) -> bool {
+        false
+    }
     /// Selects what is drawn next to the nodes.
     fn beside(&self) -> Beside {
         Beside::All

@@ -6,7 +6,7 @@ use super::timeline::timeline;
 use super::toolbar::toolbar;
 use super::turns::Part;
 use super::view_options::Panel;
-use super::{sheets, views, words};
+use super::{console, sheets, views, words};
 use crate::language::tr;
 use crate::link::View;
 use crate::render::{Shape, stage};
@@ -99,10 +99,21 @@ impl LabParts<'_> {
         let layer = |shapes: &Rc<Vec<Shape>>, label: String| {
             memo(Picture { shapes: shapes.clone(), frame: drawing.frame, label, role: "group" })
         };
-        html! {
+        let stage = html! {
             <div class="stage" ref={drawing.stage.clone()}>
                 { layer(&drawing.shapes, stage::title(scene, self.state.run.title())) }
                 { layer(&drawing.beside, (self.state.run.stage().describe)(scene)) }
+            </div>
+        };
+        if scene.service.is_none() {
+            return stage;
+        }
+        let is_open = self.state.console.is_open;
+        let console = self.lab.chunks.code(console::CODE).filter(|_| is_open);
+        html! {
+            <div class={classes!("workbench", is_open.then_some("open"))}>
+                { stage }
+                { console.map(|console| (console.view)(self.state)) }
             </div>
         }
     }

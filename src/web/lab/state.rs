@@ -1,5 +1,6 @@
 //! The lab's reducer. An action changes the run, the displayed clock or the view options.
 
+use super::console::Console;
 use super::input;
 use super::playback::Playback;
 use super::run::LabRun;
@@ -41,6 +42,8 @@ pub struct LabState {
     pub refusal: String,
     /// The command or the value that a lesson asks for.
     pub asked_for: Option<String>,
+    /// The console of a service.
+    pub(super) console: Console,
 }
 
 /// The set-up lines of a new lab.
@@ -86,6 +89,7 @@ impl LabState {
             sharing: Sharing::default(),
             refusal: String::new(),
             asked_for: None,
+            console: Console::default(),
         }
     }
 
@@ -132,6 +136,7 @@ impl LabState {
         options.sheet.take_if(|it| {
             *it == Sheet::More && !matches!(action, UiAction::Sheet(_) | UiAction::Close)
         });
+        let has_console = run.shown.scene.service.is_some();
         match action {
             UiAction::StepBy(1) => {
                 if !playback.step(run) {
@@ -154,6 +159,8 @@ impl LabState {
                 // Playback pauses, or the message would be delivered before the reader could inspect it.
                 playback.is_playing &= !matches!(target, Target::Message(_));
             }
+            UiAction::OpenRequest(place) if has_console => self.open_console(Some(place)),
+            UiAction::Sheet(Sheet::Request) if has_console => self.open_console(None),
             UiAction::OpenRequest(place) => options.open_request(place),
             UiAction::ChooseSide(node) => options.choose_side(node),
             UiAction::Refuse(reason) => self.refusal = reason,
@@ -208,6 +215,7 @@ impl LabState {
             | UiAction::Theme
             | UiAction::Fetch
             | UiAction::Task(_)
+            | UiAction::Console(_)
             | UiAction::Text(_)
             | UiAction::HostCommand(_)
             | UiAction::ToLesson => {}
@@ -314,6 +322,7 @@ impl LabState {
         self.playback.reset(self.run.session().now());
         self.playback.narration = tr!("You are back at the start of the run.").to_string();
         self.view_options.forget_targets();
+        self.console.forget_run();
         self.sharing = self.sharing.of_another_history();
         old
     }

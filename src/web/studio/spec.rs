@@ -101,7 +101,7 @@ impl Spec {
         }
         if !self.has_playback() {
             self.options.controls = Controls::default();
-            self.options.panels = Panel::ALL.map(|(panel, _)| panel).to_vec();
+            self.options.panels = Panel::DEFAULT.to_vec();
         }
     }
 

@@ -108,6 +108,7 @@ impl EmbedHost {
             | UiAction::SetUp(_)
             | UiAction::Letter(_)
             | UiAction::OpenRequest(_)
+            | UiAction::Console(_)
             | UiAction::Open(_)
             | UiAction::OpenSelected
             | UiAction::Sheet(Sheet::Request | Sheet::Settings | Sheet::Partition) => {
@@ -126,6 +127,10 @@ impl LabHost for EmbedHost {
             None if self.options.has(Panel::Logs) => Beside::All,
             None => Beside::Nothing,
         }
+    }
+
+    fn shows_console(&self) -> bool {
+        self.options.has(Panel::Console) && self.options.has_faults
     }
 
     fn open(&self) -> Result<LabState, String> {

@@ -1,0 +1,95 @@
+//! The console of etcd, Kubernetes and ZooKeeper, which is docked next to the stage.
+//!
+//! This file holds the console's state, which is part of the first download. The code that runs commands and draws the
+//! console is downloaded when the console first opens.
+
+mod commands;
+#[cfg(test)]
+mod tests;
+#[cfg(target_arch = "wasm32")]
+mod view;
+
+use super::state::LabState;
+use crate::console::{Line, Rejection};
+use crate::link::View;
+use crate::protocol::cluster::NodeId;
+use crate::render::stage::{self, Stage};
+use crate::scenario::statement::RECIPE;
+#[cfg(target_arch = "wasm32")]
+pub(super) use view::{CODE, follow};
+
+#[derive(Default)]
+pub(crate) struct Console {
+    /// Whether the console is shown.
+    pub is_open: bool,
+    /// Whether the reader opened or closed the console, or `None` if the page decides.
+    choice: Option<bool>,
+    was_presenting: bool,
+    /// Whether the prompt should receive the focus after the next render.
+    wants_focus: bool,
+    /// The index of the node that the reader wants to send a request from or to.
+    asked_node: Option<usize>,
+    /// The tab that the reader selected. Until then, the console follows the client with the most recent command.
+    client: Option<NodeId>,
+    /// The text at the prompt.
+    draft: String,
+    rejection: Option<Rejection>,
+    /// The lines that the reader has entered, oldest first.
+    typed: Vec<(NodeId, String)>,
+    /// How far back the reader is in the history, and the draft to return to.
+    recalled: Option<(usize, String)>,
+    asides: Vec<Aside>,
+    /// For each client, the number of transcript entries when its tab was last shown.
+    seen: Vec<(NodeId, usize)>,
+}
+
+/// A command that is not a client's request, such as `help`, with its output. It is not part of the run, so it is shown
+/// only on the branch where it was typed, and from that step on.
+struct Aside {
+    client: NodeId,
+    branch: String,
+    step: u64,
+    /// The number of transcript entries before it.
+    position: usize,
+    lines: Vec<Line>,
+}
+
+impl Console {
+    /// Clears everything that refers to the current run, because another run is replacing it.
+    pub fn forget_run(&mut self) {
+        let typed = std::mem::take(&mut self.typed);
+        *self = Console { typed, choice: self.choice, ..Console::default() };
+    }
+}
+
+impl LabState {
+    /// Opens the console and focuses its prompt. `node` is the client or the server that the reader selected, if any.
+    pub(super) fn open_console(&mut self, node: Option<usize>) {
+        let (console, options) = (&mut self.console, &mut self.view_options);
+        (console.choice, console.wants_focus, console.asked_node) = (Some(true), true, node);
+        (options.view, options.sheet, options.panel) = (View::Stage, None, None);
+    }
+
+    /// The stage on the screen, which leaves out its own terminal while the console is open.
+    pub(super) fn stage(&self) -> &'static Stage {
+        match self.console.is_open {
+            true => stage::beside_console(&self.run.shown.scene),
+            false => self.run.stage(),
+        }
+    }
+
+    /// Decides whether the console is shown. It is open by default if `is_default` is set. It also opens when a lesson's
+    /// goal needs a typed command, provided that there is room next to the stage.
+    pub(super) fn place_console(&mut self, is_default: bool, has_room: bool) {
+        let (console, is_presenting) = (&mut self.console, self.view_options.is_presenting);
+        if std::mem::replace(&mut console.was_presenting, is_presenting) != is_presenting {
+            console.choice = None;
+        }
+        let is_needed = self.asked_for.as_ref().is_some_and(|it| !it.starts_with(RECIPE));
+        if is_needed && has_room && !is_presenting {
+            console.choice.get_or_insert(true);
+        }
+        let is_wanted = console.choice.unwrap_or(is_default && !is_presenting);
+        console.is_open = is_wanted;
+    }
+}
