@@ -41,7 +41,7 @@ fn created_is_never_on_the_screen_before_its_entry_is_committed() {
         // A step that is still crossing the stage shows the one before.
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/lab/etcd?scenario=kubectl-apply").await?;
-        page.until("the terminal", "document.querySelector('.terminal')").await?;
+        page.until("the console", "document.querySelector('.console')").await?;
         let seen: Vec<(bool, bool)> =
             page.execute_async(EACH_STEP, vec![last.into()]).await?.convert()?;
         let created = seen.iter().position(|(is_said, _)| *is_said).expect("it is said");
@@ -56,26 +56,22 @@ fn created_is_never_on_the_screen_before_its_entry_is_committed() {
 }
 
 #[test]
-fn one_types_in_the_terminal_and_looks_at_an_old_revision() {
+fn one_types_in_the_console_and_looks_at_an_old_revision() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.viewport(1440, 900).await?;
         page.open("#/lab/etcd?scenario=control-plane-lost").await?;
-        page.query(By::Css(".terminal")).first().await?.click().await?;
-        let field = page.query(By::Css(".sheet [name=command]")).first().await?;
-        for (command, shown) in
-            [("aply web", "did you mean \"apply\""), ("get nodes", "$ kubectl get nodes")]
-        {
-            field.clear().await?;
-            field.send_keys(command + Key::Enter).await?;
-            page.until(shown, &format!("document.body.textContent.includes('{shown}')")).await?;
-        }
-        page.change("do settle").await?;
-        page.until(
-            "the answer",
-            "document.querySelector('.terminal').textContent.includes('n1 Ready')",
-        )
-        .await?;
+        page.press("#prompt").await?;
+        assert_eq!(page.count(".stage .terminal").await?, 0);
+        page.keys("kubectl get no" + Key::Tab + Key::Enter).await?;
+        page.sees(".console .log", "n1    Ready").await?;
+        page.keys(Key::Up + "z" + Key::Enter).await?;
+        page.sees("#prompt-error", "z").await?;
+        assert!(page.is_true("document.activeElement.value === 'kubectl get nodes z'").await?);
+        // With nothing left to complete, Tab leaves the prompt.
+        page.keys(Key::Tab + "").await?;
+        assert!(page.is_true("document.activeElement.type === 'submit'").await?);
+        assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
 
         page.open("#/lab/etcd?scenario=keys-and-leases&k=70").await?;
         page.query(By::Css("[aria-label='2 (revision)']")).first().await?.click().await?;

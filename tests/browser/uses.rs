@@ -172,8 +172,9 @@ fn a_reader_of_another_site_crashes_proposes_deploys_and_saves_a_solution() {
 
         page.enter_embed("kubernetes").await?;
         page.press(".stage .terminal").await?;
-        page.press(".sheet [type=submit]").await?;
-        page.sees(".stage .terminal", "apply web replicas=3").await?;
+        page.press("#prompt").await?;
+        page.keys("apply -f db.yaml" + Key::Enter).await?;
+        page.sees(".console .log", "kubectl apply -f db.yaml").await?;
 
         page.enter_embed("lesson").await?;
         page.commit_with_two_nodes_down().await?;
