@@ -382,8 +382,7 @@ fn members(call: &Call, terminal: &Terminal) -> Vec<Line> {
     let world = terminal.world;
     let learners = world.members().map(|it| it.learners).unwrap_or_default();
     let is_list = call.name == "member list";
-    let title =
-        if is_list { "NAME\tIS LEARNER" } else { "ENDPOINT\tROLE\tTERM\tAPPLIED\tREVISION" };
+    let title = if is_list { "NAME\tIS LEARNER" } else { "NAME\tROLE\tTERM\tINDEX\tREV" };
     let mut rows = vec![title.to_string()];
     for member in (world.voters() | learners).iter() {
         let name = terminal.name_of(member);
@@ -395,7 +394,7 @@ fn members(call: &Call, terminal: &Terminal) -> Vec<Line> {
                     (status.role, status.epoch.number, it.store.revision());
                 format!("{name}\t{role}\t{term}\t{}\t{revision}", it.applied)
             }
-            _ => format!("{name}\tunreachable"),
+            _ => format!("{name}\tno reply"),
         });
     }
     table(&rows)

@@ -135,10 +135,10 @@ fn retry(state: &LabState) -> Option<Suggestion> {
 /// Suggests proposing a value, or sending the next command to each node that can handle it.
 fn requests(state: &LabState) -> Vec<Suggestion> {
     let scene = &*state.run.shown.scene;
-    if let Some(place) = scene.kubectl() {
-        return vec![Suggestion::new(Kind::Request, "kubectl", format!("ask {place}"))];
+    if scene.service.is_some() {
+        return vec![Suggestion::new(Kind::Request, tr!("Console"), "sheet request")];
     }
-    if scene.service.is_some() || scene.workload != Workload::Requests {
+    if scene.workload != Workload::Requests {
         return vec![Suggestion::new(Kind::Request, scene.request_label(), "sheet request")];
     }
     let command = state.next_command();

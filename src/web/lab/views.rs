@@ -55,7 +55,7 @@ fn prepare(views: &mut ViewCache, state: &mut LabState, frame: Frame, beside: Be
     }
     let quorums =
         if state.view_options.shows_quorums { &state.run.explained.quorums[..] } else { &[] };
-    let layout = (state.run.stage().layout)(&state.run.shown.scene, frame, beside);
+    let layout = (state.stage().layout)(&state.run.shown.scene, frame, beside);
     views.quorums = quorum::shapes(&state.run.shown.scene, quorums, &layout);
 }
 

@@ -204,9 +204,12 @@ fn await_reply(session: &mut Session, client: NodeId) {
         }
     };
     run_while(REPLY_WAIT, &|session| {
-        let is_awake = !session.world().host(client).paused;
-        is_awake
-            && Terminal::all(session.world()).iter().any(|it| it.node == client && it.is_waiting())
+        let world = session.world();
+        // A recipe has no reply, but it cannot start before the cluster has a leader.
+        let waits =
+            |it: &Terminal| it.is_waiting() || (it.runs_recipe() && world.leader().is_none());
+        let is_awake = !world.host(client).paused;
+        is_awake && Terminal::all(world).iter().any(|it| it.node == client && waits(it))
     });
     run_while(AFTERMATH_WAIT, &|session| !is_settled(session.world()));
 }

@@ -127,6 +127,15 @@ fn a_zookeeper_watch_prints_its_event_in_its_own_tab() {
 }
 
 #[test]
+fn a_recipe_on_a_new_cluster_runs_until_it_has_the_lock() {
+    for (service, line) in [("zookeeper", "recipe lock /l"), ("etcd", "lock /l")] {
+        let state = &mut lab(&format!("cluster {service} 5\n"));
+        enter(state, &[line]);
+        assert_eq!(commands::terminal(state).unwrap().status().unwrap(), "c1: has lock");
+    }
+}
+
+#[test]
 fn every_suggestion_runs() {
     for scenario in
         ["cluster etcd 3\n", "cluster etcd 3\nkubernetes nodes=2\n", "cluster zookeeper 3\n"]
