@@ -37,7 +37,9 @@ pub(crate) mod learn;
 mod pages;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod player;
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(test, target_arch = "wasm32"))]
+mod search;
+#[cfg(any(test, target_arch = "wasm32"))]
 mod site;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod speed;

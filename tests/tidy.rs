@@ -38,7 +38,7 @@ const LAYERS: Layers = &[
 /// Inside `src/web`, a module may import only lower layers, so there can be no cycle.
 const WEB_LAYERS: Layers = &[
     &["crash.rs", "pace", "site", "topics"],
-    &["browser", "action"],
+    &["browser", "search", "action"],
     &["crash/", "keys", "language"],
     &["dom_events"],
     &["widgets"],

@@ -9,7 +9,7 @@ use crate::catalog::find_protocol;
 use crate::language::tr;
 
 /// The address of the glossary, which is a section of the list of lessons.
-#[cfg(target_arch = "wasm32")]
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) const GLOSSARY: &str = "#/glossary";
 
 /// A page.

@@ -248,7 +248,7 @@ const WORD_MAX: usize = 64;
 
 /// The number of letters that must be put in, left out, changed or swapped with their neighbour; the case of ASCII does
 /// not count. All words of the language are ASCII, and Unicode's tables of cases would be a twentieth of the page.
-fn distance(left: &str, right: &str) -> usize {
+pub(crate) fn distance(left: &str, right: &str) -> usize {
     let left: Vec<char> = left.to_ascii_lowercase().chars().collect();
     let right: Vec<char> = right.to_ascii_lowercase().chars().take(2 * WORD_MAX).collect();
     let mut before: Vec<usize> = Vec::new();

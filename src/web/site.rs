@@ -10,7 +10,7 @@ pub struct Entry {
     pub address: String,
     pub title: &'static str,
     pub description: &'static str,
-    /// Further English words that the search finds it by.
+    /// Further English phrases that the search finds it by, separated by commas.
     pub keywords: &'static str,
 }
 
@@ -45,7 +45,7 @@ pub fn labs() -> Vec<Entry> {
         address: "#/multi-raft".to_string(),
         title: "Multi-Raft",
         description: tr!("Run thousands of Raft groups, as CockroachDB and TiKV do."),
-        keywords: "range region shard",
+        keywords: "range, region, shard",
     };
     catalog::entries().map(lab).chain([multi_raft]).collect()
 }
@@ -57,7 +57,7 @@ pub fn tools() -> Vec<Entry> {
             address: "#/compare".to_string(),
             title: tr!("Compare"),
             description: tr!("Run the same scenario on several protocols, side by side."),
-            keywords: "comparison versus",
+            keywords: "side by side",
         },
         Entry {
             address: "#/speed".to_string(),
@@ -65,13 +65,13 @@ pub fn tools() -> Vec<Entry> {
             description: tr!(
                 "Measure latency and throughput, and compare them with what theory predicts."
             ),
-            keywords: "speed benchmark experiment regions plot",
+            keywords: "speed, benchmark, experiment, plot, chart",
         },
         Entry {
             address: "#/find".to_string(),
             title: tr!("Find a bug"),
             description: tr!("Turn off one rule and find a minimal counterexample."),
-            keywords: "model checker explore",
+            keywords: "model checker, counterexample, turn off a rule",
         },
         Entry {
             address: "#/find/adversary".to_string(),
@@ -79,37 +79,58 @@ pub fn tools() -> Vec<Entry> {
             description: tr!(
                 "The adversary delivers every message, yet Paxos never chooses a value."
             ),
-            keywords: "flp livelock termination",
+            keywords: "FLP, livelock, termination",
         },
+    ]
+}
+
+fn entry(
+    address: &str,
+    title: &'static str,
+    description: &'static str,
+    keywords: &'static str,
+) -> Entry {
+    Entry { address: address.to_string(), title, description, keywords }
+}
+
+/// The features of a lab that people look for as if they were pages. Each link opens a lab with the feature turned on.
+pub fn features() -> Vec<Entry> {
+    vec![
+        entry(
+            "#/lab/raft?scenario=half-done-write&present=1",
+            tr!("Present"),
+            tr!("Show a run to an audience. In any lab or lesson, press P."),
+            "presenter mode, teach a class, lecture, slides, projector, speaker notes",
+        ),
+        entry(
+            STORY,
+            tr!("Story"),
+            tr!("Add stops and notes to a run, or edit it as text."),
+            "story editor, write my own scenario, script",
+        ),
     ]
 }
 
 /// The pages for people who teach or write about consensus.
 pub fn teaching() -> Vec<Entry> {
-    let entry = |address: &str, title, description, keywords| Entry {
-        address: address.to_string(),
-        title,
-        description,
-        keywords,
-    };
     vec![
         entry(
             "#/learn",
             tr!("Lessons"),
             tr!("Take the course, or present a lesson in class."),
-            "learn course tutorial",
+            "learn, course, tutorial, getting started",
         ),
         entry(
             GLOSSARY,
             tr!("Glossary"),
             tr!("Look up the terms that the lessons define."),
-            "terms definitions vocabulary",
+            "definitions, vocabulary, terminology",
         ),
         entry(
             "#/studio",
             tr!("Embed"),
             tr!("Put a live cluster in your own page."),
-            "studio iframe slides",
+            "studio, iframe, website, blog, docs, HTML, widget",
         ),
     ]
 }

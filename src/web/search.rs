@@ -1,0 +1,11 @@
+//! Finds the pages, lessons, glossary terms and scenarios that answer a question.
+//!
+//! [`documents`] lists what can be found, [`words`] reduces text to comparable words, and [`ranking`] scores each document.
+//! Every text is indexed in English and in the reader's language.
+
+pub mod documents;
+mod languages;
+pub mod ranking;
+#[cfg(test)]
+mod tests;
+mod words;

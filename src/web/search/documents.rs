@@ -1,0 +1,139 @@
+//! Everything that the search can find, in English.
+
+use crate::catalog::find_protocol;
+use crate::compare::COMPARISONS;
+use crate::experiment;
+use crate::find::listed_rules;
+use crate::language::{in_english, msg};
+use crate::lesson::course::{ABOUT, ASKED, TERMS, lessons};
+use crate::link::route::GLOSSARY;
+use crate::presets::{PRESETS, Preset};
+use crate::session::fleet;
+use crate::web::site::{self, Entry};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Page,
+    Lesson,
+    Term,
+    Scenario,
+    Comparison,
+    Experiment,
+    Rule,
+}
+
+/// One search result.
+#[derive(Debug)]
+pub struct Document {
+    pub kind: Kind,
+    pub address: String,
+    pub title: String,
+    pub description: String,
+    /// The protocol that a scenario or a rule belongs to. It may be empty.
+    pub subject: &'static str,
+    /// Other names, which count as much as the title.
+    pub names: Vec<String>,
+    /// Phrases that people look for it with.
+    pub keywords: Vec<&'static str>,
+    /// The titles of a lesson's parts.
+    pub headings: Vec<&'static str>,
+}
+
+/// The questions that the search suggests, each with the page that answers it.
+pub const EXAMPLES: [(&str, &str); 4] = [
+    (msg!("What happens to my write when the leader dies?"), "#/lab/raft?scenario=half-done-write"),
+    (msg!("Why run 3 or 5 nodes, but not 4?"), "#/learn/quorums/4"),
+    (msg!("How long does failover take?"), "#/compare/lost-leader"),
+    (msg!("Can there be two leaders?"), "#/lab/raft?scenario=isolated-leader"),
+];
+
+impl Document {
+    fn new(kind: Kind, address: String, title: &str, description: &str) -> Document {
+        let examples = EXAMPLES.iter().filter(|(_, answer)| {
+            answer.strip_prefix(&address).is_some_and(|rest| {
+                rest.is_empty() || (kind == Kind::Lesson && rest.starts_with('/'))
+            })
+        });
+        let keywords = examples.map(|(question, _)| *question).collect();
+        let (title, description) = (title.to_string(), description.to_string());
+        Document {
+            kind,
+            address,
+            title,
+            description,
+            subject: "",
+            names: Vec::new(),
+            keywords,
+            headings: Vec::new(),
+        }
+    }
+
+    fn with_keywords(mut self, keywords: impl Iterator<Item = &'static str>) -> Document {
+        self.keywords.extend(keywords);
+        self
+    }
+}
+
+fn page(entry: Entry) -> Document {
+    Document::new(Kind::Page, entry.address, entry.title, entry.description)
+        .with_keywords(entry.keywords.split(", "))
+}
+
+/// A lab also goes by its name in the address, and by either name followed by "lab".
+fn lab(entry: Entry) -> Document {
+    let name =
+        entry.address.split('?').next().and_then(|it| it.rsplit('/').next()).unwrap_or_default();
+    let names = vec![name.to_string(), format!("{name} lab"), format!("{} lab", entry.title)];
+    Document { names, ..page(entry) }
+}
+
+fn protocol_title(name: &str) -> &'static str {
+    find_protocol(name).map_or("Multi-Raft", |entry| entry.title)
+}
+
+fn scenario(preset: &Preset) -> Document {
+    let page = if find_protocol(preset.protocol).is_some() { "#/lab/" } else { "#/" };
+    let address = format!("{page}{}?scenario={}", preset.protocol, preset.name);
+    let document = Document::new(Kind::Scenario, address, &preset.title(), &preset.about());
+    Document { subject: protocol_title(preset.protocol), ..document }
+        .with_keywords([preset.name].into_iter())
+}
+
+/// All documents. Those that come first win a tie.
+pub fn all() -> Vec<Document> {
+    let (labs, others) =
+        in_english(|| (site::labs(), [site::tools(), site::teaching(), site::features()]));
+    let mut all: Vec<Document> = labs.into_iter().map(lab).collect();
+    all.extend(others.into_iter().flatten().map(page));
+    for (number, ((entry, about), asked)) in (1..).zip(lessons().zip(ABOUT).zip(ASKED)) {
+        let lesson =
+            Document::new(Kind::Lesson, format!("#/learn/{}", entry.id), entry.title, about);
+        let mut phrases = asked.split(". ");
+        let headings = phrases.by_ref().take(entry.parts.into()).collect();
+        all.push(
+            Document { names: vec![format!("lesson {number}")], headings, ..lesson }
+                .with_keywords(phrases),
+        );
+    }
+    all.extend(TERMS.iter().map(|(name, definition)| {
+        Document::new(Kind::Term, GLOSSARY.to_string(), name, definition)
+    }));
+    all.extend(PRESETS.iter().chain(fleet::presets::PRESETS).map(scenario));
+    all.extend(COMPARISONS.iter().map(|it| {
+        let (question, about) = it.asks();
+        Document::new(Kind::Comparison, format!("#/compare/{}", it.name), question, about)
+    }));
+    all.extend(experiment::TITLES.iter().map(|(name, title)| {
+        Document::new(Kind::Experiment, format!("#/speed/{name}"), title, "")
+    }));
+    all.extend(listed_rules().map(|(protocol, row)| {
+        let rule = Document::new(
+            Kind::Rule,
+            format!("#/find/{protocol}?rule={}", row.rule),
+            row.title,
+            "",
+        );
+        Document { subject: protocol_title(protocol), ..rule }
+    }));
+    all
+}

@@ -1,0 +1,182 @@
+//! Realistic queries, each with a result that must be near the top.
+
+use super::documents::{self, Document, EXAMPLES, Kind};
+use super::ranking::Index;
+use crate::language::file::File;
+use crate::language::install;
+use crate::link::route::Route;
+
+/// A query, the end of the expected result's address (or a glossary term), and the lowest rank that it may have.
+type Case = (&'static str, &'static str, usize);
+
+const ENGLISH: &[Case] = &[
+    ("raft lab", "#/lab/raft", 1),
+    ("Raft", "#/lab/raft", 1),
+    ("paxos", "#/lab/paxos", 1),
+    ("embed", "#/studio", 1),
+    ("present", "present=1", 1),
+    ("presentation", "present=1", 1),
+    ("story", "story=1", 1),
+    ("multi-raft", "#/multi-raft", 1),
+    ("multiraft", "#/multi-raft", 1),
+    ("compare", "#/compare", 1),
+    ("glossary", "#/glossary", 1),
+    ("gloss", "#/glossary", 1),
+    ("find a bug", "#/find", 1),
+    ("What if the leader dies?", "raft-roles", 3),
+    ("What if the leader dies?", "half-done-write", 3),
+    ("the master crashed", "raft-roles", 3),
+    ("Raft vs Paxos", "three-answers", 1),
+    ("2f+1", "2f+1", 2),
+    ("2f + 1", "learn/quorums", 2),
+    ("membership change", "members-all-at-once", 2),
+    ("How many nodes do I need?", "how-many-nodes", 2),
+    ("what is a quorum?", "quorum", 2),
+    ("split-brain", "split-brain", 3),
+    ("Figure 8", "scenario=figure-8", 3),
+    ("figure 8", "raft-figure-8", 2),
+    ("stale reads", "raft-reads", 3),
+    ("how are leaders elected", "raft-roles", 3),
+    ("compacting logs", "raft-snapshots", 3),
+    ("append entries", "AppendEntries", 2),
+    ("pre vote", "raft-disruptive", 2),
+    ("linearizabilty", "linearizability", 2),
+    ("k8s", "etcd-kubernetes", 2),
+    ("adding a server", "members-one-by-one", 3),
+    ("lesson 7", "learn/flp", 1),
+    ("persist votedFor", "rule=raft.persist-vote", 3),
+    ("fencing tokens and bananas", "zookeeper-fencing", 2),
+    ("losing a store", "scenario=losing-a-store", 1),
+];
+
+/// Questions in the reader's own words, for which the ranking was not tuned. A result among the first three counts.
+const QUESTIONS: &[(&str, &str, &str)] = &[
+    ("en", "why does raft use random timeouts", "raft-split-vote"),
+    ("en", "can a follower serve reads?", "raft-reads"),
+    ("en", "Is it safe to run a 4 node cluster?", "learn/quorums"),
+    ("en", "what happens during a network split", "raft-partitions"),
+    ("en", "my etcd writes are slow", "where-3-ms-go"),
+    ("en", "how do I put this on my website", "#/studio"),
+    ("en", "duplicate requests after retrying", "raft-retries"),
+    ("en", "difference between zookeeper and etcd", "three-answers"),
+    ("en", "log keeps growing", "raft-snapshots"),
+    ("en", "when can an entry be overwritten", "scenario=figure-8"),
+    ("en", "proposers keep interrupting each other", "paxos-duel"),
+    ("en", "how does cockroach shard data", "multi-raft-cockroach"),
+    ("en", "zookeper locks", "zookeeper-recipes"),
+    ("en", "is consensus impossible?", "learn/flp"),
+    ("en", "what must be written to disk before replying", "raft-on-disk"),
+    ("en", "malicious nodes", "Byzantine fault"),
+    ("de", "Wie füge ich einen Server hinzu?", "members-one-by-one"),
+    ("de", "Warum ungerade Anzahl von Knoten?", "learn/quorums"),
+    ("de", "veraltete Daten lesen", "raft-reads"),
+    ("de", "Unterschied zwischen Raft und Paxos", "three-answers"),
+    ("de", "verteilte Sperren", "zookeeper-recipes"),
+    ("es", "¿Cuántos nodos necesito?", "how-many-nodes"),
+    ("es", "¿Cómo funciona Paxos?", "paxos-two-phases"),
+    ("es", "dos líderes a la vez", "scenario=isolated-leader"),
+    ("es", "¿por qué son lentas las escrituras?", "where-3-ms-go"),
+];
+
+const GERMAN: &[Case] = &[
+    ("Leader fällt aus?", "raft-roles", 3),
+    ("Leader faellt aus", "half-done-write", 3),
+    ("Mehrheit", "learn/quorums", 3),
+    ("Mehrheiten", "majority", 3),
+    ("Leaderwahl", "raft-roles", 3),
+    ("Einbetten", "#/studio", 1),
+    ("Raft Labor", "#/lab/raft", 1),
+    ("Wie viele Knoten?", "how-many-nodes", 3),
+    ("clustergrosse", "how-many-nodes", 1),
+    ("What if the leader dies?", "raft-roles", 3),
+];
+
+const SPANISH: &[Case] = &[
+    ("¿Qué pasa si cae el líder?", "raft-roles", 3),
+    ("mayoría", "learn/quorums", 3),
+    ("eleccion de lider", "raft-roles", 3),
+    ("eleccio\u{301}n de li\u{301}der", "raft-roles", 3),
+    ("glosario", "#/glossary", 1),
+    ("partición de red", "raft-partitions", 3),
+];
+
+fn index(tag: &str) -> Index {
+    if let Ok(text) = std::fs::read_to_string(format!("content/languages/{tag}.toml")) {
+        assert!(install(&File::read(&text).unwrap().compiled()));
+    }
+    Index::new(tag)
+}
+
+fn name(document: &Document) -> &str {
+    if document.kind == Kind::Term { &document.title } else { &document.address }
+}
+
+/// Describes each case whose expected result is not near the top.
+fn missed(tag: &str, cases: &[Case]) -> Vec<String> {
+    let index = index(tag);
+    let mut missed = Vec::new();
+    for (query, expected, rank) in cases {
+        let found: Vec<&str> = index.search(query).into_iter().map(name).collect();
+        let is_expected =
+            |it: &&str| it == expected || (it.starts_with('#') && it.ends_with(expected));
+        if !found.iter().take(*rank).any(is_expected) {
+            missed.push(format!("{query}: {expected} is not in the top {rank} of {found:?}"));
+        }
+    }
+    missed
+}
+
+#[test]
+fn english_questions_find_their_answers() {
+    assert_eq!(missed("en", ENGLISH), [""; 0]);
+}
+
+#[test]
+fn german_questions_find_their_answers() {
+    assert_eq!(missed("de", GERMAN), [""; 0]);
+}
+
+#[test]
+fn spanish_questions_find_their_answers() {
+    assert_eq!(missed("es", SPANISH), [""; 0]);
+}
+
+#[test]
+fn three_in_four_questions_in_the_readers_own_words_find_their_answers() {
+    let cases = |tag: &str| -> Vec<Case> {
+        QUESTIONS.iter().filter(|it| it.0 == tag).map(|it| (it.1, it.2, 3)).collect()
+    };
+    let missed = ["en", "de", "es"].map(|tag| missed(tag, &cases(tag))).concat();
+    assert!(missed.len() * 4 <= QUESTIONS.len(), "{}", missed.join("\n"));
+}
+
+#[test]
+fn every_document_is_found_by_its_title_and_leads_to_a_page() {
+    let index = index("en");
+    for document in documents::all() {
+        let found = index.search(&format!("{} {}", document.title, document.subject));
+        assert!(found.iter().any(|it| name(it) == name(&document)), "{document:?}");
+        assert_eq!(Route::parse(&document.address).problem(), None, "{document:?}");
+    }
+    for (question, address) in EXAMPLES {
+        let found = index.search(question);
+        assert!(found.iter().take(3).any(|it| address.starts_with(&it.address)), "{question}");
+    }
+}
+
+#[test]
+fn a_query_without_a_known_word_finds_nothing() {
+    let index = index("de");
+    for query in [
+        "",
+        " ?! ",
+        "what is the",
+        "was ist das",
+        "xylophone",
+        "日本語",
+        "\u{301}",
+        &"ßq".repeat(5_000),
+    ] {
+        assert!(index.search(query).is_empty(), "{query}");
+    }
+}
