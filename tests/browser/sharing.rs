@@ -338,7 +338,7 @@ fn labs_accidents_and_events_are_found() {
         if let Some(preset) = &lab.preset {
             field.clear().await?;
             field.send_keys(preset.title).await?;
-            page.press(&format!(".sheet .links a[href*='scenario={}']", preset.name)).await?;
+            page.press(&format!(".results a[href*='scenario={}']", preset.name)).await?;
             page.until("the preset", &preset.is_open()).await?;
         }
         Ok(())

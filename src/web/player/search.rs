@@ -1,86 +1,107 @@
-//! The search for pages, lessons, scenarios and terms.
+//! The Search sheet. The index and the ranking are a chunk of their own, which loads while the reader starts to type.
 
-use crate::language::{is_translating, lookup, tr};
-use crate::lesson::course::{ABOUT, ASKED, TERMS, headword, lessons};
-use crate::presets::PRESETS;
+mod results;
+
+use crate::language::tr;
 use crate::web::action::CommonTask;
-use crate::web::site;
+use crate::web::browser;
+use crate::web::browser::lazy::{Arrival, Chunks};
+use crate::web::dom_events;
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// True if every word of a query begins some word of the text. A plural also finds its singular.
-fn finds(query: &str, text: &str) -> bool {
-    let words = |text: &str| -> Vec<String> {
-        let text = text.to_lowercase();
-        text.split(|c: char| !c.is_alphanumeric()).map(str::to_string).collect()
-    };
-    let text = words(text);
-    let has = |word: &String| {
-        let stem = if word.len() > 3 { word.trim_end_matches('s') } else { word };
-        text.iter().any(|it| it.starts_with(stem))
-    };
-    words(query).iter().all(has)
-}
+const FIELD: &str = ".sheet input[type=search]";
+const RESULT: &str = ".results a";
 
 /// The search field and its results. `events` lists the matches in the current run, if the page has one.
 pub fn search(query: &str, events: Option<Html>) -> Html {
+    let query = query.trim();
     html! {
-        <>
+        <div class="searching" onkeydown={|event| follow_key(&event)}>
             <label class="find">
                 <span class="sr">{ tr!("Search lessons, labs, scenarios, terms and events") }</span>
-                <input type="search" class="field" placeholder={tr!("For example: leader dies")} autocomplete="off"
+                <input type="search" class="field" placeholder={tr!("Ask a question, or type a term")} autocomplete="off"
                     data-do={CommonTask::Search("{}".to_string())} />
             </label>
-            if !query.trim().is_empty() { { results(query.trim(), events) } }
-        </>
+            <Results query={query.to_string()} />
+            if !query.is_empty() { { events } }
+        </div>
     }
 }
 
-/// True if the page is in another language, which lacks this text. The search also lists what belongs to other pages.
-fn is_untranslated(text: &str) -> bool {
-    is_translating() && lookup(text) == text
+/// Opens the first result on Enter, and moves between the field and the results with the arrow keys.
+fn follow_key(event: &KeyboardEvent) {
+    let stops = gloo_utils::document().query_selector_all(&format!("{FIELD},{RESULT}"));
+    let Ok(stops) = stops else { return };
+    let stop = |index: u32| stops.get(index)?.dyn_into::<HtmlElement>().ok();
+    let target = dom_events::element(event.target());
+    let Some(index) = (0..stops.length()).find(|it| stop(*it).as_deref() == target.as_ref()) else {
+        return;
+    };
+    match (&*event.key(), stop(index + 1), index.checked_sub(1).and_then(stop)) {
+        _ if event.is_composing() => return,
+        ("Enter", Some(first), None) if browser::find(".results.matched").is_some() => {
+            first.click()
+        }
+        ("ArrowDown", Some(next), _) | ("ArrowUp", _, Some(next)) => drop(next.focus()),
+        _ => return,
+    }
+    event.prevent_default();
 }
 
-fn results(query: &str, events: Option<Html>) -> Html {
-    let link = |address: String, name: &str, description: &str| {
-        html! { <li><a href={address} data-do="close"><b>{ name }</b><span>{ description }</span></a></li> }
-    };
-    let lessons = lessons().zip(ABOUT).zip(ASKED);
-    let lessons: Vec<Html> = lessons
-        .filter(|((entry, about), asked)| finds(query, &format!("{} {about} {asked}", entry.title)))
-        .map(|((entry, about), _)| {
-            let about = if is_untranslated(about) { "" } else { lookup(about) };
-            link(format!("#/learn/{}", entry.id), lookup(entry.title), about)
-        })
-        .collect();
-    let pages = [site::labs(), site::tools(), site::teaching()].into_iter().flatten();
-    let pages = pages.filter(|page| finds(query, &format!("{} {}", page.title, page.keywords)));
-    let presets = PRESETS.iter().filter(|preset| finds(query, preset.text)).map(|preset| {
-        let address = format!("#/lab/{}?scenario={}", preset.protocol, preset.name);
-        link(address, lookup(&preset.title()), lookup(&preset.about()))
-    });
-    let pages: Vec<Html> =
-        pages.map(|page| link(page.address, page.title, page.description)).chain(presets).collect();
-    let terms: Vec<_> = TERMS.iter().filter(|(name, _)| finds(query, name)).collect();
-    let is_empty = lessons.is_empty() && terms.is_empty() && pages.is_empty();
-    html! {
-        <>
-            if !lessons.is_empty() {
-                <h3>{ tr!("Lessons") }</h3>
-                <ul class="links">{ for lessons }</ul>
+#[derive(PartialEq, Properties)]
+struct Props {
+    query: AttrValue,
+}
+
+/// Loads the search's code, and draws the results again only when the query changes.
+#[derive(Default)]
+struct Results {
+    chunks: Chunks,
+    draw: Option<results::Draw>,
+}
+
+enum Message {
+    Load,
+    Loaded(Arrival),
+}
+
+impl Component for Results {
+    type Message = Message;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let mut results = Results::default();
+        Component::update(&mut results, ctx, Message::Load);
+        results
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        match message {
+            Message::Load => {
+                self.chunks.try_again();
+                if let Some(loading) = self.chunks.request(results::CODE) {
+                    ctx.link().send_future(async { Message::Loaded(loading.await) });
+                }
             }
-            if !terms.is_empty() {
-                <h3>{ tr!("Glossary") }</h3>
-                if terms.iter().any(|(_, definition)| is_untranslated(definition)) { <p class="dim">{ tr!("Only in English") }</p> }
-                <dl class="terms">
-                    { for terms.iter().map(|(name, definition)| html! { <><dt>{ headword(lookup(name)) }</dt><dd>{ lookup(definition) }</dd></> }) }
-                </dl>
+            Message::Loaded(arrival) => {
+                self.chunks.insert(arrival);
+                self.draw = self.chunks.code(results::CODE).map(|prepare| prepare());
             }
-            if !pages.is_empty() {
-                <h3>{ tr!("Labs and scenarios") }</h3>
-                <ul class="links">{ for pages }</ul>
-            }
-            if is_empty && events.is_none() { <p class="dim" role="status">{ tr!("Nothing matches these words.") }</p> }
-            { events }
-        </>
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        match &self.draw {
+            Some(draw) => draw(&ctx.props().query),
+            // A click on the apology's button retries the download.
+            None => html! {
+                <div aria-busy={self.chunks.is_loading().then_some("true")} onclick={ctx.link().callback(|_| Message::Load)}>
+                    { self.chunks.apology() }
+                </div>
+            },
+        }
     }
 }

@@ -1,0 +1,74 @@
+//! The list of search results, and the example questions that stand in for an empty list.
+
+use crate::language::{ENGLISH, is_translating, lookup, tr};
+use crate::lesson::course::headword;
+use crate::web::browser::lazy::lazy;
+use crate::web::language;
+use crate::web::search::documents::{Document, EXAMPLES, Kind};
+use crate::web::search::ranking::Index;
+use yew::prelude::*;
+
+/// Draws the results for a query.
+pub type Draw = Box<dyn Fn(&str) -> Html>;
+
+lazy!(CODE: fn() -> Draw, search, include_str!("../../../../static/search.css"), prepare);
+
+fn prepare() -> Draw {
+    let index = Index::new(&language::present());
+    Box::new(move |query| results(query, &index.search(query)))
+}
+
+fn results(query: &str, found: &[&Document]) -> Html {
+    let status = match found.len() {
+        _ if query.is_empty() => String::new(),
+        0 => tr!("No page, lesson, term or scenario matches these words.").to_string(),
+        1 => tr!("1 result").to_string(),
+        count => tr!("{count} results", count),
+    };
+    let example = |(question, address): &(&'static str, &'static str)| {
+        html! { <li><a href={*address} data-do="close"><b>{ lookup(question) }</b></a></li> }
+    };
+    html! {
+        <div class={classes!("results", (!found.is_empty()).then_some("matched"))}>
+            <p class={if found.is_empty() { "mid" } else { "sr" }} role="status">{ status }</p>
+            if found.is_empty() {
+                <h3>{ tr!("Try one of these questions") }</h3>
+                <ul class="links">{ for EXAMPLES.iter().map(example) }</ul>
+            } else {
+                <ol class="links">{ for found.iter().map(|it| result(it)) }</ol>
+            }
+        </div>
+    }
+}
+
+fn result(document: &Document) -> Html {
+    let Document { kind, address, title, description, subject, .. } = document;
+    let label = match kind {
+        Kind::Page => tr!("Page"),
+        Kind::Lesson => tr!("Lesson"),
+        Kind::Term => tr!("Glossary"),
+        Kind::Scenario => tr!("Scenario"),
+        Kind::Comparison => tr!("Compare"),
+        Kind::Experiment => tr!("Performance"),
+        Kind::Rule => tr!("Find a bug"),
+    };
+    let label = if subject.is_empty() {
+        label.to_string()
+    } else {
+        format!("{label} · {}", lookup(subject))
+    };
+    // The results include pages that have not been translated.
+    let lang = |text: &str| (is_translating() && lookup(text) == text).then_some(ENGLISH);
+    let name =
+        if *kind == Kind::Term { headword(lookup(title)) } else { lookup(title).to_string() };
+    let has_description =
+        !description.is_empty() && (*kind == Kind::Term || lang(description).is_none());
+    html! {
+        <li class={(*kind == Kind::Term).then_some("defined")}>
+            <a href={address.clone()} data-do="close">
+                <b lang={lang(title)}>{ name }</b><small>{ label }</small>
+                if has_description { <span lang={lang(description)}>{ lookup(description) }</span> }
+            </a>
+        </li>
+    }
+}
