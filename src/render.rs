@@ -13,6 +13,7 @@ pub mod etcd;
 mod flatten;
 pub mod fleet;
 pub(crate) mod flow;
+mod footer;
 mod gauges;
 pub mod layout;
 pub mod members;

@@ -16,14 +16,16 @@ type Line = (&'static str, i32, String);
 fn sizes(frame: Frame) -> (&'static str, i32, i32, i32, usize) {
     match frame.width {
         WIDE.. => ("large", 800, 250, 340, 24),
-        640.. => ("", 520, 210, 200, 20),
-        _ => ("small", 330, 160, 80, 15),
+        _ => ("", 520, 210, 200, 20),
     }
 }
 
 /// Draws the bracket, with the count, its subject and the quorum size next to it. Any phases are listed above the count.
 pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     let (rows, frame) = (layout.rows, layout.frame);
+    if let Some(footer) = rows.footer {
+        return footer.count(counted, frame);
+    }
     let (size, large, small, gap, letters) = sizes(frame);
     let nodes: Vec<i32> = counted.counted().iter().map(|node| rows.middle(node.index())).collect();
     let (top, bottom) = (nodes.iter().min(), nodes.iter().max());
@@ -35,7 +37,7 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     lines.extend(wrap("subject", &counted.subject()).chain(wrap("enough", &counted.enough)));
     let height = |lines: &[Line]| lines.iter().map(|(_, height, _)| height).sum::<i32>();
     let mut phases: Vec<Line> = scene.phases().iter().map(|it| phase(it, small)).collect();
-    if frame.is_narrow() || height(&lines) + height(&phases) + 2 * small > tenths(frame.height) {
+    if height(&lines) + height(&phases) + 2 * small > tenths(frame.height) {
         phases.clear();
     }
     if !phases.is_empty() {

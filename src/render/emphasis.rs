@@ -119,6 +119,11 @@ impl Emphasis {
         self.range
     }
 
+    /// True if the picture counts nothing.
+    pub(crate) fn hides_count(&self) -> bool {
+        self.count == Counted::None
+    }
+
     /// Sets the count and the extras of a scene. Call it on every scene that a stage gets, including the previous one.
     pub fn apply(&self, scene: &mut Scene) {
         if *self == Emphasis::default() {
@@ -141,7 +146,7 @@ impl Emphasis {
         }
         let extras = &mut scene.extras;
         (extras.values, extras.timeouts) = (Some(self.values), self.timeouts);
-        (extras.index, extras.hides_count) = (self.index, self.count == Counted::None);
+        (extras.index, extras.hides_count) = (self.index, self.hides_count());
         if let Counted::Kind(kind) = self.count {
             extras.kind = Some(kind);
         }
@@ -254,3 +259,6 @@ impl Counted {
         })
     }
 }
+
+#[cfg(test)]
+mod tests;

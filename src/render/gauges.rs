@@ -6,6 +6,7 @@ use super::node::{latest_view, shortened};
 use super::{Anchor, Form, Length, Point, Shape, hue};
 use crate::language::tr;
 use crate::protocol::time::Micros;
+use crate::session::consequences::Mark;
 use crate::session::scene::{MessageEnd, NodeScene, Scene, TimerScene};
 
 /// The height of a bar, the width of a letter, and the space between a bar and its label.
@@ -33,7 +34,13 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, clock: Micros) -> Vec<Shape
         && !layout.is_row
         && scene.service.is_none()
         && scene.nodes.iter().all(|node| node.part.is_none());
-    let nodes = scene.nodes.iter().enumerate().filter(|(_, node)| has_rows && node.up);
+    // The tag of an overwritten entry takes the same line.
+    let is_tagged = |index: usize| {
+        let mut marks = scene.consequences.marks.iter();
+        marks.any(|mark| matches!(mark, Mark::Entry { node, .. } if *node == index))
+    };
+    let nodes = scene.nodes.iter().enumerate();
+    let nodes = nodes.filter(|(index, node)| has_rows && node.up && !is_tagged(*index));
     let line = |(index, node): (usize, &NodeScene)| {
         let all = [
             lease(node, clock),
@@ -54,26 +61,32 @@ fn line(
     layout: &Layout,
 ) -> Vec<Shape> {
     let rows = layout.rows;
-    let (mut x, right) = rows.log;
+    let (mut x, right) = (rows.log.0, rows.log.1.max(rows.mark));
     let room = rows.pitch - rows.cell();
     // Until some node has an entry, the gauges take the place of the logs.
     let has_logs = scene.nodes.iter().filter_map(latest_view).any(|view| !view.log.is_empty());
     let below = if has_logs { rows.cell() / 2 + (room / 2).min(110) } else { 0 };
     let y = (rows.middle(index) + below).min(tenths(layout.frame.height) - 50);
-    let full =
-        u64::try_from(((right - x) / 4).min(if has_logs { 900 } else { 1_800 })).unwrap_or(0);
+    if !has_logs && rows.role.is_some() {
+        // The longest captions reach into the first column.
+        x += 2 * SPACE;
+    }
+    let full = match has_logs || layout.frame.is_narrow() {
+        true => ((right - x) / 4).min(900),
+        false => ((right - x) / 2).min(2_400),
+    };
     let mut all = Vec::new();
     for (number, Gauge { class, label, bar }) in gauges.enumerate() {
-        if let Some((length, filled)) = bar.filter(|_| x + full as i32 <= right) {
+        if let Some((length, filled)) = bar.filter(|_| x + full <= right) {
             let rect = |key: &str, share: u64| {
-                let width = Length((full * share / 1_000) as i32);
+                let width = Length(full * share as i32 / 1_000);
                 let form = Form::Rect { width, height: Length(BAR), corner: Length(BAR / 2) };
                 Shape::new(key, key, Point::default(), form)
             };
             let parts = vec![rect("whole", length), rect("filled", filled.min(length))];
             let (key, at) = (format!("timer-{index}-{number}"), Point::new(x, y - BAR / 2));
             all.push(Shape::new(key, format!("span {class}"), at, Form::Group { parts }));
-            x += full as i32 + SPACE;
+            x += full + SPACE;
         }
         let letters = usize::try_from((right - x) / LETTER).unwrap_or_default();
         if letters >= 5 && (room >= LINE || !has_logs) {

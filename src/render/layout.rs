@@ -1,5 +1,6 @@
 //! The places in a picture: the nodes, the links between them, and beside each node its row.
 
+use super::footer::Footer;
 use super::partition::Areas;
 use super::{Anchor, Form, Frame, Point};
 use crate::protocol::cluster::NodeSet;
@@ -64,6 +65,8 @@ pub struct Rows {
     pub mark: i32,
     /// The bracket that holds them together.
     pub bracket: i32,
+    /// The last line of a narrow stage.
+    pub(crate) footer: Option<Footer>,
     /// How far each row is from its usual place, because a partition groups the rows by side.
     pub(crate) shifts: [i32; NODES_MAX as usize],
 }
@@ -107,6 +110,7 @@ impl Rows {
             log: (0, 0),
             mark: 0,
             bracket: 0,
+            footer: None,
             shifts: Default::default(),
         }
     }
@@ -137,7 +141,8 @@ impl Rows {
 
     /// The height of an entry.
     pub fn cell(self) -> i32 {
-        (self.pitch - 80).clamp(160, 330)
+        // Where it can, an entry leaves room for a line of text below it.
+        (self.pitch - 80).min((self.pitch - 140).max(240)).clamp(160, 330)
     }
 }
 

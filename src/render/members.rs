@@ -28,12 +28,16 @@ pub static MEMBERS: Stage = Stage {
 /// The minimum width that leaves room for titles on the left.
 const WITH_TITLES: u32 = 640;
 
+/// The minimum height at which those titles stay clear of the clients.
+const WITH_TITLES_HIGH: u32 = 280;
+
 /// The width of those titles.
 const TITLES: i32 = 1_400;
 
 /// The space for the words after a count.
 const WORDS: i32 = 2_000;
 const WORDS_NARROW: i32 = 1_700;
+const WORDS_ONE_LINE: i32 = 2_400;
 
 /// The maximum radius of a node, and the maximum distance between two nodes.
 const RADIUS: i32 = 340;
@@ -283,15 +287,23 @@ fn bracket(
     let (have, of) = (group.counted.len(), group.nodes.len());
     let (size, height, letter) = match heights.bracket {
         900.. if !is_narrow => ("", 480, 240),
-        _ => ("small", 310, 155),
+        450.. => ("small", 310, 155),
+        _ => ("tiny", 170, 95),
     };
     let base = top + depth + height + if heights.bracket < 900 { 10 } else { 90 };
     let number = if is_asked { tr!("{have} of {of}", have, of) } else { of.to_string() };
     let side = letter * count(number.chars().count()) / 2 + 130;
     // The number is centered on its bracket, as long as the words after it stay inside the picture.
-    let words = if is_narrow { WORDS_NARROW } else { WORDS };
+    let is_one_line = size == "tiny";
+    let words = if is_one_line {
+        WORDS_ONE_LINE
+    } else if is_narrow {
+        WORDS_NARROW
+    } else {
+        WORDS
+    };
     let middle = ((first + last - words) / 2).min(tenths(layout.frame.width) - side - words);
-    let middle = middle.max(side + 200 + if is_narrow { 0 } else { TITLES });
+    let middle = middle.max(side + 180 + if is_narrow { 0 } else { TITLES });
     // Each counted node gets a dot.
     let dot =
         |node: NodeId| format!("M{}h0", Point::new(layout.places[node.index()].x.0, top + depth));
@@ -303,8 +315,10 @@ fn bracket(
     ];
     let subject = if is_asked { &group.subject } else { tr!("members") };
     let title = lookup(&group.title);
-    // A narrow picture has no column of titles, so the title takes the place of the verdict.
-    let lines = match (is_narrow, is_asked) {
+    // Without room for the title on the left, it takes the place of the verdict.
+    let has_title = size.is_empty() && layout.frame.height >= WITH_TITLES_HIGH;
+    let lines = match (!has_title, is_asked) {
+        _ if is_one_line => [("", String::new()), ("axis", format!("{title}: {subject}"))],
         (true, _) => [("subject", title.to_string()), ("axis", subject.to_string())],
         (false, true) => [("subject", subject.to_string()), ("enough", verdict(have, of))],
         (false, false) => [("", String::new()), ("subject", subject.to_string())],
@@ -325,7 +339,7 @@ fn bracket(
         let data = "M-9 1-3 7 9-6".to_string();
         parts.push(Shape::new("tick", "tick", tick, Form::Path { data }));
     }
-    if !is_narrow {
+    if has_title {
         let at_left = Point::new(200, base - 40);
         parts.push(Shape::text("title", "role now", at_left, Anchor::Start, title));
     }

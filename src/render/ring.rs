@@ -3,13 +3,15 @@
 use super::layout::{Beside, Layout, Rows, count, tenths};
 use super::partition::{self, Areas, Bands};
 use super::stage::Stage;
-use super::{Anchor, Frame, Point, node, rows};
+use super::{Anchor, Frame, Point, footer, node, rows};
 use crate::protocol::cluster::NodeSet;
 use crate::session::scene::{NodeScene, Scene};
 
 /// The ring, the logs, and what counts.
 pub static RING: Stage = Stage {
-    layout,
+    layout: |scene, frame, beside| {
+        footer::below(scene, frame, beside, &|frame| layout(scene, frame, beside))
+    },
     beside: |scene, layout, seen| {
         partition::behind(scene, layout, rows::shapes(scene, layout, seen))
     },
@@ -32,6 +34,9 @@ pub const WIDE: u32 = 1_100;
 /// The greatest radius of a node that has all the room.
 const LARGE: i32 = 500;
 
+/// The greatest distance between the rows of a small cluster.
+const PITCH_LARGE: i32 = 1_600;
+
 fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     let has_long_name = scene.nodes.iter().any(|node| node::is_long(&node.name, 200));
     let foot = if has_long_name { FOOT_WITH_NAME - FOOT } else { 0 };
@@ -46,7 +51,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
 
 /// Lays out the nodes as one ring, or as one ring in each band of a partition.
 fn rings(scene: &Scene, frame: Frame, beside: Beside, bands: Option<&Bands>) -> Layout {
-    let size = scene.nodes.len();
+    let (size, has_logs) = (scene.nodes.len(), matches!(beside, Beside::All | Beside::Logs));
     // Beside a lesson the ring gives way, so that four entries fit: if it can spare the room, or entries carry whole ballots.
     let is_tight = matches!(beside, Beside::All)
         && (WITH_ROLES..WIDE).contains(&frame.width)
@@ -56,12 +61,24 @@ fn rings(scene: &Scene, frame: Frame, beside: Beside, bands: Option<&Bands>) -> 
     let is_long = |node: &NodeScene| node::is_long(&node.name, rows.radius());
     let foot = if scene.nodes.iter().any(is_long) { FOOT_WITH_NAME } else { FOOT };
     let rows = bands.map_or(Rows::between(HEAD, tenths(frame.height) - foot, size), |it| it.rows);
+    // Up to three nodes would fill only a corner of a lesson's stage, so they are drawn larger.
+    let is_large = size <= 3 && bands.is_none() && has_logs && !frame.is_narrow() && !is_tight;
+    let rows = match is_large {
+        true => {
+            let (height, pitch) = (tenths(frame.height) - foot, PITCH_LARGE * count(size));
+            let margin = (height - HEAD - pitch).max(0) / 2;
+            Rows::spread(HEAD + margin, height - margin, size)
+        }
+        false => rows,
+    };
+    let wider = if is_large && beside == Beside::Logs { tenths(frame.width) / 10 } else { 0 };
     let rows = match beside {
         Beside::All => columns(frame, rows, is_tight),
         Beside::Logs => {
             let rows = columns(frame, rows, is_tight);
             let right = tenths(frame.width) - 200;
-            Rows { log: (rows.log.0, right), mark: right, ..rows }
+            let role = rows.role.map(|role| role + wider);
+            Rows { role, log: (rows.log.0 + wider, right), mark: right, ..rows }
         }
         Beside::Writes => {
             Rows { log: (tenths(frame.width) * 57 / 100, tenths(frame.width) - 100), ..rows }
@@ -71,7 +88,7 @@ fn rings(scene: &Scene, frame: Frame, beside: Beside, bands: Option<&Bands>) -> 
     };
     let (left, right) = (
         if frame.is_narrow() { 40 } else { tenths(frame.width) / 40 },
-        end(frame, beside, is_tight),
+        end(frame, beside, is_tight) + wider,
     );
     // A band keeps its left end free for clients.
     let left = left + bands.map_or(0, |_| if right >= 4_000 { 1_300 } else { 360 });
@@ -79,6 +96,7 @@ fn rings(scene: &Scene, frame: Frame, beside: Beside, bands: Option<&Bands>) -> 
         Beside::Nothing => (rows.pitch * 2 / 5).min(LARGE).min((right - left) / 8),
         _ if frame.is_narrow() => rows.radius().min(260),
         _ if is_tight => rows.radius().min(340),
+        _ if is_large => rows.radius().max((rows.pitch / 3).min(LARGE).min((right - left) / 7)),
         _ => rows.radius(),
     };
     // The badges of the outermost nodes need a little more than the nodes.
@@ -139,11 +157,11 @@ fn columns(frame: Frame, rows: Rows, is_tight: bool) -> Rows {
     let (beside, mark) = match frame.width {
         WIDE.. => (3_500, 520),
         640.. => (1_900, 340),
-        _ => (1_220, 320),
+        _ => (0, 160),
     };
     let role = (frame.width >= WITH_ROLES).then_some(ring + if is_tight { 160 } else { 400 });
     let bracket = width - beside;
-    let beside_marks = if frame.is_narrow() { bracket - 110 } else { bracket - mark - 220 };
+    let beside_marks = if frame.is_narrow() { bracket - 2 * mark } else { bracket - mark - 220 };
     let log = (role.map_or(ring + 60, |role| role + 1_250), beside_marks);
     Rows { role, log, mark: bracket - mark, bracket, ..rows }
 }

@@ -1,7 +1,7 @@
 //! Each node's log, in a row next to the node. An entry is solid if the node knows that it is committed, and the row has
 //! a mark if the node is counted. An entry that is not on disk yet is only an outline.
 
-use super::layout::{Beside, Layout, Rows, count, tenths};
+use super::layout::{Beside, Layout, Rows, count};
 use super::node::latest_view;
 use super::stage::Seen;
 use super::target::Target;
@@ -27,14 +27,15 @@ const GAP: i32 = 30;
 const WIDEST: i32 = 900;
 const FEWEST: i32 = 3;
 
-/// The minimum width of an entry without its number, including its gap.
-const PACKED: i32 = 420;
+/// The width of an entry on a narrow stage, including its gap. It fits "no-op" without its number.
+const PACKED: i32 = 490;
 
 /// The number of letters beyond which an entry gets no wider.
 const LETTERS: i32 = 9;
 
 /// The radius of a mark.
 const MARK: i32 = 160;
+const MARK_NARROW: i32 = 110;
 
 /// The entries that are drawn, and their positions.
 struct Columns {
@@ -55,25 +56,18 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
         Beside::Nothing => return Vec::new(),
     }
     let mut all = if layout.is_partitioned() { Vec::new() } else { lines(scene, layout.rows) };
-    // A narrow picture shows either entries or marks, depending on what the headline counts.
-    let has_both = !layout.frame.is_narrow();
     let counted = scene.count.as_ref().filter(|_| layout.beside == Beside::All);
-    let counts_marks = counted.is_some_and(|counted| counted.entry.is_none());
-    if has_both || !counts_marks {
-        let columns = Columns::new(scene, layout, selected);
-        let stop = columns.stop(scene, selected);
-        all.push(columns.head(layout));
-        all.extend(values::shapes(scene, before, layout, columns.right));
-        let nodes = scene.nodes.iter().enumerate();
-        all.extend(
-            nodes.map(|(place, node)| columns.row(scene, place, node, layout.rows, (before, stop))),
-        );
-    }
+    let columns = Columns::new(scene, layout, selected);
+    let stop = columns.stop(scene, selected);
+    all.push(columns.head(layout));
+    all.extend(values::shapes(scene, before, layout, columns.right));
+    let nodes = scene.nodes.iter().enumerate();
+    all.extend(
+        nodes.map(|(place, node)| columns.row(scene, place, node, layout.rows, (before, stop))),
+    );
     if let Some(counted) = counted {
-        if has_both || counts_marks {
-            let nodes = 0..scene.nodes.len();
-            all.extend(nodes.filter_map(|place| mark(scene, (counted, before), place, layout)));
-        }
+        let nodes = 0..scene.nodes.len();
+        all.extend(nodes.filter_map(|place| mark(scene, (counted, before), place, layout)));
         if !layout.partition.replaces_count() {
             all.extend(tally::shapes(scene, counted, layout));
         }
@@ -177,26 +171,16 @@ fn lines(scene: &Scene, rows: Rows) -> Vec<Shape> {
 
 impl Columns {
     fn new(scene: &Scene, layout: &Layout, selected: Option<Target>) -> Columns {
-        // A gap is visible only next to other entries. On a phone, the entries omit their numbers and use the count's
-        // space.
-        let has_gap = |node: &NodeScene| covered(node) + (log(node).len() as u64) < end(node);
-        let is_packed = layout.frame.is_narrow() && scene.nodes.iter().any(has_gap);
         let entries = || scene.nodes.iter().filter_map(latest_view).flat_map(|view| &view.log);
         let needs = |cell: &LogCell| {
             let letters = |text: &str| count(text.chars().count());
             SMALL * letters(&cell.number) + LETTER * letters(&cell.label).min(LETTERS)
         };
         let (left, right) = layout.rows.log;
-        let right = if is_packed && scene.count.is_none() {
-            tenths(layout.frame.width) - GAP
-        } else {
-            right
-        };
         let right = right - values::width(scene, layout);
-        let needed = if is_packed {
-            PACKED
-        } else {
-            AROUND + GAP + entries().map(needs).max().unwrap_or_default()
+        let needed = match layout.frame.is_narrow() {
+            true => PACKED,
+            false => AROUND + GAP + entries().map(needs).max().unwrap_or_default(),
         };
         // At least one entry is always shown, and the entries are widened to fill the available space.
         let ends = scene.nodes.iter().map(end);
@@ -292,7 +276,11 @@ impl Columns {
             // The log is not empty, but it ends before the first visible index.
             let at = Point::new(self.left, height / 2 + 44);
             let says = if rows.role.is_some() { tr!("ends at") } else { tr!("up to") };
-            parts.push(Shape::text("end", "lab2", at, Anchor::Start, format!("{says} {end}")));
+            let last = log.last().map(|cell| format!(": {}", written(&cell.label)));
+            let letters = usize::try_from((self.right - self.left) / 66).unwrap_or_default();
+            let says =
+                node::shortened(&format!("{says} {end}{}", last.unwrap_or_default()), letters);
+            parts.push(Shape::text("end", "lab2", at, Anchor::Start, says));
         }
         let class = if node.up { "row" } else { "row gone" };
         let at = Point::new(0, rows.middle(place) - height / 2);
@@ -378,7 +366,8 @@ fn mark(
         return None;
     }
     let rows = layout.rows;
-    let radius = Length(MARK.min(rows.pitch * 2 / 5));
+    let radius =
+        Length(if layout.frame.is_narrow() { MARK_NARROW } else { MARK }.min(rows.pitch * 2 / 5));
     let mut parts = vec![Shape::new("back", "c", Point::default(), Form::Circle { radius })];
     if is_known {
         let data = "M-5 .5-1.500 4 5-3.500".to_string();

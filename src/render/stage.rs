@@ -249,6 +249,9 @@ fn cut_mark(key: String, at: Point) -> Shape {
 /// The position of a client. Clients are stacked in the lower left corner, or side by side under a row of nodes, where
 /// the count takes the space above them.
 fn client_position(index: usize, layout: &Layout) -> Point {
+    if let Some((at, _)) = layout.rows.footer.and_then(|footer| footer.client(index)) {
+        return at;
+    }
     if let Some((_, at, _)) = layout.partition.clients.get(index) {
         return *at;
     }
@@ -275,6 +278,7 @@ fn fitting_exchange(client: &ClientScene, layout: &Layout) -> String {
     };
     let in_side = layout.partition.clients.iter().find(|(name, ..)| *name == client.name);
     let room = in_side.map_or(end - 460, |(.., room)| *room);
+    let room = layout.rows.footer.and_then(|footer| footer.client(0)).map_or(room, |it| it.1);
     let fits = |text: &String| count(text.chars().count()) * LETTER <= room;
     let reply = client.heard.as_deref().unwrap_or(tr!("waiting")).to_string();
     [exchange(client), reply].into_iter().find(fits).unwrap_or_default()

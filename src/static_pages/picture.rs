@@ -12,7 +12,6 @@ use crate::lesson::Detail;
 use crate::lesson::player::{Pending, Player};
 use crate::render::fleet::{self, Moment};
 use crate::render::layout::Beside;
-use crate::render::ring::RING;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::stylesheet::{Theme, stylesheet};
 use crate::render::{Frame, Shape, quorum, svg};
@@ -48,7 +47,8 @@ impl Drawn for Session {
         before.iter_mut().chain([&mut scene]).for_each(|scene| emphasis.apply(scene));
         let quorums = if player.outlines_quorums() { self.quorums() } else { Vec::new() };
         let sizes = SIZES.map(|(size, frame)| {
-            let beside = beside(&scene, frame, hides);
+            let hides_count = hides.contains(&Detail::Count) || emphasis.hides_count();
+            let beside = if hides_count { Beside::Logs } else { Beside::All };
             let mut shapes =
                 quorum::shapes(&scene, &quorums, &(stage.layout)(&scene, frame, beside));
             let params = StageParams { frame, clock: scene.now, selected: None, beside };
@@ -83,15 +83,6 @@ fn breakdown(session: &Session, player: &Player) -> Option<String> {
     });
     let (label, sizes) = (escaped(&strip.words()), sizes.collect::<String>());
     Some(format!("<div class=\"plot t1\" role=\"img\" aria-label=\"{label}\">{sizes}</div>"))
-}
-
-/// A narrow ring has room for either its logs or its count with a single entry. Its reader cannot select another entry, so
-/// the logs come first.
-fn beside(scene: &Scene, frame: Frame, hides: &[Detail]) -> Beside {
-    let is_ring = std::ptr::eq(stage::of(scene), &RING);
-    let mut views = scene.nodes.iter().flat_map(|node| &node.view);
-    let is_cramped = frame.is_narrow() && is_ring && views.any(|view| view.log.len() > 1);
-    if is_cramped || hides.contains(&Detail::Count) { Beside::Logs } else { Beside::All }
 }
 
 /// Names what the live lesson shows outside the picture or on hover: violated invariants and the messages in flight.

@@ -44,6 +44,7 @@ fn letter(class: &str) -> (i32, i32) {
     let has = |word: &str| class.split(' ').any(|known| known == word);
     match () {
         () if has("of") && has("large") => (720, 360),
+        () if has("of") && has("tiny") => (180, 95),
         () if has("of") && has("small") => (310, 155),
         () if has("of") => (480, 240),
         () if has("sum") && has("small") => (140, 76),

@@ -98,7 +98,11 @@ impl Drawing {
         pointer: &Pointer,
         look: Option<Look>,
     ) {
-        let kind = host.map_or(Beside::All, LabHost::beside);
+        let emphasis = host.map(LabHost::emphasis).unwrap_or_default();
+        let kind = match host.map_or(Beside::All, LabHost::beside) {
+            Beside::All if emphasis.hides_count() => Beside::Logs,
+            kind => kind,
+        };
         if let Some(look) = look {
             (look.prepare)(&mut self.views, state, self.frame, kind);
         }
@@ -109,7 +113,6 @@ impl Drawing {
         // A node is marked as selected only while the panel is open.
         let selected = options.panel.map(|_| options.inspected_node);
         let (scene, clock) = state.on_stage();
-        let emphasis = host.map(LabHost::emphasis).unwrap_or_default();
         let scene = &self.emphasize(scene, &emphasis);
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
         let mut shapes = state.stage().shapes(scene, params);
