@@ -1,0 +1,163 @@
+//! Each word of an emphasis gives the picture that it promises, in runs like those of the lessons.
+
+use super::*;
+use crate::render::layout::Beside;
+use crate::render::stage::{self, Seen, StageParams};
+use crate::render::{Form, Frame, Shape};
+use crate::session::open::open_within;
+
+const LESSON: Frame = Frame { width: 846, height: 450 };
+const PHONE: Frame = Frame { width: 390, height: 300 };
+
+/// A has been elected and has replicated x←1.
+const WRITTEN: &str =
+    "timers manual\nnetwork manual\ntimeout A\nsettle\nrequest x=1\nsettle\nheartbeat A\nsettle\n";
+
+fn scene(script: &str, count: &str, extras: &[&str]) -> Scene {
+    let opened = open_within(script, None).unwrap_or_else(|error| panic!("{error}\n{script}"));
+    assert_eq!(opened.problems, [], "{script}");
+    let mut session = opened.session;
+    session.seek(session.last_step());
+    let (mut scene, extras) = (session.scene(), extras.iter().map(ToString::to_string));
+    Emphasis::parse(count, &extras.collect::<Vec<_>>()).unwrap().apply(&mut scene);
+    scene
+}
+
+fn count(script: &str, words: &str) -> String {
+    let count = scene(script, words, &[]).count;
+    count.map_or_else(String::new, |it| {
+        format!("{} of {} {}", it.counted().len(), it.of, it.subject())
+    })
+}
+
+/// All texts of a picture and the classes of its log cells, each followed by a bar.
+fn drawn(scene: &Scene, frame: Frame) -> String {
+    fn words(shape: &Shape) -> String {
+        match &shape.form {
+            Form::Group { parts } if shape.class.starts_with("cell memory") => {
+                format!("memory {}", parts.iter().map(words).collect::<String>())
+            }
+            Form::Group { parts } => parts.iter().map(words).collect(),
+            Form::Text { text, .. } => format!("{text}|"),
+            _ => String::new(),
+        }
+    }
+    let look = StageParams { frame, clock: scene.now, selected: None, beside: Beside::All };
+    stage::of(scene).picture(scene, Seen::default(), look).iter().map(words).collect()
+}
+
+#[track_caller]
+fn assert_draws(scene: &Scene, frame: Frame, expected: &[&str]) {
+    let drawn = drawn(scene, frame);
+    for text in expected {
+        assert!(drawn.contains(text), "no \"{text}\" in {drawn}");
+    }
+}
+
+#[test]
+fn errors_list_the_valid_words() {
+    let error = |count, extra: &str| Emphasis::parse(count, &[extra.to_string()]).unwrap_err();
+    assert!(error("ballots", "values").contains("votes, promises"));
+    assert!(error("replicas 0", "values").contains("replicas INDEX"));
+    assert!(error("none for A", "values").contains("remove \"for\""));
+    assert!(error("votes", "range r0").contains("values, timeouts"));
+    let emphasis = Emphasis::parse("votes for Z", &[]).unwrap();
+    assert!(emphasis.check(&scene("cluster raft 3", "", &[])).unwrap_err().ends_with("A, B, C"));
+}
+
+#[test]
+fn a_pending_read_is_counted_instead_of_an_old_write() {
+    let written = format!("cluster raft 5\nset reads read-index\n{WRITTEN}");
+    assert_eq!(count(&written, ""), "5 of 5 have x←1");
+    let pending = format!(
+        "{written}request get x\ndeliver A->B AppendEntries\ndeliver B->A AppendEntriesReply\n"
+    );
+    assert_eq!(count(&pending, ""), "2 of 5 confirmed the read");
+    assert_eq!(count(&pending, "replicas x=1"), "5 of 5 have x←1");
+    assert_eq!(count(&format!("{pending}settle"), "read"), "5 of 5 confirmed the read");
+}
+
+#[test]
+fn votes_and_promises_stay_after_the_election() {
+    let elected = |protocol| {
+        format!("cluster {protocol} 5\ncrash D\ncrash E\ntimers manual\ntimeout A\nrun 20ms\n")
+    };
+    assert_eq!(count(&elected("raft"), ""), "3 of 5 voted for A");
+    assert_eq!(count(&elected("multi-paxos"), ""), "3 of 5 promised 1.A");
+    let written = |protocol| elected(protocol) + "request x=1\nrun 20ms";
+    assert_eq!(count(&written("raft"), "votes"), "3 of 5 voted for A");
+    assert_eq!(count(&written("raft"), "votes for B"), "");
+    assert_eq!(count(&written("raft"), "up"), "3 of 5 running");
+    assert_eq!(count(&written("raft"), "none"), "");
+    assert_eq!(count(&written("multi-paxos"), "accepts"), "3 of 5 accepted x←1");
+    let zab = "cluster zab 3\nrun until leader = C\nrun 50ms";
+    assert_eq!(count(zab, "promises"), "3 of 3 promised epoch 1");
+    assert_eq!(count(zab, "synced"), "3 of 3 synced with C");
+}
+
+#[test]
+fn replicas_are_those_of_one_entry_on_disk() {
+    let diverged =
+        "cluster raft 3\ngiven A log=[1:x=1 1:y=2]\ngiven B log=[1:x=1 2:z=3]\ngiven C log=[1:x=1]";
+    assert_eq!(count(diverged, "replicas 1"), "3 of 3 have x←1");
+    assert_eq!(count(diverged, "replicas"), "1 of 3 has z←3");
+    assert_eq!(count(diverged, "replicas 2 for A"), "1 of 3 has y←2");
+    assert_eq!(count(diverged, "replicas q=9"), "0 of 3 have q←9");
+    let writing = format!("cluster raft 3\nset disk 1ms\n{WRITTEN}request y=2");
+    assert_eq!(count(&writing, "replicas"), "0 of 3 have y←2");
+    assert_draws(&scene(&writing, "", &[]), LESSON, &["memory 1|y←2|", "fsync|"]);
+}
+
+#[test]
+fn paxos_counts_promises_first_and_tells_values_apart() {
+    let promised = "cluster paxos 5\nnetwork manual\npropose P1 long_value_X\ndeliver P1->A1\ndeliver P1->A2\n";
+    assert_draws(&scene(promised, "", &[]), LESSON, &["2 of 5|promised|"]);
+    assert_draws(&scene(promised, "accepts", &[]), LESSON, &["0 of 5|accepted|"]);
+    let chosen = scene(&format!("{promised}settle\npropose P2 value_Y\nsettle"), "", &[]);
+    assert_draws(&chosen, PHONE, &["1.P1|X|", "5 of 5|accepted|chosen|"]);
+}
+
+#[test]
+fn a_lease_runs_out() {
+    let leased =
+        "cluster raft 5\nseed 36\nset reads lease\nrun until leader = A\nrun 110ms\nisolate A\n";
+    assert_draws(&scene(leased, "", &[]), LESSON, &["lease: "]);
+    assert_draws(&scene(&format!("{leased}run 200ms"), "", &[]), LESSON, &["no lease|"]);
+}
+
+#[test]
+fn timeouts_and_values_are_drawn_on_request() {
+    let fresh = scene("cluster raft 3", "", &["timeouts"]);
+    for node in &fresh.nodes {
+        let picked = node.timers[0].length.0.div_ceil(1_000);
+        assert_draws(&fresh, PHONE, &[&format!("timeout: {picked} ms|")]);
+    }
+    let stale = format!("cluster raft 3\n{WRITTEN}request x=2\nsettle");
+    assert!(!drawn(&scene(&stale, "", &[]), LESSON).contains("x = "));
+    assert_draws(&scene(&stale, "", &["values"]), LESSON, &["x = 2|x = 1|x = 1|"]);
+}
+
+#[test]
+fn a_phone_keeps_the_entries_the_count_and_the_clients() {
+    let script = format!(
+        "cluster raft 5\nset reads read-index\n{WRITTEN}request x=2\nsettle\nrequest get x as c2"
+    );
+    assert_draws(
+        &scene(&script, "", &[]),
+        PHONE,
+        &["x←1|", "x←2|", "confirmed the read|", "c2|waiting|"],
+    );
+}
+
+#[test]
+fn zab_names_its_sync_messages_and_shows_what_is_buffered() {
+    let reporting = "cluster zab 3\nset mode zookeeper\ntimers manual\nnetwork manual\nsettle\n\
+        timeout A finalize\ntimeout B finalize\ntimeout C finalize\nsettle\nrequest x=1\nsettle\n\
+        crash A\nrequest y=2\nsettle\nrestart A\ndeliver A->* Notification all\n\
+        deliver *->A Notification all\ndeliver A->C FOLLOWERINFO\ndeliver C->A LEADERINFO\n";
+    let after = |more| scene(&format!("{reporting}{more}"), "", &[]);
+    assert_draws(&after(""), LESSON, &["ACKEPOCH: lastZxid 1.1|", "✓ Discovery|"]);
+    assert_draws(&after("deliver A->C ACKEPOCH"), LESSON, &["awaits DIFF, PROPOSAL, "]);
+    let received = after("deliver A->C ACKEPOCH\ndeliver C->A DIFF\ndeliver C->A PROPOSAL");
+    assert_draws(&received, LESSON, &["memory 1.2|y←2|", "buffered in memory|"]);
+}
