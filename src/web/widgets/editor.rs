@@ -11,8 +11,8 @@ use crate::assist::values::Values;
 use crate::language::tr;
 use crate::link::few;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::web::browser::files;
 use crate::web::browser::lazy::load_protocols;
+use crate::web::browser::{self, files};
 use field::Field;
 use gloo_timers::callback::Timeout;
 use std::cell::Cell;
@@ -257,6 +257,8 @@ impl Component for Editor {
             Message::Paused => self.check(ctx, props.is_live && self.is_draft()),
             Message::Run => self.check(ctx, true),
             Message::Discard => {
+                // The button is about to disappear.
+                browser::focus("#text");
                 (self.shown, self.running) = (props.text.clone(), props.text.clone());
                 (self.problems, self.is_checking, self.pause) = (Vec::new(), false, None);
                 self.store(props);
