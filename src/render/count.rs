@@ -48,7 +48,9 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
         top.zip(bottom).map_or(tenths(frame.height) / 2, |(top, bottom)| (top + bottom) / 2);
     let top = middle + large / 2 - lines[0].1 - height(&phases);
     lines.splice(0..0, phases);
-    let mut y = top.min(tenths(frame.height) - 60 - height(&lines)).max(40);
+    // The speed meter takes the last line of the picture.
+    let margin = if scene.speed.is_some() { 320 } else { 60 };
+    let mut y = top.min(tenths(frame.height) - margin - height(&lines)).max(40);
     let text = |(place, (class, height, words)): (usize, Line)| {
         y += height;
         let at = Point::new(rows.bracket + gap, y - height.min(large) / 5);

@@ -110,7 +110,10 @@ impl Stage {
         all.extend(clients.map(|(at, it)| client(at, it, &layout)));
         // The speed meter shares the last line with the clients.
         let Frame { width, height } = look.frame;
-        let fits = |text: &&String| 180 * scene.clients.len() + 9 * text.len() < width as usize;
+        let is_taken = layout.rows.footer.is_some() && scene.count.is_some();
+        let fits = |text: &&String| {
+            !is_taken && 180 * scene.clients.len() + 9 * text.len() < width as usize
+        };
         let class = if scene.speed.as_ref() == Some(&scene.headline) {
             "lab1 meter again"
         } else {
