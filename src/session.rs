@@ -24,9 +24,12 @@ mod perform;
 mod resolve;
 pub mod runner;
 pub mod scene;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod script;
 pub mod setup;
 mod simulation;
 pub mod space_time;
+pub(crate) mod stops;
 pub mod swarm_export;
 mod wait;
 pub mod watching;
@@ -427,7 +430,24 @@ impl Session {
     /// The recorded text, followed by what was added since. Returns `None` if one of its branches was deleted or
     /// renamed.
     pub fn continued(&self, written: &Written) -> Option<String> {
-        export::continued(&self.context.history, written)
+        export::continued(&self.context.history, written, true)
+    }
+
+    /// The whole history without the present step, in the words of `written` where possible.
+    pub(crate) fn to_script(&self, written: Option<&Written>) -> String {
+        let history = &self.context.history;
+        let kept = written.and_then(|written| export::continued(history, written, false));
+        kept.unwrap_or_else(|| export::whole(history, &self.set_up, false))
+    }
+
+    /// Adds a `seed` line to a text of this history that has none, because a new lab and a file default to different seeds.
+    pub(crate) fn with_seed(&self, text: String) -> String {
+        export::with_seed(text, self.seed())
+    }
+
+    /// True if an `always` or a `never` is in force, which a later action may have violated.
+    pub(crate) fn has_watchers(&self) -> bool {
+        !self.checks.watchers().is_empty()
     }
 
     /// The history up to the present state as a block of a lesson.
@@ -442,7 +462,7 @@ impl Session {
     }
     /// The whole history as a scenario: all branches to their ends, and then the current branch and the present step.
     pub fn to_whole_scenario(&self) -> String {
-        export::whole(&self.context.history, &self.set_up)
+        export::whole(&self.context.history, &self.set_up, true)
     }
 }
 

@@ -6,7 +6,7 @@ use crate::protocol::membership::{AdminRequest, JoinAs};
 use crate::protocol::time::{Micros, display_range};
 use crate::scenario::command::CommandText;
 use crate::scenario::number::Rate;
-use crate::scenario::parse::parse_statement;
+use crate::scenario::parse::{first_word, parse_statement};
 use crate::scenario::phrase::{Joins, Link, LinkEnd, LocalOption, MessageVerb, NodeVerb, Selector};
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::word::{Mode, Switch, Word};
@@ -14,6 +14,7 @@ use crate::sim::action::{Action, oracle_recipients};
 use crate::sim::event::EventKind;
 use crate::sim::history::{Annotation, History, HistoryPoint};
 use crate::sim::local::Local;
+use crate::text::normalize;
 use std::fmt::Write;
 
 /// The history up to the present state, after these set-up lines, as a scenario that replays to the same fingerprint.
@@ -59,7 +60,7 @@ impl Written {
 }
 
 /// A text with what was added to its history since; none if a branch of it was deleted or renamed.
-pub fn continued(history: &History, written: &Written) -> Option<String> {
+pub fn continued(history: &History, written: &Written, has_position: bool) -> Option<String> {
     if written.is_all(history) {
         return Some(written.text.clone());
     }
@@ -73,20 +74,37 @@ pub fn continued(history: &History, written: &Written) -> Option<String> {
     }
     exporter.text = format!("{}\n\n", written.text.trim_end());
     exporter.line = written.line;
-    Some(all_branches(exporter, cursors))
+    Some(all_branches(exporter, cursors, has_position))
 }
 
-/// The whole history: all branches in the order in which they were opened, and then the present position.
+/// The whole history: all branches in the order in which they were opened, and then, with `has_position`, the present step.
 ///
 /// A branch is written no further than it had come when another one was opened. So a branch that left the end of its
 /// parent leaves the end of it again, with all settings that were made there, and one that left its past without them
 /// does too.
-pub fn whole(history: &History, set_up: &str) -> String {
-    all_branches(Exporter::new(history, set_up), vec![Cursor::at_the_start_of(history, 0)])
+pub fn whole(history: &History, set_up: &str, has_position: bool) -> String {
+    let cursors = vec![Cursor::at_the_start_of(history, 0)];
+    all_branches(Exporter::new(history, set_up), cursors, has_position)
+}
+
+/// The text with a `seed` line after its `cluster` line, unless it already has one.
+pub fn with_seed(text: String, seed: u32) -> String {
+    let lines = normalize(&text);
+    if lines.lines().any(|line| first_word(line).0.starts_with("seed")) {
+        return text;
+    }
+    let mut seeded = String::new();
+    for line in lines.lines() {
+        let _ = writeln!(seeded, "{line}");
+        if first_word(line).0 == "cluster" {
+            let _ = writeln!(seeded, "{}", Statement::Seed(seed));
+        }
+    }
+    seeded
 }
 
 /// Writes the rest of the branches that have cursors, and all others.
-fn all_branches(mut exporter: Exporter, mut cursors: Vec<Cursor>) -> String {
+fn all_branches(mut exporter: Exporter, mut cursors: Vec<Cursor>, has_position: bool) -> String {
     let history = exporter.history;
     for (line, branch) in history.branches().iter().enumerate().skip(cursors.len()) {
         let Some(parent) = branch.parent else { continue };
@@ -112,7 +130,7 @@ fn all_branches(mut exporter: Exporter, mut cursors: Vec<Cursor>) -> String {
         exporter.go_on(cursor, end);
         exporter.tell_steps(cursor);
     }
-    if history.is_in_the_past() {
+    if has_position && history.is_in_the_past() {
         let name = Word::new(&history.branches()[history.current()].name);
         exporter.push(Statement::Switch { name, at: Some(history.world().steps()) });
     }

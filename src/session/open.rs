@@ -3,6 +3,7 @@
 use super::{Session, setup};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
+use crate::scenario::statement::Statement;
 use crate::scenario::vocabulary::check_scenario;
 use std::collections::BTreeSet;
 
@@ -27,16 +28,27 @@ pub fn open_scenario(text: &str) -> Result<OpenedScenario, Diagnostic> {
 
 /// The same, with a limit to the steps: where it is reached, the history stands as far as it came.
 pub fn open_within(text: &str, steps: Option<u64>) -> Result<OpenedScenario, Diagnostic> {
+    open_observed(text, steps, &mut |_, _, _| {})
+}
+
+/// Like [`open_within`], but calls `observe` after each statement, with the number of its line.
+pub(super) fn open_observed(
+    text: &str,
+    steps: Option<u64>,
+    observe: &mut dyn FnMut(u32, &Statement, &Session),
+) -> Result<OpenedScenario, Diagnostic> {
     let scenario = parse(text).map_err(|mut errors| errors.remove(0))?;
     let mut session = Session::open(&scenario)?;
     let mut problems = check_scenario(&scenario, session.facts());
     let misspelled: BTreeSet<u32> = problems.iter().map(|problem| problem.line).collect();
+    setup::set_up(&scenario).for_each(|(line, statement)| observe(line, statement, &session));
     session.limit(steps);
     for (line, statement) in setup::after_setup(&scenario) {
         // A misspelled `run until` is still carried out, so that a link to such a scenario opens at the same state as ever.
         let mut errors = session.perform_regardless(statement);
         errors.retain(|_| !misspelled.contains(&line));
         problems.extend(errors.into_iter().map(|error| error.on_line(line)));
+        observe(line, statement, &session);
         if session.is_spent() {
             break;
         }

@@ -1,7 +1,6 @@
 //! The stops of a story: its notes, through which the clicker goes forward and back. And the acts of a detour from it.
 
 use crate::language::lookup;
-use crate::scenario::statement::AnnotationKind;
 use crate::session::Session;
 
 /// The most steps that are searched for the outcome of a detour.
@@ -29,20 +28,13 @@ pub struct Story {
 impl Story {
     /// Follows a session, wherever it has gone.
     pub fn follow(&mut self, session: &Session) {
-        self.stops.clear();
-        let mut early = Vec::new();
-        for (at, kind, text) in session.annotations() {
-            match (kind, self.stops.last_mut()) {
-                (AnnotationKind::Note, _) => self.stops.push(Stop {
-                    step: at.step,
-                    note: lookup(text).to_string(),
-                    asides: std::mem::take(&mut early),
-                }),
-                (AnnotationKind::Aside, Some(stop)) => stop.asides.push(lookup(text).to_string()),
-                (AnnotationKind::Aside, None) => early.push(lookup(text).to_string()),
-                _ => {}
-            }
-        }
+        let translated = |text: &&str| lookup(text).to_string();
+        let stops = session.stops().into_iter().map(|stop| Stop {
+            step: stop.step,
+            note: translated(&stop.note),
+            asides: stop.asides.iter().map(translated).collect(),
+        });
+        self.stops = stops.collect();
         let step = session.position();
         if self.stops.get(self.at).is_none_or(|stop| stop.step != step) {
             let first = self.stops.iter().position(|stop| stop.step == step);

@@ -1,0 +1,228 @@
+//! Edits the stops and the title in a scenario's text, and leaves the author's other lines as they are.
+//!
+//! The text alone does not say at which step a line stands, so a [`Script`] runs the scenario and records where each
+//! statement ended.
+
+use super::Session;
+use super::bookmark::Bookmark;
+use super::open::{OpenedScenario, open_observed};
+use super::stops::{Stop, group};
+use crate::protocol::time::Micros;
+use crate::scenario::parse::LINE_MAX;
+use crate::scenario::statement::{AnnotationKind, Statement};
+use crate::scenario::word::Word;
+use crate::sim::history::HistoryPoint;
+use crate::text::normalize;
+use std::ops::Range;
+
+/// A scenario's text and its run, seen from one step of one branch.
+pub(crate) struct Script {
+    lines: Vec<String>,
+    performed: Vec<Performed>,
+    /// The session is at `place`.
+    opened: OpenedScenario,
+    place: Bookmark,
+    /// The statement that returns to where the text ends.
+    to_the_end: Statement,
+}
+
+/// A statement, and where the run was after it.
+struct Performed {
+    /// The index of its line.
+    line: usize,
+    statement: Statement,
+    branch: usize,
+    at: HistoryPoint,
+    now: Micros,
+}
+
+impl Script {
+    /// Runs a text. Returns `None` if it is not a scenario, or if its run does not reach `place`.
+    pub fn read(text: &str, place: &Bookmark) -> Option<Script> {
+        let mut performed = Vec::new();
+        let mut record = |line: u32, statement: &Statement, session: &Session| {
+            performed.push(Performed {
+                line: line as usize - 1,
+                statement: statement.clone(),
+                branch: session.context.history.current(),
+                at: HistoryPoint::of(session.world()),
+                now: session.now(),
+            });
+        };
+        let mut opened = open_observed(text, None, &mut record).ok()?;
+        let end = Bookmark::of(&opened.session);
+        let at = opened.session.context.history.is_in_the_past().then_some(end.step);
+        opened.session.perform(&place.statement()).ok()?;
+        Some(Script {
+            lines: normalize(text).lines().map(str::to_string).collect(),
+            performed,
+            opened,
+            place: place.clone(),
+            to_the_end: Statement::Switch { name: Word::new(end.branch), at },
+        })
+    }
+
+    /// The text with a new stop at the script's place, and the index of that stop.
+    pub fn with_stop(&self, note: &str) -> Option<(String, usize)> {
+        let note = annotation(AnnotationKind::Note, note)?;
+        let ways = [self.between_lines(&note), self.within_a_line(&note), self.at_the_end(&note)];
+        // A line may stand for several actions or check the rules that they cited, so each way is tried out first.
+        ways.into_iter().flatten().find_map(|(range, lines)| {
+            let line = range.start + lines.iter().position(|line| *line == note)?;
+            let text = self.replaced(range, lines);
+            let new = Script::read(&text, &self.place).filter(|new| self.has_run_of(new))?;
+            let is_new = |stop: &Stop<usize>| (stop.note, stop.step) == (line, self.place.step);
+            Some((text, new.stops().iter().position(is_new)?))
+        })
+    }
+
+    /// The text with another note for a stop. Returns `None` if the note is blank.
+    pub fn with_note(&self, stop: usize, note: &str) -> Option<String> {
+        let line = self.stops().get(stop)?.note;
+        Some(self.replaced(line..line + 1, vec![annotation(AnnotationKind::Note, note)?]))
+    }
+
+    /// The text with other asides for a stop, one for each line of `asides` that is not blank.
+    pub fn with_asides(&self, stop: usize, asides: &str) -> Option<String> {
+        let stop = self.stops().into_iter().nth(stop)?;
+        let asides = asides.lines().filter_map(|line| annotation(AnnotationKind::Aside, line));
+        let mut note = vec![self.lines[stop.note].clone()];
+        note.extend(asides);
+        Some(self.with_lines_of(&stop, &note))
+    }
+
+    /// The text without a stop and its asides.
+    pub fn without_stop(&self, stop: usize) -> Option<String> {
+        Some(self.with_lines_of(self.stops().get(stop)?, &[]))
+    }
+
+    /// The text with another first title, or without it if `title` is blank.
+    pub fn with_title(&self, title: &str) -> String {
+        let old = self.annotations().into_iter().find(|it| it.1 == AnnotationKind::Title);
+        let range = old.map_or(0..0, |(.., line)| line..line + 1);
+        self.replaced(range, annotation(AnnotationKind::Title, title).into_iter().collect())
+    }
+
+    /// Puts the note after the line that reached this step, and after the notes and checks that are already there.
+    fn between_lines(&self, note: &str) -> Option<(Range<usize>, Vec<String>)> {
+        let step = self.place.step;
+        let is_anchor = |(index, it): &(usize, &Performed)| {
+            let before = index.checked_sub(1).map(|before| &self.performed[before]);
+            let stays = before.is_none_or(|before| before.at == it.at);
+            let arrives = before.is_some_and(|before| before.at.step != step);
+            let is_switch = matches!(it.statement, Statement::Switch { .. });
+            it.at.step == step && (stays || arrives) && !is_switch && self.shares(it.branch, it.at)
+        };
+        let (_, anchor) = self.performed.iter().enumerate().rfind(is_anchor)?;
+        Some((anchor.line + 1..anchor.line + 1, vec![note.to_string()]))
+    }
+
+    /// Splits the `step` or `run` that passes this step.
+    fn within_a_line(&self, note: &str) -> Option<(Range<usize>, Vec<String>)> {
+        let step = self.place.step;
+        let (before, it) =
+            self.performed.iter().zip(&self.performed[1..]).find(|(before, it)| {
+                let passes = before.at.step < step && step < it.at.step;
+                let is_switch = matches!(it.statement, Statement::Switch { .. });
+                passes && !is_switch && self.shares(it.branch, HistoryPoint { step, ..before.at })
+            })?;
+        let steps = |from: u64, to: u64| u32::try_from(to - from).ok().map(Statement::Step);
+        let old = &self.lines[it.line];
+        let comment = old.find('#').map(|at| format!(" {}", &old[at..])).unwrap_or_default();
+        let rest = match &it.statement {
+            Statement::Step(_) => format!("{}{comment}", steps(step, it.at.step)?),
+            Statement::Run(_) => {
+                let left = it.now.saturating_sub(self.opened.session.record(step)?.time);
+                format!("{}{comment}", Statement::Run(left))
+            }
+            Statement::RunUntil { .. } | Statement::Settle => old.clone(),
+            _ => return None,
+        };
+        let first = steps(before.at.step, step)?.to_string();
+        Some((it.line..it.line + 1, vec![first, note.to_string(), rest]))
+    }
+
+    /// Goes back to this step after the last line, which works for any text.
+    fn at_the_end(&self, note: &str) -> Option<(Range<usize>, Vec<String>)> {
+        let (there, back) = (self.place.statement().to_string(), self.to_the_end.to_string());
+        let end = self.performed.last()?.line + 1;
+        Some((end..end, vec![there, note.to_string(), back]))
+    }
+
+    /// True if a point of a branch is also on the branch of the script's place.
+    fn shares(&self, branch: usize, at: HistoryPoint) -> bool {
+        let (owner, history) = (self.owner(branch, at), &self.opened.session.context.history);
+        history.ancestry().iter().any(|(index, shared)| *index == owner && at <= *shared)
+    }
+
+    /// The branch that stores a point of this branch, which is an ancestor if the point is before the fork.
+    fn owner(&self, branch: usize, at: HistoryPoint) -> usize {
+        let it = &self.opened.session.context.history.branches()[branch];
+        it.parent.filter(|_| at < it.begins()).map_or(branch, |parent| self.owner(parent, at))
+    }
+
+    /// The step, kind and line of each annotation, in the order of [`Session::annotations`].
+    fn annotations(&self) -> Vec<(u64, AnnotationKind, usize)> {
+        let mut all: Vec<((usize, HistoryPoint), AnnotationKind, usize)> = Vec::new();
+        for it in &self.performed {
+            if let Statement::Annotation(kind, _) = it.statement
+                && self.shares(it.branch, it.at)
+            {
+                // A parent has a lower index than its branches.
+                let key = (self.owner(it.branch, it.at), it.at);
+                all.insert(all.partition_point(|(known, ..)| *known <= key), (key, kind, it.line));
+            }
+        }
+        all.into_iter().map(|((_, at), kind, line)| (at.step, kind, line)).collect()
+    }
+
+    fn stops(&self) -> Vec<Stop<usize>> {
+        group(self.annotations().into_iter())
+    }
+
+    fn has_run_of(&self, other: &Script) -> bool {
+        let (ours, theirs) = (&self.opened, &other.opened);
+        theirs.problems.len() <= ours.problems.len() && ours.session.has_run_of(&theirs.session)
+    }
+
+    /// The text with new lines in place of a stop's note, and without its asides.
+    fn with_lines_of(&self, stop: &Stop<usize>, new: &[String]) -> String {
+        let kept = self.lines.iter().enumerate().filter(|(index, _)| !stop.asides.contains(index));
+        joined(kept.flat_map(|(index, line)| match index == stop.note {
+            true => new,
+            false => std::slice::from_ref(line),
+        }))
+    }
+
+    fn replaced(&self, range: Range<usize>, new: Vec<String>) -> String {
+        joined(self.lines[..range.start].iter().chain(&new).chain(&self.lines[range.end..]))
+    }
+}
+
+impl Session {
+    /// True if two sessions have the same branches with the same steps, whatever their annotations are.
+    pub(crate) fn has_run_of(&self, other: &Session) -> bool {
+        let (ours, theirs) = (self.context.history.branches(), other.context.history.branches());
+        ours.len() == theirs.len()
+            && ours.iter().zip(theirs).all(|(ours, theirs)| {
+                let begins_alike =
+                    ours.first_world().fingerprint() == theirs.first_world().fingerprint();
+                let steps = ours.start() + 1..=ours.last_step();
+                (&ours.name, ours.last_step()) == (&theirs.name, theirs.last_step())
+                    && begins_alike
+                    && steps.into_iter().all(|step| ours.record(step) == theirs.record(step))
+            })
+    }
+}
+
+fn joined<'l>(lines: impl Iterator<Item = &'l String>) -> String {
+    lines.fold(String::new(), |text, line| text + line + "\n")
+}
+
+/// The line for an annotation, or `None` if the text is blank. Line breaks become spaces, so a text cannot add statements.
+fn annotation(kind: AnnotationKind, text: &str) -> Option<String> {
+    let flat = |letter: char| if letter.is_control() { ' ' } else { letter };
+    let line = format!("{} {}", kind.word(), text.chars().map(flat).collect::<String>().trim());
+    let line: String = line.chars().take(LINE_MAX).collect();
+    (line.trim_end() != kind.word()).then_some(line)
+}
