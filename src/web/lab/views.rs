@@ -11,7 +11,7 @@ use super::view_options::Spacing;
 use crate::language::tr;
 use crate::link::View;
 use crate::render::layout::Beside;
-use crate::render::timeline::{self, Timeline};
+use crate::render::timeline::{self, Timeline, stops};
 use crate::render::{Frame, Shape, quorum, space_time as diagram};
 use crate::session::causal_past::{CausalPast, causal_past, is_noticed};
 use crate::session::scene::Scene;
@@ -81,6 +81,8 @@ pub struct ViewCache {
     pub scrub: NodeRef,
     timeline: Timeline,
     shapes: Rc<Vec<Shape>>,
+    /// The flags of the story's stops.
+    flags: Rc<Vec<Shape>>,
     timeline_of: Option<(Rc<Scene>, u32)>,
     diagram: Rc<Vec<Shape>>,
     title: String,
@@ -102,6 +104,7 @@ impl ViewCache {
             scrub: NodeRef::default(),
             timeline: Timeline::default(),
             shapes: Rc::default(),
+            flags: Rc::default(),
             timeline_of: None,
             diagram: Rc::default(),
             title: String::new(),
@@ -142,6 +145,8 @@ impl ViewCache {
         let is_low = browser::is_low();
         self.timeline = timeline::of(session, &shown.scene, &shown.branches, is_low, self.width);
         self.shapes = Rc::new(std::mem::take(&mut self.timeline.shapes));
+        let (scale, step) = (&self.timeline.scale, session.position());
+        self.flags = Rc::new(stops::shapes(&session.stops(), scale, step, self.width));
     }
 
     fn draw_diagram(&mut self, state: &LabState, frame: Frame) {
@@ -191,6 +196,21 @@ impl ViewCache {
         let frame = Frame { width: self.width, height: self.timeline.height };
         let label = tr!("Overview of the run").to_string();
         Picture { shapes: self.shapes.clone(), frame, label, role: "group" }
+    }
+
+    pub(super) fn has_flags(&self) -> bool {
+        !self.flags.is_empty()
+    }
+
+    /// The story's flags as a picture.
+    pub(super) fn flags(&self) -> Picture {
+        let frame = Frame { width: self.width, height: stops::HEIGHT };
+        Picture {
+            shapes: self.flags.clone(),
+            frame,
+            label: tr!("Story").to_string(),
+            role: "group",
+        }
     }
 
     /// The hovered step, or else the current one, and its description.
