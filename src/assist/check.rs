@@ -5,6 +5,7 @@ use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
 use crate::session::open::open_within;
 use crate::text::normalize;
+use std::cell::Cell;
 
 /// Returns all the errors of a text, in the order of their lines.
 pub type Check = fn(&str) -> Vec<Diagnostic>;
@@ -25,14 +26,22 @@ pub fn is_error(problem: &Diagnostic) -> bool {
 }
 
 /// The [`Check`] for a scenario of the lab. It runs the scenario, so it also finds unknown nodes and impossible actions.
+/// The lab runs the text after every pause in typing, so a run that would freeze the page is an error too.
 pub fn scenario(text: &str) -> Vec<Diagnostic> {
-    all_errors(text, |text| match open_within(text, Some(STEPS_MAX)) {
-        Ok(mut opened) => {
-            // The last problem then only says that the check ran out of steps.
-            opened.problems.truncate(opened.problems.len() - usize::from(opened.is_truncated));
-            opened.problems
+    let is_spent = Cell::new(false);
+    all_errors(text, |text| {
+        let mut opened = match (!is_spent.get()).then(|| open_within(text, Some(STEPS_MAX))) {
+            Some(Ok(opened)) => opened,
+            Some(Err(error)) => return vec![error],
+            None => return Vec::new(),
+        };
+        is_spent.set(opened.is_truncated);
+        if let Some(last) = opened.problems.last_mut().filter(|_| opened.is_truncated) {
+            let message =
+                "this run is too long to replay while you type: shorten it, or open it as a file";
+            last.message = message.to_string();
         }
-        Err(error) => vec![error],
+        opened.problems
     })
 }
 

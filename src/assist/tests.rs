@@ -41,10 +41,9 @@ fn the_consequences_of_an_error_are_not_reported() {
 }
 
 #[test]
-fn an_unmet_expectation_is_a_warning_and_a_long_run_is_no_problem() {
+fn an_unmet_expectation_is_a_warning() {
     let problems = check::scenario("cluster raft 3\nexpect leader = A");
     assert!(matches!(&problems[..], [only] if only.line == 2 && !is_error(only)), "{problems:?}");
-    assert_eq!(check::scenario("cluster raft 3\nrun 1000s"), []);
 }
 
 #[test]

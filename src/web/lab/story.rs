@@ -1,0 +1,61 @@
+//! The Story panel, in which the reader adds stops to the run or edits the run as text.
+//!
+//! Every change is a change to the run's text, which is then run again, so the list, the text, the timeline and the link
+//! cannot disagree. This file holds the little that the lab needs before the panel's code has been downloaded.
+
+#[cfg(any(test, target_arch = "wasm32"))]
+mod edits;
+#[cfg(target_arch = "wasm32")]
+mod field;
+#[cfg(target_arch = "wasm32")]
+mod frame;
+#[cfg(target_arch = "wasm32")]
+pub(super) mod panel;
+#[cfg(test)]
+mod tests;
+
+use super::state::LabState;
+use crate::link::names;
+use std::cell::Cell;
+
+names! {
+    /// A tab of the Story panel. Its name is the value of the address parameter `story`.
+    StoryTab {
+        /// The list of stops.
+        Stops = "1",
+        /// The run as a scenario.
+        Text = "text",
+    }
+}
+
+/// The state of the Story panel.
+#[derive(Default)]
+pub(crate) struct Story {
+    /// The commands that wait for the panel's code.
+    pub queue: Vec<String>,
+    /// The name and the text of a file that has errors.
+    pub bad_file: Option<(String, String)>,
+    /// True until the editor has been given that text.
+    pub is_file_new: Cell<bool>,
+    /// True if the reader has chosen to open that file without the lines that fail.
+    pub opens_anyway: bool,
+    #[cfg(any(test, target_arch = "wasm32"))]
+    edits: edits::Edits,
+}
+
+impl LabState {
+    /// Opens the Story panel, and closes whatever would cover it.
+    pub(super) fn show_story(&mut self, tab: StoryTab) {
+        let options = &mut self.view_options;
+        (options.story, options.panel, options.sheet) = (Some(tab), None, None);
+    }
+
+    /// Shows a file that has errors in the editor, and keeps the current run.
+    pub(super) fn edit_bad_file(&mut self, name: &str, text: &str) {
+        self.story.bad_file = Some((name.to_string(), text.to_string()));
+        self.story.is_file_new.set(true);
+        self.view_options.is_presenting = false;
+        self.sharing.notice.clear();
+        self.show_story(StoryTab::Text);
+    }
+}
