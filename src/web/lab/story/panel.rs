@@ -1,0 +1,180 @@
+//! Draws the Story panel: the list of stops or the editor, and the buttons that present, share and save the story.
+
+use super::StoryTab;
+use super::edits::{self, Command};
+use super::field::Field;
+use super::frame::Frame;
+use crate::assist::check::{self, Check};
+use crate::assist::values::Values;
+use crate::language::{lookup, tr};
+use crate::link::quotable;
+use crate::session::stops::Stop;
+use crate::web::action::{CommonTask, UiAction};
+use crate::web::browser::lazy::lazy;
+use crate::web::browser::{self, location};
+use crate::web::lab::component::{Lab, Message};
+use crate::web::lab::state::LabState;
+use crate::web::widgets::editor::{Editor, Rejected, Status};
+use crate::web::widgets::icon::{self, icon};
+use yew::html::Scope;
+use yew::prelude::*;
+
+/// The entry points of this lazily loaded chunk.
+#[derive(Clone, Copy)]
+pub struct Code {
+    pub update: fn(&mut LabState),
+    pub view: fn(&LabState, StoryTab, &Scope<Lab>) -> Html,
+}
+
+const STYLE: &str = concat!(
+    include_str!("../../../../static/editor.css"),
+    include_str!("../../../../static/story.css")
+);
+
+lazy!(CODE: Code, story, STYLE, Code { update: edits::update, view });
+
+fn view(state: &LabState, open: StoryTab, lab: &Scope<Lab>) -> Html {
+    let (stops, list) = (state.run.session().stops(), NodeRef::default());
+    let passed = stops.partition_point(|stop| stop.step <= state.run.step());
+    let tab = |tab: StoryTab, name: String, command: Command| {
+        html! {
+            <button type="button" class={(tab == open).then_some("on")} aria-pressed={(tab == open).to_string()} data-do={command}>
+                { name }
+            </button>
+        }
+    };
+    html! {
+        <Frame list={list.clone()} {passed}>
+            <div class="tabs">
+                <h2>{ tr!("Story") }</h2>
+                <div class="seg" role="group" aria-label={tr!("Story")}>
+                    { tab(StoryTab::Stops, tr!("Stops ({count})", count = stops.len()), Command::ShowStops) }
+                    { tab(StoryTab::Text, tr!("As text").to_string(), Command::ShowText) }
+                </div>
+                <span class="grow" />
+                <button type="button" class="btn pri add" aria-keyshortcuts="N" data-do={Command::Add}>
+                    { icon(icon::FLAG) }<span>{ tr!("Add a stop here") }</span><kbd aria-hidden="true">{ "N" }</kbd>
+                </button>
+                <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} data-do={Command::Close}>
+                    { icon(icon::CROSS) }
+                </button>
+            </div>
+            if open == StoryTab::Text {
+                { editor(state, lab) }
+            } else {
+                <div class="stops" ref={list}>{ stop_list(state, &stops, lab) }</div>
+                <div class="story-footer">
+                    <button type="button" class="btn" disabled={stops.is_empty()} data-do={Command::Present}>
+                        { icon(icon::SCREEN) }{ tr!("Present") }
+                    </button>
+                    <span class="grow" />
+                    { share_buttons() }
+                </div>
+            }
+            <div class="story-report" role="status">{ report(state, open) }</div>
+        </Frame>
+    }
+}
+
+fn stop_list(state: &LabState, stops: &[Stop<&str>], lab: &Scope<Lab>) -> Html {
+    let focus = state.story.edits.focus.take();
+    let title = edits::title(state.run.session()).unwrap_or_default().to_string();
+    let item = |(index, stop): (usize, &Stop<&str>)| {
+        let (number, step) = (index + 1, stop.step);
+        let asides: Vec<&str> = stop.asides.iter().map(|aside| lookup(aside)).collect();
+        let is_now = step == state.run.step();
+        html! {
+            <li class={is_now.then_some("now")} tabindex="-1">
+                <button type="button" class="visit" aria-current={is_now.then_some("step")} title={tr!("Go to this stop")} data-do={format!("seek {step}")}>
+                    <b>{ number }</b>{ " " }<span>{ tr!("Step {step}", step) }</span>
+                </button>
+                <Field class="note" label={tr!("Caption of stop {number}", number)} placeholder={tr!("Caption")}
+                    value={lookup(stop.note).to_string()} takes_focus={focus == Some(index)}
+                    on_save={send(lab, move |text| Command::Note(index, text))} />
+                <Field class="aside" label={tr!("Speaker notes for stop {number}", number)} placeholder={tr!("Speaker notes")}
+                    value={asides.join("\n")} is_multiline=true on_save={send(lab, move |text| Command::Asides(index, text))} />
+                <button type="button" class="btn icon quiet remove" aria-label={tr!("Remove stop {number}", number)}
+                    title={tr!("Remove stop {number}", number)} data-do={Command::Remove(index)} onclick={|_| keep_focus_in_panel()}>
+                    { icon(icon::WIPE) }
+                </button>
+            </li>
+        }
+    };
+    html! {
+        <>
+            <div tabindex="-1">
+                <Field class="title" label={tr!("Title of the story")} placeholder={tr!("Title of the story")}
+                    value={title} on_save={send(lab, Command::Title)} />
+            </div>
+            if stops.is_empty() {
+                <p class="empty">{ tr!("A story is a run with captions. Play the run or act on the cluster, and add a stop at each step that you want to talk about. You can also go back and add stops at earlier steps.") }</p>
+            } else {
+                <ol>{ for stops.iter().enumerate().map(item) }</ol>
+            }
+        </>
+    }
+}
+
+/// The Remove button may disappear with its stop, and the keyboard focus would be lost with it.
+fn keep_focus_in_panel() {
+    if browser::find(".story .remove:focus").is_some() {
+        browser::focus(".story .add");
+    }
+}
+
+fn editor(state: &LabState, lab: &Scope<Lab>) -> Html {
+    let story = &state.story;
+    let file = story.bad_file.as_ref().filter(|_| story.is_file_new.take());
+    let rejected = file.map(|(_, text)| Rejected::new(text.clone(), &[]));
+    let scope = lab.clone();
+    let values = Callback::from(move |()| {
+        let of = |lab: &Lab| Some(Values::of(lab.state.as_ref().ok()?.run.session().facts()));
+        scope.get_component().and_then(|lab| of(&lab)).unwrap_or_default()
+    });
+    let on_status = lab.batch_callback(|status: Status| {
+        (!status.is_draft).then(|| Message::Do(Command::ForgetFile.into()))
+    });
+    html! {
+        <Editor label={tr!("The run as a scenario")} text={AttrValue::from(story.edits.text.clone())}
+            draft_key={format!("lab/{}", state.run.session().protocol())} check={check::scenario as Check}
+            on_run={send(lab, Command::Run)} is_live=true marks_notes=true {rejected} {values} {on_status}>
+            if location::has_folder() {
+                <a class="btn icon quiet" href="./reference.html" target="_blank" rel="noopener"
+                    aria-label={tr!("Scenario language reference")} title={tr!("Scenario language reference")}>{ icon(icon::BOOK) }</a>
+            }
+            { share_buttons() }
+        </Editor>
+    }
+}
+
+fn share_buttons() -> Html {
+    html! {
+        <>
+            <button type="button" class="btn" data-do={CommonTask::CopyLink}>{ tr!("Copy link") }</button>
+            <button type="button" class="btn" data-do={CommonTask::Save}>{ tr!("Save file") }</button>
+        </>
+    }
+}
+
+/// Reports what the last command did, with a button that deals with it.
+fn report(state: &LabState, open: StoryTab) -> Html {
+    let (edits, outcome) = (&state.story.edits, &state.sharing.outcome);
+    let button = |name: &'static str, command: Command| {
+        html! { <button type="button" class="btn quiet" data-do={command}>{ name }</button> }
+    };
+    html! {
+        if !outcome.is_empty() && state.view_options.sheet.is_none() {
+            <p>{ outcome }</p>
+        } else if let Some((name, _)) = state.story.bad_file.as_ref().filter(|_| open == StoryTab::Text) {
+            <p>{ tr!("\"{name}\" has errors. Fix them here to open it.", name = quotable(name)) }</p>
+            if edits.can_open_anyway { { button(tr!("Open anyway"), Command::OpenAnyway) } }
+        } else if let Some(report) = edits.undo.as_ref().and_then(|undo| undo.report) {
+            <p>{ report }</p>
+            { button(tr!("Undo"), Command::Undo) }
+        }
+    }
+}
+
+fn send(lab: &Scope<Lab>, command: impl Fn(String) -> Command + 'static) -> Callback<String> {
+    lab.callback(move |text| Message::Do(UiAction::from(command(text))))
+}
