@@ -98,6 +98,8 @@ pub enum UiAction {
     HostCommand(String),
     /// Toggles presenter mode if the text is empty. Otherwise the text is a command for the presenter.
     Present(String),
+    /// A command of a lab's Story panel.
+    Story(String),
     /// Hands the run back to its lesson.
     ToLesson,
     /// Switches between light and dark.
@@ -162,6 +164,7 @@ impl UiAction {
             ("console", words) if !words.is_empty() => UiAction::Console(words.to_string()),
             ("guide", words) if !words.is_empty() => UiAction::HostCommand(words.to_string()),
             ("present", words) => UiAction::Present(words.to_string()),
+            ("story", words) if !words.is_empty() => UiAction::Story(words.to_string()),
             ("to-lesson", "") => UiAction::ToLesson,
             ("reset", "") => UiAction::Reset,
             ("bring-back", "") => UiAction::BringBack,

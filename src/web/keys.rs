@@ -34,6 +34,7 @@ pub const KEYS: &[(&str, &str)] = &[
     ("V", msg!("switch between the Cluster, Space-time and Tables views")),
     ("1 … 4", msg!("in a lesson: choose an answer to a question")),
     ("N H R", msg!("in a lesson: go to the next part, show a hint, restart the part")),
+    ("N", msg!("in a lab: add a stop to the story at this step")),
     ("P", msg!("start presenter mode (Esc to exit)")),
     (
         "Enter → ↓ PageDown",
@@ -125,6 +126,7 @@ fn letter(name: &str) -> Option<UiAction> {
         'v' | 'V' => UiAction::NextView,
         's' | 'S' => UiAction::parse("sheet share")?,
         '/' => UiAction::parse("sheet search")?,
+        'n' | 'N' => UiAction::parse("story add")?,
         'p' | 'P' => UiAction::Present(String::new()),
         '?' => UiAction::parse("sheet keys")?,
         'k' | 'i' | 't' | 'c' | 'd' | 'x' | 'l' | 'u' | 'b' => UiAction::Letter(letter),

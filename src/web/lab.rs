@@ -17,6 +17,7 @@ pub mod sharing;
 #[cfg(any(target_arch = "wasm32", test))]
 mod splits;
 pub mod state;
+pub mod story;
 #[cfg(any(target_arch = "wasm32", test))]
 mod suggestions;
 pub mod transition;

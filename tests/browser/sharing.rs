@@ -209,21 +209,13 @@ fn files_are_saved_and_opened() {
         page.until("the same", &is_same).await?;
         assert_eq!(page.step().await?, end);
         for (text, says) in [
-            (
-                "Hello there\n".to_owned(),
-                "Couldn't open \"no.scenario\": Line 1: unknown statement \"Hello\"",
-            ),
-            (
-                format!("cluster {} 3\nset los 1%\n", lab.name),
-                "Line 2, column 5: unknown option \"los\"",
-            ),
+            ("Hello there\n".to_owned(), "unknown statement \"Hello\""),
+            (format!("cluster {} 3\nset los 1%\n", lab.name), "unknown option \"los\""),
         ] {
             page.open_file("no.scenario", &text).await?;
-            page.until("a notice", "document.querySelector('.notice')").await?;
-            let notice = page.notice().await?;
-            assert!(notice.contains(says), "{notice}");
+            page.sees(".story .editor-footer", says).await?;
             assert_eq!(page.fingerprint().await?, seen, "nothing is lost");
-            page.press(".notice button").await?;
+            page.press_button("Discard draft").await?;
         }
         Ok(())
     });

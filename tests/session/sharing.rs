@@ -6,6 +6,7 @@ use quorarium::session::open;
 use quorarium::web::action::UiAction;
 use quorarium::web::lab::sharing::{BrowserEffect, ScenarioText};
 use quorarium::web::lab::state::{LabState, open_session};
+use quorarium::web::lab::story::StoryTab;
 
 const SET_UP: &str = "cluster raft 5\nseed 7\n";
 
@@ -96,9 +97,7 @@ fn what_is_no_scenario_changes_nothing() {
     let mut lab = lab();
     does(&mut lab, &["step", "step"]);
     open(&mut lab, &ScenarioText::File("notes.txt".into(), "cluster raft 3\nHello\n".into()));
-    assert!(
-        lab.sharing.notice.starts_with("Couldn't open \"notes.txt\": Line 2: unknown statement")
-    );
+    assert_eq!((lab.view_options.story, &*lab.sharing.notice), (Some(StoryTab::Text), ""));
     open(&mut lab, &ScenarioText::File("big.txt".into(), "#".repeat(1_000_001)));
     assert!(
         lab.sharing
@@ -219,6 +218,7 @@ fn a_file_opens_at_its_beginning_and_keeps_its_name_and_its_words() {
     open(&mut lab, &ScenarioText::File("monday.scenario".into(), story.into()));
     assert_eq!(lab.run.step(), 0);
     does(&mut lab, &["seek 20"]);
+    let story = &*story.replace("cluster raft 5\n", "cluster raft 5\nseed 1\n");
     assert_eq!(saved(&mut lab), ("monday.scenario".into(), story.into()));
 
     // What is added follows the author's last line, be it at the end or on a branch.

@@ -9,6 +9,7 @@ use super::rule_source::{self, Sources};
 use super::scrolling::Scrolling;
 use super::sharing::ScenarioText;
 use super::state::{LabState, SEED};
+use super::story::panel as story;
 use super::tasks::Task;
 use super::turns::Part;
 use super::{console, sheets, views};
@@ -67,6 +68,8 @@ pub struct Lab {
     pub drawing: Drawing,
     pub sources: Sources,
     pub scrolling: Scrolling,
+    /// Whether the Story panel and the row of flags took space from the stage in the last render.
+    story_room: (bool, bool),
     focus: Focus,
     pointer: Pointer,
     next_frame: Option<AnimationFrame>,
@@ -85,6 +88,7 @@ impl Component for Lab {
             drawing: Drawing::default(),
             sources: Sources::default(),
             scrolling: Scrolling::default(),
+            story_room: (false, false),
             focus: Focus::default(),
             pointer: Pointer::default(),
             next_frame: None,
@@ -185,7 +189,10 @@ impl Component for Lab {
         if let Ok(state) = &self.state {
             let (has_views, is_presented) =
                 (self.chunks.code(views::CODE).is_some(), self.presenter.is_some());
-            if self.drawing.has_other_room(state, has_views, is_presented) || is_first {
+            let has_story = self.chunks.code(story::CODE).and(state.view_options.shown_story());
+            let story_room = (has_story.is_some(), self.drawing.views.has_flags());
+            let is_other = std::mem::replace(&mut self.story_room, story_room) != story_room;
+            if self.drawing.has_other_room(state, has_views, is_presented) || is_other || is_first {
                 ctx.link().send_message(Message::Resized);
             }
             if self.drawing.turns.is_due(Part::Timeline) {
@@ -220,6 +227,7 @@ impl Lab {
             Handled::Pass(action) => action,
         };
         match action {
+            UiAction::Story(_) if ctx.props().host.is_some() => return,
             UiAction::Theme => browser::toggle_theme(),
             UiAction::Fetch => self.chunks.try_again(),
             UiAction::Source(_) => self.sources.is_wanted = true,
@@ -265,6 +273,10 @@ impl Lab {
     fn settle(&mut self, ctx: &Context<Self>) {
         let host = self.host(ctx);
         let Ok(state) = &mut self.state else { return };
+        if state.view_options.story.is_some() || !state.story.queue.is_empty() {
+            load(ctx, self.chunks.request(story::CODE));
+            self.chunks.code(story::CODE).into_iter().for_each(|code| (code.update)(state));
+        }
         if (ctx.props().host.is_none() || state.sharing.is_embedded) && state.update_moment() {
             self.run(ctx, Task::MomentChanged);
         }

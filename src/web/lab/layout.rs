@@ -2,6 +2,7 @@
 
 use super::component::{Lab, Message};
 use super::dock::dock;
+use super::story::panel as story;
 use super::timeline::timeline;
 use super::toolbar::toolbar;
 use super::turns::Part;
@@ -68,6 +69,11 @@ impl LabParts<'_> {
         }
     }
 
+    /// True if the lab has its own page.
+    fn is_alone(&self) -> bool {
+        self.ctx.props().host.is_none()
+    }
+
     fn in_turn(&self, part: Part, draw: impl FnOnce() -> Html) -> Html {
         self.lab.drawing.turns.draw(part, draw)
     }
@@ -88,7 +94,9 @@ impl LabParts<'_> {
 
     pub fn timeline(&self) -> Html {
         let hover = self.ctx.link().callback(Message::Hover);
-        self.in_turn(Part::Timeline, || timeline(self.state, &self.lab.drawing.views, hover))
+        self.in_turn(Part::Timeline, || {
+            timeline(self.state, &self.lab.drawing.views, self.is_alone(), hover)
+        })
     }
 
     /// Draws the cluster in two layers, because nodes and messages change on every frame while the shapes next to them
@@ -158,6 +166,11 @@ impl LabParts<'_> {
     /// The panel, if it is open.
     pub fn panel(&self) -> Html {
         let lab = self.lab;
+        if let Some(tab) = self.state.view_options.shown_story().filter(|_| self.is_alone())
+            && let Some(code) = lab.chunks.code(story::CODE)
+        {
+            return self.in_turn(Part::Panel, || (code.view)(self.state, tab, self.ctx.link()));
+        }
         lab.chunks.code(views::CODE).map_or_else(Html::default, |look| {
             self.in_turn(Part::Panel, || {
                 (look.panel)(self.state, &lab.drawing.views, &lab.sources, &lab.scrolling.steps)

@@ -114,7 +114,9 @@ impl LabRun {
     /// The scenario's caption, until the reader leaves the scenario.
     pub fn caption(&self) -> Option<&str> {
         let is_true = |_: &&str| self.session.departure(&self.scenario_ends).is_none();
-        self.session.caption().filter(is_true).map(lookup)
+        // A note after `run 60ms` is slightly later than its step, but it belongs to that step, like its flag on the timeline.
+        let stop = self.session.stops().into_iter().rfind(|it| it.step <= self.session.position());
+        stop.map(|stop| stop.note).filter(is_true).map(lookup)
     }
 
     /// The step at which the reader left the scenario without starting a branch. A link must carry it, because the text of the
@@ -165,7 +167,13 @@ impl LabRun {
             self.session.seek(self.session.position().saturating_sub(1));
             return self.go_to_start_of_headline();
         }
-        let now = self.headline();
+        // The last note is never replaced, so from there on the protocol's own headlines count.
+        let step = self.session.position();
+        let is_told = self.session.stops().last().is_some_and(|stop| stop.step > step)
+            || self.note().is_none();
+        let headline =
+            |run: &LabRun| if is_told { run.headline() } else { run.session.scene().headline };
+        let now = headline(self);
         for _ in 0..HEADLINE_STEPS {
             let next = self.session.position() + 1;
             if next <= self.session.last_step() {
@@ -173,7 +181,7 @@ impl LabRun {
             } else if !self.take_step() {
                 return;
             }
-            if self.headline() != now || self.has_new_consequence() {
+            if headline(self) != now || self.has_new_consequence() {
                 return;
             }
         }

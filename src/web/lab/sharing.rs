@@ -131,9 +131,14 @@ impl LabState {
     fn run_common_task(&mut self, task: CommonTask) -> BrowserEffect {
         match task {
             CommonTask::CopyLink => {
-                let own = || self.sharing.address.text.clone()?.ok();
-                let address = self.sharing.host_address.clone().or_else(own);
-                address.map_or(BrowserEffect::Nothing, BrowserEffect::Copy)
+                if let Some(address) = &self.sharing.host_address {
+                    return BrowserEffect::Copy(address.clone());
+                }
+                if self.playback.is_playing {
+                    self.pause();
+                    self.sharing.address.text = None;
+                }
+                self.copy_link()
             }
             CommonTask::Save => BrowserEffect::Save(self.file_name(), self.file_text()),
             CommonTask::OpenFile => BrowserEffect::Read,
@@ -148,7 +153,9 @@ impl LabState {
     fn run_lab_task(&mut self, task: LabTask) -> BrowserEffect {
         let session = self.run.session();
         match task {
-            LabTask::CopyScenario => return BrowserEffect::Copy(session.to_scenario()),
+            LabTask::CopyScenario => {
+                return BrowserEffect::Copy(session.with_seed(session.to_scenario()));
+            }
             LabTask::CopyAllBranches => return BrowserEffect::Copy(self.file_text()),
             LabTask::CopyBlock => return BrowserEffect::Copy(session.to_block()),
             LabTask::CopySolution => return BrowserEffect::Copy(session.to_solution()),
@@ -172,10 +179,10 @@ impl LabState {
         self.sharing.origin.as_ref().map_or_else(usual, |origin| origin.name.clone())
     }
 
-    /// The whole run as scenario text. The author's original text is kept where possible.
+    /// The whole run as scenario text, with its seed. The author's original text is kept where possible.
     fn file_text(&self) -> String {
         let session = self.run.session();
         let kept = self.sharing.origin.as_ref().and_then(|it| session.continued(&it.written));
-        kept.unwrap_or_else(|| session.to_whole_scenario())
+        session.with_seed(kept.unwrap_or_else(|| session.to_whole_scenario()))
     }
 }

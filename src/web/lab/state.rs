@@ -5,6 +5,7 @@ use super::input;
 use super::playback::Playback;
 use super::run::LabRun;
 use super::sharing::Sharing;
+use super::story::Story;
 use super::view_options::{Panel, Spacing, ViewOptions};
 use crate::language::tr;
 use crate::protocol::erased::AnyProtocol;
@@ -38,6 +39,8 @@ pub struct LabState {
     pub view_options: ViewOptions,
     /// Links, files, branches and search.
     pub sharing: Sharing,
+    /// The state of the Story panel.
+    pub(super) story: Story,
     /// The reason why the last action was rejected.
     pub refusal: String,
     /// The command or the value that a lesson asks for.
@@ -87,6 +90,7 @@ impl LabState {
             run: LabRun::new(session),
             view_options: ViewOptions::new(),
             sharing: Sharing::default(),
+            story: Story::default(),
             refusal: String::new(),
             asked_for: None,
             console: Console::default(),
@@ -197,6 +201,7 @@ impl LabState {
                     self.playback.narration = self.run.sentence();
                 }
             }
+            UiAction::Story(command) => self.story.queue.push(command),
             UiAction::Keys(are_on) => options.has_keys = are_on,
             UiAction::Present(words) if words.is_empty() => {
                 options.is_presenting ^= options.can_present;
@@ -339,6 +344,13 @@ impl LabState {
                 steps
             );
             self.run.stash(old);
+        }
+    }
+
+    /// Pauses playback.
+    pub(super) fn pause(&mut self) {
+        if self.playback.is_playing {
+            self.playback.toggle(&mut self.run);
         }
     }
 

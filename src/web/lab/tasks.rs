@@ -7,6 +7,7 @@ use super::sharing::address::TOO_LONG;
 use super::sharing::branch_edits::UNDO_MS;
 use super::sharing::{BrowserEffect, ScenarioText};
 use super::state::LabState;
+use super::story::StoryTab;
 use crate::language::tr;
 use crate::link::route::Route;
 use crate::link::{Link, Query, Source};
@@ -80,9 +81,10 @@ pub fn run(state: &mut LabState, task: Task) -> Option<Next> {
         Task::MakeAddress(changes) => make_address(state, changes),
         Task::Packed(changes, made) => {
             if changes == state.sharing.address.revision {
-                address(state, made);
+                address(state, made)
+            } else {
+                None
             }
-            None
         }
         Task::Came(link, ..) if state.sharing.followed.as_ref() != Some(&link) => None,
         Task::Came(link, problems, text) => {
@@ -176,6 +178,12 @@ fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
     if !set_up.starts_with(&format!("cluster {protocol} ")) {
         return None;
     }
+    let mut rest = Query::parse(&query);
+    let story = (!state.sharing.is_embedded).then(|| rest.take_value("story", StoryTab::parse));
+    let query = story.flatten().map_or(query, |tab| {
+        state.show_story(tab);
+        rest.to_string()
+    });
     let (link, mut problems) = Link::parse(&query);
     // A run that is too long for a link is rebuilt by the page that it came from.
     if let (None, Some(from)) = (&link.source, &link.from)
@@ -238,20 +246,20 @@ fn make_address(state: &mut LabState, changes: u64) -> Option<Next> {
     }
     let (link, text) = state.link();
     let Some(text) = text else {
-        address(state, Ok(link));
-        return None;
+        return address(state, Ok(link));
     };
     if !LabState::may_be_packed(&text) {
-        address(state, Err(TOO_LONG));
-        return None;
+        return address(state, Err(TOO_LONG));
     }
     then(async move { Task::Packed(changes, packed(&text, link).await) })
 }
 
-fn address(state: &mut LabState, made: Result<Link, &'static str>) {
+fn address(state: &mut LabState, made: Result<Link, &'static str>) -> Option<Next> {
     if let Some((is_new, fragment)) = state.addressed(&location::page(), made)
         && !state.sharing.is_embedded
     {
         location::set_address(&fragment, is_new);
     }
+    let effect = state.sharing.address.is_awaited.then(|| state.copy_link())?;
+    run_effect(state, effect)
 }

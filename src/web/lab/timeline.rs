@@ -6,8 +6,13 @@ use crate::language::tr;
 use crate::web::widgets::memo::memo;
 use yew::prelude::*;
 
-/// Draws the timeline. `hover` receives the pointer's x position.
-pub fn timeline(state: &LabState, views: &ViewCache, hover: Callback<Option<i32>>) -> Html {
+/// Draws the timeline, with the story's flags if `has_stops` is set. `hover` receives the pointer's x position.
+pub fn timeline(
+    state: &LabState,
+    views: &ViewCache,
+    has_stops: bool,
+    hover: Callback<Option<i32>>,
+) -> Html {
     let (step, last_step) = (state.run.step(), state.run.shown.last_step);
     let sentence = state.run.shown.line().map_or("", |line| &line.says);
     let over = hover.reform(|event: MouseEvent| {
@@ -20,6 +25,7 @@ pub fn timeline(state: &LabState, views: &ViewCache, hover: Callback<Option<i32>
     let (told, says) = views.told(state);
     html! {
         <div class={if state.playback.is_fast() { "timeline fast" } else { "timeline" }}>
+            if has_stops && views.has_flags() { <div class="flags">{ memo(views.flags()) }</div> }
             <div class="track" ref={views.track.clone()} onmousemove={over} onmouseleave={away}>
                 { memo(views.timeline()) }
                 <input

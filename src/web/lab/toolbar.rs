@@ -34,7 +34,7 @@ pub fn toolbar(state: &LabState) -> Toolbar {
             </>
         },
         center: tabs(state.view_options.view),
-        tools: labeled("btn quiet unnamed", icon::RESET, tr!("Reset and start a new run"), "reset"),
+        tools: html! { <>{ labeled("btn quiet unnamed", icon::RESET, tr!("Reset and start a new run"), "reset") }{ story_button(state) }</> },
         can_present: true,
     }
 }
@@ -44,6 +44,16 @@ pub fn branch(state: &LabState) -> Html {
     let branches = &state.run.shown.branches;
     let current = branches.iter().position(|branch| branch.is_current).unwrap_or_default();
     branch_button(state.run.shown.branch(), current, branches.len())
+}
+
+fn story_button(state: &LabState) -> Html {
+    let is_open = state.view_options.shown_story().is_some();
+    html! {
+        <button type="button" class="btn quiet labeled" title={tr!("Story")} aria-expanded={is_open.to_string()}
+            data-do={if is_open { "story close" } else { "story stops" }}>
+            { icon(icon::FLAG) }<span>{ tr!("Story") }</span>
+        </button>
+    }
 }
 
 /// "5 nodes", or "5 acceptors" if the nodes have different roles.

@@ -1,5 +1,6 @@
 //! What the reader has chosen to see. None of it is part of the run.
 
+use super::story::StoryTab;
 pub use crate::link::View;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::render::target::Target;
@@ -26,6 +27,8 @@ pub struct ViewOptions {
     pub selected: Option<Target>,
     /// The panel, if it is open.
     pub panel: Option<Panel>,
+    /// The tab of the Story panel, if it is open. Any other panel covers it.
+    pub story: Option<StoryTab>,
     /// The sheet that is open.
     pub sheet: Option<Sheet>,
     /// The node that the client's request is for, if it is not the leader.
@@ -57,6 +60,7 @@ impl ViewOptions {
             inspected_node: 0,
             selected: None,
             panel: None,
+            story: None,
             sheet: None,
             request_to: None,
             chosen_side: None,
@@ -133,6 +137,12 @@ impl ViewOptions {
         self.source_rule = (!is_shown).then_some(rule);
     }
 
+    /// The tab of the Story panel, if that panel is on the screen.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn shown_story(&self) -> Option<StoryTab> {
+        self.story.filter(|_| self.panel.is_none() && !self.is_presenting)
+    }
+
     /// True if the Why panel is open.
     pub fn asks_why(&self) -> bool {
         self.panel == Some(Panel::Why)
@@ -149,9 +159,10 @@ impl ViewOptions {
         self.source_rule = fresh.source_rule;
     }
 
-    /// Closes the sheet if one is open, or else the panel, or else clears the selection.
+    /// Closes the sheet if one is open, or else the panel on top, or else clears the selection.
     pub fn close(&mut self) {
-        if self.sheet.take().is_none() && self.panel.take().is_none() {
+        if self.sheet.take().is_none() && self.panel.take().is_none() && self.story.take().is_none()
+        {
             self.selected = None;
         }
     }

@@ -37,6 +37,10 @@ fn off(label: Option<String>) -> Option<Html> {
 
 /// The scenario's caption, or a way back to the scenario once the reader has left it.
 pub fn caption(state: &LabState, class: &'static str) -> Option<Html> {
+    // The Story panel shows the captions itself, and an action there continues the story.
+    if state.view_options.shown_story().is_some() {
+        return None;
+    }
     let Some(left) = &state.run.departure else {
         return Some(html! { <p {class}>{ state.run.caption()? }</p> });
     };

@@ -63,6 +63,8 @@ pub const HELP: &str = "M9 9a3 3 0 1 1 4.500 2.600c-1 .6-1.500 1.200-1.500 2.400
 pub const SCREEN: &str = "M3 5h18v11H3zM12 16v4M8 20h8";
 /// An arrow out of a box.
 pub const SHARE: &str = "M12 15V4M8 7.500 12 4l4 3.500M5 12v8h14v-8";
+/// A flag on a pole.
+pub const FLAG: &str = "M6 21V4h12l-3 4.500 3 4.500H6";
 /// Full screen.
 pub const FULL_SCREEN: &str = "M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5";
 /// A globe.

@@ -1,9 +1,11 @@
 //! Builds the link that takes another reader to the current state.
 
-use crate::language::msg;
-use crate::link::{Link, View};
+use super::BrowserEffect;
+use crate::language::{lookup, msg};
+use crate::link::{LINK_MAX, Link, View};
 use crate::web::action::Sheet;
 use crate::web::lab::state::LabState;
+use crate::web::lab::story::StoryTab;
 
 /// The maximum size of a scenario to compress into a link, in bytes. A longer one would not compress enough to fit.
 const PACKED_MAX: usize = 60_000;
@@ -19,14 +21,16 @@ pub struct Address {
     pub text: Option<Result<String, &'static str>>,
     /// Counts the changes that affect the URL, so that work started for an older revision can be discarded.
     pub revision: u64,
+    /// True if the reader asked to copy the URL before it was ready.
+    pub(crate) is_awaited: bool,
     /// The branch that the last URL pointed to.
     branch: Option<String>,
     /// The position at the last change.
     moment: Option<Moment>,
 }
 
-/// What a URL records apart from the scenario itself: the branch, step, last step, fingerprint and view.
-type Moment = (String, u64, u64, u64, View);
+/// What a URL records apart from the scenario itself: the branch, step, last step, fingerprint, view and Story tab.
+type Moment = (String, u64, u64, u64, View, Option<StoryTab>);
 
 impl Address {
     /// Creates the state for a new run, whose URL will be a new entry in the browser's history.
@@ -54,13 +58,14 @@ impl LabState {
         address.moment = moment;
         address.revision += 1;
         address.text = None;
+        self.sharing.outcome.clear();
         true
     }
 
     fn moment(&self) -> Moment {
         let shown = &self.run.shown;
         let (branch, view) = (shown.branch().to_string(), self.view_options.view);
-        (branch, self.run.step(), shown.last_step, shown.fingerprint, view)
+        (branch, self.run.step(), shown.last_step, shown.fingerprint, view, self.view_options.story)
     }
 
     /// Records that the URL already matches the current position, because the run was opened from that URL.
@@ -87,9 +92,31 @@ impl LabState {
         let session = self.run.session();
         let origin = self.sharing.origin.as_ref().filter(|it| session.is_all_in(&it.written));
         match origin.and_then(|it| it.source.clone()) {
-            None => (link, Some(session.to_whole_scenario())),
+            None => (link, Some(self.link_text())),
             source => (Link { source, ..link }, None),
         }
+    }
+
+    /// The text to compress into a link. It keeps the wording and the comments of a story that the reader wrote, unless they
+    /// might make the link too long, or the run has moved on and might fail the story's checks.
+    fn link_text(&self) -> String {
+        let session = self.run.session();
+        let own = self.sharing.origin.as_ref().filter(|it| it.source.is_none());
+        let own = own.filter(|it| session.is_all_in(&it.written) || !session.has_watchers());
+        let text = own.map(|it| session.to_script(Some(&it.written)));
+        text.filter(|text| text.len() < LINK_MAX).unwrap_or_else(|| session.to_whole_scenario())
+    }
+
+    /// Copies the link, or remembers to do so once it is ready.
+    pub(crate) fn copy_link(&mut self) -> BrowserEffect {
+        let address = &mut self.sharing.address;
+        address.is_awaited = address.text.is_none();
+        match &address.text {
+            Some(Ok(link)) => return BrowserEffect::Copy(link.clone()),
+            Some(Err(problem)) => self.sharing.outcome = lookup(problem).to_string(),
+            None => {}
+        }
+        BrowserEffect::Nothing
     }
 
     /// True if a text is short enough to compress into a link.
@@ -112,12 +139,15 @@ impl LabState {
         let fragment = fragment.ok()?;
         let branch = self.run.shown.branch();
         let before = address.branch.replace(branch.to_string());
-        Some((before.is_some_and(|before| before != branch), fragment))
+        // The address bar keeps the Story panel open across a reload, but the link that is shared does not open it.
+        let story = self.view_options.story.map(|tab| format!("&story={}", tab.name()));
+        Some((before.is_some_and(|before| before != branch), fragment + &story.unwrap_or_default()))
     }
 
-    /// True if an open sheet needs the link immediately, rather than when the reader next pauses.
+    /// True if an open sheet or the clipboard needs the link immediately, rather than when the reader next pauses.
     pub fn wants_address(&self) -> bool {
-        self.view_options.sheet.is_some_and(Sheet::needs_address)
-            && self.sharing.address.text.is_none()
+        let address = &self.sharing.address;
+        (address.is_awaited || self.view_options.sheet.is_some_and(Sheet::needs_address))
+            && address.text.is_none()
     }
 }

@@ -5,7 +5,7 @@ use crate::catalog::find_protocol;
 use crate::language::tr;
 use crate::link::{Link, Source, TEXT_MAX, quotable};
 use crate::presets;
-use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::session::{Session, Written, open};
 use crate::web::crash::{self, Notes};
 
@@ -66,6 +66,10 @@ impl Origin {
                 (address.rsplit('/').next()?.to_string(), Some(Source::File(address.clone())))
             }
             ScenarioText::File(name, _) => (name.clone(), None),
+            // A link keeps the wording of a story that was written by hand.
+            ScenarioText::Packed(text) if *text != session.to_whole_scenario() => {
+                (format!("{}.scenario", session.protocol()), None)
+            }
             _ => return None,
         };
         Some(Origin { name, source, written: session.written_as(text.words()) })
@@ -89,7 +93,7 @@ impl LabState {
     }
 
     /// Opens a scenario at the link's position and shows any problems in the notice. If the scenario cannot be opened, the
-    /// current run is kept.
+    /// current run is kept. A local file with errors goes into the editor instead.
     pub fn open_text(&mut self, text: &ScenarioText, link: &Link, mut problems: Vec<String>) {
         self.sharing.is_opening = false;
         let words = text.words();
@@ -103,12 +107,23 @@ impl LabState {
         });
         let opened = open::open_within(words, Some(open::STEPS_MAX));
         crash::note(Notes { scenario: self.run.session().to_scenario(), action: String::new() });
+        let opens_anyway = std::mem::take(&mut self.story.opens_anyway);
+        let can_run = |it: &open::OpenedScenario| {
+            opens_anyway
+                || it.is_truncated
+                || it.problems.iter().all(|it| it.kind == ErrorKind::Unmet)
+        };
+        if let ScenarioText::File(name, _) = text
+            && !opened.as_ref().is_ok_and(can_run)
+        {
+            return self.edit_bad_file(name, words);
+        }
         let mut opened = match opened {
             Ok(opened) => opened,
             Err(problem) => {
                 let what = match text {
                     ScenarioText::Given(_) => tr!("Couldn't open this scenario: ").to_string(),
-                    ScenarioText::File(name, _) | ScenarioText::Hosted(name, _) => {
+                    ScenarioText::Hosted(name, _) => {
                         tr!("Couldn't open \"{name}\": ", name = quotable(name))
                     }
                     _ => tr!("Couldn't open the scenario in this link: ").to_string(),
@@ -123,6 +138,7 @@ impl LabState {
         let correction = correction(opened.session.protocol()).filter(|_| differs);
         self.replace(opened.session);
         link.left.into_iter().for_each(|step| self.run.end_scenario_at(step));
+        self.story.bad_file.take();
         self.playback.narration = self.run.sentence();
         self.refusal.clear();
         self.view_options.sheet = None;
