@@ -55,6 +55,7 @@ mod speed;
 mod start_page;
 mod static_pages;
 mod stills;
+mod story;
 mod studio;
 mod style_leaks;
 mod touch;

@@ -1,0 +1,62 @@
+//! Building, sharing and presenting a story in the lab.
+
+use thirtyfour::prelude::*;
+
+use crate::lab_table::{Lab, in_labs};
+
+const CAPTIONS: [&str; 5] =
+    ["Five servers", "Leader #1", "A \"write\" {x}", "Лидер упал", "A new election"];
+
+#[test]
+fn a_story_of_five_stops_is_built_shared_and_presented() {
+    in_labs(Lab::with_leaders().take(1), async |page, lab| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.open(&format!("#/lab/{}", lab.name)).await?;
+        page.press_labeled(".top button", "Story").await?;
+        let caption = async |stop: usize| -> WebDriverResult<u64> {
+            page.until("the new caption", "document.activeElement.matches('.story .note')").await?;
+            page.keys(CAPTIONS[stop]).await?;
+            page.step().await
+        };
+        let mut steps = [0; 5];
+        page.press_button("Add a stop here").await?;
+        page.keys(Key::Enter + Key::PageDown + Key::PageDown + "n").await?;
+        steps[1] = caption(1).await?;
+        // A click on a button must save the caption that is still being typed.
+        page.press_labeled(".acts-now button", "Write").await?;
+        page.keys("n").await?;
+        steps[2] = caption(2).await?;
+        page.press_labeled(".acts-now button", "Crash").await?;
+        page.keys(".....n").await?;
+        steps[4] = caption(4).await?;
+        page.keys(Key::Enter + ",,,,,n").await?;
+        steps[3] = caption(3).await?;
+        page.press(".story li:first-child .note").await?;
+        page.action_chain()
+            .key_down(Key::Control)
+            .send_keys("a")
+            .key_up(Key::Control)
+            .perform()
+            .await?;
+        caption(0).await?;
+        assert!(steps.is_sorted_by(|one, next| one < next), "{steps:?}");
+
+        page.evaluate("navigator.clipboard.writeText = async text => { window.copied = text }")
+            .await?;
+        page.press_labeled(".story button", "Copy link").await?;
+        page.sees(".story-report", "Copied.").await?;
+        let link: String = page.evaluate("return window.copied").await?.convert()?;
+        page.open("#/learn").await?;
+        page.open(link.strip_prefix(page.base()).expect("a link to this page")).await?;
+        page.until("five flags", "document.querySelectorAll('.stop-flag').length === 5").await?;
+        assert!(!page.is_true("document.querySelector('.notice, .top .branch')").await?);
+
+        page.press_labeled(".top button", "Story").await?;
+        page.press_labeled(".story button", "Present").await?;
+        for caption in CAPTIONS {
+            page.sees(".presenting", caption).await?;
+            page.keys(Key::PageDown + "").await?;
+        }
+        Ok(())
+    });
+}
