@@ -14,13 +14,19 @@ fn a_story_of_five_stops_is_built_shared_and_presented() {
         page.open(&format!("#/lab/{}", lab.name)).await?;
         page.press_labeled(".top button", "Story").await?;
         let caption = async |stop: usize| -> WebDriverResult<u64> {
-            page.until("the new caption", "document.activeElement.matches('.story .note')").await?;
+            page.until("the new caption", "document.activeElement.matches('.story .stop-note')")
+                .await?;
             page.keys(CAPTIONS[stop]).await?;
             page.step().await
         };
         let mut steps = [0; 5];
         page.press_button("Add a stop here").await?;
-        page.keys(Key::Enter + Key::PageDown + Key::PageDown + "n").await?;
+        page.keys(Key::Enter + "").await?;
+        while !page.text(".headline").await?.contains("is the leader") {
+            assert!(page.step().await? < 100, "no leader was elected");
+            page.keys(Key::PageDown + "").await?;
+        }
+        page.keys("n").await?;
         steps[1] = caption(1).await?;
         // A click on a button must save the caption that is still being typed.
         page.press_labeled(".acts-now button", "Write").await?;
@@ -31,7 +37,7 @@ fn a_story_of_five_stops_is_built_shared_and_presented() {
         steps[4] = caption(4).await?;
         page.keys(Key::Enter + ",,,,,n").await?;
         steps[3] = caption(3).await?;
-        page.press(".story li:first-child .note").await?;
+        page.press(".story li:first-child .stop-note").await?;
         page.action_chain()
             .key_down(Key::Control)
             .send_keys("a")

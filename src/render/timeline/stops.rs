@@ -46,7 +46,7 @@ pub(crate) fn shapes(stops: &[Stop<&str>], scale: &Scale, step: u64, width: u32)
             let text = shortened(note, letters.min(LABEL_MAX));
             parts.push(Shape::text("label", "label", Point::new(150, 162), Anchor::Start, text));
         }
-        let class = if stop.step == step { "stop-flag now" } else { "stop-flag" };
+        let class = if stop.step == step { "stop-flag current" } else { "stop-flag" };
         let key = Target::Step(stop.step).to_string();
         let flag = Shape::new(key, class, Point::new(*x, 0), Form::Group { parts })
             .labelled("button", tr!("Stop {number}: {note}", number, note));

@@ -88,7 +88,7 @@ fn stop_list(state: &LabState, stops: &[Stop<&str>], lab: &Scope<Lab>) -> Html {
                 <button type="button" class="visit" aria-current={is_now.then_some("step")} title={tr!("Go to this stop")} data-do={format!("seek {step}")}>
                     <b>{ number }</b>{ " " }<span>{ tr!("Step {step}", step) }</span>
                 </button>
-                <Field class="note" label={tr!("Caption of stop {number}", number)} placeholder={tr!("Caption")}
+                <Field class="stop-note" label={tr!("Caption of stop {number}", number)} placeholder={tr!("Caption")}
                     value={lookup(stop.note).to_string()} takes_focus={focus == Some(index)}
                     on_save={send(lab, move |text| Command::Note(index, text))} />
                 <Field class="aside" label={tr!("Speaker notes for stop {number}", number)} placeholder={tr!("Speaker notes")}
