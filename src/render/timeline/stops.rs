@@ -42,8 +42,11 @@ pub(crate) fn shapes(stops: &[Stop<&str>], scale: &Scale, step: u64, width: u32)
         ];
         let end = places.get(index + 1).map_or(right, |next| next - PITCH / 2);
         let letters = usize::try_from((end - x - 200) / LETTER).unwrap_or_default();
-        if width >= NARROW && letters >= LABEL_MIN.min(note.chars().count()) {
-            let text = shortened(note, letters.min(LABEL_MAX));
+        let has_label = width >= NARROW && letters >= LABEL_MIN.min(note.chars().count());
+        // The accessible name must contain the visible label, so both are shortened alike.
+        let note = shortened(note, if has_label { letters.min(LABEL_MAX) } else { LABEL_MAX });
+        if has_label {
+            let text = note.clone();
             parts.push(Shape::text("label", "label", Point::new(150, 162), Anchor::Start, text));
         }
         let class = if stop.step == step { "stop-flag current" } else { "stop-flag" };
