@@ -35,8 +35,6 @@ pub struct FaultContext {
     /// The number of the message, and its ends: `from A to B`.
     pub message: String,
     pub way: String,
-    /// The number of links that are drawn to the node.
-    pub links: usize,
     /// The key of the link and the names of its ends.
     pub link: (&'static str, [&'static str; 2]),
     /// The first request in the lab, and the words of the event in which a node wants to lead.

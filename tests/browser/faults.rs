@@ -42,9 +42,8 @@ impl Page {
             _ => lab.role,
         };
         let (place, name) = self.node_of(role).await?;
-        let Lab { links, link, stands, asks: [ask, _], .. } = *lab;
-        let mut scene =
-            FaultContext { place, name, links, link, ask, stands, ..FaultContext::default() };
+        let Lab { link, stands, asks: [ask, _], .. } = *lab;
+        let mut scene = FaultContext { place, name, link, ask, stands, ..FaultContext::default() };
         for action in fault.before {
             self.change(&scene.fill(action)).await?;
         }
