@@ -10,15 +10,16 @@ pub fn brief(state: &LabState) -> Html {
     // During a step's animation, the text still describes the scene on the stage.
     let scene = state.on_stage().0;
     let Some(told) = state.run.explanation_at(scene.step) else {
-        return html! { <p class="brief">{ state.run.advice() }{ " " }{ off(state.run.rules_off()) }</p> };
+        return html! { <p class="brief">{ state.run.advice() }{ off(state.run.rules_off()) }</p> };
     };
     let consequences = &scene.consequences;
     let lost = consequences.lost.first().filter(|_| !consequences.marks.is_empty());
     html! {
         <p class="brief">
-            <b>{ &told.says }</b>{ " " }{ &told.why }{ " " }
+            <b>{ &told.says }</b>
+            if !told.why.is_empty() { { " " }{ &told.why } }
             if !told.section.is_empty() {
-                <button type="button" class="cite" title={tr!("Why?")} data-do="panel why">{ &told.section }</button>
+                { " " }<button type="button" class="cite" title={tr!("Why?")} data-do="panel why">{ &told.section }</button>
             }
             { off(told.rules_off.clone()) }
             if let Some(lost) = lost {
@@ -32,7 +33,7 @@ pub fn brief(state: &LabState) -> Html {
 }
 
 fn off(label: Option<String>) -> Option<Html> {
-    Some(html! { <span class="off">{ label? }</span> })
+    Some(html! { <>{ " " }<span class="off">{ label? }</span></> })
 }
 
 /// The scenario's caption, or a way back to the scenario once the reader has left it.
