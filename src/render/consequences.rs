@@ -48,7 +48,6 @@ pub(crate) fn mark_nodes(scene: &Scene, layout: &Layout, shapes: &mut Vec<Shape>
         return;
     }
     let mut taken: Vec<Bounds> = (0..scene.nodes.len()).map(|at| layout.body(at)).collect();
-    taken.extend(&layout.lettered);
     let mut tagged = Vec::new();
     for (place, mark) in marks.iter().enumerate().rev() {
         let (name, tag) = match mark {
@@ -64,8 +63,15 @@ pub(crate) fn mark_nodes(scene: &Scene, layout: &Layout, shapes: &mut Vec<Shape>
         if let Some(owner) =
             bounds_of(scene, layout, shapes, name).filter(|_| !tagged.contains(&name))
         {
-            let spot = free_spot(owner, tag.width(), layout, &taken);
             tagged.push(name);
+            let named = format!("{name} {}", tag.label);
+            let near = free_spot(scene, owner, tag.width(), layout, &taken);
+            // A tag that is far from its owner goes into the corner, and names the owner.
+            let tag = if near.is_some() { tag } else { Tag { label: &named, ..tag } };
+            let (right, bottom) =
+                (tenths(layout.frame.width) - 40, tenths(layout.frame.height) - 20);
+            let corner = Bounds { left: right - tag.width(), top: bottom - TAG, right, bottom };
+            let spot = near.unwrap_or(corner);
             taken.push(spot);
             shapes.push(tag.shape(place, Point::new(spot.left, spot.top)));
         }
@@ -120,24 +126,27 @@ fn bounds_of(scene: &Scene, layout: &Layout, shapes: &[Shape], name: &str) -> Op
     Some(Bounds { right: at.x.0 + 200 + LETTER * letters, ..Bounds::around(at, 260, 260) })
 }
 
-/// The first spot around the owner that is inside the picture and covers nothing. If there is none, the tag goes above it.
-fn free_spot(owner: Bounds, width: i32, layout: &Layout, taken: &[Bounds]) -> Bounds {
+/// The first spot around the owner that is inside the picture and covers no node.
+fn free_spot(
+    scene: &Scene,
+    owner: Bounds,
+    width: i32,
+    layout: &Layout,
+    taken: &[Bounds],
+) -> Option<Bounds> {
     let (x, y) = ((owner.left + owner.right) / 2, (owner.top + owner.bottom) / 2);
     let x = x.min(tenths(layout.frame.width) - width / 2 - 20).max(width / 2 + 20);
-    let spots = [
-        (x, owner.top - TAG / 2 - 40),
-        (owner.right + width / 2 + 40, y),
-        (x, owner.bottom + TAG / 2 + 40),
-        (owner.left - width / 2 - 40, y),
-    ];
-    let mut spots = spots.map(|(x, y)| Bounds::around(Point::new(x, y), width, TAG));
-    // The space above a client belongs to the next client.
-    if owner.bottom - owner.top < 300 {
-        spots.swap(0, 1);
-    }
-    let inside = || spots.iter().filter(|spot| spot.is_in(layout.frame));
-    let free = inside().find(|spot| taken.iter().all(|it| !it.meets(spot)));
-    *free.or(inside().next()).unwrap_or(&spots[0])
+    let (above, below) = ((x, owner.top - TAG / 2 - 40), (x, owner.bottom + TAG / 2 + 40));
+    let (left, right) = ((owner.left - width / 2 - 40, y), (owner.right + width / 2 + 40, y));
+    let spots: &[(i32, i32)] = match owner.bottom - owner.top {
+        // In the columns of a recipe, a client has its session above it and its belief below it.
+        _ if scene.recipes().is_some() => &[(x, below.1 + 200), right, left],
+        // Clients are stacked, so the space above one may belong to the next.
+        ..300 => &[right, above],
+        _ => &[above, right, below, left],
+    };
+    let mut spots = spots.iter().map(|(x, y)| Bounds::around(Point::new(*x, *y), width, TAG));
+    spots.find(|spot| spot.is_in(layout.frame) && taken.iter().all(|it| !it.meets(spot)))
 }
 
 /// A few highlighted words, which may follow a struck-out command.
@@ -181,17 +190,17 @@ impl Tag<'_> {
         let middle = Point::new((left + self.width()) / 2, base);
         let label = node::shortened(self.label, LABEL);
         parts.push(Shape::text("label", "word", middle, Anchor::Middle, label));
-        let class = if self.is_violation { "outcome violation" } else { "outcome" };
-        Shape::new(format!("outcome{place}"), class, at, Form::Group { parts })
+        let class = if self.is_violation { "consequence violation" } else { "consequence" };
+        Shape::new(format!("consequence{place}"), class, at, Form::Group { parts })
     }
 }
 
 /// Says that a write is lost, in the space of the count.
 fn card(scene: &Scene, layout: &Layout) -> Option<Shape> {
-    let lost = scene.consequences.lost.first()?;
+    let lost = scene.consequences.lost_write()?;
     let left = tenths(layout.frame.width) - CARD - 280;
     let is_free = scene.count.is_none() && scene.members.is_none() && scene.cuts.is_empty();
-    if !is_free || left < layout.rows.bracket || scene.consequences.marks.is_empty() {
+    if !is_free || left < layout.rows.bracket {
         return None;
     }
     let lines = wrapped(&node::shortened(&lost.sentence(), 120), 32);
@@ -207,5 +216,5 @@ fn card(scene: &Scene, layout: &Layout) -> Option<Shape> {
     parts
         .extend((1..).zip(lines).map(|(line, it)| text(line, "says", 500 + 220 * count(line), it)));
     let at = Point::new(left, (tenths(layout.frame.height) - height) / 2);
-    Some(Shape::new("fate", "fate", at, Form::Group { parts }))
+    Some(Shape::new("lost-write", "lost-write", at, Form::Group { parts }))
 }

@@ -6,7 +6,6 @@ use super::node::{latest_view, shortened};
 use super::{Anchor, Form, Length, Point, Shape, hue};
 use crate::language::tr;
 use crate::protocol::time::Micros;
-use crate::session::consequences::Mark;
 use crate::session::scene::{MessageEnd, NodeScene, Scene, TimerScene};
 
 /// The height of a bar, the width of a letter, and the space between a bar and its label.
@@ -34,13 +33,9 @@ pub(super) fn shapes(scene: &Scene, layout: &Layout, clock: Micros) -> Vec<Shape
         && !layout.is_row
         && scene.service.is_none()
         && scene.nodes.iter().all(|node| node.part.is_none());
-    // The tag of an overwritten entry takes the same line.
-    let is_tagged = |index: usize| {
-        let mut marks = scene.consequences.marks.iter();
-        marks.any(|mark| matches!(mark, Mark::Entry { node, .. } if *node == index))
-    };
-    let nodes = scene.nodes.iter().enumerate();
-    let nodes = nodes.filter(|(index, node)| has_rows && node.up && !is_tagged(*index));
+    // A struck-out entry takes the same line.
+    let is_free = |index: usize| has_rows && !scene.consequences.has_lost_entry(index);
+    let nodes = scene.nodes.iter().enumerate().filter(|(index, node)| is_free(*index) && node.up);
     let line = |(index, node): (usize, &NodeScene)| {
         let all = [
             lease(node, clock),

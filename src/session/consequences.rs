@@ -85,6 +85,16 @@ impl Consequences {
         }
     }
 
+    /// True if a node has an entry that is struck out.
+    pub(crate) fn has_lost_entry(&self, index: usize) -> bool {
+        self.marks.iter().any(|mark| matches!(mark, Mark::Entry { node, .. } if *node == index))
+    }
+
+    /// The lost write to tell the reader about. It is mentioned for as long as its entry is struck out.
+    pub(crate) fn lost_write(&self) -> Option<&LostWrite> {
+        self.lost.first().filter(|_| !self.marks.is_empty())
+    }
+
     /// The index of the entry that the headline is about, if an entry was overwritten.
     pub(super) fn overwritten_index(&self) -> Option<u64> {
         match self.marks.last().filter(|_| self.holds_headline)? {

@@ -3,7 +3,9 @@
 use super::Session;
 use super::consequences::{explain, rules_off_label};
 use crate::language::{lookup, tr};
+use crate::protocol::value::Value;
 use crate::sim::trace::{SIMULATION, TraceLine};
+use crate::sim::world::World;
 
 /// How many steps back to search for the step that caused the headline.
 const SEARCHED: u64 = 32;
@@ -55,6 +57,7 @@ impl Session {
         let (world, step) = (self.world(), line.event.step);
         let consequence = world.headline_consequence();
         let own = consequence.and_then(|it| Some((it.step, explain(world, &it.what)?)));
+        let own = own.or_else(|| Some((cause?.event.step, explain_stale_leader(world)?)));
         let (about, (says, why, section)) = own.unwrap_or_else(|| {
             let line = cause.unwrap_or(line);
             let (says, why, section) = line.brief();
@@ -75,4 +78,18 @@ impl Session {
                 .then(|| tr!("Step {step}: {says}", step, says = line.brief().0)),
         }
     }
+}
+
+/// Explains a headline that names both a stale leader and the current one, because no single step does.
+fn explain_stale_leader(world: &World) -> Option<(String, String, &'static str)> {
+    let facts = world.headline().1.facts;
+    let fact = |wanted: &str| -> Option<&Value> {
+        facts.iter().find(|(name, _)| *name == wanted).map(|(_, value)| value)
+    };
+    let (old, leader) = (fact("old")?, fact("leader")?);
+    let why = tr!(
+        "It still accepts writes, but it cannot commit them, because a majority follows {leader}.",
+        leader
+    );
+    Some((tr!("{old} is a stale leader.", old), why, ""))
 }

@@ -57,7 +57,8 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         page.sees(".stages .off", "becomes the leader").await?;
         fits(page, "find-stages").await?;
         page.press_button("Open in lab").await?;
-        page.sees(".inv", "Leader Completeness violated at step 11").await?;
+        page.sees(".inv", "Leader Completeness violated").await?;
+        page.sees(".top .rule-off", "Rule off: refuse-log").await?;
         page.press_button("Back to Find a bug").await?;
         page.sees(".stages .off", "becomes the leader").await?;
 

@@ -1,5 +1,5 @@
 //! The clients' calls, each drawn from request to reply. A call that overlaps the next one is cut off where the next
-//! begins.
+//! begins. A lost write is not cut off: it runs behind the later calls, up to the step in which it was lost.
 
 use super::scale::Scale;
 use super::{BAND, TimelineData};
@@ -24,12 +24,16 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
         let end = call.answered.as_ref().map(|(step, _)| *step).or(lost_in);
         let end = end.unwrap_or(history.step.max(call.invoked));
         let left = scale.x(call.invoked).0;
-        let right = scale.x(end).0.min(next.unwrap_or(i32::MAX)).max(left + LEAST);
+        let right = scale
+            .x(end)
+            .0
+            .min(next.filter(|_| lost_in.is_none()).unwrap_or(i32::MAX))
+            .max(left + LEAST);
         let command = written(&call.operation.to_string());
         let (class, words) = match &call.answered {
             Some((_, Reply::Service(answer))) => ("call done", format!("{command}: {answer}")),
             Some(_) => ("call done", tr!("{command} done", command)),
-            None if lost_in.is_some() => ("call lost", tr!("{command} lost", command)),
+            None if lost_in.is_some() => ("call lost", command.clone()),
             None => ("call", tr!("{command} waiting for a reply", command)),
         };
         let form = Form::Rect {
@@ -38,17 +42,20 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
             corner: Length(40),
         };
         let mut parts = vec![Shape::new("part", "", Point::default(), form)];
-        let fits = |text: &String| 64 * count(text.chars().count()) + 140 <= right - left;
+        let width = |text: &str| 64 * count(text.chars().count()) + 140;
+        let verdict = lost_in.map(|_| tr!("lost")).filter(|it| width(it) <= right - left);
+        let room = right - left - verdict.map_or(0, width);
+        let fits = |text: &String| width(text) <= room;
+        let last = Point::new(right - left - 90, 143);
+        parts.extend(verdict.map(|text| Shape::text("verdict", "", last, Anchor::End, text)));
         let brief = match &call.answered {
             Some((_, Reply::Service(answer))) => answer.to_string(),
-            None if lost_in.is_some() => tr!("lost").to_string(),
             _ => command,
         };
         if let Some(text) = [words, brief].into_iter().find(fits) {
-            // A service's reply and the loss of a write are right-aligned, so that they appear when they happened.
+            // A service's reply is right-aligned, so that it appears at the time when it arrived.
             let (x, anchor) = match call.answered {
                 Some((_, Reply::Service(_))) => (right - left - 90, Anchor::End),
-                None if lost_in.is_some() => (right - left - 90, Anchor::End),
                 _ => (90, Anchor::Start),
             };
             parts.push(Shape::text("word", "", Point::new(x, 143), anchor, text));

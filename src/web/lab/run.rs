@@ -253,8 +253,7 @@ impl LabRun {
             return tr!("Start of the run.").to_string();
         };
         let (scene, step) = (&self.shown.scene, tr!("Step {step}.", step = self.step()));
-        let lost = scene.consequences.lost.first().filter(|_| !scene.consequences.marks.is_empty());
-        let lost = lost.map(LostWrite::sentence).unwrap_or_default();
+        let lost = scene.consequences.lost_write().map(LostWrite::sentence).unwrap_or_default();
         let meanwhile = told.meanwhile.as_deref().unwrap_or_default();
         let parts =
             [&*step, &scene.headline, &told.says, &told.why, told.source(), &lost, meanwhile];

@@ -12,8 +12,6 @@ pub fn brief(state: &LabState) -> Html {
     let Some(told) = state.run.explanation_at(scene.step) else {
         return html! { <p class="brief">{ state.run.advice() }{ off(state.run.rules_off()) }</p> };
     };
-    let consequences = &scene.consequences;
-    let lost = consequences.lost.first().filter(|_| !consequences.marks.is_empty());
     html! {
         <p class="brief">
             <b>{ &told.says }</b>
@@ -22,11 +20,11 @@ pub fn brief(state: &LabState) -> Html {
                 { " " }<button type="button" class="cite" title={tr!("Why?")} data-do="panel why">{ &told.section }</button>
             }
             { off(told.rules_off.clone()) }
-            if let Some(lost) = lost {
-                <span class="aside lost">{ " " }{ lost.sentence() }</span>
+            if let Some(lost) = scene.consequences.lost_write() {
+                <span class="addendum lost">{ " " }{ lost.sentence() }</span>
             }
             if let Some(meanwhile) = told.meanwhile.as_ref().filter(|_| !state.playback.is_playing) {
-                <span class="aside">{ " " }{ meanwhile }</span>
+                <span class="addendum">{ " " }{ meanwhile }</span>
             }
         </p>
     }

@@ -4,7 +4,7 @@
 use super::event::{Cause, Event, EventKind};
 
 /// The timers that only keep leadership, sessions and leases alive, by name.
-const TIMERS: [&str; 5] = ["heartbeat", "check-quorum", "lease", "ping", "renew"];
+const TIMERS: [&str; 6] = ["heartbeat", "connection", "check-quorum", "lease", "ping", "renew"];
 
 /// The recent steps that were routine.
 #[derive(Clone, Copy, Debug, Default)]
@@ -13,7 +13,7 @@ pub struct Routine {
     pub last_notable: u64,
     /// One bit for each of the last 64 steps, which is set if a routine timer began its chain of messages.
     chains: u64,
-    /// True if the current step wrote to a disk or completed a client's call.
+    /// True if the current step wrote to a disk, closed a connection or completed a client's call.
     pub is_eventful: bool,
     /// True if the current step had a consequence, or changed a node's role or epoch.
     pub stands_out: bool,

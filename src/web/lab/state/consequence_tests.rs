@@ -60,10 +60,13 @@ fn an_overwritten_entry_pauses_playback_and_stays_marked_until_the_next_action()
         let mut lab = lab(SPLIT);
         lab.playback.reduced_motion = !is_animated;
         assert!(headline(&lab).starts_with("Two leaders, but only"), "{}", headline(&lab));
+        assert_eq!(says(&lab), "B is a stale leader.");
         act(&mut lab, "heal");
         play(&mut lab);
         assert!(headline(&lab).ends_with("'s uncommitted entry is overwritten."));
         let shown = lab.run.shown.scene.clone();
+        let timeline = crate::render::timeline::of(lab.run.session(), &shown, &[], false, 1_200);
+        assert_eq!(timeline.shapes.iter().filter(|it| it.class == "call lost").count(), 1);
         let lost = shown.consequences.lost[0].sentence();
         assert_eq!(lost, "x←2 can never be committed, and c1 has not been told.");
         assert!(still::figure(lab.run.session()).contains(">overwritten<"));
@@ -109,7 +112,7 @@ fn every_protocol_reports_its_losses() {
             "A's uncommitted entry is overwritten.",
         ),
         (lab(&overwrite("etcd", "put x")), "A's uncommitted entry is overwritten."),
-        (preset("zab", "truncate"), "'s uncommitted entry is truncated."),
+        (preset("zab", "truncate"), "C's last 2 entries are truncated."),
         (preset("zookeeper", "paused-holder"), "c1's session expired."),
         (
             lab(
@@ -157,7 +160,7 @@ fn heartbeats_leave_the_explanation_alone() {
         "cluster multi-paxos 3\nrun 1s\nrequest x=1",
         "cluster zab 3\nrun 1s\nrequest x=1",
         "cluster etcd 3\nrun 1s\nrequest put x 1",
-        "cluster etcd 3\nrun 1s\nrequest lock /l",
+        "cluster etcd 3\nrun 1s\nrecipe c1 lock /l",
         "cluster zookeeper 3\nrun 1s\nrequest create /x 1",
     ];
     for run in runs {
@@ -166,7 +169,8 @@ fn heartbeats_leave_the_explanation_alone() {
         for _ in 0..150 {
             lab.apply(UiAction::StepBy(1));
             assert_eq!(says(&lab), explained, "{run}");
-            assert!(lab.run.shown.explanation.as_ref().is_some_and(|it| it.meanwhile.is_some()));
+            let told = lab.run.shown.explanation.as_ref();
+            assert!(told.is_some_and(|it| it.meanwhile.is_some()), "{run}: {explained}");
         }
     }
 }

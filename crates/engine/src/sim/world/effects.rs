@@ -118,6 +118,7 @@ impl World {
                 Effect::RefuseAdmin => self.scratch.is_refused = true,
                 Effect::Exit => exits = true,
                 Effect::Close(peer) => {
+                    self.observer.routine.is_eventful = true;
                     self.break_connection(network::pair(node, peer));
                     self.links.notice(node, peer);
                     if self.is_reached(peer, node) {
