@@ -3,7 +3,7 @@
 use super::count::wrapped;
 use super::layout::{Beside, Bounds, Layout, count, tenths};
 use super::target::Target;
-use super::{Anchor, Form, Length, Point, Shape, hue, node};
+use super::{Anchor, Form, Frame, Length, Point, Shape, hue, node};
 use crate::language::tr;
 use crate::protocol::epoch::Epoch;
 use crate::session::consequences::Mark;
@@ -21,37 +21,23 @@ const LABEL: usize = 40;
 /// The width of the card about a lost write.
 const CARD: i32 = 2_900;
 
-/// Adds the struck-out entries to the shapes beside the nodes, and the card about a lost write if there is room for it.
-pub(crate) fn mark_logs(scene: &Scene, layout: &Layout, shapes: &mut Vec<Shape>) {
-    if !has_rows(scene, layout) {
-        return;
-    }
-    let mut taken = Vec::new();
-    for (place, mark) in scene.consequences.marks.iter().enumerate().rev() {
-        if let Mark::Entry { node, index, epoch, command, label } = mark
-            && !taken.contains(node)
-        {
-            taken.push(*node);
-            let tag = Tag { struck: Some((command, *epoch)), label, is_violation: false };
-            let corner = entry_position(shapes, layout, *node, *index);
-            let x = corner.x.0.min(tenths(layout.frame.width) - tag.width() - 20);
-            shapes.push(tag.shape(place, Point::new(x, corner.y.0)));
-        }
-    }
-    shapes.extend(card(scene, layout));
-}
+/// The distances between the spots that are tried for a tag.
+const ACROSS: usize = 200;
+const DOWN: usize = 120;
 
-/// Adds the tags to the shapes of the nodes and the clients. Where there are no logs, a lost entry gets a tag too.
-pub(crate) fn mark_nodes(scene: &Scene, layout: &Layout, shapes: &mut Vec<Shape>) {
+/// Draws the marks for a picture that consists of these shapes. A mark never covers a node, an entry or a text, and is left
+/// out if there is no room for it. Each node or client gets only its latest mark of each kind.
+pub(crate) fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
     let marks = &scene.consequences.marks;
     if marks.is_empty() {
-        return;
+        return Vec::new();
     }
-    let mut taken: Vec<Bounds> = (0..scene.nodes.len()).map(|at| layout.body(at)).collect();
-    let mut tagged = Vec::new();
+    let bodies = (0..scene.nodes.len()).map(|at| layout.body(at));
+    let mut room = Room { frame: layout.frame, taken: bodies.collect() };
+    shapes.iter().for_each(|shape| room.take(shape, Point::default()));
+    let (mut all, mut marked) = (Vec::new(), Vec::new());
     for (place, mark) in marks.iter().enumerate().rev() {
         let (name, tag) = match mark {
-            Mark::Entry { .. } if has_rows(scene, layout) => continue,
             Mark::Entry { node, epoch, command, label, .. } => {
                 let tag = Tag { struck: Some((command, *epoch)), label, is_violation: false };
                 (&scene.nodes[*node].name, tag)
@@ -60,22 +46,99 @@ pub(crate) fn mark_nodes(scene: &Scene, layout: &Layout, shapes: &mut Vec<Shape>
                 (name, Tag { struck: None, label, is_violation: *is_violation })
             }
         };
-        if let Some(owner) =
-            bounds_of(scene, layout, shapes, name).filter(|_| !tagged.contains(&name))
-        {
-            tagged.push(name);
-            let named = format!("{name} {}", tag.label);
-            let near = free_spot(scene, owner, tag.width(), layout, &taken);
-            // A tag that is far from its owner goes into the corner, and names the owner.
-            let tag = if near.is_some() { tag } else { Tag { label: &named, ..tag } };
-            let (right, bottom) =
-                (tenths(layout.frame.width) - 40, tenths(layout.frame.height) - 20);
-            let corner = Bounds { left: right - tag.width(), top: bottom - TAG, right, bottom };
-            let spot = near.unwrap_or(corner);
-            taken.push(spot);
-            shapes.push(tag.shape(place, Point::new(spot.left, spot.top)));
+        if marked.contains(&(name, tag.struck.is_some())) {
+            continue;
+        }
+        marked.push((name, tag.struck.is_some()));
+        let Some(owner) = bounds_of(scene, layout, shapes, name) else { continue };
+        let corners = match mark {
+            Mark::Entry { node, index, .. } if has_rows(scene, layout) => {
+                in_row(shapes, layout, (*node, *index), tag.width())
+            }
+            _ => around(scene, owner, tag.width(), layout.frame),
+        };
+        // A tag that cannot stand next to its owner names the owner.
+        let label = format!("{name}: {}", tag.label);
+        let named = Tag { label: &label, ..tag };
+        all.extend(match room.claim_first(corners, tag.width(), TAG) {
+            Some(corner) => Some(tag.shape(place, corner)),
+            None => room.claim_nearest(owner, named.width()).map(|it| named.shape(place, it)),
+        });
+    }
+    all.extend(card(scene, layout, &mut room));
+    all
+}
+
+/// The parts of a picture that a mark must not cover.
+struct Room {
+    frame: Frame,
+    taken: Vec<Bounds>,
+}
+
+impl Room {
+    /// Adds the entries and the texts of a shape. The size of a text is a generous estimate.
+    fn take(&mut self, shape: &Shape, origin: Point) {
+        let (x, y) = (origin.x.0 + shape.at.x.0, origin.y.0 + shape.at.y.0);
+        let has = |class: &str| shape.class.split(' ').any(|it| it == class);
+        match &shape.form {
+            Form::Group { parts } => parts.iter().for_each(|it| self.take(it, Point::new(x, y))),
+            Form::Rect { width, height, .. } if has("c") || has("body") => {
+                self.taken.push(Bounds {
+                    left: x,
+                    top: y,
+                    right: x + width.0,
+                    bottom: y + height.0,
+                });
+            }
+            Form::Text { text, anchor } => {
+                let (height, letter) = match () {
+                    () if has("of") => (520, 360),
+                    () if has("sum") || has("nm") => (170, 150),
+                    () if has("m") || has("lab2") => (100, LETTER),
+                    () => (120, 86),
+                };
+                let width = letter * count(text.chars().count());
+                let left = match anchor {
+                    Anchor::Start => x,
+                    Anchor::Middle => x - width / 2,
+                    Anchor::End => x - width,
+                };
+                self.taken.push(Bounds { left, top: y - height, right: left + width, bottom: y });
+            }
+            _ => {}
         }
     }
+
+    fn is_free(&self, spot: Bounds) -> bool {
+        spot.is_in(self.frame) && self.taken.iter().all(|it| !it.meets(&spot))
+    }
+
+    /// Takes the first free rectangle with one of these upper left corners.
+    fn claim_first(&mut self, corners: Vec<Point>, width: i32, height: i32) -> Option<Point> {
+        let corner = corners.into_iter().find(|it| self.is_free(rectangle(*it, width, height)))?;
+        self.taken.push(rectangle(corner, width, height));
+        Some(corner)
+    }
+
+    /// Takes the free spot for a tag that is nearest to its owner.
+    fn claim_nearest(&mut self, owner: Bounds, width: i32) -> Option<Point> {
+        let (mut nearest, mut least) = (None, i32::MAX);
+        for x in (20..tenths(self.frame.width) - width).step_by(ACROSS) {
+            for y in (0..=tenths(self.frame.height) - TAG).rev().step_by(DOWN) {
+                let gap = (x - owner.right).max(owner.left - x - width).max(0);
+                let distance = gap + 2 * (y - owner.top).abs();
+                if distance < least && self.is_free(rectangle(Point::new(x, y), width, TAG)) {
+                    (nearest, least) = (Some(Point::new(x, y)), distance);
+                }
+            }
+        }
+        self.claim_first(nearest.into_iter().collect(), width, TAG)
+    }
+}
+
+fn rectangle(corner: Point, width: i32, height: i32) -> Bounds {
+    let (left, top) = (corner.x.0, corner.y.0);
+    Bounds { left, top, right: left + width, bottom: top + height }
 }
 
 fn has_rows(scene: &Scene, layout: &Layout) -> bool {
@@ -83,73 +146,63 @@ fn has_rows(scene: &Scene, layout: &Layout) -> bool {
 }
 
 /// Finds a shape by its key, with its position in the picture.
-fn find<'s>(shapes: &'s [Shape], key: &str) -> Option<(Point, &'s Shape)> {
-    shapes.iter().find_map(|shape| {
-        let (at, found) = match &shape.form {
-            _ if shape.key == key => (Point::default(), shape),
-            Form::Group { parts } => find(parts, key)?,
-            _ => return None,
-        };
-        Some((Point::new(shape.at.x.0 + at.x.0, shape.at.y.0 + at.y.0), found))
-    })
+fn find<'s>(shape: &'s Shape, key: &str) -> Option<(Point, &'s Shape)> {
+    let (at, found) = match &shape.form {
+        _ if shape.key == key => (Point::default(), shape),
+        Form::Group { parts } => parts.iter().find_map(|part| find(part, key))?,
+        _ => return None,
+    };
+    Some((Point::new(shape.at.x.0 + at.x.0, shape.at.y.0 + at.y.0), found))
 }
 
-/// The corner of a lost entry's tag: below the entry that replaced it, or in its place if the log now ends before it.
-fn entry_position(shapes: &[Shape], layout: &Layout, node: usize, index: u64) -> Point {
-    let cell = |index: u64| {
-        let (at, cell) = find(shapes, &Target::Cell(node, index).to_string())?;
-        let Form::Group { parts } = &cell.form else { return None };
-        let Form::Rect { width, .. } = parts.first()?.form else { return None };
-        Some((at.x.0, width.0))
-    };
-    let (rows, middle) = (layout.rows, layout.rows.middle(node));
-    let below = (middle + rows.cell() / 2 + 30).min(tenths(layout.frame.height) - TAG);
-    match (cell(index), cell(index - 1)) {
-        (Some((x, _)), _) => Point::new(x - 30, below),
-        (None, Some((x, width))) => Point::new(x + width + 40, middle - TAG / 2),
-        (None, None) => Point::new(rows.log.0, below),
-    }
+/// The corners for a lost entry, best first: below the entry that replaced it, and then in the free part of its row.
+fn in_row(
+    shapes: &[&Shape],
+    layout: &Layout,
+    (node, index): (usize, u64),
+    width: i32,
+) -> Vec<Point> {
+    let (rows, key) = (layout.rows, Target::Cell(node, index).to_string());
+    let (middle, last) = (rows.middle(node), tenths(layout.frame.width) - width - 20);
+    let cell = shapes.iter().find_map(|shape| find(shape, &key));
+    let below =
+        cell.map(|(at, _)| Point::new((at.x.0 - 30).min(last), middle + rows.cell() / 2 + 20));
+    let beside = (rows.log.0..=last).step_by(ACROSS / 4).map(|x| Point::new(x, middle - TAG / 2));
+    below.into_iter().chain(beside).collect()
 }
 
 /// The space that a node takes, or a client with its text.
-fn bounds_of(scene: &Scene, layout: &Layout, shapes: &[Shape], name: &str) -> Option<Bounds> {
+fn bounds_of(scene: &Scene, layout: &Layout, shapes: &[&Shape], name: &str) -> Option<Bounds> {
     if let Some(node) = scene.nodes.iter().position(|node| node.name == name) {
         return Some(layout.body(node));
     }
-    let client = scene.clients.iter().position(|client| client.name == name)?;
-    let (at, shape) = find(shapes, &Target::Client(client).to_string())?;
+    let key = Target::Client(scene.clients.iter().position(|it| it.name == name)?).to_string();
+    let (at, shape) = shapes.iter().find_map(|shape| find(shape, &key))?;
     let Form::Group { parts } = &shape.form else { return None };
-    let letters = match parts.last().filter(|part| part.key == "heard").map(|part| &part.form) {
+    let letters = match parts.iter().find(|part| part.key == "heard").map(|part| &part.form) {
         Some(Form::Text { text, .. }) => count(text.chars().count()),
         _ => 0,
     };
     Some(Bounds { right: at.x.0 + 200 + LETTER * letters, ..Bounds::around(at, 260, 260) })
 }
 
-/// The first spot around the owner that is inside the picture and covers no node.
-fn free_spot(
-    scene: &Scene,
-    owner: Bounds,
-    width: i32,
-    layout: &Layout,
-    taken: &[Bounds],
-) -> Option<Bounds> {
-    let (x, y) = ((owner.left + owner.right) / 2, (owner.top + owner.bottom) / 2);
-    let x = x.min(tenths(layout.frame.width) - width / 2 - 20).max(width / 2 + 20);
-    let (above, below) = ((x, owner.top - TAG / 2 - 40), (x, owner.bottom + TAG / 2 + 40));
-    let (left, right) = ((owner.left - width / 2 - 40, y), (owner.right + width / 2 + 40, y));
-    let spots: &[(i32, i32)] = match owner.bottom - owner.top {
+/// The corners for a tag next to its owner, best first.
+fn around(scene: &Scene, owner: Bounds, width: i32, frame: Frame) -> Vec<Point> {
+    let x = ((owner.left + owner.right - width) / 2).min(tenths(frame.width) - width - 20).max(20);
+    let y = (owner.top + owner.bottom - TAG) / 2;
+    let (above, below) = (Point::new(x, owner.top - TAG - 40), Point::new(x, owner.bottom + 40));
+    let (left, right) = (Point::new(owner.left - width - 40, y), Point::new(owner.right + 40, y));
+    match owner.bottom - owner.top {
         // In the columns of a recipe, a client has its session above it and its belief below it.
-        _ if scene.recipes().is_some() => &[(x, below.1 + 200), right, left],
-        // Clients are stacked, so the space above one may belong to the next.
-        ..300 => &[right, above],
-        _ => &[above, right, below, left],
-    };
-    let mut spots = spots.iter().map(|(x, y)| Bounds::around(Point::new(*x, *y), width, TAG));
-    spots.find(|spot| spot.is_in(layout.frame) && taken.iter().all(|it| !it.meets(spot)))
+        _ if scene.recipes().is_some() => vec![Point::new(x, below.y.0 + 220), right, left],
+        // Clients are stacked, so the space below one may belong to another.
+        ..300 => vec![right, above],
+        _ => vec![above, right, below, left],
+    }
 }
 
 /// A few highlighted words, which may follow a struck-out command.
+#[derive(Clone, Copy)]
 struct Tag<'a> {
     struck: Option<(&'a String, Epoch)>,
     label: &'a str,
@@ -196,11 +249,10 @@ impl Tag<'_> {
 }
 
 /// Says that a write is lost, in the space of the count.
-fn card(scene: &Scene, layout: &Layout) -> Option<Shape> {
+fn card(scene: &Scene, layout: &Layout, room: &mut Room) -> Option<Shape> {
     let lost = scene.consequences.lost_write()?;
     let left = tenths(layout.frame.width) - CARD - 280;
-    let is_free = scene.count.is_none() && scene.members.is_none() && scene.cuts.is_empty();
-    if !is_free || left < layout.rows.bracket {
+    if !has_rows(scene, layout) || scene.count.is_some() || left < layout.rows.bracket {
         return None;
     }
     let lines = wrapped(&node::shortened(&lost.sentence(), 120), 32);
@@ -213,8 +265,10 @@ fn card(scene: &Scene, layout: &Layout) -> Option<Shape> {
         Shape::new("back", "back", Point::default(), form),
         text(0, "sum", 400, tr!("Write lost").to_string()),
     ];
-    parts
-        .extend((1..).zip(lines).map(|(line, it)| text(line, "says", 500 + 220 * count(line), it)));
+    parts.extend(
+        (1..).zip(lines).map(|(line, it)| text(line, "sentence", 500 + 220 * count(line), it)),
+    );
     let at = Point::new(left, (tenths(layout.frame.height) - height) / 2);
+    room.claim_first(vec![at], CARD, height)?;
     Some(Shape::new("lost-write", "lost-write", at, Form::Group { parts }))
 }

@@ -84,15 +84,10 @@ impl Stage {
     /// The whole picture, in back-to-front order.
     pub fn picture(&self, scene: &Scene, seen: Seen, look: StageParams) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
-        let mut all = self.marked_beside(scene, &layout, seen);
+        let mut all = (self.beside)(scene, &layout, seen);
         all.extend(self.shapes(scene, look));
-        all
-    }
-
-    /// The shapes beside the nodes, with the marks of overwritten entries.
-    pub(crate) fn marked_beside(&self, scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
-        let mut all = (self.beside)(scene, layout, seen);
-        super::consequences::mark_logs(scene, layout, &mut all);
+        let marks = super::consequences::marks(scene, &layout, &all.iter().collect::<Vec<_>>());
+        all.extend(marks);
         all
     }
 
@@ -136,7 +131,6 @@ impl Stage {
         );
         all.extend(nodes().filter_map(|(at, it)| node::badge(at, it, &layout)));
         all.extend(messages);
-        super::consequences::mark_nodes(scene, &layout, &mut all);
         all
     }
 }

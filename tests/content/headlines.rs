@@ -119,12 +119,12 @@ fn each_is_true_where_a_simpler_reading_would_be_wrong() {
             "A is a stale leader.",
             "B crashes. Any state that is not on its disk is lost.",
         ),
-        // The slot was chosen long before A's answer came.
+        // The slot was chosen long before A's reply came, so that reply does not displace A's overwritten entry.
         (
             "multi-paxos",
             "gaps",
             126,
-            "x←5 is chosen.",
+            "A's uncommitted entry is overwritten.",
             "B receives A's Accepted and takes no action.",
         ),
         (

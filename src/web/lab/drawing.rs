@@ -7,7 +7,7 @@ use super::turns::{Part, Turns};
 use super::views::{Look, ViewCache};
 use crate::link::View;
 use crate::render::emphasis::Emphasis;
-use crate::render::layout::Beside;
+use crate::render::layout::{Beside, Layout};
 use crate::render::partition;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::target::Target;
@@ -35,8 +35,8 @@ pub struct Drawing {
 }
 
 /// Everything except the window that affects the stage's size: the view, whether the views' code is loaded, the timeline's
-/// height, and whether there is a caption, a panel, a console and a presenter.
-type Room = (View, bool, u32, bool, bool, bool, bool);
+/// height, and whether there is a caption, a panel, a console, a presenter and a violation, which gets its own row on a phone.
+type Room = (View, bool, u32, [bool; 5]);
 
 fn emphasized(scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
     let mut scene = scene.clone();
@@ -85,8 +85,9 @@ impl Drawing {
         let is_captioned = state.run.caption().is_some() || state.run.departure.is_some();
         let (view, has_panel) = (state.view_options.view, state.view_options.panel.is_some());
         let height = self.views.height();
-        let room =
-            (view, has_views, height, is_captioned, has_panel, state.console.is_open, is_presented);
+        let is_violated = state.run.shown.invariants.iter().any(|it| it.broken.is_some());
+        let flags = [is_captioned, has_panel, state.console.is_open, is_presented, is_violated];
+        let room = (view, has_views, height, flags);
         self.room.replace(room) != Some(room)
     }
 
@@ -138,14 +139,24 @@ impl Drawing {
             let before = before.map(|before| emphasized(before, &emphasis));
             let (stage, seen) =
                 (state.stage(), Seen { selected: key.2, before: before.as_deref() });
-            let mut beside =
-                stage.marked_beside(scene, &(stage.layout)(scene, self.frame, kind), seen);
+            let mut beside = (stage.beside)(scene, &(stage.layout)(scene, self.frame, kind), seen);
             if let Some(host) = host {
                 host.highlight(state, &mut beside);
             }
             self.beside = Rc::new(beside);
             self.beside_of = Some(key);
         }
+        if !scene.consequences.marks.is_empty() {
+            self.mark(scene, &(state.stage().layout)(scene, self.frame, kind));
+        }
+    }
+
+    /// Adds the marks of consequences. They ignore the messages, which would push them around.
+    fn mark(&mut self, scene: &Scene, layout: &Layout) {
+        let all = self.beside.iter().chain(self.shapes.iter());
+        let fixed: Vec<&Shape> = all.filter(|shape| !shape.key.starts_with("message-")).collect();
+        let marks = crate::render::consequences::marks(scene, layout, &fixed);
+        Rc::make_mut(&mut self.shapes).extend(marks);
     }
 
     /// Applies the emphasis once for each scene, instead of once for each frame.
