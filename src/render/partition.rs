@@ -20,8 +20,8 @@ use areas::Labels;
 const LETTER: i32 = 68;
 const LINE: i32 = 200;
 
-/// The distance between the stripes of a side without a quorum.
-const STRIPE: usize = 110;
+/// The size of a side's swatch in the legend.
+const SWATCH: i32 = 150;
 
 /// Puts the partition behind the shapes that a stage draws beside its nodes.
 pub(super) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shape>) -> Vec<Shape> {
@@ -51,7 +51,7 @@ pub(super) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shape>) -> Vec<
         for (place, (x, line, text)) in texts.into_iter().enumerate() {
             let y = top + LINE * line;
             if let Some(side) = place.checked_sub(1) {
-                let swatch = Bounds::around(Point::new(x - 120, y + 100), 160, 160);
+                let swatch = Bounds::around(Point::new(x - 135, y + 100), SWATCH, SWATCH);
                 area(&sides[side], swatch, &mut parts);
             }
             parts.push(Shape::text("", "side-label", Point::new(x, y + 145), Anchor::Start, text));
@@ -151,8 +151,9 @@ fn area(side: &Side, Bounds { left, top, right, bottom }: Bounds, parts: &mut Ve
             let (low, high) = (sum.min(height), sum.min(width));
             format!("M{}L{}", Point::new(sum - low, low), Point::new(high, sum - high))
         };
-        let data = (corner + 40..width + height - corner).step_by(STRIPE).map(stripe).collect();
-        parts.push(Shape::new("", "stripes", Point::new(left, top), Form::Path { data }));
+        let (class, gap) = if height <= SWATCH { ("stripes dense", 50) } else { ("stripes", 110) };
+        let data = (corner + 40..width + height - corner).step_by(gap).map(stripe).collect();
+        parts.push(Shape::new("", class, Point::new(left, top), Form::Path { data }));
     }
 }
 

@@ -1,6 +1,6 @@
 //! The stage of a protocol whose nodes are all alike: a ring, in which each node stands at the height of its own row.
 
-use super::layout::{Beside, Layout, Rows, count, tenths};
+use super::layout::{Beside, Bounds, Layout, Rows, count, tenths};
 use super::partition::{self, Areas, Bands};
 use super::stage::Stage;
 use super::{Anchor, Frame, Point, footer, node, rows};
@@ -116,6 +116,7 @@ fn rings(scene: &Scene, frame: Frame, beside: Beside, bands: Option<&Bands>) -> 
         let x = if rank % 2 == 1 { middle + aside } else { middle - aside };
         Point::new(x, rows.middle(row))
     };
+    let logs = Bounds { left: rows.log.0, top: 0, right: rows.log.1, bottom: tenths(frame.height) };
     let caption = |row| Some((Point::new(rows.role?, rows.middle(row)), Anchor::Start));
     Layout {
         frame,
@@ -128,7 +129,7 @@ fn rings(scene: &Scene, frame: Frame, beside: Beside, bands: Option<&Bands>) -> 
         ends: vec![None; size],
         is_row: false,
         ports: Vec::new(),
-        lettered: Vec::new(),
+        lettered: Some(logs).filter(|_| beside != Beside::Nothing).into_iter().collect(),
         without_figure: NodeSet::EMPTY,
         partition: Areas::default(),
     }

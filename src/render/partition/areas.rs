@@ -53,7 +53,7 @@ impl Areas {
 
 /// The height of a wall with its label, of a label above a side, and of the line of log indexes.
 const WALL: i32 = 260;
-const TITLE: i32 = 190;
+const TITLE: i32 = 220;
 const INDEXES: i32 = 170;
 
 /// The space above the first side and below the last.
@@ -154,15 +154,6 @@ impl Bands {
         }
         for (_, area) in areas.boxes.iter().filter(|_| title > 0) {
             layout.lettered.push(Bounds { bottom: area.top + title, ..*area });
-        }
-        if matches!(layout.beside, Beside::All | Beside::Logs) {
-            let (left, right) = layout.rows.log;
-            layout.lettered.push(Bounds {
-                left,
-                top: 0,
-                right,
-                bottom: tenths(layout.frame.height),
-            });
         }
         areas.add_to(layout)
     }
