@@ -5,7 +5,7 @@ use thirtyfour::prelude::*;
 use crate::harness::Browser;
 use crate::page::Page;
 
-/// Clicks or taps the button whose label starts with this text.
+/// Clicks or taps the button whose label contains this text.
 async fn press(page: &Page, is_touch: bool, label: &str) -> WebDriverResult<()> {
     let buttons = ".dock button, .sheet button";
     if !is_touch {
@@ -16,13 +16,6 @@ async fn press(page: &Page, is_touch: bool, label: &str) -> WebDriverResult<()> 
     page.tap(&button, 1).await
 }
 
-/// Plays until a condition holds, and pauses.
-async fn play_until(page: &Page, is_touch: bool, condition: &str) -> WebDriverResult<()> {
-    press(page, is_touch, "Play").await?;
-    page.until(condition, condition).await?;
-    press(page, is_touch, "Pause").await
-}
-
 #[test]
 fn five_presses_besides_play_get_a_stale_leaders_entry_overwritten() {
     let Some(browser) = Browser::open() else { return };
@@ -30,10 +23,9 @@ fn five_presses_besides_play_get_a_stale_leaders_entry_overwritten() {
         browser.run(async |page| {
             page.viewport(width, height).await?;
             page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
-            page.lab_of("raft", "").await?;
-            let leaders = |count| format!("document.querySelectorAll('.node.leader').length === {count}");
-            let is_elected = "document.querySelector('.node.leader') && !document.querySelector('.cap')";
-            play_until(page, is_touch, is_elected).await?;
+            page.lab_of("raft", "speed 64").await?;
+            // Single steps stand in for Play until the end, so that the run does not depend on when playback is paused.
+            page.step_until("document.querySelector('.node.leader') && !document.querySelector('.cap')").await?;
             press(page, is_touch, "Partition").await?;
             press(page, is_touch, "Leader in the minority").await?;
             press(page, is_touch, "Write at B").await?;
@@ -41,8 +33,7 @@ fn five_presses_besides_play_get_a_stale_leaders_entry_overwritten() {
             for words in ["No quorum", "2 of 5 nodes", "Quorum", "3 of 5 nodes", "Network partition"] {
                 assert!(sides.contains(words), "{sides}");
             }
-            play_until(page, is_touch, &leaders(2)).await?;
-            // Which node wins depends on the step at which playback was paused.
+            page.step_until("document.querySelectorAll('.node.leader').length === 2").await?;
             let name = page.text(".acts-now > :nth-child(3)").await?;
             assert!(name.starts_with("Write at") && name != "Write at B", "{name}");
             press(page, is_touch, &name).await?;

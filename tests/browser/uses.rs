@@ -23,7 +23,7 @@ fn on_a_laptop(job: impl AsyncFnOnce(&Page) -> WebDriverResult<()>) {
 
 impl Page {
     /// Clicks "Step forward" until a condition holds.
-    async fn step_until(&self, condition: &str) -> WebDriverResult<()> {
+    pub async fn step_until(&self, condition: &str) -> WebDriverResult<()> {
         for _ in 0..200 {
             if self.is_true(condition).await? {
                 return Ok(());
