@@ -142,7 +142,8 @@ fn rectangle(corner: Point, width: i32, height: i32) -> Bounds {
 }
 
 fn has_rows(scene: &Scene, layout: &Layout) -> bool {
-    scene.service.is_none() && matches!(layout.beside, Beside::All | Beside::Logs)
+    let is_ring = scene.service.is_none() && scene.members.is_none();
+    is_ring && matches!(layout.beside, Beside::All | Beside::Logs)
 }
 
 /// Finds a shape by its key, with its position in the picture.

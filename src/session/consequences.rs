@@ -217,6 +217,9 @@ fn explain_read(world: &World, stale: &StaleRead) -> (String, String, &'static s
         [&stale.read, &stale.current].map(|it| it.as_deref().unwrap_or(tr!("none")));
     let client = &stale.client;
     let says = match &stale.key {
+        Some(key) if stale.read.is_none() => {
+            tr!("{client} found no value for {key}, but {key} is {current}.", client, key, current)
+        }
         Some(key) => {
             tr!("{client} read {key} = {read}, but {key} is {current}.", client, key, read, current)
         }
@@ -227,8 +230,10 @@ fn explain_read(world: &World, stale: &StaleRead) -> (String, String, &'static s
             current
         ),
     };
-    let why = match world.cluster().has_programs() {
-        true => tr!("The server replied from its own replica, which is behind."),
+    // Services and leaderless registers do not claim that these reads are linearizable.
+    let is_local = world.cluster().has_programs() || world.protocol().profile().roles.len() == 1;
+    let why = match is_local {
+        true => tr!("The node replied from its own replica, which is behind."),
         false => tr!(
             "The newer value was visible before the read began, so the history is not linearizable."
         ),

@@ -3,9 +3,12 @@
 use super::Session;
 use super::consequences::{explain, rules_off_label};
 use crate::language::{lookup, tr};
+use crate::protocol::consequence::Consequence;
+use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
+use crate::sim::event::EventKind;
 use crate::sim::trace::{SIMULATION, TraceLine};
-use crate::sim::world::World;
+use crate::sim::world::{Breach, World};
 
 /// How many steps back to search for the step that caused the headline.
 const SEARCHED: u64 = 32;
@@ -51,21 +54,37 @@ impl Session {
         cause
     }
 
+    /// True if the current step is only a reply that the leader no longer needs, because it already has a quorum.
+    pub(crate) fn is_late_reply(&self, line: &TraceLine) -> bool {
+        let (world, event) = (self.world(), &line.event);
+        let rules = world.protocol().profile().rules;
+        let records_reply =
+            |rule: &Rule| rules.iter().any(|it| it.counts.is_some_and(|it| it.through == rule));
+        let has_quorum = || match world.headline().1.count {
+            Some(count) => 2 * count.known.len() > count.of,
+            None => explain_stale_leader(world).is_some(),
+        };
+        event.kind == EventKind::Deliver
+            && event.message.as_ref().is_some_and(|message| message.is_reply)
+            && event.node == world.leader()
+            && line.sentences.iter().all(|it| it.rule.is_none_or(records_reply))
+            && has_quorum()
+    }
+
     /// Explains the current step, whose line is `line`. `cause` is the line of [`Session::cause_of_headline`] if the step is
-    /// only a heartbeat.
+    /// only a heartbeat or a late reply.
     pub(crate) fn explanation(&self, line: &TraceLine, cause: Option<&TraceLine>) -> Explanation {
         let (world, step) = (self.world(), line.event.step);
         let consequence = world.headline_consequence();
         let own = consequence.and_then(|it| Some((it.step, explain(world, &it.what)?)));
+        let own = own.or_else(|| explain_earlier_violation(world));
         let own = own.or_else(|| Some((cause?.event.step, explain_stale_leader(world)?)));
         let (about, (says, why, section)) = own.unwrap_or_else(|| {
             let line = cause.unwrap_or(line);
-            let (says, why, section) = line.brief();
-            let breach = world.breaches().last().filter(|it| it.step == line.event.step);
-            let why = breach.map_or(why.to_string(), |it| {
-                tr!("Violated: {seen}. ", seen = it.because.trim_end_matches('.'))
-            });
-            (line.event.step, (says.to_string(), why.trim_end().to_string(), section))
+            let (says, why, section) = main_sentence(line);
+            let breach = world.main_breach().filter(|it| it.step == line.event.step);
+            let why = breach.map_or_else(|| why.to_string(), violation);
+            (line.event.step, (says.to_string(), why, section))
         });
         let ids: Vec<&str> = world.rules_off().iter().map(|rule| rule.id).collect();
         let is_cited = ids.is_empty() && section != lookup(SIMULATION);
@@ -75,7 +94,7 @@ impl Session {
             section: if is_cited { section.to_string() } else { String::new() },
             rules_off: rules_off_label(&ids),
             meanwhile: (about != step)
-                .then(|| tr!("Step {step}: {says}", step, says = line.brief().0)),
+                .then(|| tr!("Step {step}: {says}", step, says = main_sentence(line).0)),
         }
     }
 }
@@ -92,4 +111,28 @@ fn explain_stale_leader(world: &World) -> Option<(String, String, &'static str)>
         leader
     );
     Some((tr!("{old} is a stale leader.", old), why, ""))
+}
+
+/// Keeps explaining a violation in the steps after it, until the user acts.
+fn explain_earlier_violation(world: &World) -> Option<(u64, (String, String, &'static str))> {
+    let breach = world.main_breach().filter(|it| it.step < world.steps())?;
+    let mut recent = world.consequences().recent().iter();
+    let is_recent = recent.any(|it| matches!(*it.what, Consequence::Violated { .. }));
+    is_recent.then(|| (breach.step, (violation(breach), String::new(), "")))
+}
+
+fn violation(breach: &Breach) -> String {
+    let seen = breach.because.trim_end_matches('.');
+    tr!("Violated: {seen}. ", seen).trim_end().to_string()
+}
+
+/// The step's sentence, its reason and its section. A restart says that the node restarted, whatever the node does next.
+fn main_sentence(line: &TraceLine) -> (&str, &str, &str) {
+    let (says, why, section) = line.brief();
+    match line.sentences.first().filter(|it| it.what != says) {
+        Some(first) if matches!(line.event.kind, EventKind::Restart | EventKind::Wipe) => {
+            (first.what.as_str(), says, section)
+        }
+        _ => (says, why, section),
+    }
 }

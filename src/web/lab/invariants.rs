@@ -1,11 +1,11 @@
 //! The invariant status shown in the dock.
 
-use crate::language::{lookup, tr};
+use crate::language::tr;
 use crate::session::InvariantStatus;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
-/// Shows how many invariants hold or are violated, and names each violated one with the step of its violation.
+/// Shows how many invariants hold or are violated, with a button that goes to the first violation.
 pub fn invariants(lines: &[InvariantStatus]) -> Html {
     let broken: Vec<_> =
         lines.iter().filter_map(|line| Some((line, line.broken.as_ref()?.0))).collect();
@@ -16,7 +16,7 @@ pub fn invariants(lines: &[InvariantStatus]) -> Html {
         many => tr!("{many} invariants violated", many),
     };
     let class = if broken.is_empty() { "i" } else { "i bad" };
-    let is_named = broken.len() == 1;
+    let first = broken.iter().map(|(_, step)| *step).min();
     html! {
         <ul class="inv" aria-label={tr!("Invariants")}>
             <li>
@@ -24,17 +24,11 @@ pub fn invariants(lines: &[InvariantStatus]) -> Html {
                     { icon(if broken.is_empty() { icon::TICK } else { icon::CROSS }) }<span>{ says }</span>
                 </button>
             </li>
-            { for broken.into_iter().map(|(line, step)| html! {
+            if let Some(step) = first {
                 <li>
-                    <button type="button" class="i bad" title={lookup(line.says)} data-do={format!("seek {step}")}>
-                        if is_named {
-                            { tr!("Go to step {step}", step) }
-                        } else {
-                            { icon(icon::CROSS) }{ tr!("{invariant} violated at step {step}", invariant = line.name, step) }
-                        }
-                    </button>
+                    <button type="button" class="i bad" data-do={format!("seek {step}")}>{ tr!("Go to step {step}", step) }</button>
                 </li>
-            }) }
+            }
         </ul>
     }
 }

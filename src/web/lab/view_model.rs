@@ -96,7 +96,7 @@ impl TraceCache {
         ViewModel {
             scene: Rc::new(session.scene()),
             before: if is_playing { None } else { session.previous_scene().map(Rc::new) },
-            explanation: self.explain(session).map(Rc::new),
+            explanation: self.explain(session, is_playing).map(Rc::new),
             lines: Rc::new(self.lines.iter().cloned().collect()),
             last_step,
             branches: Rc::new(session.branches()),
@@ -105,10 +105,11 @@ impl TraceCache {
         }
     }
 
-    fn explain(&mut self, session: &Session) -> Option<Explanation> {
+    fn explain(&mut self, session: &Session, is_playing: bool) -> Option<Explanation> {
         let (step, notable) = (session.position(), session.world().last_notable_step());
         let line = self.lines.iter().find(|line| line.trace.event.step == step)?;
-        if notable == step {
+        // Finding the cause takes a replay, which is too slow to do for every reply during playback.
+        if notable == step && (is_playing || !session.is_late_reply(&line.trace)) {
             return Some(session.explanation(&line.trace, None));
         }
         self.cause.take_if(|(known, _)| *known != notable);

@@ -18,7 +18,7 @@ pub const HEADLINES: &[Headline<MultiPaxos>] = &[
     ("{value} is chosen; no node knows it.", is_unknown),
     ("{value} needs a new quorum.", is_accepted_anew),
     ("{value}: {have} of {all} accepted.", is_on_its_way),
-    ("{count} leaders, but only {leader} can commit.", leads_no_more),
+    ("{count} leaders, but only {leader} can commit.", has_a_stale_leader),
     ("{value} is chosen.", is_chosen),
     ("{leader} is the leader.", leads),
     ("{old} is a stale leader.", is_deposed),
@@ -43,6 +43,14 @@ fn needs_promises(now: &Moment<MultiPaxos>) -> Option<Claim> {
     let count = counts::promises(now, candidate)?;
     let promises = More::for_majority(count.known, count.of, "promise")?;
     now.count(facts![candidate = candidate.me, promises], count)
+}
+
+/// A stale leader may still learn that one of its earlier commands was chosen, and then that is the news.
+fn has_a_stale_leader(now: &Moment<MultiPaxos>) -> Option<Claim> {
+    let (_, leader) = now.leader()?;
+    let is_ahead =
+        |it: &MultiPaxos| matches!(it.role, Role::Leader(_)) && it.executed > leader.executed;
+    if now.running().any(|(_, node)| is_ahead(node)) { None } else { leads_no_more(now) }
 }
 
 /// The leader knows the value of a slot, but an earlier slot is still a gap.

@@ -13,6 +13,7 @@ use std::ops::RangeInclusive;
 
 pub const HEADLINES: &[Headline<Raft>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
+    ("No side has a majority of the nodes.", compete_in_vain),
     ("{candidates} compete for votes.", are_rivals),
     ("{candidate} needs {votes}.", needs_votes),
     ("{leader} is the leader, but isolated.", leads_alone),
@@ -42,6 +43,12 @@ fn candidates<'a>(now: &Moment<'a, Raft>) -> Vec<&'a Raft> {
     }
     let candidates = latest.into_iter().filter(|it| matches!(it.role, Role::Candidate { .. }));
     candidates.filter(|server| !now.is_led() || now.reaches_majority(server.me)).collect()
+}
+
+/// Several nodes are candidates, but a partition keeps every node from reaching a majority.
+fn compete_in_vain(now: &Moment<Raft>) -> Option<Claim> {
+    let is_split = now.running().all(|(node, _)| !now.reaches_majority(node));
+    (is_split && candidates(now).len() > 1).then(Claim::default)
 }
 
 fn are_rivals(now: &Moment<Raft>) -> Option<Claim> {

@@ -55,6 +55,8 @@ impl Zab {
             if best != self.me
                 && let Some(history) = &chosen.history
             {
+                let own = &self.stable.history;
+                out.note_truncation(best, &ADOPT_HISTORY, own.lost_after(own.common_with(history)));
                 self.stable.history = history.clone();
             }
             let (current, last) = (chosen.current_epoch, self.stable.history.last());

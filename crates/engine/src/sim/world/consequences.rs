@@ -31,9 +31,14 @@ impl World {
         (is_current && (is_worse || self.breaches.is_empty())).then_some(last)
     }
 
+    /// The violation to name: the latest one. Among those of one step, Agreement comes first because it is the best known.
+    pub fn main_breach(&self) -> Option<&Breach> {
+        self.breaches.iter().max_by_key(|it| (it.step, it.invariant == "Agreement"))
+    }
+
     /// The headline that describes the state, whatever the last consequence was.
     pub(super) fn state_headline(&self) -> (&'static str, Claim) {
-        if let Some(&Breach { invariant, .. }) = self.breaches.last() {
+        if let Some(&Breach { invariant, .. }) = self.main_breach() {
             return Consequence::Violated { invariant, node: None }.headline(self.cluster());
         }
         let cuts: Vec<(NodeId, NodeId)> = self.links.cuts().collect();
@@ -75,6 +80,7 @@ impl World {
         let (service, step) = (self.protocol.service(), event.step);
         let is_idle =
             service.is_some_and(|it| self.leader.is_some() && it.is_idle(&self.ghost, self.now));
+        let violated = self.main_breach().filter(|it| it.step == step).map(|it| it.invariant);
         let record = &mut self.observer.consequences;
         if event.by_hand && event.kind.is_intervention() {
             record.forget_before(step);
@@ -86,7 +92,7 @@ impl World {
         {
             record.notice(step, what.clone());
         }
-        if let Some(invariant) = event.broke.last() {
+        if let Some(invariant) = violated {
             record.notice(step, Rc::new(Consequence::Violated { invariant, node: event.node }));
         }
         if record.recent().last().is_some_and(|it| it.step == step) {
