@@ -49,6 +49,7 @@ export function mount(host, settings, page) {
       EditorState.phrases.of({ Completions: settings.completions }),
       // The page opens a dropped file, so the editor must not insert it as well.
       EditorView.domEventHandlers({ drop: event => Boolean(event.dataTransfer?.files.length) }),
+      EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
       EditorView.updateListener.of(({ docChanged, transactions, state }) => {
         if (docChanged && !transactions.some(it => it.annotation(fromPage))) page.edited(state.doc.toString());
       }),
@@ -100,6 +101,17 @@ export function mount(host, settings, page) {
     },
     destroy: () => view.destroy(),
   };
+}
+
+/**
+ * Replaces a selection with the typed text. Chrome would do it with an inline style, which the content security policy refuses.
+ * @param {InputEvent} event
+ * @param {EditorView} view
+ */
+function typeOverSelection({ inputType, data }, view) {
+  if (inputType !== "insertText" || !data || view.state.selection.main.empty) return false;
+  view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+  return true;
 }
 
 /**

@@ -94,11 +94,20 @@ export function completion(language, settings) {
   ];
 }
 
-/** The part of the window that an on-screen keyboard leaves free. */
-function tooltipSpace() {
-  const { offsetLeft = 0, offsetTop = 0, width = innerWidth, height = innerHeight } = visualViewport ?? {};
-  const margin = 8;
-  return { left: offsetLeft + margin, top: offsetTop + margin, right: offsetLeft + width - margin, bottom: offsetTop + height - margin };
+/**
+ * The part of the editor that an on-screen keyboard leaves free. A panel around the editor may clip anything outside it.
+ * @param {EditorView} view
+ */
+function tooltipSpace(view) {
+  const { offsetTop = 0, height = innerHeight } = visualViewport ?? {};
+  const { left, top, right, bottom } = view.dom.getBoundingClientRect();
+  const margin = 4;
+  return {
+    left: left + margin,
+    right: right - margin,
+    top: Math.max(top, offsetTop) + margin,
+    bottom: Math.min(bottom, offsetTop + height) - margin,
+  };
 }
 
 /**

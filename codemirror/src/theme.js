@@ -45,7 +45,7 @@ export const theme = EditorView.theme({
   ".help b": { marginRight: "4px", fontFamily: "var(--font-mono)", fontVariantLigatures: "none", fontWeight: "600", color: "var(--ink-1)" },
 
   [LIST]: {
-    display: "flex", flexDirection: "column", width: "min(390px, 100vw - 16px)", overflow: "hidden",
+    display: "flex", flexDirection: "column", width: "min(390px, 100% - 8px, 100vw - 48px)", overflow: "hidden",
     border: "1px solid var(--line)", borderRadius: "10px", background: "var(--surface)", boxShadow: "var(--shadow-pop)",
   },
   [`${LIST} > ul`]: {
