@@ -18,7 +18,7 @@ const CLIENT: i32 = 300;
 
 /// The position of the footer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Footer {
+pub struct Footer {
     middle: i32,
     /// The width of each client with its text.
     client: i32,

@@ -34,7 +34,7 @@ pub struct Layout {
     /// Places with words, which a message crosses without its own.
     pub lettered: Vec<Bounds>,
     /// The sides of a network partition.
-    pub(crate) partition: Areas,
+    pub partition: Areas,
 }
 
 /// The end of a link.
@@ -66,9 +66,9 @@ pub struct Rows {
     /// The bracket that holds them together.
     pub bracket: i32,
     /// The last line of a narrow stage.
-    pub(crate) footer: Option<Footer>,
+    pub footer: Option<Footer>,
     /// How far each row is from its usual place, because a partition groups the rows by side.
-    pub(crate) shifts: [i32; NODES_MAX as usize],
+    pub shifts: [i32; NODES_MAX as usize],
 }
 
 /// What stands beside the nodes of a ring.

@@ -18,7 +18,7 @@ pub struct Flight<'a> {
     /// True if their label is worth showing now.
     pub is_told: bool,
     /// True if they wait for manual delivery, so that the clock does not determine their position.
-    pub(crate) is_waiting: bool,
+    pub is_waiting: bool,
     /// The layout, which determines whether a path is straight or arcs over nodes.
     pub layout: &'a Layout,
 }

@@ -10,7 +10,7 @@ use crate::session::scene::Scene;
 
 /// The position of a partition's parts. Everything is empty if the network is not partitioned.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Areas {
+pub struct Areas {
     pub(super) sides: Vec<Side>,
     /// Each area with the index of its side.
     pub(super) boxes: Vec<(usize, Bounds)>,

@@ -19,7 +19,7 @@ use crate::scenario::statement::RECIPE;
 pub(super) use view::{CODE, follow};
 
 #[derive(Default)]
-pub(crate) struct Console {
+pub struct Console {
     /// Whether the console is shown.
     pub is_open: bool,
     /// Whether the reader opened or closed the console, or `None` if the page decides.

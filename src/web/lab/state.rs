@@ -40,13 +40,13 @@ pub struct LabState {
     /// Links, files, branches and search.
     pub sharing: Sharing,
     /// The state of the Story panel.
-    pub(super) story: Story,
+    pub story: Story,
     /// The reason why the last action was rejected.
     pub refusal: String,
     /// The command or the value that a lesson asks for.
     pub asked_for: Option<String>,
     /// The console of a service.
-    pub(super) console: Console,
+    pub console: Console,
 }
 
 /// The set-up lines of a new lab.

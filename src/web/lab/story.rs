@@ -30,7 +30,7 @@ names! {
 
 /// The state of the Story panel.
 #[derive(Default)]
-pub(crate) struct Story {
+pub struct Story {
     /// The commands that wait for the panel's code.
     pub queue: Vec<String>,
     /// The name and the text of a file that has errors.

@@ -34,7 +34,7 @@ pub struct ViewOptions {
     /// The node that the client's request is for, if it is not the leader.
     pub request_to: Option<usize>,
     /// The nodes chosen so far for one side of a partition. It only applies while the Partition menu is open.
-    pub(crate) chosen_side: Option<NodeSet>,
+    pub chosen_side: Option<NodeSet>,
     /// Whether the list of steps hides heartbeats that change nothing.
     pub hides_heartbeats: bool,
     /// The filter on the list of steps.
