@@ -134,7 +134,13 @@ impl LabState {
         if self.playback.end_replay(&mut self.run) && action == UiAction::StepBy(1) {
             return;
         }
-        let Some(action) = input::resolve(self, action) else { return };
+        if let Some(action) = input::resolve(self, action) {
+            self.apply_resolved(action);
+        }
+    }
+
+    /// Applies an action that no longer depends on the selection or on a key.
+    fn apply_resolved(&mut self, action: UiAction) {
         let (run, playback, options) = (&mut self.run, &mut self.playback, &mut self.view_options);
         // Like any menu, More closes when one of its controls is used.
         options.sheet.take_if(|it| {
