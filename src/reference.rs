@@ -189,3 +189,32 @@ fn describe_values(session: &Session, text: &mut String) {
         let _ = writeln!(text, "| `{name}` | {values} |");
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::assist::{SCENARIOS, Values};
+
+    /// Types every example into the editor letter by letter, with a multibyte letter in place of each `e`.
+    #[test]
+    fn every_example_can_be_typed() {
+        let examples = super::entries().into_iter().flat_map(|(_, entries)| entries);
+        let mut lines: Vec<String> = Vec::new();
+        examples.for_each(|entry| lines.extend(entry.example.lines().map(str::to_string)));
+        lines.sort();
+        lines.dedup();
+        for line in lines {
+            assert!((SCENARIOS.help)(&line).is_some(), "{line}");
+            let (verb, rest) = line.split_once(' ').unwrap_or((&line, ""));
+            let line = format!("{verb} {}", rest.replace('e', "é"));
+            for before in line.char_indices().map(|(at, _)| &line[..at]) {
+                let from = (SCENARIOS.complete)("", before, &Values::default()).from;
+                assert!(before.is_char_boundary(from), "{before}");
+                let spans = (SCENARIOS.highlight)(before);
+                assert!(
+                    spans.iter().all(|span| before.get(span.range.clone()).is_some()),
+                    "{before}"
+                );
+            }
+        }
+    }
+}

@@ -2,7 +2,6 @@
 
 use super::check::{self, Check, is_error};
 use super::*;
-use crate::reference;
 use crate::session::open::open_scenario;
 
 const RAFT: &str = "cluster raft 3\ntimers manual\ntimeout B\nsettle\n";
@@ -144,25 +143,4 @@ fn help_tells_statements_with_the_same_first_word_apart() {
     assert_eq!(usage("transfer to A"), Some("transfer to A"));
     assert_eq!(usage("transfer r1 to s2"), Some("transfer RANGE to STORE"));
     assert_eq!(usage("# transfer"), None);
-}
-
-/// Types every example of the reference letter by letter, with a multibyte letter in place of each `e`.
-#[test]
-fn every_example_can_be_typed() {
-    let examples = reference::entries().into_iter().flat_map(|(_, entries)| entries);
-    let mut lines: Vec<String> = Vec::new();
-    examples.for_each(|entry| lines.extend(entry.example.lines().map(str::to_string)));
-    lines.sort();
-    lines.dedup();
-    for line in lines {
-        assert!((SCENARIOS.help)(&line).is_some(), "{line}");
-        let (verb, rest) = line.split_once(' ').unwrap_or((&line, ""));
-        let line = format!("{verb} {}", rest.replace('e', "é"));
-        for before in line.char_indices().map(|(at, _)| &line[..at]) {
-            let from = (SCENARIOS.complete)("", before, &Values::default()).from;
-            assert!(before.is_char_boundary(from), "{before}");
-            let spans = (SCENARIOS.highlight)(before);
-            assert!(spans.iter().all(|span| before.get(span.range.clone()).is_some()), "{before}");
-        }
-    }
 }
