@@ -15,7 +15,8 @@ const WHITE: u32 = 0xFFFFFF;
 const INK: u32 = 0x0E1320;
 const DARK_STAGE: u32 = 0x0E121A;
 const DARK_INK: u32 = 0xF0F3F8;
-const FOLLOWER: u32 = 0xCDD4DF;
+const QUIESCED_LEADER: u32 = 0x1F5FBF;
+const QUIESCED_FOLLOWER: u32 = 0xE3EDFB;
 const LEADERLESS: u32 = 0xFFE58A;
 const TERM_4: u32 = 0xEE8FC0;
 
@@ -62,7 +63,7 @@ fn the_svg_of_figure_8_has_its_colors_outside_a_browser() {
 fn a_multi_raft_still_tells_leaders_from_followers() {
     let picture = png(&["content/scenarios/multi-raft/losing-a-store.scenario"]);
     let colors = colors(&picture, picture.height());
-    for square in [INK, FOLLOWER, LEADERLESS] {
+    for square in [QUIESCED_LEADER, QUIESCED_FOLLOWER, LEADERLESS] {
         assert!(colors.get(&square) > Some(&10_000), "{square:06X}: {:?}", colors.get(&square));
     }
 }
