@@ -192,7 +192,7 @@ fn describe_values(session: &Session, text: &mut String) {
 
 #[cfg(test)]
 mod tests {
-    use crate::assist::{SCENARIOS, Values};
+    use crate::assist::SCENARIOS;
 
     /// Types every example into the editor letter by letter, with a multibyte letter in place of each `e`.
     #[test]
@@ -207,7 +207,7 @@ mod tests {
             let (verb, rest) = line.split_once(' ').unwrap_or((&line, ""));
             let line = format!("{verb} {}", rest.replace('e', "é"));
             for before in line.char_indices().map(|(at, _)| &line[..at]) {
-                let from = (SCENARIOS.complete)("", before, &Values::default()).from;
+                let from = (SCENARIOS.complete)("", before, &Default::default()).from;
                 assert!(before.is_char_boundary(from), "{before}");
                 let spans = (SCENARIOS.highlight)(before);
                 assert!(
