@@ -13,9 +13,9 @@ use flate2::write::GzEncoder;
 
 /// The most that is fetched until a lab can be acted in, without fonts, under brotli, in bytes. The caps catch
 /// accidents: raise one rather than bend the code to fit it.
-pub const CAP: u64 = 460 * 1024;
-/// What a service on top of a protocol may add to that, with its recipes and their stage, in bytes.
-pub const SERVICE_CAP: u64 = 110 * 1024;
+pub const CAP: u64 = 510 * 1024;
+/// What a service on top of a protocol may add to that, with its recipes, their stage and the console, in bytes.
+pub const SERVICE_CAP: u64 = 170 * 1024;
 
 /// What the start page or an embed may add to that, with its own chunk, in bytes.
 const HOST_CAP: u64 = 32 * 1024;
@@ -109,7 +109,7 @@ fn cap(lab: &str) -> u64 {
 }
 
 /// For every protocol the bytes that are fetched until its lab can be acted in: the program, the protocol's own
-/// file, and the longest of its scenarios.
+/// file, and the longest of its scenarios. A service also needs the protocol below it and the console.
 pub fn labs(weights: &[Weight]) -> Vec<(&str, u64)> {
     let first = totals(weights).first;
     let own = |name: &str| chunk(weights, name);
@@ -118,7 +118,8 @@ pub fn labs(weights: &[Weight]) -> Vec<(&str, u64)> {
             weights.iter().filter(|weight| weight.path.starts_with(&format!("scenarios/{name}.")));
         all.map(|weight| weight.brotli).max().unwrap_or_default()
     };
-    let lab = |name: &str| first + own(name) + scenario(name) + protocol_below(name).map_or(0, own);
+    let service = |name: &str| protocol_below(name).map_or(0, |below| own(below) + own("console"));
+    let lab = |name: &str| first + own(name) + scenario(name) + service(name);
     let sources = weights.iter().filter_map(|weight| weight.path.strip_prefix(SOURCES));
     sources.filter_map(|file| file.strip_suffix(".json")).map(|name| (name, lab(name))).collect()
 }
