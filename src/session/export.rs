@@ -1,5 +1,6 @@
 //! A history as the text of a scenario: its set-up, its moves by message number, and the steps between them.
 
+use super::resolve;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::membership::{AdminRequest, JoinAs};
@@ -315,6 +316,9 @@ impl<'e> Exporter<'e> {
             Action::Wait(until) => {
                 (*until > cursor.clock).then(|| Statement::Run(until.saturating_sub(cursor.clock)))
             }
+            Action::Cut(directions) if let Some(sides) = sides(&cursor.cluster, directions) => {
+                Some(Statement::Partition(sides))
+            }
             action => statement(self.history.world().protocol(), &cursor.cluster, action),
         }
     }
@@ -435,4 +439,15 @@ fn links(cluster: &Cluster, directions: &[(NodeId, NodeId)]) -> Vec<Link> {
         }
     }
     links
+}
+
+/// The two sides of the partition that cuts exactly these directions, if there is one. A few links are clearer as a list.
+fn sides(cluster: &Cluster, directions: &[(NodeId, NodeId)]) -> Option<Vec<Vec<Word>>> {
+    let (first, _) = *directions.first().filter(|_| directions.len() > 4)?;
+    let affected = cluster.nodes().filter(|node| directions.iter().any(|(from, _)| from == node));
+    let (far, near): (Vec<_>, Vec<_>) =
+        affected.partition(|node| directions.contains(&(first, *node)));
+    let names = |side: Vec<NodeId>| side.iter().map(|it| Word::new(cluster.name(*it))).collect();
+    let sides = vec![names(near), names(far)];
+    (resolve::between(cluster, &sides).ok()? == directions).then_some(sides)
 }

@@ -473,7 +473,16 @@ fn a_setting_at_step_0_stays_a_move() {
 }
 
 #[test]
-fn a_partition_is_printed_as_one_cut() {
+fn a_large_partition_is_printed_by_its_sides() {
+    let mut session = open("cluster register 5\n");
+    perform(&mut session, "partition D B | A C E").unwrap();
+    let printed = session.to_scenario();
+    assert!(printed.ends_with("partition A C E | B D\n"), "{printed}");
+    assert_eq!(replay(&printed).to_scenario(), printed);
+}
+
+#[test]
+fn a_small_partition_is_printed_as_one_cut() {
     let mut session = open("cluster register A B C\n");
     perform(&mut session, "cut B->C").unwrap();
     perform(&mut session, "partition A | B C").unwrap();
