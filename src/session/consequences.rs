@@ -118,7 +118,9 @@ fn mark(world: &World, consequence: &Consequence) -> Option<Mark> {
     let name = |node: NodeId| world.cluster().name(node).to_string();
     let (name, label, is_violation) = match consequence {
         Consequence::Overwritten(it) => {
-            let first = it.entries.first()?;
+            // A lost command matters more than the no-op before it.
+            let is_command = |entry: &&LostEntry| entry.command.call().is_some();
+            let first = it.entries.iter().find(is_command).or(it.entries.first())?;
             let word = if it.is_truncation { tr!("truncated") } else { tr!("overwritten") };
             return Some(Mark::Entry {
                 node: it.node.index(),
