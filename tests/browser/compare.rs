@@ -91,7 +91,8 @@ fn a_comparison_opens_and_its_question_is_answered() {
     browser.run(async |page| {
         page.viewport(1440, 900).await?;
         page.open("").await?;
-        page.press("a[href='#/compare']").await?;
+        page.press_labeled(".top button", "Labs").await?;
+        page.press(".sheet a[href='#/compare']").await?;
         page.until("the list", "document.querySelectorAll('.all .card').length === 6").await?;
         page.find(By::Css("a[href='#/compare/half-finished-write']")).await?.click().await?;
         page.sees("h1", "When is z←3 committed?").await?;
