@@ -221,20 +221,23 @@ impl Playback {
         }
         if run.session().position() != before {
             run.refresh(self.is_playing);
-            match self.is_playing {
-                true => self.narrate(run, before, at),
-                false => self.narration = run.sentence(),
+            match self.must_pause(run) {
+                true => self.narration = run.sentence(),
+                false => self.narrate(run, before, at),
             }
         }
     }
 
     /// Takes a step during playback, and pauses there if the reader must not miss it.
     fn play_step(&mut self, run: &mut LabRun) {
-        let is_taken = run.take_step();
+        self.is_playing = run.take_step() && !self.must_pause(run);
+    }
+
+    /// True if the current step violates an invariant, or has a consequence that playback pauses at.
+    fn must_pause(&self, run: &LabRun) -> bool {
         let is_violation =
             run.session().record(run.session().position()).is_some_and(|it| it.broke);
-        let pauses = is_violation || (self.pauses_at_consequences && run.has_new_consequence());
-        self.is_playing = is_taken && !pauses;
+        is_violation || (self.pauses_at_consequences && run.has_new_consequence())
     }
 
     /// The current playback rate, in simulated microseconds per real millisecond.
