@@ -5,7 +5,7 @@
 //! machine.
 
 pub mod ballots;
-pub(crate) mod consequences;
+pub mod consequences;
 pub mod count;
 mod css;
 pub mod emphasis;

@@ -27,7 +27,7 @@ const DOWN: usize = 120;
 
 /// Draws the marks for a picture that consists of these shapes. A mark never covers a node, an entry or a text, and is left
 /// out if there is no room for it. Each node or client gets only its latest mark of each kind.
-pub(crate) fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
+pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
     let marks = &scene.consequences.marks;
     if marks.is_empty() {
         return Vec::new();

@@ -4,7 +4,7 @@
 use quorarium::presets;
 use quorarium::render::layout::Beside;
 use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::render::{Form, Frame, Shape, svg, timeline};
+use quorarium::render::{Form, Frame, Shape, consequences, svg, timeline};
 use quorarium::session::Session;
 use quorarium::session::runner::end_of_scenario;
 use thirtyfour::prelude::*;
@@ -61,8 +61,13 @@ fn drawn_here(session: &Session, [on, beside, below]: [Frame; 3]) -> [Vec<String
     let seen = Seen { selected: None, before: before.as_ref() };
     let layout = (stage.layout)(&scene, beside, Beside::All);
     let timeline = timeline::of(session, &scene, &session.branches(), false, below.width);
-    [stage.shapes(&scene, look), (stage.beside)(&scene, &layout, seen), timeline.shapes]
-        .map(|shapes| elements(&shapes))
+    let (mut nodes, logs) = (stage.shapes(&scene, look), (stage.beside)(&scene, &layout, seen));
+    // On the page, the marks of consequences do not avoid the messages, which move.
+    let fixed: Vec<&Shape> =
+        logs.iter().chain(&nodes).filter(|shape| !shape.key.starts_with("message-")).collect();
+    let marks = consequences::marks(&scene, &layout, &fixed);
+    nodes.extend(marks);
+    [nodes, logs, timeline.shapes].map(|shapes| elements(&shapes))
 }
 
 #[test]
@@ -78,7 +83,7 @@ fn pictures_are_the_same_in_every_browser() {
         let pictures = [
             page.drawn(".stage > :first-child").await?,
             page.drawn(".stage > :last-child").await?,
-            page.drawn(".timeline svg").await?,
+            page.drawn(".timeline .track svg").await?,
         ];
         let here = drawn_here(&session, pictures.each_ref().map(|(frame, _)| *frame));
         for ((_, there), here) in pictures.iter().zip(&here) {
