@@ -153,8 +153,8 @@ impl CodeMirror {
             }),
         );
         define("help", Box::new(move |line, _| to_js(&(language.help)(&line))));
-        let events: [(&str, fn(String) -> Message); 2] =
-            [("edited", Message::Edited), ("run", |_| Message::Run)];
+        let events =
+            [("edited", Message::Edited as fn(String) -> Message), ("run", |_| Message::Run)];
         for (name, message) in events {
             let send = send.clone();
             define(
