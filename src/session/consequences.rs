@@ -19,7 +19,7 @@ pub struct Consequences {
     pub marks: Vec<Mark>,
     /// True if a consequence holds the headline.
     pub holds_headline: bool,
-    /// The clients whose last writes can never be committed.
+    /// The clients whose last writes are lost.
     pub lost: Vec<LostWrite>,
     /// The IDs of the rules that are off.
     pub rules_off: Vec<&'static str>,
@@ -52,7 +52,7 @@ pub enum Mark {
     },
 }
 
-/// A write that can never be committed, while its client still waits for a reply.
+/// A write whose log entry can never be committed, while its client still waits for a reply.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LostWrite {
     /// The client's name.
@@ -62,10 +62,14 @@ pub struct LostWrite {
 }
 
 impl LostWrite {
-    /// What an observer can say about the write.
+    /// What an observer can say about the write. It is about the entry, because a retry could still commit the command.
     pub fn sentence(&self) -> String {
         let LostWrite { client, command } = self;
-        tr!("{command} can never be committed, and {client} has not been told.", command, client)
+        tr!(
+            "The deleted entry {command} can never be committed, and {client} has not been told.",
+            command,
+            client
+        )
     }
 }
 

@@ -106,10 +106,14 @@ fn explain_stale_leader(world: &World) -> Option<(String, String, &'static str)>
         facts.iter().find(|(name, _)| *name == wanted).map(|(_, value)| value)
     };
     let (old, leader) = (fact("old")?, fact("leader")?);
-    let why = tr!(
-        "It still accepts writes, but it cannot commit them, because a majority follows {leader}.",
-        leader
-    );
+    // A stale leader can still learn that an earlier write was committed. With a rule off, it may even commit a new one.
+    let why = match world.rules_off().is_empty() {
+        true => tr!(
+            "It still accepts writes, but it cannot commit new ones, because a majority follows {leader}.",
+            leader
+        ),
+        false => tr!("It still accepts writes, although a majority follows {leader}.", leader),
+    };
     Some((tr!("{old} is a stale leader.", old), why, ""))
 }
 

@@ -10,7 +10,7 @@ use super::message::{EXPIRY_XID, Message, PING_XID};
 use super::past::Past;
 use super::recipe::{Step, lock};
 use super::server::Server;
-use super::tree::{Change, Session, Transaction, Tree, Znode, Zxid, number_of, parent_of};
+use super::tree::{Change, Packet, Session, Transaction, Tree, Znode, Zxid, number_of, parent_of};
 use super::watches::{Event, Watch, WatchType, Watches};
 use super::{ZooKeeper, transaction_of};
 use crate::language::tr;
@@ -68,6 +68,8 @@ pub struct Ghost {
     /// The digest of the tree after each transaction.
     digests: SharedVec<(Zxid, u64)>,
     past: Past,
+    /// The zxid of the latest write whose reply has reached its client.
+    acknowledged: Zxid,
     /// Every event that a client could have watched for.
     events: SharedVec<(Zxid, Event)>,
     /// When the leader last heard from each session that is open, or that a client may believe is open.
@@ -90,6 +92,8 @@ struct Seen {
     checked: (Zxid, usize),
     /// For a client, its handle before this step.
     handle: Option<Handle>,
+    /// For each pending request, its xid and the latest write that had been acknowledged when the request was sent.
+    sent: Vec<(u64, Zxid)>,
     /// The zxid of the client's last reply, and the zxid of its server when it connected.
     answered: Zxid,
     connected: Zxid,
@@ -252,7 +256,10 @@ impl Ghost {
             Some(Message::ConnectReply(_, zxid)) => seen.connected = *zxid,
             Some(Message::Event(_)) => self.locks.see_event(node),
             Some(Message::Reply(xid, zxid, outcome)) if let Some(handle) = &seen.handle => {
-                self.check_answer(nodes, handle, (*xid, *zxid), outcome);
+                self.check_answer(handle, (*xid, *zxid), outcome);
+                if let Some((_, asked)) = handle.pending.iter().find(|(_, it)| it.xid == *xid) {
+                    self.note_reply(nodes, &seen, asked, *zxid, outcome);
+                }
                 self.check_events(&handle.watches, &seen, *zxid, nodes.name(node));
                 seen.answered = *zxid;
             }
@@ -261,6 +268,11 @@ impl Ghost {
         if message.is_some() {
             seen.heard_at = nodes.witness.now().1;
         }
+        let sent = |(_, packet): &(_, Packet)| {
+            let known = seen.sent.iter().find(|(xid, _)| *xid == packet.xid);
+            known.copied().unwrap_or((packet.xid, self.acknowledged))
+        };
+        seen.sent = client.handle.iter().flat_map(|it| &it.pending).map(sent).collect();
         seen.handle.clone_from(&client.handle);
         self.seen[node.index()] = Rc::new(seen);
         if let Some(fault) = self.why_forgotten(client) {
@@ -268,15 +280,11 @@ impl Ghost {
         }
     }
 
-    fn check_answer(
-        &mut self,
-        nodes: &Nodes,
-        handle: &Handle,
-        (xid, zxid): (u64, Zxid),
-        outcome: &Outcome,
-    ) {
+    fn check_answer(&mut self, handle: &Handle, (xid, zxid): (u64, Zxid), outcome: &Outcome) {
         let (client, seen) = (handle.session.client, handle.seen);
-        let Some((_, first)) = handle.pending.first().filter(|_| xid != PING_XID) else { return };
+        if handle.pending.is_empty() || xid == PING_XID {
+            return;
+        }
         if zxid < seen {
             self.breach(
                 SINGLE_IMAGE,
@@ -304,16 +312,33 @@ impl Ghost {
                 tr!("{client} receives \"{outcome}\" for {request}, but the log up to {zxid} gives a different result.", client, outcome, request = asked.request, zxid),
             );
         }
+    }
+
+    /// Records an acknowledged write or a stale read. A read is stale only if it missed a write that had completed before the
+    /// request was sent, because a concurrent write may take effect after the read.
+    fn note_reply(
+        &mut self,
+        nodes: &Nodes,
+        seen: &Seen,
+        asked: &Packet,
+        zxid: Zxid,
+        outcome: &Outcome,
+    ) {
         self.has_read_the_past = None;
-        if let Request::Read { read: Read::Get, path, .. } = &first.request
-            && let current = self.tree.read(&first.request)
+        if asked.request.is_write() {
+            self.acknowledged = self.acknowledged.max(zxid);
+        }
+        if let Request::Read { read: Read::Get, path, .. } = &asked.request
+            && let Some((_, before)) = seen.sent.iter().find(|(xid, _)| *xid == asked.xid)
+            && self.past.has_change(path, zxid, *before)
+            && let current = self.tree.read(&asked.request)
             && current.value() != outcome.value()
         {
             let data = |outcome: &Outcome| match outcome {
                 Outcome::Data(node) => Some(node.data.to_string()),
                 _ => None,
             };
-            let (client, key) = (client.to_string(), Some(path.to_string()));
+            let (client, key) = (asked.session.client.to_string(), Some(path.to_string()));
             let read = StaleRead { client, key, read: data(outcome), current: data(&current) };
             self.consequence = Some((nodes.witness.now().0, Rc::new(Consequence::StaleRead(read))));
             self.has_read_the_past = Some(nodes.witness.changed());

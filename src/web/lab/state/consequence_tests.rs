@@ -68,7 +68,7 @@ fn an_overwritten_entry_pauses_playback_and_stays_marked_until_the_next_action()
         let timeline = crate::render::timeline::of(lab.run.session(), &shown, &[], false, 1_200);
         assert_eq!(timeline.shapes.iter().filter(|it| it.class == "call lost").count(), 1);
         let lost = shown.consequences.lost[0].sentence();
-        assert_eq!(lost, "x←2 can never be committed, and c1 has not been told.");
+        assert_eq!(lost, "The deleted entry x←2 can never be committed, and c1 has not been told.");
         assert!(still::figure(lab.run.session()).contains(">overwritten<"));
 
         let reopened = self::lab(&lab.run.session().to_scenario());
@@ -202,4 +202,38 @@ fn a_caption_ends_when_the_reader_leaves_the_scenario() {
     for preset in crate::presets::PRESETS {
         assert_eq!(lab(preset.text).run.departure, None, "{}", preset.name);
     }
+}
+
+#[test]
+fn a_write_is_not_lost_while_a_copy_of_its_request_is_in_flight() {
+    for (copy, lost) in [("", 1), ("duplicate c1->A\ndelay c1->A by 5s\n", 0)] {
+        let lab = lab(&format!(
+            "cluster raft 3\nset client-network on\ntimeout A\nrun 50ms\ncut A-B A-C\nrequest x=1 to A\n{copy}run 1s\nheal\nrun 500ms\n"
+        ));
+        let consequences = &lab.run.shown.scene.consequences;
+        assert_eq!((consequences.marks.len(), consequences.lost.len()), (1, lost));
+    }
+}
+
+#[test]
+fn a_read_of_a_duplicate_write_is_not_stale_if_its_reply_is_slow() {
+    let lab = lab(
+        "cluster raft 3\nset client-network on\nrule off raft.sessions\ntimeout A\nrun 50ms\nrequest x=1\nduplicate c1->A\ndelay c1->A by 200ms\n\
+         run 50ms\nrequest x=2 as c2\nrun 300ms\nrequest get x as c2\nrun until A.commitIndex = 5\ndelay A->c2 by 200ms\n\
+         request y=1 as c3\nrun 300ms\n",
+    );
+    let client = lab.run.shown.scene.clients.iter().find(|it| it.name == "c2");
+    assert_eq!(client.and_then(|it| it.heard.as_deref()), Some("1"));
+    assert_eq!(lab.run.session().world().consequences().first_stale_read(), None);
+}
+
+#[test]
+fn a_zookeeper_read_is_stale_only_if_it_misses_a_completed_write() {
+    let is_stale =
+        |mut lab: LabState| headlines(&mut lab).iter().any(|it| it.contains("stale value"));
+    assert!(is_stale(preset("zookeeper", "configuration")));
+    assert!(!is_stale(lab(
+        "cluster zookeeper 3\nrun 1s\nrequest create /x 1 to A\nsettle\nrequest sync as c2 to C\nsettle\nrequest get /x as c2\n\
+         deliver c2->C\ndelay C->c2 by 40ms\nrequest set /x 2\nrun 60ms\nexpect c2.heard = 1 and C.state[/x] = 2\n"
+    )));
 }

@@ -18,7 +18,7 @@ pub const HEADLINES: &[Headline<MultiPaxos>] = &[
     ("{value} is chosen; no node knows it.", is_unknown),
     ("{value} needs a new quorum.", is_accepted_anew),
     ("{value}: {have} of {all} accepted.", is_on_its_way),
-    ("{count} leaders, but only {leader} can commit.", has_a_stale_leader),
+    ("{count} leaders, but only {leader} is current.", has_a_stale_leader),
     ("{value} is chosen.", is_chosen),
     ("{leader} is the leader.", leads),
     ("{old} is a stale leader.", is_deposed),

@@ -24,7 +24,7 @@ pub const HEADLINES: &[Headline<Raft>] = &[
     ("The new configuration is uncommitted.", members_are_undecided),
     ("On {have} of {all}, but not committed.", is_of_an_older_term),
     ("{entry} has {have} of {all} replicas.", is_on_its_way),
-    ("{count} leaders, but only {leader} can commit.", leads_no_more),
+    ("{count} leaders, but only {leader} is current.", leads_no_more),
     ("{entry} is committed.", is_safe),
     ("{leader} is the leader.", leads),
     ("{old} is a stale leader.", is_deposed),

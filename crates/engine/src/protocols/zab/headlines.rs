@@ -17,7 +17,7 @@ pub const HEADLINES: &[Headline<Zab>] = &[
     ("{leader} is the leader, but isolated.", leads_alone),
     ("Leader {leader} cannot reach a quorum.", leads_too_few),
     ("{entry} is on {have} of {all} nodes.", is_on_its_way),
-    ("{count} leaders, but only {leader} can commit.", leads_no_more),
+    ("{count} leaders, but only {leader} is current.", leads_no_more),
     ("{entry} is committed.", is_safe),
     ("{leader} is the leader.", leads),
     ("{candidate} has {have} of {all} votes.", has_votes),

@@ -23,7 +23,7 @@ pub struct Reads {
 #[derive(Debug)]
 enum Open {
     Write { key: String, value: String, asked: u64 },
-    Read { key: String, newest: Option<Newest> },
+    Read { key: String, newest: Option<Newest>, committed: u64 },
 }
 
 /// All writes of one value to one key.
@@ -42,13 +42,14 @@ struct Newest {
 }
 
 impl Reads {
-    /// Records a new call.
-    pub fn ask(&mut self, call: CallId, operation: &Operation, step: u64) {
+    /// Records a new call, which begins when `committed` commands have been committed.
+    pub fn ask(&mut self, call: CallId, operation: &Operation, step: u64, committed: u64) {
         let (key, value) = match operation {
             Operation::Put { key, value } => (key.clone(), value.clone()),
             Operation::Word(word) => (WORD_KEY.to_string(), word.clone()),
             Operation::Get { key } => {
-                let read = Open::Read { key: key.clone(), newest: self.newest.get(key).cloned() };
+                let newest = self.newest.get(key).cloned();
+                let read = Open::Read { key: key.clone(), newest, committed };
                 self.open.insert(call, Rc::new(read));
                 return;
             }
@@ -59,8 +60,15 @@ impl Reads {
         self.open.insert(call, Rc::new(Open::Write { key, value, asked: step }));
     }
 
-    /// Records a reply, and returns the read that it completes if that read is stale.
-    pub fn hear(&mut self, call: CallId, reply: &Reply, step: u64) -> Option<StaleRead> {
+    /// Records a reply, and returns the read that it completes if that read is stale. If the protocol has a log, `applied`
+    /// is the number of commands that the replying node had applied.
+    pub fn hear(
+        &mut self,
+        call: CallId,
+        reply: &Reply,
+        step: u64,
+        applied: Option<u64>,
+    ) -> Option<StaleRead> {
         if matches!(reply, Reply::NotLeader(_)) {
             return None;
         }
@@ -73,7 +81,7 @@ impl Reads {
                 self.learn(key, value, *asked);
                 None
             }
-            (Open::Read { key, newest }, Reply::Value(read)) => {
+            (Open::Read { key, newest, committed }, Reply::Value(read)) => {
                 let writes = read.as_ref().map(|it| self.writes.get(&(key.clone(), it.clone())));
                 let over_since = match writes.map(Option::<&Writes>::cloned) {
                     None => 0,
@@ -84,6 +92,11 @@ impl Reads {
                         Some(writes.last_answered).filter(|_| writes.unanswered == 0)?
                     }
                 };
+                // The node had applied everything that was committed when the read began, so the value is current, even if it
+                // comes from a duplicate write.
+                if applied.is_some_and(|applied| applied >= *committed) {
+                    return None;
+                }
                 let newer = newest.as_ref().filter(|it| over_since < it.since)?;
                 let latest = self.newest.get(key).filter(|it| Some(&it.value) != read.as_ref());
                 Some(StaleRead {

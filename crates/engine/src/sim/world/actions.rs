@@ -261,7 +261,8 @@ impl World {
             self.begin(EventKind::Request, Some(self.first_to_act(client, to)), Cause::You, true);
         let step = self.steps;
         let sequence = self.clients.ask(client, operation.clone(), to, step);
-        self.observer.consequences.reads.ask(CallId { client, sequence }, operation, step);
+        let (call, committed) = (CallId { client, sequence }, self.observer.committed_len() as u64);
+        self.observer.consequences.reads.ask(call, operation, step, committed);
         self.tickets.insert(client, self.meter.ask(self.now));
         let service = self.protocol.service();
         self.remark(|cluster| {

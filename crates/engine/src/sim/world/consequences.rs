@@ -63,11 +63,9 @@ impl World {
     /// Checks a reply from a node that has applied `applied` commands.
     pub(super) fn note_reply(&mut self, call: CallId, reply: &Reply, applied: u64) {
         self.observer.routine.is_eventful = true;
-        // A node that has applied the whole log returns the current value, even if that value comes from a duplicate write.
-        let is_current = self.protocol.profile().roles.len() > 1
-            && applied >= self.observer.committed_len() as u64;
+        let applied = (self.protocol.profile().roles.len() > 1).then_some(applied);
         let record = &mut self.observer.consequences;
-        if let Some(read) = record.reads.hear(call, reply, self.steps).filter(|_| !is_current) {
+        if let Some(read) = record.reads.hear(call, reply, self.steps, applied) {
             record.notice(self.steps, Rc::new(Consequence::StaleRead(read)));
             if record.first_stale_read.is_none() {
                 record.first_stale_read = record.recent().last().cloned();
@@ -105,14 +103,23 @@ impl World {
         self.observer.routine.note(event, is_idle);
     }
 
-    /// An overwritten write is lost once a different entry is committed at its index.
+    /// An overwritten write is lost once a different entry is committed at its index, unless a copy of its request is
+    /// still in flight.
     fn note_lost_writes(&mut self) {
         let commands = self.observer.committed_len() as u64;
         for entry in self.observer.consequences.take_decided(commands) {
             if let Some(call) = entry.command.call().filter(|_| !self.observer.is_committed(&entry))
+                && !self.is_request_in_flight(call)
             {
                 self.observer.consequences.note_lost(call, self.steps);
             }
         }
+    }
+
+    fn is_request_in_flight(&self, call: CallId) -> bool {
+        self.in_flight.iter().any(|it| {
+            it.from == Endpoint::Client(call.client)
+                && matches!(it.body, Body::Request { sequence, .. } if sequence == call.sequence)
+        })
     }
 }
