@@ -148,10 +148,20 @@ impl<'w> Terminal<'w> {
         self.world.servers(self.client).iter().collect()
     }
 
-    /// The start of a line that sends a command to this server, if the client can connect to it.
-    pub fn prefix_for(&self, server: NodeId) -> Option<String> {
+    /// Adds the flag that selects a server to a partly typed line, or changes that flag if the line already has it. Returns
+    /// `None` if the node is not one of this terminal's servers.
+    pub fn addressed_to(&self, server: NodeId, line: &str) -> Option<String> {
         let (tool, flag) = (self.tool_name(), self.tool.syntax().server_flag);
-        self.servers().contains(&server).then(|| format!("{tool} {flag}{} ", self.name_of(server)))
+        let name = self.servers().contains(&server).then(|| self.name_of(server))?;
+        let command = line.trim_start();
+        let command = format!(" {}", command.strip_prefix(tool).unwrap_or(command).trim_start());
+        Some(match command.split_once(&format!(" {flag}")) {
+            Some((before, rest)) => {
+                let after = rest.split_once(' ').map_or("", |(_, after)| after);
+                format!("{tool}{before} {flag}{name} {after}")
+            }
+            None => format!("{tool} {flag}{name}{command}"),
+        })
     }
 
     /// The number of entries in the transcript.

@@ -1,6 +1,7 @@
 //! Finds every error in a text, although the code that opens a text stops at the first one.
 
 use crate::experiment::Experiment;
+use crate::language::tr;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
 use crate::session::open::open_within;
@@ -37,8 +38,9 @@ pub fn scenario(text: &str) -> Vec<Diagnostic> {
         };
         is_spent.set(opened.is_truncated);
         if let Some(last) = opened.problems.last_mut().filter(|_| opened.is_truncated) {
-            let message =
-                "this run is too long to replay while you type: shorten it, or open it as a file";
+            let message = tr!(
+                "this run is too long to replay while you type: shorten it, or open it as a file"
+            );
             last.message = message.to_string();
         }
         opened.problems

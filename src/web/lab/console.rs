@@ -57,8 +57,16 @@ struct Aside {
 impl Console {
     /// Clears everything that refers to the current run, because another run is replacing it.
     pub fn forget_run(&mut self) {
-        let typed = std::mem::take(&mut self.typed);
-        *self = Console { typed, choice: self.choice, ..Console::default() };
+        *self = Console { choice: self.choice, ..Console::default() };
+    }
+
+    /// Removes the selected tab and the text at its prompt, so that they can be restored after an edit replaces the run.
+    pub fn take_prompt(&mut self) -> (Option<NodeId>, String) {
+        (self.client.take(), std::mem::take(&mut self.draft))
+    }
+
+    pub fn restore_prompt(&mut self, prompt: (Option<NodeId>, String)) {
+        (self.client, self.draft) = prompt;
     }
 }
 

@@ -52,6 +52,8 @@ impl LabState {
 
     /// Shows a file that has errors in the editor, and keeps the current run.
     pub(super) fn edit_bad_file(&mut self, name: &str, text: &str) {
+        // The editor's text of the current run is updated only while playback is paused.
+        self.pause();
         self.story.bad_file = Some((name.to_string(), text.to_string()));
         self.story.is_file_new.set(true);
         self.view_options.is_presenting = false;

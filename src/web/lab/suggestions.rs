@@ -9,6 +9,7 @@ use crate::protocol::profile::Workload;
 use crate::protocol::time::Micros;
 use crate::render::target::Target;
 use crate::services::recipe::Lock;
+use crate::session::partition::is_quorum;
 use crate::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
 use crate::sim::client::Client;
 
@@ -99,8 +100,8 @@ fn time_out(scene: &Scene) -> Option<Suggestion> {
         .flat_map(|node| node.timers.iter().map(move |timer| (timer.due, &node.name, timer.name)));
     let (_, name, timer) = timers.min_by_key(|(due, ..)| *due)?;
     let label = match timer {
-        "heartbeat" => tr!("Send {name}’s heartbeat", name),
-        _ => tr!("Trigger {name}’s {timer} timeout", name, timer = lookup(timer)),
+        "heartbeat" => tr!("Send {name}'s heartbeat", name),
+        _ => tr!("Trigger {name}'s {timer} timeout", name, timer = lookup(timer)),
     };
     Some(Suggestion::new(Kind::Timeout, label, format!("do timeout {name} {timer}")))
 }
@@ -148,10 +149,7 @@ fn requests(state: &LabState) -> Vec<Suggestion> {
     if to.is_empty() {
         let what = if key.is_some() { tr!("Read") } else { tr!("Write") };
         let (label, reason) = match scene.has_leaders() {
-            true => (
-                tr!("{what} (no leader)", what),
-                tr!("There is no leader yet. Click Play to let the nodes elect one."),
-            ),
+            true => (tr!("{what} (no leader)", what), why_no_leader(scene)),
             false => (what.to_string(), tr!("Every node is down. Restart one first.")),
         };
         return vec![Suggestion { kind, label, action: Err(reason) }];
@@ -167,6 +165,24 @@ fn requests(state: &LabState) -> Vec<Suggestion> {
         Suggestion::new(kind, label, format!("do request {command} to {name} as {client}"))
     };
     to.iter().map(request).collect()
+}
+
+/// Explains why there is no leader to send a request to, and what the reader can do about it.
+fn why_no_leader(scene: &Scene) -> &'static str {
+    let running = scene.nodes_where(|node| node.up && !node.paused);
+    let has_quorum = match &scene.sides()[..] {
+        [] => is_quorum(running, &scene.voters_known_to(running)),
+        sides => sides.iter().any(|side| side.has_quorum == Some(true)),
+    };
+    if !has_quorum {
+        tr!(
+            "There is no leader, and no quorum to elect one. Bring nodes back or heal the network first."
+        )
+    } else if scene.timers_manual || scene.network_manual {
+        tr!("There is no leader yet. The nodes must elect one first.")
+    } else {
+        tr!("There is no leader yet. Click Play to let the nodes elect one.")
+    }
 }
 
 /// The nodes that get a Write or Read button: every leader or, in a protocol without leaders, one node on each side. The

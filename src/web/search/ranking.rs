@@ -1,7 +1,7 @@
 //! Scores the documents for a query.
 //!
-//! A document earns points for each word of the query that it contains. Rare words count more than common ones, and a title
-//! more than a description. It earns as much again if one of its phrases says the same thing as the whole query.
+//! A document scores points for each word of the query that it contains. Rare words count more than common ones, and a match
+//! in the title counts more than one in the description. It scores the same points again if one of its phrases matches the whole query.
 
 use super::documents::{self, Document, Kind};
 use super::words::{Analyzer, SYNONYM, Word, fold, split};

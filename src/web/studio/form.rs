@@ -198,6 +198,9 @@ impl Form<'_> {
                 if spec.takes_faults() {
                     { checkbox(tr!("Let readers inject faults"), options.has_faults, self.change(|spec, on| spec.options.has_faults = on == "on")) }
                 }
+                if spec.has_logs() && options.has_faults {
+                    { checkbox(tr!("Console (etcd, Kubernetes and ZooKeeper only)"), options.has(Panel::Console), self.change(|spec, on| spec.options.put(Panel::Console, on == "on"))) }
+                }
             </fieldset>
         }
     }

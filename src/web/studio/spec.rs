@@ -98,6 +98,7 @@ impl Spec {
         self.options.has_faults |= !self.takes_faults();
         if !self.has_logs() {
             self.options.put(Panel::Logs, true);
+            self.options.put(Panel::Console, false);
         }
         if !self.has_playback() {
             self.options.controls = Controls::default();

@@ -77,7 +77,7 @@ pub struct Props {
     /// In live mode there is no Run button, and the editor fills the height of its parent, which should be a flex column.
     #[prop_or_default]
     pub is_live: bool,
-    /// A text that the page could not run. It becomes the draft.
+    /// A text that the page could not run. It becomes the draft, and the earlier draft is set aside.
     #[prop_or_default]
     pub rejected: Option<Rejected>,
     /// Numbers the `note` lines in the gutter, from 1.
@@ -92,9 +92,15 @@ pub struct Props {
     /// Receives the status whenever it changes. The editor's own footer already reports errors and offers to discard the draft.
     #[prop_or_default]
     pub on_status: Callback<Status>,
+    /// Called when the reader discards a draft. An earlier draft may take its place, so the status does not always change.
+    #[prop_or_default]
+    pub on_discard: Callback<()>,
     /// More buttons for the end of the footer.
     #[prop_or_default]
     pub children: Html,
+    /// Draws the last buttons of the footer. It receives the draft, if there is one.
+    #[prop_or_default]
+    pub buttons: Option<Callback<Option<AttrValue>, Html>>,
 }
 
 /// Pages usually create new callbacks for each render, so comparing the properties would rarely save one.
@@ -165,13 +171,26 @@ impl Editor {
         let Some(rejected) = props.rejected.as_ref().filter(|it| !it.is_taken.replace(true)) else {
             return false;
         };
+        if self.is_draft() && self.shown.trim_end() != rejected.text.trim_end() {
+            shelf(props).push(&self.shown);
+        }
         (self.shown, self.problems) = (rejected.text.clone().into(), rejected.errors.clone());
         self.store(props);
         true
     }
 
+    /// Brings back the draft that was set aside last, unless the editor already has a draft.
+    fn restore_draft(&mut self, props: &Props) {
+        while !self.is_draft()
+            && let Some(text) = shelf(props).pop()
+        {
+            self.shown = text.into();
+        }
+        self.store(props);
+    }
+
     fn footer(&self, ctx: &Context<Self>) -> Html {
-        let Props { is_live, children, .. } = ctx.props();
+        let Props { is_live, children, buttons, .. } = ctx.props();
         let Status { is_draft, error_line } = self.status();
         let is_waiting = is_draft && !self.is_checking;
         let send = |message: fn() -> Message| ctx.link().callback(move |_| message());
@@ -193,9 +212,14 @@ impl Editor {
                     <button type="button" class="btn" onclick={send(|| Message::Discard)}>{ tr!("Discard draft") }</button>
                 }
                 { children.clone() }
+                if let Some(buttons) = buttons { { buttons.emit(is_draft.then(|| self.shown.clone())) } }
             </div>
         }
     }
+}
+
+fn shelf(props: &Props) -> draft::Shelf<'_> {
+    draft::Shelf { key: &props.draft_key, read: &files::stored, write: &files::store }
 }
 
 impl Component for Editor {
@@ -215,9 +239,9 @@ impl Component for Editor {
             send: ctx.link().callback(|message| message),
             reported: Status::default(),
         };
-        // The stored draft is cleared if the run has become the same text.
-        if !editor.take_rejected(ctx.props()) && !stored.is_empty() {
-            editor.store(ctx.props());
+        // This also clears the stored draft if the run has become the same text.
+        if !editor.take_rejected(ctx.props()) {
+            editor.restore_draft(ctx.props());
         }
         if editor.is_draft() {
             editor.check(ctx, false);
@@ -261,7 +285,11 @@ impl Component for Editor {
                 browser::focus("#text");
                 (self.shown, self.running) = (props.text.clone(), props.text.clone());
                 (self.problems, self.is_checking, self.pause) = (Vec::new(), false, None);
-                self.store(props);
+                self.restore_draft(props);
+                if self.is_draft() {
+                    self.check(ctx, false);
+                }
+                props.on_discard.emit(());
             }
             Message::Checked(text, ..) if text != self.shown => return false,
             Message::Checked(text, problems, should_run) => {

@@ -60,8 +60,8 @@ pub(super) fn has_news(state: &LabState, terminal: &Terminal) -> bool {
     terminal.entry_count() > seen.map_or(0, |(_, count)| *count)
 }
 
-/// Marks the selected tab as seen, and turns to the node that the reader asked for: a client's tab is selected, and a
-/// server's name is entered at the prompt.
+/// Marks the selected tab as seen. If the reader opened the console from a client, this selects that client's tab. If it
+/// was a server, this addresses the line at the prompt to that server.
 pub(super) fn update(state: &mut LabState) {
     if let Some(node) = state.console.asked_node.take().map(|it| NodeId(it as u8)) {
         let all = Terminal::all(state.run.session().world());
@@ -69,7 +69,7 @@ pub(super) fn update(state: &mut LabState) {
         if all.iter().any(|it| it.node == node) {
             state.console.client = Some(node);
         } else if let Some((client, draft)) =
-            candidates.find_map(|it| Some((it.node, it.prefix_for(node)?)))
+            candidates.find_map(|it| Some((it.node, it.addressed_to(node, &state.console.draft)?)))
         {
             (state.console.client, state.console.draft) = (Some(client), draft);
         }

@@ -185,3 +185,23 @@ fn tab_completes_only_while_it_adds_text() {
     assert!(!commands::complete(state));
     assert_eq!(state.console.draft, "lease ");
 }
+
+#[test]
+fn another_scenario_brings_its_own_history() {
+    let state = &mut lab("cluster etcd 3\nrun 1s\n");
+    enter(state, &["put x 1"]);
+    state.replace(open_scenario("cluster etcd 3\nrun 1s\nrequest put y 2\n").unwrap().session);
+    commands::recall(state, true);
+    assert!(state.console.draft.ends_with("put y 2"), "{}", state.console.draft);
+}
+
+#[test]
+fn choosing_a_server_keeps_the_line_at_the_prompt() {
+    let state = &mut lab("cluster etcd 3\nrun 1s\n");
+    commands::edit(state, "put x".into());
+    for (node, name) in [(1, "B"), (2, "C")] {
+        state.open_console(Some(node));
+        commands::update(state);
+        assert_eq!(state.console.draft, format!("etcdctl --endpoints={name} put x"));
+    }
+}

@@ -128,7 +128,7 @@ fn view(state: &LabState) -> Html {
     lines.extend(terminal.status().map(|it| LineKind::Remark.line(it)));
     if lines.is_empty() {
         let advice = tr!(
-            "Type a command, or click a suggestion. Tab completes, ↑ recalls, and help lists all commands."
+            "Press Tab to complete, or ↑ for earlier commands. Type help to list all commands."
         );
         lines.push(LineKind::Remark.line(advice));
     }

@@ -48,7 +48,8 @@ pub(super) struct Edits {
     typed: String,
     /// The run before the reader began to type, or before a stop was removed.
     pub undo: Option<Undo>,
-    /// Where the last typed text opened if it ended too early, and the place to return to once the run is long enough.
+    /// Set if an edit made the run too short for the reader's position. It holds the position that is shown instead, and the
+    /// original position, which is restored when a later edit makes the run long enough again.
     cut_short: Option<(Bookmark, Bookmark)>,
     /// The stop whose note should get the focus.
     pub focus: Cell<Option<usize>>,
@@ -65,7 +66,7 @@ pub(super) struct Undo {
     pub report: Option<&'static str>,
 }
 
-/// Carries out the waiting commands, and brings the text up to date.
+/// Runs the queued commands, and then updates the text of the run.
 pub(super) fn update(state: &mut LabState) {
     for words in std::mem::take(&mut state.story.queue) {
         if let Ok(command) = words.parse() {
@@ -123,7 +124,9 @@ impl LabState {
             }
             Command::Run(text) => self.run_typed(text),
             Command::Undo => {
-                if let Some(Undo { text, place, .. }) = self.story.edits.undo.take() {
+                // During playback, `update` does not notice that the run has changed since the edit.
+                let undo = self.story.edits.undo.take().filter(|it| it.after == self.story_text());
+                if let Some(Undo { text, place, .. }) = undo {
                     self.reopen(&text, &place);
                 }
             }
@@ -231,7 +234,9 @@ impl LabState {
     /// Shows another run. With `is_new_entry`, the browser's Back button returns to the current one.
     fn adopt(&mut self, session: Session, is_new_entry: bool) {
         let address = (!is_new_entry).then(|| std::mem::take(&mut self.sharing.address));
+        let prompt = self.console.take_prompt();
         self.replace(session);
+        self.console.restore_prompt(prompt);
         self.playback.narration = self.run.sentence();
         if let Some(address) = address {
             self.sharing.address = address;

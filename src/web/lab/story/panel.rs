@@ -11,7 +11,7 @@ use crate::link::quotable;
 use crate::session::stops::Stop;
 use crate::web::action::{CommonTask, UiAction};
 use crate::web::browser::lazy::lazy;
-use crate::web::browser::{self, location};
+use crate::web::browser::{self, files, location};
 use crate::web::lab::component::{Lab, Message};
 use crate::web::lab::state::LabState;
 use crate::web::widgets::editor::{Editor, Rejected, Status};
@@ -68,7 +68,7 @@ fn view(state: &LabState, open: StoryTab, lab: &Scope<Lab>) -> Html {
                         { icon(icon::SCREEN) }{ tr!("Present") }
                     </button>
                     <span class="grow" />
-                    { share_buttons() }
+                    { share_buttons(None) }
                 </div>
             }
             <div class="story-report" role="status">{ report(state, open) }</div>
@@ -134,24 +134,37 @@ fn editor(state: &LabState, lab: &Scope<Lab>) -> Html {
     let on_status = lab.batch_callback(|status: Status| {
         (!status.is_draft).then(|| Message::Do(Command::ForgetFile.into()))
     });
+    let on_discard = lab.callback(|()| Message::Do(Command::ForgetFile.into()));
+    let name = story.bad_file.as_ref().map_or_else(|| state.file_name(), |(name, _)| name.clone());
+    let buttons = Callback::from(move |draft: Option<AttrValue>| {
+        share_buttons(draft.map(|text| (name.clone(), text)))
+    });
     html! {
         <Editor label={tr!("The run as a scenario")} text={AttrValue::from(story.edits.text.clone())}
             draft_key={format!("lab/{}", state.run.session().protocol())} check={check::scenario as Check}
-            on_run={send(lab, Command::Run)} is_live=true marks_notes=true {rejected} {values} {on_status}>
+            on_run={send(lab, Command::Run)} is_live=true marks_notes=true {rejected} {values} {on_status} {on_discard} {buttons}>
             if location::has_folder() {
                 <a class="btn icon quiet" href="./reference.html" target="_blank" rel="noopener"
                     aria-label={tr!("Scenario language reference")} title={tr!("Scenario language reference")}>{ icon(icon::BOOK) }</a>
             }
-            { share_buttons() }
         </Editor>
     }
 }
 
-fn share_buttons() -> Html {
+/// The buttons that share and save the text. `draft` is the file name and the text of a draft that the editor shows.
+fn share_buttons(draft: Option<(String, AttrValue)>) -> Html {
+    // The disabled button stays clickable, so that it can give its reason on a touch screen.
+    let reason = draft.is_some().then(|| {
+        tr!("This draft has no link, because it has not been run. Run it or discard it first.")
+    });
+    let copy = reason.map_or_else(|| CommonTask::CopyLink.into(), |it| format!("refuse {it}"));
+    let save_run = draft.is_none().then(|| String::from(CommonTask::Save));
+    let save_draft =
+        draft.map(|(name, text)| Callback::from(move |_: MouseEvent| files::save(&name, &text)));
     html! {
         <>
-            <button type="button" class="btn" data-do={CommonTask::CopyLink}>{ tr!("Copy link") }</button>
-            <button type="button" class="btn" data-do={CommonTask::Save}>{ tr!("Save file") }</button>
+            <button type="button" class="btn" aria-disabled={reason.map(|_| "true")} title={reason} data-do={copy}>{ tr!("Copy link") }</button>
+            <button type="button" class="btn" data-do={save_run} onclick={save_draft}>{ tr!("Save file") }</button>
         </>
     }
 }
@@ -162,13 +175,15 @@ fn report(state: &LabState, open: StoryTab) -> Html {
     let button = |name: &'static str, command: Command| {
         html! { <button type="button" class="btn quiet" data-do={command}>{ name }</button> }
     };
+    // Playback may extend the run, and that would make the undo stale.
+    let undo = edits.undo.as_ref().filter(|_| !state.playback.is_playing);
     html! {
         if !outcome.is_empty() && state.view_options.sheet.is_none() {
             <p>{ outcome }</p>
         } else if let Some((name, _)) = state.story.bad_file.as_ref().filter(|_| open == StoryTab::Text) {
             <p>{ tr!("\"{name}\" has errors. Fix them here to open it.", name = quotable(name)) }</p>
             if edits.can_open_anyway { { button(tr!("Open anyway"), Command::OpenAnyway) } }
-        } else if let Some(report) = edits.undo.as_ref().and_then(|undo| undo.report) {
+        } else if let Some(report) = undo.and_then(|undo| undo.report) {
             <p>{ report }</p>
             { button(tr!("Undo"), Command::Undo) }
         }

@@ -195,3 +195,35 @@ fn an_endless_text_is_an_error() {
     assert_eq!(errors.iter().map(|error| error.line).collect::<Vec<_>>(), [3]);
     assert!(errors[0].message.starts_with("this run is too long"));
 }
+
+#[test]
+fn undo_keeps_an_action_taken_during_playback() {
+    let mut lab = file("cluster raft 3\nrun 1s\nnote One\nrun 1s\n");
+    send(&mut lab, Command::Remove(0));
+    let last = lab.run.shown.last_step;
+    send(&mut lab, UiAction::Seek(last));
+    send(&mut lab, UiAction::TogglePlay);
+    act(&mut lab, &["do crash A"]);
+    assert!(lab.playback.is_playing);
+    send(&mut lab, Command::Undo);
+    assert!(text(&mut lab).contains("crash A"));
+}
+
+#[test]
+fn a_file_with_errors_is_edited_against_the_current_run() {
+    let mut lab = lab();
+    send(&mut lab, UiAction::TogglePlay);
+    act(&mut lab, &["do crash A"]);
+    lab.edit_bad_file("bad.scenario", "crsh A");
+    update(&mut lab);
+    assert!(lab.story.edits.text.contains("crash A"));
+}
+
+#[test]
+fn an_edit_keeps_the_line_at_the_prompt() {
+    let mut lab = file("cluster etcd 3\nrun 1s\n");
+    lab.console.restore_prompt((None, "put x".into()));
+    send(&mut lab, Command::Run("cluster etcd 3\nrun 2s\n".into()));
+    assert!(text(&mut lab).contains("run 2s"));
+    assert_eq!(lab.console.take_prompt().1, "put x");
+}

@@ -169,3 +169,19 @@ fn every_button_works_and_its_recorded_line_replays() {
         }
     }
 }
+
+#[test]
+fn play_is_suggested_only_if_it_can_elect_a_leader() {
+    let cases = [
+        ("crash A", "Click Play"),
+        ("partition A | B C", "Click Play"),
+        ("crash A; crash B", "no quorum"),
+        ("partition A | B C; crash B", "no quorum"),
+        ("timers manual", "must elect"),
+    ];
+    for (faults, advice) in cases {
+        let all = suggestions(&lab(&format!("cluster raft 3; {faults}")));
+        let reason = all.into_iter().find_map(|it| it.action.err()).unwrap();
+        assert!(reason.contains(advice), "{faults}: {reason}");
+    }
+}
