@@ -54,7 +54,11 @@ pub fn picture(session: &Session, width: u32, style: &str) -> String {
     let head = wrapped(&heading_and_place(session, &scene), letters);
     let line_y = |line: usize| LINE * i32::try_from(line).unwrap_or_default();
     let headline = 24 + line_y(head.len()) + 30;
-    let (top, below) = (headline + MARGIN, headline + MARGIN + stage_height);
+    // A character of the headline is about 14 pixels wide.
+    let title = wrapped(&scene.headline, letters * 8 / 14);
+    let title_y = |line: usize| headline + line_y(line) * 4 / 3;
+    let top = title_y(title.len().saturating_sub(1)) + MARGIN;
+    let below = top + stage_height;
     let height = below + MARGIN + line_y(words.len()) + MARGIN;
     let frame = |height: i32| Frame { width, height: height.unsigned_abs() };
     let paper = Form::Rect { width: px(across), height: px(height), corner: px(0) };
@@ -72,9 +76,15 @@ pub fn picture(session: &Session, width: u32, style: &str) -> String {
         stage::of(&scene).picture(&scene, Seen { selected: None, before: before.as_ref() }, look);
     let mut shapes = vec![
         Shape::new("paper", "paper", Point::default(), paper),
-        line("headline".to_string(), "headline", headline, scene.headline.clone()),
         Shape::new("stage", "", Point { x: px(0), y: px(top) }, Form::Group { parts }),
     ];
+    let title = title.into_iter().enumerate();
+    shapes.splice(
+        1..1,
+        title.map(|(place, text)| {
+            line(format!("headline{place}"), "headline", title_y(place), text)
+        }),
+    );
     let head = head
         .into_iter()
         .enumerate()
