@@ -1,8 +1,11 @@
 //! The parts of a picture that a lesson can choose: which count it shows, and what else it draws.
 
+use super::partition::QuorumSize;
 use super::scene::NodeScene;
+use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::LogCell;
+use crate::sim::network::Body;
 use crate::sim::world::World;
 
 /// What a scene's picture can show besides its nodes and logs.
@@ -22,9 +25,34 @@ pub struct Extras {
     pub index: Option<u64>,
 }
 
+/// The replies that elect a leader.
+const ELECTING: [&str; 2] = ["RequestVoteReply", "Promise"];
+
+/// Removes the votes or promises that are still in flight from a leader's count. A leader does not keep its votes, so its
+/// protocol counts them on the voters' disks.
+fn received(mut count: Count, world: &World, nodes: &[NodeScene], needed: QuorumSize) -> Count {
+    let is_election = matches!(count.kind, CountKind::Votes | CountKind::Promises);
+    let view = count.owner.and_then(|owner| nodes[owner.index()].view.as_ref());
+    let Some(leader) = view.filter(|view| view.leads && is_election) else { return count };
+    for packet in world.in_flight().iter().filter(|packet| packet.to.node() == count.owner) {
+        // A reply in flight may be a duplicate, but the leader must have received a quorum.
+        if let (Body::Protocol(reply), Some(voter)) = (&packet.body, packet.from.node())
+            && ELECTING.contains(&reply.kind())
+            && reply.epoch() == leader.epoch
+            && count.known.contains(voter)
+            && count.known.len() > needed(count.of)
+        {
+            count.known = count.known - NodeSet::from(voter);
+            count.unheard.insert(voter);
+        }
+    }
+    count
+}
+
 impl Extras {
-    pub(super) fn of(world: &World) -> Extras {
-        Extras { counts: world.counts(), ..Extras::default() }
+    pub(super) fn of(world: &World, nodes: &[NodeScene], needed: QuorumSize) -> Extras {
+        let counts = world.counts().into_iter().map(|count| received(count, world, nodes, needed));
+        Extras { counts: counts.collect(), ..Extras::default() }
     }
 
     /// The count that says most about what is going on. A pending read comes before the headline's count, and a new

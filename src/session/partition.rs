@@ -36,12 +36,25 @@ fn groups(members: NodeSet, cuts: &[(usize, usize)]) -> Vec<NodeSet> {
     all
 }
 
-/// True if the nodes include a majority of every group.
-pub(crate) fn is_quorum(nodes: NodeSet, voters: &[NodeSet]) -> bool {
-    voters.iter().all(|group| (nodes & *group).len() >= majority(group.len()))
+/// A function from the size of a group to the size of its quorum.
+pub(crate) type QuorumSize = fn(usize) -> usize;
+
+/// The quorum size while these rules are off. Without Raft's majority rule, half of a group is enough.
+pub(super) fn quorum_size(rules_off: &[&str]) -> QuorumSize {
+    if rules_off.contains(&"raft.majority") { |size| (size / 2).max(1) } else { majority }
+}
+
+/// True if the nodes include a quorum of every group.
+pub(crate) fn is_quorum(nodes: NodeSet, voters: &[NodeSet], needed: QuorumSize) -> bool {
+    voters.iter().all(|group| (nodes & *group).len() >= needed(group.len()))
 }
 
 impl Scene {
+    /// The number of nodes that a group of this size needs for a quorum.
+    pub(crate) fn quorum_of(&self, size: usize) -> usize {
+        quorum_size(&self.consequences.rules_off)(size)
+    }
+
     /// The nodes that satisfy a condition.
     pub(crate) fn nodes_where(&self, holds: impl Fn(&NodeScene) -> bool) -> NodeSet {
         let nodes = (0..).map(NodeId).zip(&self.nodes);
@@ -81,6 +94,7 @@ impl Scene {
         }
         let groups = groups(self.nodes_where(|node| node.program.is_none()), &self.cuts);
         let has_quorums = self.has_leaders() || self.workload != Workload::Requests;
+        let needed = quorum_size(&self.consequences.rules_off);
         let side = |nodes: &NodeSet| {
             let running = *nodes & self.nodes_where(|node| node.up && !node.paused);
             let voters = self.voters_known_to(*nodes);
@@ -89,7 +103,7 @@ impl Scene {
                 let is_whole = |a: NodeId, b: NodeId| !self.cuts.contains(&(a.index(), b.index()));
                 running.iter().filter(|b| is_whole(a, *b) && is_whole(*b, a)).collect()
             };
-            let has_quorum = running.iter().any(|node| is_quorum(reached(node), &voters));
+            let has_quorum = running.iter().any(|node| is_quorum(reached(node), &voters, needed));
             Side { nodes: *nodes, running, has_quorum: has_quorums.then_some(has_quorum), voters }
         };
         groups.iter().filter(|_| groups.len() > 1).map(side).collect()

@@ -2,6 +2,7 @@
 
 use super::consequences::Consequences;
 use super::extras::Extras;
+use super::partition::quorum_size;
 use crate::language::tr;
 use crate::protocol::cluster::{MemberRole, NodeId};
 use crate::protocol::command::{Reply, written};
@@ -353,7 +354,8 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
     let nodes: Vec<NodeScene> =
         world.cluster().nodes().map(|node| node_scene(world, node)).collect();
     let consequences = Consequences::of(world);
-    let extras = Extras { index: consequences.overwritten_index(), ..Extras::of(world) };
+    let extras = Extras::of(world, &nodes, quorum_size(&consequences.rules_off));
+    let extras = Extras { index: consequences.overwritten_index(), ..extras };
     Scene {
         count: extras.default_count(claim.count, &nodes).filter(|_| !consequences.holds_headline),
         consequences,

@@ -52,6 +52,10 @@ const CASES: &[(&str, &[&str])] = &[
         "cluster paxos 3; propose P1 X; run 9ms; partition P2 A2 L1 | P1 A1 A3",
         &["P1 A1 A3: Quorum, 2 of 3 acceptors", "P2 A2 L1: No quorum, 1 of 3 acceptors"],
     ),
+    (
+        "cluster raft 4; rule off raft.majority=n/2; partition A B | C D",
+        &["A B: Quorum, 2 of 4 nodes", "C D: Quorum, 2 of 4 nodes"],
+    ),
     ("cluster register 3; isolate B", &["A C: 2 of 3 nodes", "B: 1 of 3 nodes"]),
     (
         "cluster etcd 3; ELECT; request put x 1; run 50ms; partition B | A C",

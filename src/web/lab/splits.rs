@@ -3,6 +3,7 @@
 use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::sort::sort_by_number;
+use crate::protocols::quorum::majority;
 use crate::session::partition::is_quorum;
 use crate::session::scene::Scene;
 
@@ -28,7 +29,7 @@ pub(super) fn offered(scene: &Scene) -> Vec<(String, NodeSet)> {
     sort_by_number(&mut others, |node| u64::from(scene.nodes[node.index()].up));
     let mut minority = alone;
     for node in &others {
-        if is_quorum(members - minority - NodeSet::from(*node), &voters) {
+        if is_quorum(members - minority - NodeSet::from(*node), &voters, majority) {
             minority.insert(*node);
         }
     }
