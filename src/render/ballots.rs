@@ -1,7 +1,8 @@
 //! The stage for a protocol with member roles: proposers, acceptors and learners, from left to right. Next to the acceptors
 //! is a table of their responses, with one column per ballot and the latest on the right. Below each column is the number
-//! of acceptors that promised or accepted the ballot.
+//! of acceptors whose promises have reached the proposer, or that have accepted the ballot.
 
+use super::count::wrapped;
 use super::layout::{Beside, Bounds, Layout, Rows, count, tenths};
 use super::partition;
 use super::ring::WIDE;
@@ -10,8 +11,9 @@ use super::{Anchor, Form, Frame, Length, Point, Shape, hue, node};
 use crate::language::{lookup, msg, tr};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::CountKind;
-use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
-use crate::session::scene::Scene;
+use crate::protocol::inspect::{BallotCell, BallotRow, LogCell, RequestStatus};
+use crate::protocol::value::Value;
+use crate::session::scene::{MessageEnd, NodeScene, Scene};
 
 /// The nodes in columns, and the ballots.
 pub static BALLOTS: Stage = Stage {
@@ -26,7 +28,7 @@ pub static BALLOTS: Stage = Stage {
 
 /// The space for the ballot numbers and values above the rows, and for the counts below them.
 const HEAD: i32 = 440;
-const FOOT: i32 = 540;
+const FOOT: i32 = 570;
 
 /// The minimum width of a column with words, and of a column with symbols.
 const WITH_WORDS: i32 = 860;
@@ -34,6 +36,9 @@ const WITH_SIGNS: i32 = 560;
 
 /// The maximum width of a column.
 const COLUMN: i32 = 1_280;
+
+/// The height of the value below a learner.
+const VALUE: i32 = 190;
 
 /// The gap between two columns.
 const GAP: i32 = 60;
@@ -85,8 +90,12 @@ fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {
         for row in 0..size {
             let place = Point::new(x, own.middle(row));
             let below = Point::new(x, place.y.0 + radius + 270);
-            let has_room = !is_sized && frame.width >= WIDE && own.pitch > 2 * radius + 700;
+            let has_value = learned_by(&scene.nodes[start + row]).is_some();
+            let has_room =
+                !is_sized && !has_value && frame.width >= WIDE && own.pitch > 2 * radius + 700;
             layout.captions.push(has_room.then_some((below, Anchor::Middle)));
+            let value = Point::new(x, place.y.0 + radius + 60 + VALUE / 2);
+            layout.lettered.extend(has_value.then(|| Bounds::around(value, 1_040, VALUE)));
             layout.ends.push(is_sized.then_some(table_end));
             layout.places.push(place);
         }
@@ -143,6 +152,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
         })
         .collect();
     all.extend(titles(scene, layout));
+    all.extend((0..scene.nodes.len()).filter_map(|node| learned(scene, layout, node)));
     if let Some(counted) = &scene.count
         && layout.frame.width >= WIDE
     {
@@ -150,6 +160,35 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
         all.push(Shape::text("enough", "enough", at, Anchor::Start, &*counted.enough));
     }
     all
+}
+
+/// The proposal that a learner has learned.
+fn learned_by(node: &NodeScene) -> Option<&LogCell> {
+    node.view.as_ref()?.log.first().filter(|cell| cell.committed)
+}
+
+/// Draws the value that a learner has learned below it, unless its name or the next learner is in the way.
+fn learned(scene: &Scene, layout: &Layout, node: usize) -> Option<Shape> {
+    let (cell, place) = (learned_by(&scene.nodes[node])?, layout.places[node]);
+    let (top, height) = (place.y.0 + layout.radius + 60, VALUE);
+    let is_in_the_way = |other: &Point| {
+        other.x == place.x && other.y > place.y && other.y.0 - layout.radius < top + height
+    };
+    if layout.places.iter().any(is_in_the_way)
+        || node::is_long(&scene.nodes[node].name, layout.radius)
+    {
+        return None;
+    }
+    let room = 2 * (tenths(layout.frame.width) - place.x.0) - 160;
+    let value = abbreviated(&cell.label, usize::try_from(room / 76).unwrap_or_default().min(12));
+    let half = 38 * count(value.chars().count()) + 60;
+    let form = Form::Rect { width: Length(2 * half), height: Length(height), corner: Length(40) };
+    let parts = vec![
+        Shape::new("back", "c", Point::new(-half, 0), form),
+        Shape::text("value", "v", Point::new(0, height / 2 + 42), Anchor::Middle, value),
+    ];
+    let (class, at) = (format!("cell ok {}", hue(cell.epoch)), Point::new(place.x.0, top));
+    Some(Shape::new(format!("learned{node}"), class, at, Form::Group { parts }))
 }
 
 /// The baseline of the counts.
@@ -171,7 +210,7 @@ fn column(
     has_words: bool,
 ) -> Shape {
     let rows = layout.rows;
-    let top = rows.first - rows.cell() / 2 - 270;
+    let top = rows.first - rows.cell() / 2 - 295;
     let half = half_label(ballot);
     let pill = Form::Rect { width: Length(2 * half), height: Length(230), corner: Length(115) };
     let chip = vec![
@@ -210,12 +249,7 @@ fn column(
         shape
     }));
     if !scene.extras.hides_count {
-        parts.extend(sum(
-            ballot,
-            scene.extras.kind,
-            Point::new(x + width / 2, foot(layout)),
-            has_words,
-        ));
+        parts.extend(sum(scene, ballot, Point::new(x + width / 2, foot(layout)), has_words));
     }
     Shape::new(
         format!("ballot-{}", ballot.number),
@@ -231,16 +265,40 @@ fn abbreviated(value: &str, letters: usize) -> String {
     node::shortened(last.filter(|_| value.chars().count() > letters).unwrap_or(value), letters)
 }
 
+/// The number of promises that a ballot's proposer has received. Once the proposer has forgotten them, these are the
+/// promises that were sent and are no longer in flight.
+fn promises(scene: &Scene, ballot: &BallotRow) -> usize {
+    let has_ballot =
+        |node: &&NodeScene| node.view.as_ref().is_some_and(|it| it.badge == ballot.number);
+    let variables = scene.nodes.iter().filter(has_ballot).flat_map(|node| &node.variables);
+    let kept = variables.filter(|it| it.name == "promises").find_map(|it| match &it.value {
+        Value::List(acceptors) => Some(acceptors.len()),
+        _ => None,
+    });
+    let is_preparing = scene
+        .count
+        .as_ref()
+        .is_some_and(|it| it.kind == CountKind::Promises && it.what == ballot.number);
+    let has_arrived = |cell: &&BallotCell| {
+        let mut sent =
+            scene.messages.iter().filter(|it| it.from == MessageEnd::Node(cell.acceptor));
+        cell.promise == Some(RequestStatus::Done)
+            && !sent.any(|it| it.kind == "Promise" && it.epoch == ballot.epoch)
+    };
+    let kept = kept.filter(|kept| *kept > 0 || is_preparing);
+    kept.unwrap_or_else(|| ballot.cells.iter().filter(has_arrived).count())
+}
+
 /// Draws a ballot's count: its promises until an acceptor has replied to its Accept, and then its acceptances.
-fn sum(ballot: &BallotRow, kind: Option<CountKind>, at: Point, has_words: bool) -> Vec<Shape> {
+fn sum(scene: &Scene, ballot: &BallotRow, at: Point, has_words: bool) -> Vec<Shape> {
     use RequestStatus::{Done, Refused};
     let cells = || ballot.cells.iter();
-    let counts_promises = match kind {
+    let counts_promises = match scene.extras.kind {
         Some(kind) => kind == CountKind::Promises,
         None => !cells().any(|cell| matches!(cell.accept, Some(Done | Refused))),
     };
     let (have, subject) = match counts_promises {
-        true => (cells().filter(|cell| cell.promise == Some(Done)).count(), tr!("promised")),
+        true => (promises(scene, ballot), tr!("promises received")),
         false => (accepted(ballot), tr!("accepted")),
     };
     let line = |key: &str, class: &str, below: i32, text: &str| {
@@ -248,8 +306,13 @@ fn sum(ballot: &BallotRow, kind: Option<CountKind>, at: Point, has_words: bool) 
     };
     let number = tr!("{have} of {of}", have, of = ballot.cells.len());
     let class = if has_words { "sum" } else { "sum small" };
-    let mut lines = vec![line("sum", class, 0, &number), line("subject", "axis", 150, subject)];
-    lines.extend(ballot.chosen.then(|| line("chosen", "sum small", 310, tr!("chosen"))));
+    let mut lines = vec![line("sum", class, 0, &number)];
+    for (row, words) in (0..2).zip(wrapped(subject, 10)) {
+        lines.push(line(&format!("subject{row}"), "axis", 150 + 135 * row, &words));
+    }
+    if ballot.chosen && !counts_promises {
+        lines.push(line("chosen", "sum small", 310, tr!("chosen")));
+    }
     lines
 }
 

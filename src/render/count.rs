@@ -1,12 +1,14 @@
 //! The count: a bracket around the nodes that are counted, with their number and what they have done.
 
 use super::layout::{Layout, Rows, tenths};
+use super::quorum::LEGEND;
 use super::ring::WIDE;
 use super::{Anchor, Form, Frame, Point, Shape};
 use crate::language::{lookup, tr};
-use crate::protocol::headline::Count;
+use crate::protocol::cluster::NodeId;
+use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::{PhaseState, PhaseView};
-use crate::session::scene::Scene;
+use crate::session::scene::{NodeScene, Scene};
 
 /// A line beside the bracket: its class, its height in tenths of a pixel, and its words.
 type Line = (&'static str, i32, String);
@@ -24,7 +26,7 @@ fn sizes(frame: Frame) -> (&'static str, i32, i32, i32, usize) {
 pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     let (rows, frame) = (layout.rows, layout.frame);
     if let Some(footer) = rows.footer {
-        return footer.count(counted, frame);
+        return footer.count(counted, &subject(scene, counted), frame);
     }
     let (size, large, small, gap, letters) = sizes(frame);
     let nodes: Vec<i32> = counted.counted().iter().map(|node| rows.middle(node.index())).collect();
@@ -34,7 +36,8 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
     };
     let number = tr!("{have} of {all}", have = nodes.len(), all = counted.of);
     let mut lines: Vec<Line> = vec![("of", large, number)];
-    lines.extend(wrap("subject", &counted.subject()).chain(wrap("enough", &counted.enough)));
+    lines.extend(wrap("subject", &subject(scene, counted)));
+    lines.extend(wrap("enough", &enough(scene, counted)));
     let height = |lines: &[Line]| lines.iter().map(|(_, height, _)| height).sum::<i32>();
     let mut phases: Vec<Line> = scene.phases().iter().map(|it| phase(it, small)).collect();
     if height(&lines) + height(&phases) + 2 * small > tenths(frame.height) {
@@ -48,8 +51,12 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
         top.zip(bottom).map_or(tenths(frame.height) / 2, |(top, bottom)| (top + bottom) / 2);
     let top = middle + large / 2 - lines[0].1 - height(&phases);
     lines.splice(0..0, phases);
-    // The speed meter takes the last line of the picture.
-    let margin = if scene.speed.is_some() { 320 } else { 60 };
+    // The last lines of the picture belong to the legend of the quorums or to the speed meter.
+    let margin = match nodes.len() {
+        2.. => LEGEND,
+        _ if scene.speed.is_some() => 320,
+        _ => 60,
+    };
     let mut y = top.min(tenths(frame.height) - margin - height(&lines)).max(40);
     let text = |(place, (class, height, words)): (usize, Line)| {
         y += height;
@@ -57,6 +64,29 @@ pub fn shapes(scene: &Scene, counted: &Count, layout: &Layout) -> Vec<Shape> {
         Shape::text(format!("counted{place}"), format!("{class} {size}"), at, Anchor::Start, words)
     };
     bracket(&nodes, rows).into_iter().chain(lines.into_iter().enumerate().map(text)).collect()
+}
+
+/// The words after the number. They say "on disk" while a node has the entry only in memory, and is therefore not counted.
+pub(super) fn subject(scene: &Scene, counted: &Count) -> String {
+    let is_writing = |(id, node): (NodeId, &NodeScene)| {
+        let mut log = node.view.iter().flat_map(|view| view.log.iter().rev());
+        !node.synced
+            && !counted.counted().contains(id)
+            && log.any(|it| Some(it.index) == counted.entry)
+    };
+    match counted.kind == CountKind::Replicas && (0..).map(NodeId).zip(&scene.nodes).any(is_writing)
+    {
+        true => tr!("{subject} on disk", subject = counted.subject()),
+        false => counted.subject(),
+    }
+}
+
+/// Says how many nodes are enough. The count's own sentence assumes that a quorum is a majority.
+pub(super) fn enough(scene: &Scene, counted: &Count) -> String {
+    match scene.quorum_of(counted.of) {
+        n if 2 * n <= counted.of => tr!("With the rule off, a quorum is {n}.", n),
+        _ => counted.enough.clone(),
+    }
 }
 
 /// A phase as an item of a checklist.

@@ -6,7 +6,7 @@ use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Operation, written};
 use crate::protocol::headline::{Count, CountKind};
-use crate::protocol::inspect::{Glyph, LogCell};
+use crate::protocol::inspect::LogCell;
 use crate::session::scene::{NodeScene, Scene};
 
 /// An author's choice of count and extras. The default shows the automatic count and no extras.
@@ -204,15 +204,10 @@ fn voters_with(scene: &Scene, matches: impl Fn(&NodeScene) -> bool) -> NodeSet {
     nodes.filter(|(id, node)| votes(*id) && matches(node)).map(|(id, _)| id).collect()
 }
 
-/// True if the protocol elects leaders, and therefore has quorums and logs whose indexes agree.
-fn has_leaders(scene: &Scene) -> bool {
-    scene.roles.iter().any(|(glyph, _)| *glyph == Glyph::Hexagon)
-}
-
 fn majority_count(scene: &Scene, what: String, known: NodeSet) -> Count {
     let of = voters_with(scene, |_| true).len();
     let enough =
-        if has_leaders(scene) { tr!("A majority is {n}.", n = of / 2 + 1) } else { String::new() };
+        if scene.has_leaders() { tr!("A majority is {n}.", n = of / 2 + 1) } else { String::new() };
     Count { what, known, of, enough, ..Count::default() }
 }
 
@@ -221,14 +216,16 @@ fn majority_count(scene: &Scene, what: String, known: NodeSet) -> Count {
 fn replicas(scene: &Scene, entry: &LogCell) -> Count {
     let is_entry = |cell: &LogCell| {
         (&cell.number, &cell.label) == (&entry.number, &entry.label)
-            && (cell.index == entry.index || !has_leaders(scene))
+            && (cell.index == entry.index || !scene.has_leaders())
     };
     let holders = voters_with(scene, |node| {
         let disk = node.disk_view.as_ref().or(node.view.as_ref());
         disk.is_some_and(|disk| disk.covered >= entry.index || disk.log.iter().any(is_entry))
     });
+    // The label of a configuration entry is a list of nodes, which would not read as an entry.
+    let is_unnamed = entry.is_noop() || (scene.members.is_some() && !entry.label.contains('='));
     let what = match written(&entry.label) {
-        command if entry.is_noop() || command.chars().count() > SHORT => {
+        command if is_unnamed || command.chars().count() > SHORT => {
             tr!("entry {index}", index = entry.index)
         }
         command => command,

@@ -1,5 +1,5 @@
 //! The last line of a narrow stage. It has the clients on the left and the count on the right, so that the logs can use
-//! the rest of the width.
+//! the rest of the width. The stage for membership changes has this line at every width, for its clients.
 
 use super::layout::{Beside, Bounds, Layout, count, tenths};
 use super::node::shortened;
@@ -9,12 +9,15 @@ use crate::protocol::headline::Count;
 use crate::session::scene::Scene;
 
 /// The height that the footer takes from the stage, in pixels.
-const HEIGHT: u32 = 28;
+pub(super) const HEIGHT: u32 = 28;
 
 /// The width of the count, the number of letters that fit in it, and the minimum width of a client.
 const COUNT: i32 = 1_400;
 const LETTERS: usize = 21;
 const CLIENT: i32 = 300;
+
+/// The maximum width of a client with its text.
+pub(super) const CLIENT_WIDEST: i32 = 1_800;
 
 /// The position of the footer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,13 +45,18 @@ pub(super) fn below(
     }
     let (left, right) = layout.rows.log;
     layout.lettered.push(Bounds { left, top: 0, right, bottom: tenths(above.height) });
-    let room = tenths(frame.width) - 100 - if beside == Beside::All { COUNT } else { 0 };
-    let client = room / count(scene.clients.len().max(1));
-    layout.rows.footer = Some(Footer { middle: tenths(frame.height) - 180, client });
+    layout.rows.footer = Some(Footer::new(scene, frame, beside == Beside::All));
     layout
 }
 
 impl Footer {
+    pub(super) fn new(scene: &Scene, frame: Frame, has_count: bool) -> Footer {
+        let room = tenths(frame.width) - 100 - if has_count { COUNT } else { 0 };
+        let client = room / count(scene.clients.len().max(1));
+        let client = if frame.is_narrow() { client } else { client.min(CLIENT_WIDEST) };
+        Footer { middle: tenths(frame.height) - 180, client }
+    }
+
     /// The position of a client and the width for its text, unless there are too many clients.
     pub(super) fn client(self, index: usize) -> Option<(Point, i32)> {
         let at = Point::new(210 + self.client * count(index), self.middle);
@@ -56,7 +64,7 @@ impl Footer {
     }
 
     /// Draws the count above its subject.
-    pub(super) fn count(self, counted: &Count, frame: Frame) -> Vec<Shape> {
+    pub(super) fn count(self, counted: &Count, subject: &str, frame: Frame) -> Vec<Shape> {
         let number = tr!("{have} of {all}", have = counted.counted().len(), all = counted.of);
         let line = |key: &str, class: &str, y: i32, text: String| {
             let at = Point::new(tenths(frame.width) - 60, self.middle + y);
@@ -64,7 +72,7 @@ impl Footer {
         };
         vec![
             line("counted0", "of tiny", -10, number),
-            line("counted1", "subject small", 125, shortened(&counted.subject(), LETTERS)),
+            line("counted1", "subject small", 125, shortened(subject, LETTERS)),
         ]
     }
 }

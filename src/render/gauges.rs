@@ -125,12 +125,19 @@ fn lease(node: &NodeScene, clock: Micros) -> Option<Gauge> {
 fn timeout(scene: &Scene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
     let own = timer(node, "election").filter(|_| scene.extras.timeouts)?;
     let all = scene.nodes.iter().filter_map(|node| timer(node, "election"));
-    let longest = all.map(|timer| timer.length.0).max()?;
+    let all: Vec<u64> = all.map(|timer| timer.length.0).collect();
+    let longest = *all.iter().max()?;
+    // Whole milliseconds would hide the difference between short or nearly equal timeouts.
+    let is_close = |one: &u64| all.iter().any(|other| (1..1_000).contains(&one.abs_diff(*other)));
+    let ms = match longest < 10_000 || all.iter().any(is_close) {
+        true => own.length.in_millis().trim_end_matches(" ms").to_string(),
+        false => own.length.0.div_ceil(1_000).to_string(),
+    };
     // A timer that is fired by hand does not run.
     let left = if scene.timers_manual { own.length.0 } else { left(node, own, clock) };
     Some(Gauge {
         class: "t0".to_string(),
-        label: tr!("timeout: {ms} ms", ms = own.length.0.div_ceil(1_000)),
+        label: tr!("timeout: {ms} ms", ms),
         bar: Some((thousandths(own.length.0, longest), thousandths(left, longest))),
     })
 }

@@ -263,6 +263,15 @@ impl Layout {
         Form::Path { data: format!("M0 0Q{pull} {}", Point::new(x, y)) }
     }
 
+    /// Where a line of text at this height must end if it starts at the left edge: at a node, a role or the logs.
+    pub(crate) fn free_until(&self, y: i32) -> i32 {
+        let level = |reach: i32| self.places.iter().filter(move |it| (it.y.0 - y).abs() < reach);
+        let node = level(self.outer() + 60).map(|it| it.x.0 - self.outer()).min();
+        let role = self.rows.role.filter(|_| level(self.rows.pitch / 2 + 60).next().is_some());
+        let logs = Some(self.rows.log.0).filter(|left| *left > 0);
+        node.or(role).or(logs).unwrap_or(tenths(self.frame.width) / 2)
+    }
+
     /// The room of a node's figure: hexagons and diamonds reach a little over their circle.
     pub fn body(&self, node: usize) -> Bounds {
         let reach = self.radius * 1_120 / 1_000 + 20;

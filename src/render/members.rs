@@ -1,6 +1,7 @@
 //! The stage for membership changes. The nodes form a row, with the focused entry below each node. Below the entries is a
 //! bracket for each group that must reach a majority. Learners are outside the brackets.
 
+use super::footer::{self, Footer};
 use super::layout::{Beside, Layout, Rows, count, tenths};
 use super::node::latest_view;
 use super::partition;
@@ -28,8 +29,9 @@ pub static MEMBERS: Stage = Stage {
 /// The minimum width that leaves room for titles on the left.
 const WITH_TITLES: u32 = 640;
 
-/// The minimum height at which those titles stay clear of the clients.
-const WITH_TITLES_HIGH: u32 = 280;
+/// The height that a bracket needs with one line of text, and the minimum space for the messages above the nodes.
+const BRACKET: i32 = 320;
+const ABOVE: i32 = 300;
 
 /// The width of those titles.
 const TITLES: i32 = 1_400;
@@ -59,18 +61,19 @@ struct Heights {
 }
 
 impl Heights {
-    fn new(frame: Frame, radius: i32, groups: usize) -> Heights {
+    fn new(scene: &Scene, frame: Frame, radius: i32) -> Heights {
+        let groups = count(scene.members.as_ref().map_or(1, |members| members.groups.len().max(1)));
         let height = tenths(frame.height);
-        let nodes = height * 26 / 100 + radius;
-        let (cells, cell) = (nodes + radius + 150, (height * 8 / 100).clamp(200, 460));
+        let cell = (height * 8 / 100).clamp(200, 460);
+        // The clients get the last line. In a low picture, the nodes move up to make room for the brackets.
+        let bottom =
+            height - if scene.clients.is_empty() { 0 } else { tenths(footer::HEIGHT) + 40 };
+        let spare = bottom - BRACKET * groups - height / 50 - cell - 150 - 2 * radius;
+        let nodes = (height * 24 / 100).min(spare).max(ABOVE) + radius;
+        let cells = nodes + radius + 150;
         let brackets = cells + cell + height / 50;
-        let bracket = (height - brackets) / count(groups.max(1));
+        let bracket = (bottom - brackets) / groups;
         Heights { nodes, cells, cell, brackets, bracket: bracket.min(1_500) }
-    }
-
-    fn of(scene: &Scene, layout: &Layout) -> Heights {
-        let groups = scene.members.as_ref().map_or(1, |members| members.groups.len());
-        Heights::new(layout.frame, layout.radius, groups)
     }
 }
 
@@ -87,8 +90,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     let places = 100 * count(size) + if apart > 0 { APART } else { 0 };
     let pitch = (room * 100 / places.max(1)).min(PITCH);
     let radius = RADIUS.min(pitch * 36 / 100).min(tenths(frame.height) * 8 / 100);
-    let groups = scene.members.as_ref().map_or(1, |members| members.groups.len());
-    let heights = Heights::new(frame, radius, groups);
+    let heights = Heights::new(scene, frame, radius);
     let place = |at: usize| {
         let gap = if at + apart >= size { pitch * APART / 100 } else { 0 };
         Point::new(left + pitch / 2 + pitch * count(at) + gap, heights.nodes)
@@ -103,7 +105,11 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         places: (0..size).map(place).collect(),
         radius,
         links: pairs.filter(is_cut).collect(),
-        rows: Rows { pitch, ..Rows::between(0, 0, 1) },
+        rows: Rows {
+            pitch,
+            footer: Some(Footer::new(scene, frame, false)),
+            ..Rows::between(0, 0, 1)
+        },
         captions: vec![None; size],
         ends: vec![None; size],
         is_row: true,
@@ -120,7 +126,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     if matches!(layout.beside, Beside::Writes | Beside::Nothing) {
         return Vec::new();
     }
-    let heights = Heights::of(scene, layout);
+    let heights = Heights::new(scene, layout.frame, layout.radius);
     // There is no focused entry until a node starts counting toward a quorum.
     let is_asked = !members.what.is_empty();
     let nodes = 0..if is_asked { scene.nodes.len() } else { 0 };
@@ -149,7 +155,9 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     }
     if layout.beside == Beside::All && !scene.extras.hides_count {
         let groups = members.groups.iter().enumerate();
-        all.extend(groups.map(|(at, group)| bracket((at, group), is_asked, layout, &heights)));
+        all.extend(
+            groups.map(|(at, group)| bracket(scene, (at, group), is_asked, layout, &heights)),
+        );
     }
     all
 }
@@ -218,13 +226,16 @@ fn entry(
             let voted = if has_voted { tr!("voted") } else { "" };
             (format!("{class} {}", hue(epoch)), voted.to_string())
         }
+        (None, None) if !members.voters().contains(id) => {
+            ("cell none t0".to_string(), tr!("not a member").to_string())
+        }
         (None, None) => {
             let carries = |message: &&crate::session::scene::MessageScene| {
                 message.to == MessageEnd::Node(place)
                     && !message.is_reply
                     && !message.word.is_empty()
             };
-            let is_coming = scene.messages.iter().any(|message| carries(&message));
+            let is_coming = node.up && scene.messages.iter().any(|message| carries(&message));
             (
                 "cell none t0".to_string(),
                 if is_coming { tr!("in flight") } else { tr!("missing") }.to_string(),
@@ -253,9 +264,10 @@ fn entry(
     Shape::new(key, class, at, Form::Group { parts }).labelled("img", words)
 }
 
-/// Says how close a count is to a majority, such as "a majority" or "one short".
-fn verdict(have: usize, of: usize) -> String {
-    match (of / 2 + 1).saturating_sub(have) {
+/// Says how close a count is to a quorum, such as "a majority" or "one short".
+fn verdict(scene: &Scene, have: usize, of: usize) -> String {
+    match scene.quorum_of(of).saturating_sub(have) {
+        0 if 2 * have <= of => tr!("Quorum").to_string(),
         0 => tr!("a majority").to_string(),
         short => tr!("{n} short", n = in_words(short)),
     }
@@ -263,6 +275,7 @@ fn verdict(have: usize, of: usize) -> String {
 
 /// Draws a group as a line below its nodes, with a tick to each node and the number that are counted.
 fn bracket(
+    scene: &Scene,
     (at, group): (usize, &MemberGroup),
     is_asked: bool,
     layout: &Layout,
@@ -287,7 +300,7 @@ fn bracket(
     let (have, of) = (group.counted.len(), group.nodes.len());
     let (size, height, letter) = match heights.bracket {
         900.. if !is_narrow => ("", 480, 240),
-        450.. => ("small", 310, 155),
+        480.. => ("small", 310, 155),
         _ => ("tiny", 170, 95),
     };
     let base = top + depth + height + if heights.bracket < 900 { 10 } else { 90 };
@@ -316,11 +329,11 @@ fn bracket(
     let subject = if is_asked { &group.subject } else { tr!("members") };
     let title = lookup(&group.title);
     // Without room for the title on the left, it takes the place of the verdict.
-    let has_title = size.is_empty() && layout.frame.height >= WITH_TITLES_HIGH;
+    let has_title = size.is_empty();
     let lines = match (!has_title, is_asked) {
         _ if is_one_line => [("", String::new()), ("axis", format!("{title}: {subject}"))],
         (true, _) => [("subject", title.to_string()), ("axis", subject.to_string())],
-        (false, true) => [("subject", subject.to_string()), ("enough", verdict(have, of))],
+        (false, true) => [("subject", subject.to_string()), ("enough", verdict(scene, have, of))],
         (false, false) => [("", String::new()), ("subject", subject.to_string())],
     };
     let pitch = if size.is_empty() { 180 } else { 135 };
@@ -334,7 +347,7 @@ fn bracket(
             text,
         ));
     }
-    if 2 * have > of {
+    if have >= scene.quorum_of(of) {
         let tick = Point::new(middle - side - 60, base - height * 35 / 100);
         let data = "M-9 1-3 7 9-6".to_string();
         parts.push(Shape::new("tick", "tick", tick, Form::Path { data }));
@@ -356,7 +369,7 @@ fn describe(scene: &Scene) -> String {
     let group = |group: &MemberGroup| {
         let (have, of) = (group.counted.len(), group.nodes.len());
         let (title, share) = (lookup(&group.title), tr!("{have} of {of}", have, of));
-        format!("{title} {}: {share}, {}.", names(group.nodes), verdict(have, of))
+        format!("{title} {}: {share}, {}.", names(group.nodes), verdict(scene, have, of))
     };
     let groups: Vec<String> = members.groups.iter().map(group).collect();
     let learners: NodeSet = members.learners.iter().map(|(learner, _)| *learner).collect();

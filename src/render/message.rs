@@ -27,6 +27,8 @@ pub struct Flight<'a> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spot {
     done: i32,
+    /// How far a dot is drawn below its path, because a label covers the path.
+    below: i32,
     is_told: bool,
     /// True if there is room around the message for a finger-sized click area.
     is_roomy: bool,
@@ -63,7 +65,7 @@ impl Flight<'_> {
         let near = |is_told: bool, is_roomy: bool| {
             let all = (0..=whole / STRIDE).flat_map(|by| [done + by * STRIDE, done - by * STRIDE]);
             let all = all.filter(|done| (least..=most).contains(done));
-            all.map(move |done| Spot { done, is_told, is_roomy })
+            all.map(move |done| Spot { done, below: 0, is_told, is_roomy })
         };
         // A label stays at its message's exact position, but a count or a waiting message may shift along the path.
         let reach = if self.messages.len() > 1 || self.is_waiting { usize::MAX } else { 1 };
@@ -77,7 +79,24 @@ impl Flight<'_> {
         let rooms = || [true, false].into_iter().filter(|is_roomy| self.is_waiting || !is_roomy);
         let told = rooms().flat_map(|is_roomy| near(true, is_roomy).take(reach)).filter(is_legible);
         let mut all = told.chain(near(false, false));
-        all.find(is_free).unwrap_or(Spot { done, is_told: false, is_roomy: false })
+        all.find(is_free).unwrap_or(Spot { done, below: 0, is_told: false, is_roomy: false })
+    }
+
+    /// Moves a dot that found no free position off the labels of other messages. It may still touch another dot.
+    pub(super) fn avoid(&self, spot: Spot, labels: &[Bounds]) -> Spot {
+        let whole = length(self.to.x.0 - self.from.x.0, self.to.y.0 - self.from.y.0);
+        let near = (0..=whole / STRIDE).flat_map(|by| [by * STRIDE, -by * STRIDE]);
+        let near = near.map(|by| Spot { done: spot.done + by, ..spot });
+        let beside = [1, -1].map(|side| Spot { below: side * (HEIGHT / 2 + NUMBERED), ..spot });
+        near.filter(|it| (0..=whole).contains(&it.done))
+            .chain(beside)
+            .find(|it| !labels.iter().any(|label| label.meets(&self.bounds(*it))))
+            .unwrap_or(spot)
+    }
+
+    /// The bounds of the label, if the message has one at this spot.
+    pub(super) fn label_bounds(&self, spot: Spot) -> Option<Bounds> {
+        spot.is_told.then(|| self.bounds(Spot { is_roomy: false, ..spot }))
     }
 
     /// The label of a single message, or the count of several.
@@ -94,7 +113,10 @@ impl Flight<'_> {
 
     fn place(&self, spot: Spot) -> Point {
         let at = along(self.from, self.to, spot.done);
-        Point::new(at.x.0, at.y.0 - self.layout.lift(self.from, self.to, self.share(spot)))
+        Point::new(
+            at.x.0,
+            at.y.0 + spot.below - self.layout.lift(self.from, self.to, self.share(spot)),
+        )
     }
 
     /// The fraction of the path that has been traveled, in thousandths.

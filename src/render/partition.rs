@@ -7,7 +7,7 @@ mod tests;
 
 pub(super) use areas::{Areas, Bands, grouped};
 
-use super::count::wrapped;
+use super::count::{enough, subject, wrapped};
 use super::layout::{Bounds, Layout, count, tenths};
 use super::{Anchor, Form, Frame, Length, Point, Shape};
 use crate::language::tr;
@@ -195,8 +195,10 @@ fn label_beside(
     };
     if let Some(counted) = counted {
         let share = tr!("{have} of {all}", have = counted.counted().len(), all = counted.of);
-        lines.push(("enough", 200, format!("{share} {}", counted.subject())));
-        lines.extend(wrapped(&counted.enough, 40).into_iter().map(|line| ("enough", 200, line)));
+        lines.push(("enough", 200, format!("{share} {}", subject(scene, counted))));
+        lines.extend(
+            wrapped(&enough(scene, counted), 40).into_iter().map(|line| ("enough", 200, line)),
+        );
     }
     let height = |lines: &[(&str, i32, String)]| lines.iter().map(|line| line.1).sum::<i32>();
     while lines.len() > 1 && height(&lines) > room {

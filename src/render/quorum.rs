@@ -1,8 +1,8 @@
 //! Draws quorums on the stage: an outline around the nodes of each quorum, and a mark under the nodes in their
 //! intersection.
 
-use super::layout::{Layout, length};
-use super::{Anchor, Form, Frame, Length, Point, Shape, px};
+use super::layout::{Beside, Layout, count, length, tenths};
+use super::{Anchor, Form, Length, Point, Shape, px};
 use crate::language::tr;
 use crate::session::scene::Scene;
 use crate::session::why::Quorum;
@@ -10,11 +10,18 @@ use crate::session::why::Quorum;
 /// The distance from a node's outer edge to the first outline, and between consecutive outlines.
 const GAP: i32 = 70;
 
+/// The height of the legend for two quorums and their intersection.
+pub(super) const LEGEND: i32 = 800;
+
 /// The shapes that lie below everything else on the stage.
 pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> {
     let mut all = Vec::new();
+    // The outlines move closer to the nodes if the edge of the picture would cut them off.
+    let margins = layout.places.iter().map(|at| at.y.0.min(tenths(layout.frame.height) - at.y.0));
+    let widest = layout.outer() + GAP * count(quorums.len());
+    let excess = (widest + 20 - margins.min().unwrap_or_default()).clamp(0, GAP + 40);
     for (number, quorum) in quorums.iter().enumerate() {
-        let distance = layout.outer() + GAP * (i32::try_from(number).unwrap_or_default() + 1);
+        let distance = layout.outer() + GAP * count(number + 1) - excess;
         let places: Vec<Point> =
             quorum.nodes.iter().filter_map(|node| layout.places.get(*node).copied()).collect();
         let others = (0..layout.places.len()).filter(|node| !quorum.nodes.contains(node));
@@ -34,7 +41,10 @@ pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> 
     if !meeting.is_empty() {
         lines.push(("meets", tr!("in both: {nodes}", nodes = names(scene, &meeting))));
     }
-    all.extend(legend(&lines, layout.frame));
+    // A narrow stage has no room for both the count and the legend.
+    if layout.is_row || layout.rows.footer.is_none() || layout.beside != Beside::All {
+        all.extend(legend(&lines, layout, !scene.ballots.is_empty()));
+    }
     all
 }
 
@@ -60,18 +70,21 @@ fn names(scene: &Scene, nodes: &[usize]) -> String {
     names.map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ")
 }
 
-/// Draws the legend of the outlines, in the corner that has no nodes or clients.
-fn legend(lines: &[(&'static str, String)], frame: Frame) -> Vec<Shape> {
-    let end = |length: u32| i32::try_from(length).unwrap_or_default();
-    let (right, bottom) = (end(frame.width) - 18, end(frame.height) - 18);
+/// Draws the legend of the outlines, in the lower corner that has no clients or ballot counts.
+fn legend(lines: &[(&'static str, String)], layout: &Layout, is_left: bool) -> Vec<Shape> {
+    let (x, sample_x, words_x, anchor) = match is_left {
+        true => (18, 0, 26, Anchor::Start),
+        false => (tenths(layout.frame.width) / 10 - 18, -16, -26, Anchor::End),
+    };
+    let bottom = tenths(layout.frame.height) / 10 - 18;
     let line = |(number, (class, words)): (usize, &(&'static str, String))| {
-        let up = 22 * end(u32::try_from(lines.len() - 1 - number).unwrap_or_default());
+        let up = 22 * count(lines.len() - 1 - number);
         let sample = Form::Rect { width: px(16), height: px(12), corner: px(5) };
         let parts = vec![
-            Shape::new("sample", *class, Point { x: px(-16), y: px(-11) }, sample),
-            Shape::text("words", "lab1", Point { x: px(-26), y: px(0) }, Anchor::End, &**words),
+            Shape::new("sample", *class, Point { x: px(sample_x), y: px(-11) }, sample),
+            Shape::text("words", "lab1", Point { x: px(words_x), y: px(0) }, anchor, &**words),
         ];
-        let at = Point { x: px(right), y: px(bottom - up) };
+        let at = Point { x: px(x), y: px(bottom - up) };
         Shape::new(format!("legend{number}"), "legend", at, Form::Group { parts })
     };
     lines.iter().enumerate().map(line).collect()

@@ -108,6 +108,8 @@ fn rings(scene: &Scene, frame: Frame, beside: Beside, bands: Option<&Bands>) -> 
         // From -1000 at the top to 1000 at the bottom.
         let height = if size > 1 { 2_000 * count(rank) / (count(size) - 1) - 1_000 } else { 0 };
         let aside = match (size, bands) {
+            // A node that is alone in its side leaves the left end to the clients.
+            (1, Some(_)) => -across * 7 / 10,
             (2, Some(_)) => across * 7 / 10,
             (3, Some(_)) if rank == 2 => across / 3,
             (3, _) if is_tight || bands.is_some() => across,

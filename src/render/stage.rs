@@ -6,6 +6,7 @@ pub(crate) use services::beside_console;
 pub use services::{default_server, fetch};
 
 use super::ballots::BALLOTS;
+use super::footer::CLIENT_WIDEST;
 use super::layout::{Beside, Bounds, Layout, along, count, tenths};
 use super::members::MEMBERS;
 use super::message::Flight;
@@ -105,7 +106,7 @@ impl Stage {
         all.extend(clients.map(|(at, it)| client(at, it, &layout)));
         // The speed meter shares the last line with the clients.
         let Frame { width, height } = look.frame;
-        let is_taken = layout.rows.footer.is_some() && scene.count.is_some();
+        let is_taken = look.frame.is_narrow() && scene.count.is_some();
         let fits = |text: &&String| {
             !is_taken && 180 * scene.clients.len() + 9 * text.len() < width as usize
         };
@@ -243,8 +244,8 @@ fn cut_mark(key: String, at: Point) -> Shape {
     Shape::new(key, "hand", at, Form::Group { parts })
 }
 
-/// The position of a client. Clients are stacked in the lower left corner, or side by side under a row of nodes, where
-/// the count takes the space above them.
+/// The position of a client. Clients are in the footer or in their side of a partition. Otherwise they start in the lower
+/// left corner, side by side if the last line is free, or else stacked.
 fn client_position(index: usize, layout: &Layout) -> Point {
     if let Some((at, _)) = layout.rows.footer.and_then(|footer| footer.client(index)) {
         return at;
@@ -252,11 +253,15 @@ fn client_position(index: usize, layout: &Layout) -> Point {
     if let Some((_, at, _)) = layout.partition.clients.get(index) {
         return *at;
     }
-    let corner = Point::new(260, tenths(layout.frame.height) - 200);
-    let width = (layout.places[0].x.0 - layout.rows.pitch / 2).max(400);
-    let fit = if layout.is_row { (tenths(layout.frame.width) / width).max(1) } else { 1 };
-    let index = count(index);
-    Point::new(corner.x.0 + width * (index % fit), corner.y.0 - 400 * (index / fit))
+    let (index, fit) = (count(index), clients_per_line(layout));
+    let y = tenths(layout.frame.height) - 200 - 400 * (index / fit);
+    Point::new(260 + CLIENT_WIDEST * (index % fit), y)
+}
+
+fn clients_per_line(layout: &Layout) -> i32 {
+    let top = tenths(layout.frame.height) - 330;
+    let is_free = layout.places.iter().all(|it| it.y.0 + layout.outer() < top);
+    if is_free { (layout.rows.log.1 / CLIENT_WIDEST).max(1) } else { 1 }
 }
 
 /// The client's last command, and the reply.
@@ -264,17 +269,12 @@ fn exchange(client: &ClientScene) -> String {
     format!("{}: {}", written(&client.command), client.heard.as_deref().unwrap_or(tr!("waiting")))
 }
 
-/// The part of the exchange that fits before the lowest node: all of it, the reply, or nothing.
-fn fitting_exchange(client: &ClientScene, layout: &Layout) -> String {
-    let is_above =
-        layout.places.iter().all(|it| it.y.0 + layout.outer() < client_position(3, layout).y.0);
-    let end = match layout.is_row {
-        true => layout.places[0].x.0 - layout.rows.pitch / 2,
-        false if layout.rows.role.is_some() && is_above => layout.rows.log.0,
-        false => layout.places.last().map_or(0, |it| it.x.0 - layout.outer()),
-    };
+/// The part of the exchange that fits beside a client at this position: all of it, the reply, or nothing.
+fn fitting_exchange(client: &ClientScene, at: Point, layout: &Layout) -> String {
+    let is_in_line = clients_per_line(layout) > 1 && at.y.0 == tenths(layout.frame.height) - 200;
+    let end = if is_in_line { at.x.0 + CLIENT_WIDEST - 160 } else { layout.free_until(at.y.0) };
     let in_side = layout.partition.clients.iter().find(|(name, ..)| *name == client.name);
-    let room = in_side.map_or(end - 460, |(.., room)| *room);
+    let room = in_side.map_or(end - at.x.0 - 200, |(.., room)| *room);
     let room = layout.rows.footer.and_then(|footer| footer.client(0)).map_or(room, |it| it.1);
     let fits = |text: &String| count(text.chars().count()) * LETTER <= room;
     let reply = client.heard.as_deref().unwrap_or(tr!("waiting")).to_string();
@@ -286,7 +286,7 @@ const LETTER: i32 = 74;
 
 /// The bounds of a client and of the text beside it.
 fn client_bounds(client: &ClientScene, at: Point, layout: &Layout) -> Bounds {
-    let letters = count(fitting_exchange(client, layout).chars().count());
+    let letters = count(fitting_exchange(client, at, layout).chars().count());
     Bounds { right: at.x.0 + 200 + LETTER * letters, ..Bounds::around(at, 260, 280) }
 }
 
@@ -296,7 +296,8 @@ fn client(index: usize, client: &ClientScene, layout: &Layout) -> Shape {
         Shape::new("square", "body", Point::new(-130, -130), square),
         Shape::text("name", "nm", Point::new(0, 42), Anchor::Middle, &*client.name),
     ];
-    let (seen, whole) = (fitting_exchange(client, layout), exchange(client));
+    let at = client_position(index, layout);
+    let (seen, whole) = (fitting_exchange(client, at, layout), exchange(client));
     // Speech control matches the visible words, so they come first.
     let words = match seen.is_empty() || seen == whole {
         true => whole,
@@ -305,7 +306,6 @@ fn client(index: usize, client: &ClientScene, layout: &Layout) -> Shape {
     if !seen.is_empty() {
         parts.push(Shape::text("heard", "lab2 m", Point::new(200, 42), Anchor::Start, seen));
     }
-    let at = client_position(index, layout);
     Shape::new(format!("client-{index}"), "client", at, Form::Group { parts })
         .labelled("button", tr!("{name} {words}, client", name = client.name, words))
 }
@@ -318,6 +318,7 @@ fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Ve
         std::iter::once(layout.body(at)).chain(node::labels(at, node, layout))
     });
     let mut taken: Vec<Bounds> = nodes.chain(clients).collect();
+    let mut labels: Vec<Bounds> = Vec::new();
     let is_entry_or_read = |count: &Count| count.entry.is_some() || count.is_pending;
     // While there is a leader and nothing is counted, replies only show that their senders are up.
     let is_counting =
@@ -355,7 +356,8 @@ fn flights(scene: &Scene, look: StageParams, layout: &Layout) -> (Vec<Shape>, Ve
             is_waiting,
             layout,
         };
-        let spot = flight.spot(look.clock, &taken);
+        let spot = flight.avoid(flight.spot(look.clock, &taken), &labels);
+        labels.extend(flight.label_bounds(spot));
         taken.push(flight.bounds(spot));
         let way = tr!("from {from} to {to}", from = scene.name_of(from), to = scene.name_of(to));
         Some((flight.trail(spot), flight.shape(spot, &way)))

@@ -96,6 +96,49 @@ fn votes_and_promises_stay_after_the_election() {
 }
 
 #[test]
+fn a_new_leader_counts_only_the_replies_that_it_has_received() {
+    for (protocol, counted) in
+        [("raft", "3 of 5 voted for A"), ("multi-paxos", "3 of 5 promised 1.A")]
+    {
+        let won = format!("cluster {protocol} 5\nset latency 1ms\ntimeout A\nrun until leader = A");
+        assert_eq!(count(&won, ""), counted);
+        assert_eq!(scene(&won, "", &[]).count.unwrap().unheard.len(), 2);
+    }
+}
+
+#[test]
+fn a_count_names_the_smaller_quorum_while_the_majority_rule_is_off() {
+    let script = "cluster raft 4\nrule off raft.majority=n/2\ntimeout A";
+    assert_draws(&scene(script, "votes", &[]), LESSON, &["quorum is 2.|"]);
+}
+
+#[test]
+fn a_learner_shows_its_value() {
+    let learned = scene("cluster paxos 3\npropose P1 tea\nrun 20ms", "", &[]);
+    for frame in [LESSON, PHONE] {
+        assert_eq!(drawn(&learned, frame).matches("tea|").count(), 2);
+    }
+}
+
+#[test]
+fn clients_keep_their_status_and_a_partitioned_phone_keeps_three_entries() {
+    let register = "cluster register 3\nrequest seat=ann to A\nrequest seat=ben as c2 to B\nsettle";
+    assert_draws(&scene(register, "none", &[]), LESSON, &["seat←ann: done|", "seat←ben: done|"]);
+    let isolated = format!(
+        "cluster raft 5\n{WRITTEN}isolate A\nrequest x=2 to A\nrequest x=3 as c2 to A\nsettle"
+    );
+    let isolated = scene(&isolated, "", &[]);
+    assert_draws(&isolated, LESSON, &["c1|x←2: waiting|", "c2|x←3: waiting|"]);
+    let isolated = format!(
+        "cluster raft 5\nset no-op off\n{WRITTEN}partition A B | C D E\nrequest x=2\nsettle\nrequest x=3 as c2\nsettle"
+    );
+    for height in [240, 300, 420] {
+        let drawn = drawn(&scene(&isolated, "", &[]), Frame { height, ..PHONE });
+        assert!(drawn.contains("x←1|x←2|x←3|"), "{drawn}");
+    }
+}
+
+#[test]
 fn replicas_are_those_of_one_entry_on_disk() {
     let diverged =
         "cluster raft 3\ngiven A log=[1:x=1 1:y=2]\ngiven B log=[1:x=1 2:z=3]\ngiven C log=[1:x=1]";
@@ -106,12 +149,15 @@ fn replicas_are_those_of_one_entry_on_disk() {
     let writing = format!("cluster raft 3\nset disk 1ms\n{WRITTEN}request y=2");
     assert_eq!(count(&writing, "replicas"), "0 of 3 have y←2");
     assert_draws(&scene(&writing, "", &[]), LESSON, &["memory 1|y←2|", "fsync|"]);
+    assert_draws(&scene(&writing, "replicas", &[]), LESSON, &["0 of 3|have y←2 on disk|"]);
 }
 
 #[test]
 fn paxos_counts_promises_first_and_tells_values_apart() {
     let promised = "cluster paxos 5\nnetwork manual\npropose P1 long_value_X\ndeliver P1->A1\ndeliver P1->A2\n";
-    assert_draws(&scene(promised, "", &[]), LESSON, &["2 of 5|promised|"]);
+    assert_draws(&scene(promised, "", &[]), LESSON, &["0 of 5|promises|received|"]);
+    let one_lost = format!("{promised}deliver A1->P1\ndrop A2->P1");
+    assert_draws(&scene(&one_lost, "", &[]), LESSON, &["1 of 5|promises|received|"]);
     assert_draws(&scene(promised, "accepts", &[]), LESSON, &["0 of 5|accepted|"]);
     let chosen = scene(&format!("{promised}settle\npropose P2 value_Y\nsettle"), "", &[]);
     assert_draws(&chosen, PHONE, &["1.P1|X|", "5 of 5|accepted|chosen|"]);
@@ -132,6 +178,8 @@ fn timeouts_and_values_are_drawn_on_request() {
         let picked = node.timers[0].length.0.div_ceil(1_000);
         assert_draws(&fresh, PHONE, &[&format!("timeout: {picked} ms|")]);
     }
+    let close = scene("cluster raft 3\nset election-timeout 150ms..151ms", "", &["timeouts"]);
+    assert_draws(&close, LESSON, &["timeout: 150."]);
     let stale = format!("cluster raft 3\n{WRITTEN}request x=2\nsettle");
     assert!(!drawn(&scene(&stale, "", &[]), LESSON).contains("x = "));
     assert_draws(&scene(&stale, "", &["values"]), LESSON, &["x = 2|x = 1|x = 1|"]);

@@ -141,16 +141,12 @@ impl Bands {
             let all = count((0..scene.clients.len()).filter(shares).count());
             let (_, area) = areas.boxes[side.unwrap_or_default()];
             let fit = ((area.bottom - area.top - title - 60) / CLIENT).max(1);
-            let x = area.left + 210 + CLIENT * (before / fit);
-            let at = Point::new(x, area.bottom - 200 - CLIENT * (before % fit));
-            let beside = layout.places.iter().filter(|it| (it.y.0 - at.y.0).abs() < layout.outer());
-            let end = beside.map(|it| it.x.0 - layout.outer()).min();
-            let end = end.unwrap_or(layout.rows.role.unwrap_or(layout.rows.log.0));
-            areas.clients.push((
-                client.name.clone(),
-                at,
-                if all > fit { 0 } else { end - x - 200 },
-            ));
+            let y = area.bottom - 200 - CLIENT * (before % fit);
+            // The clients in one line share the width that is free.
+            let in_line = (all - before % fit + fit - 1) / fit;
+            let width = ((layout.free_until(y) - area.left - 80) / in_line).max(CLIENT);
+            let at = Point::new(area.left + 210 + width * (before / fit), y);
+            areas.clients.push((client.name.clone(), at, width - CLIENT - 20));
         }
         for (_, area) in areas.boxes.iter().filter(|_| title > 0) {
             layout.lettered.push(Bounds { bottom: area.top + title, ..*area });

@@ -173,6 +173,30 @@ fn time_moves_messages_and_timers_and_nothing_else() {
     assert!(before != after);
 }
 
+#[test]
+fn the_legend_of_the_quorums_covers_no_count() {
+    let raft = "cluster raft 5\ntimeout A\nrun 20ms\nrequest x=1\nrun 20ms\ncrash A\ncrash B\ntimeout C\nrun 200ms";
+    let paxos = "cluster paxos 5\npropose P1 value_X\nrun 20ms\npropose P2 value_Y\nrun until P2.phase = accept";
+    for script in [raft, paxos] {
+        let session = open_within(script, None).unwrap().session;
+        let (scene, frame) = (session.scene(), Frame { width: 846, height: 370 });
+        let layout = (of(&scene).layout)(&scene, frame, Beside::All);
+        let (mut legend, mut counts) = (Vec::new(), Vec::new());
+        let outlines = crate::render::quorum::shapes(&scene, &session.quorums(), &layout);
+        words(&outlines, Point::default(), None, &mut legend);
+        words(
+            &(of(&scene).beside)(&scene, &layout, Seen::default()),
+            Point::default(),
+            None,
+            &mut counts,
+        );
+        assert_eq!(legend.len(), 3, "{script}");
+        for line in &legend {
+            assert!(counts.iter().all(|it| !it.room.meets(&line.room)), "{}", line.text);
+        }
+    }
+}
+
 /// Every element is closed by its own name, and no sign of markup stands in a text or value.
 fn check_well_formed(text: &str) {
     let mut open: Vec<&str> = Vec::new();
