@@ -5,6 +5,7 @@ use super::layout::{Beside, Bounds, Layout, count, tenths};
 use super::target::Target;
 use super::{Anchor, Form, Frame, Length, Point, Shape, hue, node};
 use crate::language::tr;
+use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::epoch::Epoch;
 use crate::session::consequences::Mark;
 use crate::session::scene::Scene;
@@ -51,15 +52,26 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         }
         marked.push((name, tag.struck.is_some()));
         let Some(owner) = bounds_of(scene, layout, shapes, name) else { continue };
+        // A row of nodes has no room for a tag above each, so nodes that lost the same entry share one.
+        let sharing = if layout.is_row { losers(scene, mark) } else { NodeSet::EMPTY };
+        let bodies = || sharing.iter().map(|node| layout.body(node.index()));
+        let owner = bodies().fold(owner, |all, it| Bounds {
+            left: all.left.min(it.left),
+            right: all.right.max(it.right),
+            ..all
+        });
+        marked.extend(sharing.iter().map(|node| (&scene.nodes[node.index()].name, true)));
+        // A tag that is shared, or cannot stand next to its owner, names its owners.
+        let names = if sharing.is_empty() { name.clone() } else { scene.spelled(sharing) };
+        let label = format!("{names}: {}", tag.label);
+        let named = Tag { label: &label, ..tag };
+        let tag = if sharing.is_empty() { tag } else { named };
         let corners = match mark {
             Mark::Entry { node, index, .. } if has_rows(scene, layout) => {
                 in_row(shapes, layout, (*node, *index), tag.width())
             }
             _ => around(scene, owner, tag.width(), layout.frame),
         };
-        // A tag that cannot stand next to its owner names the owner.
-        let label = format!("{name}: {}", tag.label);
-        let named = Tag { label: &label, ..tag };
         all.extend(match room.claim_first(corners, tag.width(), TAG) {
             Some(corner) => Some(tag.shape(place, corner)),
             None => room.claim_nearest(owner, named.width()).map(|it| named.shape(place, it)),
@@ -67,6 +79,20 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
     }
     all.extend(card(scene, layout, &mut room));
     all
+}
+
+/// The nodes that lost the same entries as the node of this mark, including that node.
+fn losers(scene: &Scene, mark: &Mark) -> NodeSet {
+    let Mark::Entry { index, epoch, label, .. } = mark else { return NodeSet::EMPTY };
+    let loser = |other: &Mark| match other {
+        Mark::Entry { node, index: at, epoch: of, label: says, .. }
+            if (at, of, says) == (index, epoch, label) =>
+        {
+            Some(NodeId(*node as u8))
+        }
+        _ => None,
+    };
+    scene.consequences.marks.iter().filter_map(loser).collect()
 }
 
 /// The parts of a picture that a mark must not cover.
