@@ -259,7 +259,7 @@ fn client_position(index: usize, layout: &Layout) -> Point {
 }
 
 fn clients_per_line(layout: &Layout) -> i32 {
-    let top = tenths(layout.frame.height) - 330;
+    let top = tenths(layout.frame.height) - 280;
     let is_free = layout.places.iter().all(|it| it.y.0 + layout.outer() < top);
     if is_free { (layout.rows.log.1 / CLIENT_WIDEST).max(1) } else { 1 }
 }
