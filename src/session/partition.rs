@@ -40,7 +40,7 @@ fn groups(members: NodeSet, cuts: &[(usize, usize)]) -> Vec<NodeSet> {
 pub(crate) type QuorumSize = fn(usize) -> usize;
 
 /// The quorum size while these rules are off. Without Raft's majority rule, half of a group is enough.
-pub(super) fn quorum_size(rules_off: &[&str]) -> QuorumSize {
+pub(crate) fn quorum_size(rules_off: &[&str]) -> QuorumSize {
     if rules_off.contains(&"raft.majority") { |size| (size / 2).max(1) } else { majority }
 }
 

@@ -9,7 +9,7 @@ use crate::protocol::profile::Workload;
 use crate::protocol::time::Micros;
 use crate::render::target::Target;
 use crate::services::recipe::Lock;
-use crate::session::partition::is_quorum;
+use crate::session::partition::{is_quorum, quorum_size};
 use crate::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
 use crate::sim::client::Client;
 
@@ -170,8 +170,9 @@ fn requests(state: &LabState) -> Vec<Suggestion> {
 /// Explains why there is no leader to send a request to, and what the reader can do about it.
 fn why_no_leader(scene: &Scene) -> &'static str {
     let running = scene.nodes_where(|node| node.up && !node.paused);
+    let needed = quorum_size(&scene.consequences.rules_off);
     let has_quorum = match &scene.sides()[..] {
-        [] => is_quorum(running, &scene.voters_known_to(running)),
+        [] => is_quorum(running, &scene.voters_known_to(running), needed),
         sides => sides.iter().any(|side| side.has_quorum == Some(true)),
     };
     if !has_quorum {
