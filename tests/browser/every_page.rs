@@ -104,6 +104,9 @@ async fn embed(page: &Page, row: &Row) -> WebDriverResult<()> {
     page.shows(row, "main").await?;
     assert_eq!(page.count(".top .site").await?, 0, "an embed has no navigation");
     if row.plays {
+        // The frame takes its content's height a moment later, which moves the button.
+        let fits = "innerHeight === Math.ceil(document.querySelector('.embed').getBoundingClientRect().height)";
+        page.until("the frame's final height", fits).await?;
         let before = page.text("main").await?;
         page.press_button("Step forward").await?;
         page.settle().await?;
