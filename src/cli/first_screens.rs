@@ -71,13 +71,10 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     }
     for entry in entries() {
         let (name, title) = (entry.name, format!("{} lab", entry.title));
-        // The lab of a service opens with its console.
-        let needed =
-            [chunks(name), entry.on.iter().map(|_| "console".to_string()).collect()].concat();
-        screens.add(&format!("lab/{name}"), &title, &[], &needed);
+        screens.add(&format!("lab/{name}"), &title, &[], &chunks(name));
         for preset in presets::names(name) {
             let file = presets::file(name, preset);
-            screens.add(&format!("lab/{name}/{preset}"), &title, &[&file], &needed);
+            screens.add(&format!("lab/{name}/{preset}"), &title, &[&file], &chunks(name));
         }
     }
     for lesson in lessons() {
@@ -86,6 +83,9 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     // These are not addresses. The page adds them to an address that has the corresponding option.
     for chunk in ["embed", "views", "present", "slides"] {
         screens.add(&format!("with={chunk}"), "", &[chunk], &[]);
+    }
+    for service in entries().filter(|entry| entry.on.is_some()) {
+        screens.add(&format!("with=console/{}", service.name), "", &["console"], &[]);
     }
     for (tag, _) in LANGUAGES.iter().filter(|(tag, _)| *tag != ENGLISH) {
         screens.add(&format!("lang={tag}"), "", &[], &language_files(tag));

@@ -30,9 +30,12 @@
     const isLab = path[0] === "lab";
     if (isLab) path.push(query.get("scenario") ?? "");
     const [title, ...files] = rowOf(path);
+    // A service's lab opens with its console, but a presentation does not, and an embed has to ask for it.
+    const hasConsole = !query.has("present") && (!isEmbed || query.get("panels")?.includes("console"));
     const options = [
       root.dataset.lang && [`lang=${root.dataset.lang.split("-")[0]}`, ...path],
       isLab && isEmbed && ["with=embed"],
+      isLab && hasConsole && ["with=console", path[1]],
       isLab && query.has("v") && ["with=views"],
       query.has("present") && [isLab || path[0] === "learn" ? "with=present" : "with=slides"],
     ];
