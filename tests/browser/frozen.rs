@@ -60,9 +60,11 @@ const CORRECTIONS: &[Correction] = &[
             json!({ "notice": "The state at this step differs from the one that was shared. \
                 The scenario or the simulator has changed since the link was created. \
                 Older links may replay differently because \
-                Kubernetes pods and etcd's membership changes, watches, leases and locks now behave as they do in the real systems." })
+                Kubernetes pods and etcd's membership changes, watches, leases and locks now behave as they do in the real systems.",
+                "nodes": ["A leader", "B follower", "C follower", "kubectl", "api1", "cm1", "s1", "n1", "n2"] })
         },
-        reason: "Kubernetes objects name their owner by its UID, which is part of the state.",
+        reason: "Kubernetes objects name their owner by its UID, which is part of the state. Next to the console, kubectl \
+            is drawn as a node instead of a terminal.",
     },
     Correction {
         release: "8f70330",
