@@ -261,7 +261,7 @@ fn a_size_counts_what_a_cluster_line_counts() {
     browser.run(async |page| {
         for (lab, what, sizes, made_of) in [
             ("raft", "Nodes", 9, "Raft, 3 nodes"),
-            ("paxos", "Acceptors", 6, "Basic Paxos, 2 + 3 + 1"),
+            ("paxos", "Acceptors", 6, "Basic Paxos, 3 acceptors"),
         ] {
             page.lab_of(lab, "sheet settings").await?;
             let select = ".sheet select[data-do='set-up cluster {}']";
