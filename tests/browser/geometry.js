@@ -109,13 +109,17 @@ window.geometry = (() => {
     add('.stage [data-key^="link-"] .hit', it => it.parentElement.dataset.key);
     add('.top button, .top a, .transport .buttons button, .transport .tool, .panel .seg button, .speed select',
       it => `button ${it.dataset.do || it.getAttribute('aria-label')}`);
+    shots.ballots = all('.stage [data-key^="ballot-"]').length;
     return shots;
   };
   // Where others are linked than before, another scene stands on the stage, and its nodes may stand elsewhere.
   const onStage = key => /^(node|link)-/.test(key);
   const links = places => Object.keys(places).filter(key => key.startsWith('link-')).sort().join();
+  const withoutLeft = place => place?.slice(place.indexOf(','));
   const moved = (before, after) => Object.keys(before).filter(key => {
-    if (onStage(key) && links(before) !== links(after)) return false;
+    if (key === 'ballots' || (onStage(key) && links(before) !== links(after))) return false;
+    // The lines to the learners start where the table of ballots ends, so a new column moves their left ends.
+    if (key.startsWith('link-') && before.ballots !== after.ballots) return withoutLeft(before[key]) !== withoutLeft(after[key]);
     const name = key.replace(/^button (do (crash|restart)|play).*/, '$1');
     return name === key && before[key] !== after[key];
   }).map(key => `${key} moved from ${before[key]} to ${after[key] || 'nowhere'}`);
