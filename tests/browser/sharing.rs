@@ -240,7 +240,7 @@ fn a_file_without_an_end_is_opened_as_far_as_it_goes() {
 fn a_file_can_be_dropped_on_the_page() {
     in_every_lab(async |page, lab| {
         page.open(&format!("#/lab/{}", lab.name)).await?;
-        let text = format!("title Dropped\n{}step 3\n", lab.beginning(3));
+        let text = format!("title Dropped\n{}step 3\n", lab.beginning(5));
         let script = "const data = new DataTransfer();
             data.items.add(new File([arguments[0]], 'x.scenario'));
             document.querySelector('.stage').dispatchEvent(
