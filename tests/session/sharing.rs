@@ -218,7 +218,9 @@ fn a_file_opens_at_its_beginning_and_keeps_its_name_and_its_words() {
     open(&mut lab, &ScenarioText::File("monday.scenario".into(), story.into()));
     assert_eq!(lab.run.step(), 0);
     does(&mut lab, &["seek 20"]);
-    let story = &*story.replace("cluster raft 5\n", "cluster raft 5\nseed 1\n");
+    // A saved file always states its seed.
+    let seeded = |text: &str| text.replace("cluster raft 5\n", "cluster raft 5\nseed 1\n");
+    let story = &*seeded(story);
     assert_eq!(saved(&mut lab), ("monday.scenario".into(), story.into()));
 
     // What is added follows the author's last line, be it at the end or on a branch.
@@ -229,7 +231,7 @@ fn a_file_opens_at_its_beginning_and_keeps_its_name_and_its_words() {
     assert!(text.starts_with(story));
     let again = open::open_scenario(&text).unwrap();
     assert_eq!(again.problems, []);
-    assert_eq!(again.session.to_whole_scenario(), lab.run.session().to_whole_scenario());
+    assert_eq!(again.session.to_whole_scenario(), seeded(&lab.run.session().to_whole_scenario()));
 }
 
 #[test]
