@@ -209,10 +209,11 @@ impl LabState {
             }
             UiAction::Story(command) => self.story.queue.push(command),
             UiAction::Keys(are_on) => options.has_keys = are_on,
-            UiAction::Present(words) if words.is_empty() => {
-                options.is_presenting ^= options.can_present;
-                (options.panel, options.sheet) = (None, None);
+            // While a story is open, every way to present starts from its beginning.
+            UiAction::Present(words) if words.is_empty() && options.shown_story().is_some() => {
+                self.story.queue.push("present".to_string());
             }
+            UiAction::Present(words) if words.is_empty() => options.toggle_presenting(),
             // `resolve` has already translated the first of these actions. The component or the host handles the rest.
             UiAction::Press(_)
             | UiAction::OpenSelected

@@ -138,9 +138,14 @@ impl ViewOptions {
     }
 
     /// The tab of the Story panel, if that panel is on the screen.
-    #[cfg(target_arch = "wasm32")]
     pub(crate) fn shown_story(&self) -> Option<StoryTab> {
         self.story.filter(|_| self.panel.is_none() && !self.is_presenting)
+    }
+
+    /// Starts or ends presenter mode.
+    pub(crate) fn toggle_presenting(&mut self) {
+        self.is_presenting ^= self.can_present;
+        (self.panel, self.sheet) = (None, None);
     }
 
     /// True if the Why panel is open.

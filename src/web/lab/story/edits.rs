@@ -143,7 +143,7 @@ impl LabState {
                 let first =
                     session.stops().first().filter(|_| title(session).is_none()).map(|it| it.step);
                 self.apply(UiAction::Seek(first.unwrap_or_default()));
-                self.apply(UiAction::Present(String::new()));
+                self.view_options.toggle_presenting();
             }
         }
     }
