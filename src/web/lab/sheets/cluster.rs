@@ -17,10 +17,13 @@ const NODES_MAX: usize = 9;
 
 /// The sheet that the lab's name opens.
 pub fn switcher(state: &LabState) -> Html {
+    let mut views = state.run.shown.scene.nodes.iter().filter_map(|node| node.view.as_ref());
+    let can_grow = views.any(|view| view.members.is_some());
     html! {
         <>
             { size_and_seed(state) }
             <p class="dim">{ tr!("Changing these settings starts a new run.") }</p>
+            if can_grow { <p class="dim">{ tr!("To add a node to the running cluster, click the leader.") }</p> }
             <p>
                 <button type="button" class="btn" data-do="sheet about">
                     { icon(icon::BOOK) }{ tr!("About this protocol and our design choices") }
