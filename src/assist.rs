@@ -8,7 +8,7 @@ mod complete;
 mod condition;
 pub mod draft;
 mod highlight;
-#[cfg(test)]
+#[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod usage;
 pub mod values;

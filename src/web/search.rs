@@ -6,6 +6,6 @@
 pub mod documents;
 mod languages;
 pub mod ranking;
-#[cfg(test)]
+#[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod words;
