@@ -13,14 +13,15 @@ fn a_story_of_five_stops_is_built_shared_and_presented() {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open(&format!("#/lab/{}", lab.name)).await?;
         page.press_labeled(".top button", "Story").await?;
+        let has_focus = "document.activeElement.matches('.story .stop-note')";
         let caption = async |stop: usize| -> WebDriverResult<u64> {
-            page.until("the new caption", "document.activeElement.matches('.story .stop-note')")
-                .await?;
+            page.until(&format!("the caption of stop {}", stop + 1), has_focus).await?;
             page.keys(CAPTIONS[stop]).await?;
             page.step().await
         };
         let mut steps = [0; 5];
         page.press_button("Add a stop here").await?;
+        page.until("the first caption", has_focus).await?;
         page.keys(Key::Enter + "").await?;
         while !page.text(".headline").await?.contains("is the leader") {
             assert!(page.step().await? < 100, "no leader was elected");
@@ -37,6 +38,8 @@ fn a_story_of_five_stops_is_built_shared_and_presented() {
         steps[4] = caption(4).await?;
         page.keys(Key::Enter + ",,,,,n").await?;
         steps[3] = caption(3).await?;
+        // Saving redraws the list, so it must happen before the pointer aims at the first stop.
+        page.keys(Key::Enter + "").await?;
         page.press(".story li:first-child .stop-note").await?;
         page.action_chain()
             .key_down(Key::Control)
