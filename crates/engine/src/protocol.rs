@@ -7,6 +7,7 @@
 
 pub mod clock;
 pub mod cluster;
+pub mod code;
 pub mod command;
 pub mod consequence;
 pub mod design_choice;

@@ -23,7 +23,7 @@ use super::recovery::Recovery;
 use super::service::AnyService;
 use super::time::Micros;
 use super::value::Value;
-use super::{Message, Protocol, Timer};
+use super::{Given, Message, Protocol, Timer};
 use std::fmt;
 use std::marker::PhantomData;
 
@@ -56,6 +56,17 @@ pub trait AnyProtocol: Sync {
     /// The service, if this is one on top of a protocol.
     fn service(&self) -> Option<&dyn AnyService> {
         None
+    }
+
+    /// Builds the message that a `tell` line describes, or returns the error as a sentence.
+    fn message(
+        &self,
+        _kind: &str,
+        _fields: &[(&str, Given)],
+        _cluster: &Cluster,
+    ) -> Result<AnyMessage, String> {
+        Err("`tell` works only with your own code (`cluster custom-raft` or `cluster custom`)"
+            .into())
     }
 
     /// The cluster for a `cluster` line that gives only a size.

@@ -28,6 +28,7 @@ pub use crate::deprecated::world::*;
 use crate::machine::key_value::KeyValue;
 use crate::protocol::clock::{Clock, PendingTimer};
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
+use crate::protocol::code::SharedCode;
 use crate::protocol::command::{CallId, Command, Operation, Reply, written};
 use crate::protocol::erased::{
     AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Erased, Input, Step,
@@ -73,6 +74,8 @@ pub struct Setup {
     pub timers_manual: bool,
     /// True if messages arrive only by hand.
     pub network_manual: bool,
+    /// The code that the nodes run, if it is a learner's own.
+    pub code: Option<SharedCode>,
 }
 
 impl Setup {
@@ -96,6 +99,7 @@ impl Setup {
             given: None,
             timers_manual: false,
             network_manual: false,
+            code: None,
         }
     }
 
@@ -278,6 +282,7 @@ impl World {
                 cluster,
                 settings,
                 rules_off: setup.rules_off.clone(),
+                code: setup.code.clone(),
             }),
             options,
             locals: setup.locals.clone(),

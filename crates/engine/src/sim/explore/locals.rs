@@ -180,6 +180,7 @@ impl Parts {
         let mut parts = Parts {
             world: world.clone(),
             environment: Environment {
+                code: None,
                 cluster: world.cluster().clone(),
                 settings: world.settings().clone(),
                 rules_off: world.rules_off().to_vec(),
