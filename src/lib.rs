@@ -18,6 +18,8 @@ pub mod compare;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod console;
 mod deprecated;
+#[doc(hidden)]
+pub mod exercise;
 pub mod experiment;
 pub mod find;
 #[doc(hidden)]

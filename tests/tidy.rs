@@ -29,7 +29,7 @@ const LAYERS: Layers = &[
     &["catalog.rs"],
     &["session"],
     &["render"],
-    &["compare", "experiment", "find", "practice"],
+    &["compare", "exercise", "experiment", "find", "practice"],
     &["lesson", "link", "handout", "assist"],
     &["reference.rs", "static_pages"],
     &["web", "cli", "api", "npm", "deprecated", "main.rs", "lib.rs"],
