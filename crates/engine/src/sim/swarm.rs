@@ -304,6 +304,11 @@ fn play(trial: &mut Trial<'_>, injector: &mut FaultInjector, options: &SwarmOpti
     }
 }
 
+/// The first violated invariant, or else the violated guarantee to clients.
+pub fn violation(world: &World) -> Option<Failure> {
+    judge(world, None).0.map(|(failure, ..)| failure)
+}
+
 /// The failure with its step and observation; and true if linearizability remains undecided.
 fn judge(world: &World, lack: Option<Missing>) -> (Option<(Failure, u64, String)>, bool) {
     if let Some(breach) = world.breaches().first() {

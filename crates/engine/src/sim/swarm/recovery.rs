@@ -87,6 +87,18 @@ pub fn recover(trial: &mut Trial<'_>) -> Recovery {
     Recovery { steps: patient.stages, missing: lack.filter(|_| is_safe) }
 }
 
+/// Ends all faults, and returns the steps that this took.
+pub fn heal(trial: &mut Trial<'_>) -> Vec<RecoveryStep> {
+    let mut run = RecoveryRun { trial, stages: Vec::new() };
+    run.heal();
+    run.stages
+}
+
+/// True if a node has applied [`PROBE_WRITE`].
+pub fn has_probe(world: &World, node: NodeId) -> bool {
+    matches!(world.variable(node, "state"), Some(Value::Map(state)) if state.keys().any(|key| key.ends_with(PROBE_WRITE.0)))
+}
+
 struct RecoveryRun<'t, 'w> {
     trial: &'t mut Trial<'w>,
     stages: Vec<RecoveryStep>,
@@ -283,8 +295,7 @@ impl RecoveryRun<'_, '_> {
             world.clients().get(CLIENT).is_some_and(|client| client.heard.is_some())
         };
         let have_it = |world: &World| {
-            let has = |node| matches!(world.variable(node, "state"), Some(Value::Map(state)) if state.keys().any(|key| key.ends_with(PROBE_WRITE.0)));
-            world.voters().iter().all(|node| has(node) || is_excused(world, node))
+            world.voters().iter().all(|node| has_probe(world, node) || is_excused(world, node))
         };
         let patience = self.patience();
         if self.wait(patience, |world| is_answered(world) && have_it(world)) {

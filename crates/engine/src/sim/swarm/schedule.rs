@@ -35,6 +35,8 @@ pub enum RecordedAction {
     AskAgain(ClientId),
     /// Any other action.
     Move(Action),
+    /// The event that was due next happened. Only a timed schedule has such lines.
+    Advance,
 }
 
 /// A line of a schedule: its number, which is stable when other lines are removed, and its action.
@@ -88,12 +90,21 @@ impl Names {
         let is_meant = |packet: &&Packet| self.name(packet.number).as_ref() == Some(name);
         world.in_flight().iter().find(is_meant).map(|packet| packet.number)
     }
+
+    /// The name itself if that message is in flight, or else the newest message of the same kind on the same link.
+    fn substitute(&self, world: &World, name: &MessageName) -> MessageName {
+        let in_flight = world.in_flight().iter().filter_map(|packet| self.name(packet.number));
+        let alike =
+            in_flight.filter(|it| (it.from, it.to, it.kind) == (name.from, name.to, name.kind));
+        alike.max_by_key(|it| it == name).unwrap_or(*name)
+    }
 }
 
 /// Records a run while it happens.
 pub struct Recorder {
     schedule: Schedule,
     names: Names,
+    is_timed: bool,
 }
 
 impl Recorder {
@@ -101,7 +112,18 @@ impl Recorder {
     pub fn new(setup: Setup, world: &World) -> Self {
         let mut names = Names::default();
         names.note(world, 0);
-        Recorder { schedule: Schedule { setup, lines: Vec::new() }, names }
+        Recorder { schedule: Schedule { setup, lines: Vec::new() }, names, is_timed: false }
+    }
+
+    /// A recorder that leaves the events to the world's clock. However its schedule is shrunk, timers still fire on time
+    /// and no message is held back.
+    pub fn timed(setup: Setup, world: &World) -> Self {
+        Recorder { is_timed: true, ..Recorder::new(setup, world) }
+    }
+
+    /// The number of lines so far.
+    pub fn line_count(&self) -> usize {
+        self.schedule.lines.len()
     }
 
     /// The schedule so far.
@@ -112,6 +134,10 @@ impl Recorder {
     /// Records a change.
     pub fn see(&mut self, world: &World, seen: Change<'_>) {
         let happening = match seen {
+            Change::Move(wait @ Action::Wait(_)) if self.is_timed => {
+                Some(RecordedAction::Move(wait.clone()))
+            }
+            Change::Event(_) if self.is_timed => Some(RecordedAction::Advance),
             Change::Move(action) => self.of_move(action),
             Change::Event(event) => self.of_event(world, event),
         };
@@ -130,7 +156,7 @@ impl Recorder {
             }
             happening => happening.into_iter().for_each(|it| self.write(it)),
         }
-        if !is_copied {
+        if !is_copied && !self.is_timed {
             self.note_copies(world, last_message as u64);
         }
     }
@@ -224,25 +250,42 @@ pub struct Replay {
     pub world: World,
     /// The lines that were possible, up to the end.
     pub lines: Vec<Line>,
-    /// The same lines as actions.
+    /// The same lines as actions, except for [`RecordedAction::Advance`].
     pub acts: Vec<Action>,
 }
 
 /// Replays these lines, with nothing between them: no timer fires and no message arrives unless a line says so. Lines
 /// that are not possible any more are skipped. Ends early when `is_enough`.
 pub fn replay(setup: &Setup, lines: &[Line], is_enough: impl Fn(&World) -> bool) -> Option<Replay> {
+    replay_with(setup, lines, &is_enough, false)
+}
+
+/// The same. With `substitutes`, a line whose message is gone delivers the newest one of the same kind on the same link.
+pub(super) fn replay_with(
+    setup: &Setup,
+    lines: &[Line],
+    is_enough: &dyn Fn(&World) -> bool,
+    substitutes: bool,
+) -> Option<Replay> {
     let mut world = World::new(setup).ok()?;
     let mut names = Names::default();
     names.note(&world, 0);
     let mut done = Replay { world: world.clone(), lines: Vec::new(), acts: Vec::new() };
     for (number, happening) in lines {
-        let Some(action) = as_move(happening, &world, &names) else { continue };
-        if world.perform(&action, false).is_err() {
-            continue;
+        let happening = match happening {
+            RecordedAction::Deliver(name) if substitutes => {
+                RecordedAction::Deliver(names.substitute(&world, name))
+            }
+            other => other.clone(),
+        };
+        match as_move(&happening, &world, &names) {
+            Some(action) if world.perform(&action, false).is_ok() => done.acts.push(action),
+            None if matches!(happening, RecordedAction::Advance)
+                && world.advance(false).is_some() => {}
+            _ => continue,
         }
         names.note(&world, *number);
-        done.lines.push((*number, happening.clone()));
-        done.acts.push(action);
+        done.lines.push((*number, happening));
         if is_enough(&world) {
             break;
         }
@@ -263,6 +306,13 @@ fn as_move(happening: &RecordedAction, world: &World, names: &Names) -> Option<A
         RecordedAction::Move(Action::Heal(links)) => Action::Heal(
             links.iter().copied().filter(|(a, b)| world.links().is_cut(*a, *b)).collect(),
         ),
+        // The clock must not pass an event that is due.
+        RecordedAction::Move(Action::Wait(until))
+            if *until <= world.now() || world.next_due().is_some_and(|due| due <= *until) =>
+        {
+            return None;
+        }
         RecordedAction::Move(action) => action.clone(),
+        RecordedAction::Advance => return None,
     })
 }

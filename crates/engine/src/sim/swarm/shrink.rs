@@ -5,12 +5,13 @@
 //! removed from the result, unless the shrinker ran out of its work budget first.
 
 use super::recovery::{Recovery, recover};
-use super::schedule::{Line, Replay, Schedule, replay, without_copy};
+use super::schedule::{Line, Replay, Schedule, replay, replay_with, without_copy};
 use super::trial::{Change, Trial};
 use super::{Failure, SwarmOptions, record, run};
 use crate::protocol::erased::AnyProtocol;
 use crate::sim::action::Action;
 use crate::sim::world::{Setup, World};
+use std::rc::Rc;
 
 /// The number of seeds to try for a schedule that may leave the cluster unable to recover.
 const SEEDS: u32 = 8;
@@ -24,6 +25,26 @@ const WORK_MAX: u64 = 3_000_000;
 
 /// Duplications are removed one by one only within this many lines.
 const SHORT: usize = 100;
+
+/// Pairs of lines are removed only from a schedule of at most this many lines.
+const PAIRS_WITHIN: usize = 40;
+
+/// Runs a cluster's recovery, and returns the outcome and the number of events by then.
+pub type Recover = Rc<dyn Fn(World) -> (Recovery, u64)>;
+
+/// How a schedule is shrunk.
+#[derive(Clone)]
+pub struct Method {
+    /// The recovery that has to fail, if that is the failure.
+    pub recover: Recover,
+    /// The number of other seeds with which that recovery is tried.
+    pub seeds: u32,
+    /// The number of the setup's first options that are never removed.
+    pub fixed_options: usize,
+    /// True if pairs of lines are removed too, once no single line can be. A similar message may then replace one that is
+    /// gone.
+    pub removes_pairs: bool,
+}
 
 /// The shortest run to a failure that was found.
 pub struct ShrunkRun {
@@ -62,6 +83,7 @@ fn shrink(schedule: &Schedule, failure: Failure) -> Option<ShrunkRun> {
 /// Shrinks a schedule a little at a time.
 pub struct Shrinker {
     failure: Failure,
+    method: Method,
     setup: Setup,
     /// The shortest schedule so far that ends in the failure.
     lines: Vec<Line>,
@@ -71,21 +93,46 @@ pub struct Shrinker {
     block: (usize, usize),
     /// The numbers of lines and options when the round began.
     before: (usize, usize),
+    /// The distance between the next two lines to remove together, and the position of the first.
+    pair: (usize, usize),
 }
 
 impl Shrinker {
     /// Creates a shrinker, or returns `None` if the schedule does not reproduce the failure.
     pub fn new(schedule: &Schedule, failure: Failure) -> Option<Shrinker> {
         let setup = Setup { timers_manual: true, network_manual: true, ..schedule.setup.clone() };
+        let method = Method {
+            recover: Rc::new(recovered),
+            seeds: SEEDS,
+            fixed_options: 0,
+            removes_pairs: false,
+        };
+        Shrinker::with_method(setup, &schedule.lines, failure, method)
+    }
+
+    /// The same with another method, and with timers and messages as manual as the setup has them.
+    pub fn with_method(
+        setup: Setup,
+        lines: &[Line],
+        failure: Failure,
+        method: Method,
+    ) -> Option<Shrinker> {
         let mut shrinker = Shrinker {
             failure,
+            method,
             setup: setup.clone(),
             lines: Vec::new(),
             work: 0,
             block: (0, 0),
             before: (0, 0),
+            pair: (0, 0),
         };
-        shrinker.try_out(setup, &schedule.lines).then_some(shrinker)
+        shrinker.try_out(setup, lines).then_some(shrinker)
+    }
+
+    /// The shortest schedule so far.
+    pub fn schedule(&self) -> Schedule {
+        Schedule { setup: self.setup.clone(), lines: self.lines.clone() }
     }
 
     /// The numbers of lines and of options so far.
@@ -105,8 +152,9 @@ impl Shrinker {
             (0, _) => {
                 let now = self.weight();
                 if std::mem::replace(&mut self.before, now) == now {
-                    return false;
+                    return self.leave_out_pair();
                 }
+                self.pair = (0, 0);
                 self.leave_out_options();
                 self.leave_out_copies();
                 self.block = (self.lines.len().div_ceil(2), self.lines.len());
@@ -128,8 +176,8 @@ impl Shrinker {
     /// The shortest run so far.
     pub fn run(&self) -> Option<ShrunkRun> {
         let replay = replay(&self.setup, &self.lines, |world| self.failure.is_in(world))?;
-        let recovery =
-            matches!(self.failure, Failure::Recovery(_)).then(|| recovered(replay.world).0);
+        let recovery = matches!(self.failure, Failure::Recovery(_))
+            .then(|| (self.method.recover)(replay.world).0);
         Some(ShrunkRun { setup: self.setup.clone(), acts: replay.acts, recovery })
     }
 
@@ -137,18 +185,23 @@ impl Shrinker {
     fn try_out(&mut self, setup: Setup, lines: &[Line]) -> bool {
         // Nothing depends on the seed until all faults are healed. The recovery may, and any seed that fails is good
         // enough.
-        let others = if matches!(self.failure, Failure::Recovery(_)) { SEEDS } else { 0 };
+        let others =
+            if matches!(self.failure, Failure::Recovery(_)) { self.method.seeds } else { 0 };
         let mut seeds = (1..=others).chain([setup.seed]).rev();
         seeds.any(|seed| self.try_seed(Setup { seed, ..setup.clone() }, lines))
     }
 
     fn try_seed(&mut self, setup: Setup, lines: &[Line]) -> bool {
+        self.try_lines(setup, lines, false)
+    }
+
+    fn try_lines(&mut self, setup: Setup, lines: &[Line], substitutes: bool) -> bool {
         if self.work > WORK_MAX {
             return false;
         }
-        let replay = replay(&setup, lines, |world| self.failure.is_in(world));
+        let replay = replay_with(&setup, lines, &|world| self.failure.is_in(world), substitutes);
         let Some(Replay { world, lines, .. }) = replay else { return false };
-        let (fails, events) = fails(world, self.failure);
+        let (fails, events) = self.fails(world);
         self.work += events;
         if fails {
             (self.setup, self.lines) = (setup, lines);
@@ -170,24 +223,38 @@ impl Shrinker {
     fn leave_out_options(&mut self) {
         let lines = self.lines.clone();
         self.try_seed(Setup { seed: 1, ..self.setup.clone() }, &lines);
-        for index in (0..self.setup.options.len()).rev() {
+        for index in (self.method.fixed_options..self.setup.options.len()).rev() {
             let mut setup = self.setup.clone();
             setup.options.remove(index);
             let lines = self.lines.clone();
             self.try_out(setup, &lines);
         }
     }
-}
 
-/// Whether the run ends in this failure, and the number of events that it took to find out.
-fn fails(world: World, failure: Failure) -> (bool, u64) {
-    let steps = world.steps();
-    match failure {
-        Failure::Recovery(lack) => {
-            let (recovery, steps) = recovered(world);
-            (recovery.missing == Some(lack), steps)
+    /// Tries to remove the next pair of lines, beginning with single lines and then with neighbors. Returns false if no pair
+    /// is left.
+    fn leave_out_pair(&mut self) -> bool {
+        let ((distance, first), count) = (self.pair, self.lines.len());
+        if !self.method.removes_pairs || count > PAIRS_WITHIN || distance >= count {
+            return false;
         }
-        _ => (failure.has_happened(&world), steps),
+        let second = first + distance;
+        self.pair = if second + 1 < count { (distance, first + 1) } else { (distance + 1, 0) };
+        let rest = self.lines.iter().enumerate().filter(|(at, _)| ![first, second].contains(at));
+        let lines: Vec<Line> = rest.map(|(_, line)| line.clone()).collect();
+        self.try_lines(self.setup.clone(), &lines, true);
+        true
+    }
+
+    /// Whether the run ends in the failure, and the number of events that it took to find out.
+    fn fails(&self, world: World) -> (bool, u64) {
+        match self.failure {
+            Failure::Recovery(lack) => {
+                let (recovery, steps) = (self.method.recover)(world);
+                (recovery.missing == Some(lack), steps)
+            }
+            failure => (failure.has_happened(&world), world.steps()),
+        }
     }
 }
 
