@@ -12,11 +12,15 @@
 pub mod api;
 #[cfg(any(target_arch = "wasm32", test))]
 mod assist;
+#[cfg(target_arch = "wasm32")]
+mod bundle;
 pub mod catalog;
 pub mod compare;
 // Only the page has a console.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod console;
+#[doc(hidden)]
+pub mod custom;
 mod deprecated;
 #[doc(hidden)]
 pub mod exercise;

@@ -23,9 +23,9 @@ const LAYERS: Layers = &[
     &["machine", "protocols/"],
     &["protocols.rs"],
     &["sim"],
-    &["fleet", "text"],
+    &["fleet", "text", "bundle.rs"],
     &["scenario", "presets.rs"],
-    &["services", "console", "language"],
+    &["services", "custom", "console", "language"],
     &["catalog.rs"],
     &["session"],
     &["render"],
@@ -157,7 +157,11 @@ fn the_simulation_touches_nothing_that_differs_between_machines() {
         ["render", "experiment"].iter().any(|module| source.path.starts_with(module))
             && word.starts_with('f')
     };
-    for source in sources().into_iter().filter(|source| layer(LAYERS, &source.path).0 < top) {
+    // These files download and host the interpreter of a learner's code. A step that the wall clock ends is marked as not repeatable.
+    const HOSTS: &[&str] = &["bundle.rs", "custom/quickjs/native.rs", "custom/quickjs/page.rs"];
+    let is_checked =
+        |source: &Source| layer(LAYERS, &source.path).0 < top && !HOSTS.contains(&&*source.path);
+    for source in sources().into_iter().filter(is_checked) {
         for line in source.code() {
             let words: BTreeSet<&str> =
                 line.split(|c: char| !(c.is_alphanumeric() || c == '_' || c == ':')).collect();

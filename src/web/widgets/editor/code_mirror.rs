@@ -4,12 +4,10 @@ use super::Message;
 use crate::assist::check::is_error;
 use crate::assist::values::Values;
 use crate::assist::{Completion, Language};
+use crate::bundle;
 use crate::language::tr;
 use crate::scenario::diagnostic::Diagnostic;
-use crate::web::browser::{self, files};
-use gloo_utils::{document, head, window};
-use js_sys::futures::JsFuture;
-use js_sys::{Object, Promise, Reflect};
+use js_sys::{Object, Reflect};
 use serde::Serialize;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
@@ -39,29 +37,7 @@ extern "C" {
 
 /// Runs the bundle unless it has run before. Returns `None` if the page was built without it or the download fails.
 pub(super) async fn load() -> Option<()> {
-    let is_loaded = || Reflect::has(&window(), &GLOBAL.into()).unwrap_or_default();
-    if is_loaded() {
-        return Some(());
-    }
-    let meta = browser::find("meta[name=codemirror]")?;
-    let (address, script) =
-        (meta.get_attribute("content")?, document().create_element("script").ok()?);
-    if meta.has_attribute("data-packed") {
-        // The single-file page holds the bundle among its packed files, and its policy allows it as an inline script.
-        script.set_text_content(Some(&files::fetch_text(&address).await.ok()?));
-        head().append_child(&script).ok()?;
-    } else {
-        let finished = Promise::new(&mut |resolve, _| {
-            for event in ["load", "error"] {
-                let _ = script.add_event_listener_with_callback(event, &resolve);
-            }
-        });
-        script.set_attribute("src", &address).ok()?;
-        head().append_child(&script).ok()?;
-        JsFuture::from(finished).await.ok()?;
-    }
-    script.remove();
-    is_loaded().then_some(())
+    bundle::load("codemirror", GLOBAL).await.ok().map(drop)
 }
 
 #[derive(Serialize)]

@@ -1,0 +1,3 @@
+//! Runs a node that a learner has written.
+
+pub mod quickjs;
