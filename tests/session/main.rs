@@ -7,6 +7,7 @@ mod noise;
 mod bounds;
 mod branches;
 mod compare;
+mod custom;
 mod find;
 mod history;
 mod hostile;

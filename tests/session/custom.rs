@@ -1,0 +1,3 @@
+//! Tests of nodes that learners write.
+
+mod quickjs;
