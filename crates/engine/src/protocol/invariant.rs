@@ -52,8 +52,13 @@ macro_rules! invariants {
             witness: &dyn $crate::protocol::invariant::Witness<$protocol>,
             report: $crate::protocol::invariant::Report,
         ) {
-            let Some(change) = Change::of(ghost, witness) else { return };
-            $(if let Err(seen) = $check(&change) {
+            if let Some(change) = Change::of(ghost, witness) {
+                check_change(&change, report);
+            }
+        }
+
+        fn check_change(change: &Change, report: $crate::protocol::invariant::Report) {
+            $(if let Err(seen) = $check(change) {
                 report($name, seen);
             })*
         }

@@ -1,14 +1,17 @@
 //! The properties of Figure 3 as named invariants, and their consequences.
 
 mod ghost;
+mod view;
 
-use super::node::{Raft, Role};
+use super::node::Raft;
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::invariant::{Witness, invariants};
+use crate::protocol::invariant::{Report, Witness, invariants};
 use crate::translation::tr;
 use ghost::Remembered;
 pub(super) use ghost::adopt_history;
 pub use ghost::{Ghost, forget, observe};
+use view::AnyServers;
+pub use view::{ServerView, Servers};
 
 type Verdict = Result<(), String>;
 
@@ -57,12 +60,21 @@ invariants! {
         quorums_overlap;
 }
 
+/// Checks the server that changed in another implementation of Raft, and then records its state in the ghost.
+pub fn observe_other(ghost: &mut Ghost, servers: &dyn Servers, report: Report) {
+    let servers = AnyServers::Other(servers);
+    if let Some(change) = Change::among(ghost, servers) {
+        check_change(&change, report);
+    }
+    ghost::record(ghost, servers);
+}
+
 /// The server that handled the last event, with the ghost from before that event.
 struct Change<'a> {
     ghost: &'a Ghost,
-    witness: &'a dyn Witness<Raft>,
+    witness: AnyServers<'a>,
     node: NodeId,
-    server: &'a Raft,
+    server: ServerView<'a>,
     /// The server's state after its previous event.
     before: Option<&'a Remembered>,
     /// True if its log has changed since then.
@@ -72,6 +84,10 @@ struct Change<'a> {
 impl<'a> Change<'a> {
     /// Returns `None` if the server is down.
     fn of(ghost: &'a Ghost, witness: &'a dyn Witness<Raft>) -> Option<Self> {
+        Change::among(ghost, AnyServers::Ours(witness))
+    }
+
+    fn among(ghost: &'a Ghost, witness: AnyServers<'a>) -> Option<Self> {
         let node = witness.changed();
         let (server, before) = (witness.node(node)?, ghost.servers.get(&node));
         let has_new_log = before.is_none_or(|before| before.log != server.stable.log);
@@ -90,7 +106,9 @@ impl<'a> Change<'a> {
 
 fn election_safety(change: &Change) -> Verdict {
     let Change { ghost, witness, node, server, .. } = *change;
-    let Role::Leader(_) = server.role else { return Ok(()) };
+    if !server.leads {
+        return Ok(());
+    }
     match ghost.leaders.get(&server.stable.current_term) {
         Some(other) if other.node != node => {
             let (other, term) = (witness.cluster().name(other.node), server.stable.current_term);
@@ -109,7 +127,7 @@ fn leader_append_only(change: &Change) -> Verdict {
     let Change { server, before, .. } = *change;
     let Some(before) = before else { return Ok(()) };
     if change.has_new_log
-        && server.leads()
+        && server.leads
         && change.has_led()
         && !before.log.is_prefix_of(&server.stable.log)
     {
@@ -158,7 +176,7 @@ fn log_matching(change: &Change) -> Verdict {
 fn leader_completeness(change: &Change) -> Verdict {
     let Change { ghost, witness, server, .. } = *change;
     let (term, log) = (server.stable.current_term, &server.stable.log);
-    let is_elected = server.leads() && !change.has_led() && !ghost.leaders.contains_key(&term);
+    let is_elected = server.leads && !change.has_led() && !ghost.leaders.contains_key(&term);
     if is_elected && !ghost.committed.is_prefix_of(log) {
         let first = ghost.committed.start().index + 1;
         for (index, in_term) in (first..).zip(ghost.committed_in.iter()) {
@@ -323,13 +341,13 @@ fn one_vote_a_term(change: &Change) -> Verdict {
 
 fn match_is_durable(change: &Change) -> Verdict {
     let Change { ghost, witness, node, server, .. } = *change;
-    let Role::Leader(progress) = &server.role else { return Ok(()) };
+    let Some(match_index) = server.match_index else { return Ok(()) };
     // Check only a leader of the newest term, because the followers of a deposed leader may have moved on.
     if ghost.leaders.last().is_some_and(|(last, _)| *last > server.stable.current_term) {
         return Ok(());
     }
-    for peer in (server.config().members() - ghost.wiped).iter() {
-        let index = progress.match_index[peer.index()];
+    for peer in (server.config.members() - ghost.wiped).iter() {
+        let index = match_index[peer.index()];
         let disk = witness.disk(peer);
         let has_moved_on = || peer != node && disk.current_term > server.stable.current_term;
         if index > 0 && !ghost.has_prefix(&disk.log, &server.stable.log, index) && !has_moved_on() {
@@ -351,7 +369,7 @@ fn committed_is_durable(change: &Change) -> Verdict {
     // A removed leader steps down in the same step in which it commits its removal.
     let led = change.has_led();
     let commits = before.is_none_or(|before| index > before.commit_index);
-    if !commits || !(led || server.leads()) {
+    if !commits || !(led || server.leads) {
         return Ok(());
     }
     let digest = server.stable.log.prefix_digest(index);
@@ -362,10 +380,10 @@ fn committed_is_durable(change: &Change) -> Verdict {
     // The commit may activate another configuration, in which case the previous one formed the quorum.
     let before = before.and_then(|before| before.config.as_ref());
     let holders: NodeSet = witness.cluster().nodes().filter(holds).collect();
-    if before.into_iter().chain([server.config()]).any(|config| config.is_quorum(holders)) {
+    if before.into_iter().chain([server.config]).any(|config| config.is_quorum(holders)) {
         return Ok(());
     }
-    let voters = server.config().all_voters();
+    let voters = server.config.all_voters();
     let (holders, size) = ((holders & voters).len(), voters.len());
     Err(tr!(
         "{name} commits index {index}, but the entry is on only {holders} of {size} disks.",
@@ -382,8 +400,8 @@ fn quorums_overlap(change: &Change) -> Verdict {
         return Ok(());
     };
     // A follower may learn of several changes at once, but the leader makes them one at a time.
-    let config = server.config();
-    if server.leads() && before != config && before.can_part(config) {
+    let config = server.config;
+    if server.leads && before != config && before.can_part(config) {
         return Err(tr!(
             "{name} switches from config({before}) to config({config}), so two majorities that do not overlap could decide independently.",
             name = change.name(),
@@ -396,10 +414,11 @@ fn quorums_overlap(change: &Change) -> Verdict {
 
 fn next_above_match(change: &Change) -> Verdict {
     let Change { witness, node, server, .. } = *change;
-    let Role::Leader(progress) = &server.role else { return Ok(()) };
-    for peer in (server.config().members() - node.into()).iter() {
-        let (next, matches) =
-            (progress.next_index[peer.index()], progress.match_index[peer.index()]);
+    let Some((next_index, match_index)) = server.next_index.zip(server.match_index) else {
+        return Ok(());
+    };
+    for peer in (server.config.members() - node.into()).iter() {
+        let (next, matches) = (next_index[peer.index()], match_index[peer.index()]);
         if next <= matches {
             let peer = witness.cluster().name(peer);
             return Err(tr!(

@@ -1,5 +1,6 @@
 //! The ghost of a Raft cluster: what the invariants remember about earlier events.
 
+use super::view::AnyServers;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::digest::Digest;
 use crate::protocol::invariant::Witness;
@@ -90,6 +91,10 @@ pub(in crate::protocols::raft) fn adopt_history(ghost: &mut Ghost, disk: &Persis
 
 /// Records the state of the server that changed, after the checks.
 pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
+    record(ghost, AnyServers::Ours(witness));
+}
+
+pub(super) fn record(ghost: &mut Ghost, witness: AnyServers) {
     let node = witness.changed();
     if ghost.servers.is_empty() && ghost.leaders.is_empty() {
         // Multi-Raft has thousands of ghosts, and most of them see only one election.
@@ -108,7 +113,7 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
         return;
     };
     let (term, log) = (server.stable.current_term, &server.stable.log);
-    let (leads, led) = (server.leads(), remembered.led_term == Some(term));
+    let (leads, led) = (server.leads, remembered.led_term == Some(term));
     remembered.led_term = leads.then_some(term);
     remembered.current_term = term;
     if remembered.log != *log || remembered.commit_index != server.commit_index || !remembered.is_up
@@ -118,20 +123,19 @@ pub fn observe(ghost: &mut Ghost, witness: &dyn Witness<Raft>) {
         remembered.committed_digest = log.prefix_digest(server.commit_index);
     }
     remembered.is_up = true;
-    if remembered.config.as_ref() != Some(server.config()) {
-        remembered.config = Some(server.config().clone());
+    if remembered.config.as_ref() != Some(server.config) {
+        remembered.config = Some(server.config.clone());
     }
     remembered.voted_for = server.stable.voted_for;
     let is_latest = ghost.leaders.last().is_none_or(|(last, _)| *last <= term);
-    if leads && is_latest && ghost.present.as_ref() != Some(server.config()) {
-        let has_changed = !server.config().is_first(witness.cluster());
-        ghost.present = (has_changed || ghost.present.is_some()).then(|| server.config().clone());
+    if leads && is_latest && ghost.present.as_ref() != Some(server.config) {
+        let has_changed = !server.config.is_first(witness.cluster());
+        ghost.present = (has_changed || ghost.present.is_some()).then(|| server.config.clone());
     }
     // Disks from `given` lines may start with a configuration that does not include all nodes.
-    let is_given = server.stable.config_index == 0 && !server.config().voters.is_empty();
-    if ghost.present.is_none() && is_given && server.config().voters != witness.cluster().founders()
-    {
-        ghost.present = Some(server.config().clone());
+    let is_given = server.stable.config_index == 0 && !server.config.voters.is_empty();
+    if ghost.present.is_none() && is_given && server.config.voters != witness.cluster().founders() {
+        ghost.present = Some(server.config.clone());
     }
     if leads && !led && !ghost.leaders.contains_key(&term) {
         ghost.wiped = NodeSet::EMPTY;
