@@ -180,6 +180,7 @@ impl Fleet {
             clock: Clock { now: self.now, rate: 1000, timers: &timers },
             time: self.now,
             number: self.counts.steps,
+            in_flight: 0,
             effects: &mut effects,
             citations: &mut citations,
         };

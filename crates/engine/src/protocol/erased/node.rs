@@ -70,6 +70,8 @@ pub struct Step<'a> {
     pub time: Micros,
     /// The number of the step, from which a program derives names that it did not use before a restart.
     pub number: u64,
+    /// The number of messages in flight, by which a learner's code is kept from flooding the network.
+    pub in_flight: usize,
     /// The node's effects.
     pub effects: &'a mut Vec<Effect>,
     /// The rules that it cites.

@@ -144,7 +144,7 @@ impl Log {
     }
 
     /// The entries from an index on, as the observer records them when they are deleted.
-    pub(super) fn lost_from(&self, first: u64) -> Vec<LostEntry> {
+    pub fn lost_from(&self, first: u64) -> Vec<LostEntry> {
         let lost = |index| {
             let Entry { term, command } = self.get(index)?.clone();
             let origin = Origin { epoch: term, counter: index };

@@ -415,6 +415,7 @@ impl Parts {
                 clock,
                 time: Micros::ZERO,
                 number: 0,
+                in_flight: 0,
                 effects: &mut effects,
                 citations: &mut Vec::new(),
             };

@@ -16,6 +16,7 @@ impl World {
             clock: host.clock_at(self.now),
             time: host.time_at(self.now),
             number: self.steps,
+            in_flight: self.in_flight.len(),
             effects: &mut self.scratch.effects,
             citations: &mut self.scratch.citations,
         };
@@ -50,6 +51,7 @@ impl World {
                     clock,
                     time,
                     number: self.steps,
+                    in_flight: self.in_flight.len(),
                     effects: &mut self.scratch.effects,
                     citations: &mut self.scratch.citations,
                 };
@@ -151,7 +153,9 @@ impl World {
     /// When a reply from the state machine is sent. An entry that a leader has committed is already on a majority of disks,
     /// so the reply does not wait for later writes. In a leaderless protocol, a node applies first and fsyncs afterward.
     fn when_applied(&self) -> When {
-        if self.protocol.profile().roles.len() > 1 { When::Now } else { When::AfterWrite }
+        let profile = self.protocol.profile();
+        let waits = profile.roles.len() <= 1 || profile.replies_after_write;
+        if waits { When::AfterWrite } else { When::Now }
     }
 
     fn reply(&mut self, node: NodeId, client: ClientId, sequence: u64, reply: Reply, when: When) {

@@ -281,6 +281,7 @@ impl World {
             clock: Clock::STOPPED,
             time: Micros::ZERO,
             number: 0,
+            in_flight: 0,
             effects: &mut effects,
             citations: &mut Vec::new(),
         };
