@@ -1,0 +1,124 @@
+//! A message of a learner's node: a JSON object with a declared `type`.
+
+use super::command;
+use super::figure_2::{self, entries_to_json};
+use super::json::{Object, Shown};
+use crate::language::tr;
+use crate::protocol::cluster::Cluster;
+use crate::protocol::command::written;
+use crate::protocol::epoch::Epoch;
+use crate::protocol::inspect::Inspect;
+use crate::protocol::{Given, Message, Stable};
+use crate::protocols::raft::node::Persistent;
+use serde_json::{Map, Value as Json};
+
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Letter {
+    kind: &'static str,
+    pub body: Object,
+}
+
+impl Letter {
+    /// Reads a message, which must have one of these types.
+    pub fn read(text: &str, kinds: &[&'static str]) -> Result<Letter, String> {
+        let body = Object::read(text, "A message")?;
+        let allowed = || format!("`messages` declares {}.", kinds.join(", "));
+        let Some(name) = body.string("type") else {
+            return Err(format!("A message needs a `type`; {}", allowed()));
+        };
+        match kinds.iter().find(|kind| **kind == name) {
+            Some(kind) => Ok(Letter { kind, body }),
+            None => Err(format!("\"{name}\" is not a message type; {}", allowed())),
+        }
+    }
+
+    /// Builds the message of a `tell` line.
+    pub fn told(
+        kind: &str,
+        fields: &[(&str, Given)],
+        kinds: &[&'static str],
+        cluster: &Cluster,
+    ) -> Result<Letter, String> {
+        let mut body = Map::new();
+        body.insert("type".to_string(), kind.into());
+        for (name, value) in fields {
+            let json = match *value {
+                Given::List(_) if *name == "entries" => {
+                    let mut disk = Persistent::default();
+                    disk.set_variable(cluster, "log", *value)?;
+                    entries_to_json(&disk.log)
+                }
+                Given::List(words) => words.iter().map(|it| word(it)).collect(),
+                Given::Word(text) => word(text),
+            };
+            body.insert((*name).to_string(), json);
+        }
+        Letter::read(&Json::Object(body).to_string(), kinds)
+    }
+
+    /// Replies are the learner's own, so this tries the usual names of the field that says yes or no.
+    fn verdict(&self) -> Option<&'static str> {
+        let truth = |name| self.body.get(name)?.parse::<bool>().ok();
+        let vote = truth("granted").or_else(|| truth("voteGranted")).map(|it| (it, tr!("granted")));
+        let other = || truth("success").or_else(|| truth("ok")).map(|it| (it, tr!("ack")));
+        vote.or_else(other).map(|(is_yes, yes)| if is_yes { yes } else { tr!("rejected") })
+    }
+
+    fn entries(&self) -> Option<Vec<Json>> {
+        serde_json::from_str(self.body.get("entries")?).ok()
+    }
+}
+
+fn word(text: &str) -> Json {
+    match (text, text.parse::<i64>()) {
+        ("none" | "null", _) => Json::Null,
+        ("true" | "false", _) => (text == "true").into(),
+        (_, Ok(number)) => number.into(),
+        _ => text.into(),
+    }
+}
+
+impl Message for Letter {
+    // Each declaration has its own types, which its protocol lists.
+    const KINDS: &'static [&'static str] = &[];
+
+    fn kind(&self) -> &'static str {
+        self.kind
+    }
+
+    fn is_reply(&self) -> bool {
+        ["Reply", "Response", "Ok", "OK", "Ack"].iter().any(|ending| self.kind.ends_with(ending))
+    }
+
+    fn epoch(&self) -> Epoch {
+        self.body.epoch().into()
+    }
+
+    fn inspect(&self, see: &mut dyn Inspect) {
+        for (name, text) in self.body.fields().filter(|(name, _)| *name != "type") {
+            see.variable(name, &Shown(text));
+        }
+    }
+
+    fn summary(&self) -> String {
+        match self.entries().map(|entries| entries.len()) {
+            Some(0) => tr!("heartbeat").to_string(),
+            Some(1) => tr!("+1 entry").to_string(),
+            Some(n) => tr!("+{n} entries", n),
+            None => self.verdict().unwrap_or_default().to_string(),
+        }
+    }
+
+    fn word(&self) -> String {
+        let named = match self.entries().as_deref() {
+            Some([]) => return String::new(),
+            Some([entry]) => figure_2::entry(entry).ok().map(|entry| entry.command),
+            Some(all) => return tr!("{n} entries", n = all.len()),
+            None => self.body.string("command").and_then(|text| command::parse(&text)),
+        };
+        match named.filter(|it| !it.is_unstated() && !self.is_reply()) {
+            Some(command) => written(&command.to_string()),
+            None => self.verdict().unwrap_or(self.kind).to_string(),
+        }
+    }
+}
