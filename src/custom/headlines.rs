@@ -1,0 +1,55 @@
+//! The headline above a cluster that runs a learner's code. It uses only roles, terms and applied commands.
+
+use super::checks::Ghost;
+use super::node::Node;
+use crate::protocol::cluster::NodeSet;
+use crate::protocol::erased::{AnyNode, Witness};
+use crate::protocol::headline::{Claim, Named};
+use crate::protocol::inspect::Variable;
+use crate::protocol::value::Value;
+
+const SEVERAL_LEAD: &str = "{nodes} each act as {role}.";
+const COMPETE: &str = "{nodes} compete for votes.";
+const IS_CANDIDATE: &str = "{nodes} is a candidate.";
+const IS_APPLIED: &str = "{entry} is applied on {have} of {all} nodes.";
+const LEADS: &str = "{nodes} is the {role}.";
+const NO_LEADER: &str = "There is no leader.";
+const NOTHING_APPLIED: &str = "No write has been applied yet.";
+
+/// In order of priority.
+pub const HEADLINES: [&str; 7] =
+    [SEVERAL_LEAD, COMPETE, IS_CANDIDATE, NO_LEADER, IS_APPLIED, LEADS, NOTHING_APPLIED];
+
+pub fn headline(ghost: &Ghost, witness: &dyn Witness) -> (&'static str, Claim) {
+    let cluster = witness.cluster();
+    let node = |id| witness.node(id).and_then(Node::of);
+    let those = |holds: &dyn Fn(&Node) -> bool| -> NodeSet {
+        cluster.nodes().filter(|id| node(*id).is_some_and(holds)).collect()
+    };
+    let (leaders, candidates) =
+        (those(&|it| it.status().leads), those(&|it| it.role == Some("candidate")));
+    let role = leaders.iter().find_map(|id| node(id)?.role).unwrap_or_default();
+    let about = |says, nodes: NodeSet| {
+        (says, vec![("nodes", nodes.value(cluster)), ("role", Value::Word(role.to_string()))])
+    };
+    let (says, facts) = match (leaders.len(), candidates.len(), ghost.writes.last()) {
+        (2.., ..) => about(SEVERAL_LEAD, leaders),
+        (0, 2.., _) => about(COMPETE, candidates),
+        (0, 1, _) => about(IS_CANDIDATE, candidates),
+        (0, ..) if !those(&|it| it.role == Some("follower")).is_empty() => (NO_LEADER, Vec::new()),
+        (.., Some((command, _))) => {
+            let has_it =
+                |id: &_| ghost.checked.get(id).is_some_and(|it| it.writes == ghost.writes.len());
+            let have = those(&|_| true).iter().filter(has_it).count();
+            let entry = Named(command, "The last write", None).value(cluster);
+            let count = |number: usize| number.value(cluster);
+            (
+                IS_APPLIED,
+                vec![("entry", entry), ("have", count(have)), ("all", count(cluster.size()))],
+            )
+        }
+        (1, ..) => about(LEADS, leaders),
+        _ => (NOTHING_APPLIED, Vec::new()),
+    };
+    (says, Claim { facts, count: None })
+}

@@ -1,0 +1,105 @@
+//! A learner's node as the inspector and the picture show it.
+
+use super::command;
+use super::disk::inspect_persistent;
+use super::figure_2::PERSISTENT;
+use super::json::{Shown, shortened};
+use super::node::Node;
+use crate::language::tr;
+use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::erased::AnyNode;
+use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
+use crate::protocol::{NodeStatus, Stable};
+use crate::protocols::raft::log::Entry;
+use serde_json::Value as Json;
+
+impl AnyNode for Node {
+    fn copy(&self) -> Box<dyn AnyNode> {
+        Box::new(self.clone())
+    }
+
+    fn inspect_stable(&self, see: &mut dyn Inspect) {
+        let Some(server) = &self.raft else { return self.saved.inspect(see) };
+        inspect_persistent(&server.stable, see);
+        self.saved.inspect_value(see);
+    }
+
+    fn inspect(&self, see: &mut dyn Inspect) {
+        see.group("In node.state");
+        let is_shown = |name| name == "role" || (self.raft.is_some() && PERSISTENT.contains(&name));
+        for (name, text) in self.state.fields().filter(|(name, _)| !is_shown(name)) {
+            see.variable(name, &Shown(text));
+        }
+    }
+
+    fn status(&self) -> NodeStatus {
+        let role = self.role.unwrap_or("node");
+        let leads = matches!(role, "leader" | "primary");
+        NodeStatus { role, epoch: self.state.epoch().into(), leads }
+    }
+
+    fn leader(&self) -> Option<NodeId> {
+        None
+    }
+
+    fn view(&self, cluster: &Cluster) -> NodeView {
+        let status = self.status();
+        let glyph = match status.role {
+            _ if status.leads => Glyph::Hexagon,
+            "candidate" => Glyph::Diamond,
+            _ => Glyph::Circle,
+        };
+        let letter = match self.state.get("view").or(self.state.get("viewNumber")) {
+            Some(_) => "V",
+            None => "T",
+        };
+        let view = NodeView::new(status, glyph, letter);
+        let has_badge = self.raft.is_some() || status.epoch.number > 0;
+        NodeView {
+            badge: if has_badge { view.badge.clone() } else { String::new() },
+            doing: self.doing(cluster),
+            log: self.log(),
+            ..view
+        }
+    }
+}
+
+impl Node {
+    fn doing(&self, cluster: &Cluster) -> String {
+        if self.fault.is_some() {
+            return "stopped by an error".to_string();
+        }
+        let vote = self.raft.as_ref().and_then(|server| server.stable.voted_for);
+        let vote = vote.filter(|_| self.role == Some("follower"));
+        vote.map(|node| tr!("voted for {node}", node = cluster.name(node))).unwrap_or_default()
+    }
+
+    /// The state's `log`, or else the commands that the node has applied.
+    fn log(&self) -> Vec<LogCell> {
+        let cell = |index, term: u64, label, committed| {
+            let number = if term == 0 { String::new() } else { term.to_string() };
+            LogCell { index, epoch: term.into(), number, label, committed }
+        };
+        if let Some(server) = &self.raft {
+            let entry = |(index, Entry { term, command }): (u64, &Entry)| {
+                cell(index, *term, command.operation().brief(), index <= server.commit_index)
+            };
+            return (1..).zip(server.stable.log.iter()).map(entry).collect();
+        }
+        let Some(Ok(Json::Array(items))) = self.state.get("log").map(serde_json::from_str) else {
+            let commands = (1..).zip(self.applied.iter());
+            return commands.map(|(index, it)| cell(index, 0, it.to_string(), true)).collect();
+        };
+        let commit = ["commitIndex", "commitNumber"].iter().find_map(|it| self.state.number(it));
+        let commit = commit.unwrap_or(self.applied.len() as u64);
+        let item = |(index, item): (u64, &Json)| {
+            let term = ["term", "view", "epoch"].iter().find_map(|name| item[name].as_u64());
+            let label = match command::from_json(item.get("command").unwrap_or(item)) {
+                Ok(command) => command.operation().brief(),
+                Err(_) => shortened(&item.to_string()),
+            };
+            cell(index, term.unwrap_or(0), label, index <= commit)
+        };
+        (1..).zip(&items).map(item).collect()
+    }
+}
