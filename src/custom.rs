@@ -1,3 +1,33 @@
-//! Runs a node that a learner has written.
+//! A learner's own node as a protocol: `cluster custom-raft` expects the names of Raft's Figure 2, and `cluster custom` expects
+//! nothing. `docs/write.md` is the manual.
+//!
+//! Every input becomes a question in JSON, which [`NodeCode`] answers with the node's next state and its effects. The state is
+//! kept here as text, so checkpoints, branches and the shrinker copy a learner's node as they copy one of ours.
 
+mod answer;
+mod checks;
+mod code;
+mod command;
+mod declaration;
+mod disk;
+mod figure_2;
+mod headlines;
+mod json;
+mod message;
+mod node;
+mod protocol;
 pub mod quickjs;
+mod telling;
+mod view;
+
+pub use checks::RUNS_WITHOUT_ERROR;
+pub use code::NodeCode;
+pub use declaration::undeclared;
+pub use node::fault_of;
+pub use telling::{Call, Ran};
+
+/// The protocol for a Raft that uses the names of Figure 2.
+pub const RAFT: &str = "custom-raft";
+
+/// The protocol for any replicated log.
+pub const ANY: &str = "custom";

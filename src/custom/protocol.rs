@@ -1,0 +1,191 @@
+//! The [`AnyProtocol`] of one declaration of messages and timers. The code itself belongs to the world's setup.
+
+use super::checks::{self, Ghost};
+use super::disk::Saved;
+use super::headlines::{HEADLINES, headline};
+use super::message::Letter;
+use super::node::{Cause, Node};
+use super::{ANY, RAFT};
+use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
+use crate::protocol::domain::{Domain, Numbering};
+use crate::protocol::erased::{
+    AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Input, Step, TimerNames, Witness,
+};
+use crate::protocol::given::Stated;
+use crate::protocol::headline::Claim;
+use crate::protocol::inspect::{BallotRow, Glyph};
+use crate::protocol::invariant::Invariant;
+use crate::protocol::membership::Configuration;
+use crate::protocol::options::{OptionKind, OptionSpec, Settings};
+use crate::protocol::outbox::Effect;
+use crate::protocol::profile::Profile;
+use crate::protocol::value::Value;
+use crate::protocol::{Given, Protocol};
+use crate::protocols::raft::node::Persistent;
+use crate::protocols::raft::{Raft, invariants};
+use std::any::Any;
+
+pub static CHECK_DISKS: OptionSpec = OptionSpec {
+    name: "check-disks",
+    kind: OptionKind::Switch,
+    default: "off",
+    description: "Whether to check that acknowledged and committed entries are on disk. Turn this on once your node saves its state.",
+};
+
+const ANY_PROFILE: Profile = Profile {
+    name: ANY,
+    title: "Your node",
+    description: "Any replicated log, running your own code.",
+    vocabulary: Raft::PROFILE.vocabulary,
+    roles: &[(Glyph::Hexagon, "leader"), (Glyph::Circle, "node")],
+    replies_after_write: true,
+    ..Profile::PLAIN
+};
+
+static RAFT_PROFILE: Profile = Profile {
+    name: RAFT,
+    title: "Your Raft",
+    description: "Raft, running your own code.",
+    roles: Raft::PROFILE.roles,
+    options: &[&CHECK_DISKS],
+    domains: &[("votedFor", Domain::Node), ("log", Domain::Entries(Numbering::Term))],
+    ..ANY_PROFILE
+};
+
+pub struct Custom {
+    pub is_raft: bool,
+    pub kinds: &'static [&'static str],
+    pub timers: &'static [&'static str],
+}
+
+impl AnyProtocol for Custom {
+    fn profile(&self) -> &'static Profile {
+        if self.is_raft { &RAFT_PROFILE } else { &ANY_PROFILE }
+    }
+
+    fn has_oracle(&self, _: &Settings) -> bool {
+        false
+    }
+
+    fn messages(&self) -> &'static [&'static str] {
+        self.kinds
+    }
+
+    fn timer_count(&self) -> usize {
+        self.timers.len()
+    }
+
+    fn timer(&self, index: usize) -> TimerNames {
+        TimerNames { name: self.timers[index], variable: None, is_extension: false }
+    }
+
+    fn invariants(&self) -> Vec<Invariant> {
+        checks::invariants(self.is_raft)
+    }
+
+    fn message(
+        &self,
+        kind: &str,
+        fields: &[(&str, Given)],
+        cluster: &Cluster,
+    ) -> Result<AnyMessage, String> {
+        Letter::told(kind, fields, self.kinds, cluster).map(AnyMessage::new)
+    }
+
+    fn empty_disk(&self, _: NodeId, _: &Cluster) -> AnyStable {
+        AnyStable::new(Saved::empty(self.is_raft))
+    }
+
+    /// A correct Raft is only safe from a state that Raft can reach, so the disks are checked and completed as ours are.
+    fn complete_disks(
+        &self,
+        disks: &mut [AnyStable],
+        stated: &Stated,
+        cluster: &Cluster,
+    ) -> Result<(), String> {
+        let given = disks.iter().map(|disk| disk.read::<Saved>().raft.clone());
+        let Some(mut completed) = given.collect::<Option<Vec<Persistent>>>() else { return Ok(()) };
+        Raft::complete_disks(&mut completed, stated, cluster)?;
+        for (disk, completed) in disks.iter_mut().zip(completed) {
+            if disk.read::<Saved>().raft.as_ref() != Some(&completed) {
+                *disk = AnyStable::new(Saved::given(completed, cluster));
+            }
+        }
+        Ok(())
+    }
+
+    fn empty_ghost(&self) -> AnyGhost {
+        AnyGhost::new(Ghost::default())
+    }
+
+    fn start(&self, _: NodeId, disk: &AnyStable, step: &mut Step) -> Box<dyn AnyNode> {
+        Box::new(Node::start(self, disk.read(), step))
+    }
+
+    fn handle(&self, node: &mut dyn AnyNode, input: Input, step: &mut Step) {
+        let Some(node) = (node as &mut dyn Any).downcast_mut::<Node>() else { return };
+        match input {
+            Input::Message { from, letter } => {
+                node.step(self, &Cause::Message(from, letter.read()), step)
+            }
+            Input::Timer(index) => node.step(self, &Cause::Timer(self.timers[index]), step),
+            Input::Request(request) => node.step(self, &Cause::Request(request.command()), step),
+            Input::Requests(requests) => {
+                requests.iter().for_each(|it| node.step(self, &Cause::Request(it.command()), step))
+            }
+            Input::Admin(_) | Input::ServiceAdmin(..) => step.effects.push(Effect::RefuseAdmin),
+            // The world holds back messages until a write is complete, so the code need not hear of it.
+            _ => {}
+        }
+    }
+
+    fn observe(
+        &self,
+        ghost: &mut AnyGhost,
+        witness: &dyn Witness,
+        broken: &mut dyn FnMut(&'static str, String),
+    ) {
+        ghost.write::<Ghost>().observe(witness, broken);
+    }
+
+    fn headline(
+        &self,
+        ghost: &AnyGhost,
+        witness: &dyn Witness,
+        _: &[(NodeId, NodeId)],
+    ) -> (&'static str, Claim) {
+        headline(ghost.read(), witness)
+    }
+
+    fn headlines(&self) -> Vec<&'static str> {
+        HEADLINES.to_vec()
+    }
+
+    fn voters(&self, _: &AnyGhost, cluster: &Cluster) -> NodeSet {
+        cluster.founders()
+    }
+
+    fn members<'g>(&self, _: &'g AnyGhost) -> Option<&'g Configuration> {
+        None
+    }
+
+    fn overhear(&self, _: &mut AnyGhost, _: NodeId, _: NodeId, _: &AnyMessage) {}
+
+    fn forget(&self, ghost: &mut AnyGhost, node: NodeId) {
+        invariants::forget(&mut ghost.write::<Ghost>().raft, node);
+    }
+
+    fn ballots(
+        &self,
+        _: &AnyGhost,
+        _: &[(NodeId, &AnyMessage)],
+        _: &Cluster,
+        _: usize,
+    ) -> (Vec<BallotRow>, usize) {
+        (Vec::new(), 0)
+    }
+
+    fn chosen(&self, _: &AnyGhost) -> Option<Value> {
+        None
+    }
+}
