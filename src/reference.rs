@@ -199,7 +199,11 @@ mod tests {
     fn every_example_can_be_typed() {
         let examples = super::entries().into_iter().flat_map(|(_, entries)| entries);
         let mut lines: Vec<String> = Vec::new();
-        examples.for_each(|entry| lines.extend(entry.example.lines().map(str::to_string)));
+        for entry in examples {
+            lines.extend(
+                crate::scenario::section::split(&entry.example).0.lines().map(str::to_string),
+            );
+        }
         lines.sort();
         lines.dedup();
         for line in lines {

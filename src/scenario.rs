@@ -55,6 +55,9 @@
 //! on a broken connection whose link is whole is answered with a reset, and a node that closes a connection tells the
 //! other end: then both ends have noticed at once. Otherwise they notice by their timers.
 //!
+//! `cluster custom-raft` and `cluster custom` run a learner's JavaScript, which follows a line `code` at the end of the file
+//! ([`section`]). `tell` hands such a node a message that no node sent.
+//!
 //! Every scenario ends: timers must have a length, counters are at most a billion, and `docs/input.md` lists the limits on
 //! events. If a statement is stopped at a limit, the events before that point remain in the history.
 //!
@@ -70,6 +73,7 @@ pub mod number;
 pub mod parse;
 pub mod phrase;
 pub mod recovery;
+pub mod section;
 pub(crate) mod spelling;
 pub mod statement;
 pub(crate) mod token;

@@ -105,7 +105,7 @@ fn ordinary(scenario: &Scenario, own: u32, said: &phrase::ColumnSpec) -> Scenari
     if end == scenario.lines.len() {
         lines.extend(options(own, said));
     }
-    Scenario { lines }
+    Scenario { lines, section: None }
 }
 
 fn options(own: u32, said: &phrase::ColumnSpec) -> impl Iterator<Item = Line> {

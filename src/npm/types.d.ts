@@ -96,7 +96,8 @@ export type EventKind =
   | "force-new-cluster"
   | "backup"
   | "restore"
-  | "corrupt";
+  | "corrupt"
+  | "tell";
 
 /** A step with its explanation, as printed by `quorarium run --json`. */
 export interface Step {

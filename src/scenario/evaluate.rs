@@ -27,6 +27,10 @@ pub trait Facts {
     fn variable(&self, node: usize, name: &str) -> Option<Value>;
     /// Every variable that some node has, for messages about those that none has.
     fn variable_names(&self) -> Vec<String>;
+    /// True if a condition may read a variable of this name, although [`Facts::variable_names`] does not list it.
+    fn allows_unlisted(&self, _name: &str) -> bool {
+        false
+    }
     /// The index of the first element of this list; more than 1 once a log has been compacted.
     fn first_index(&self, _node: usize, _name: &str) -> u64 {
         1
@@ -255,9 +259,12 @@ impl Evaluator<'_> {
             return values::part_of(path, value, 1, path.head.index.as_deref(), &path.tail)
                 .map(ExprValue::One);
         }
-        match bare {
-            Some(word) if left.is_some() || self.names.iter().any(|name| name == word) => {
+        match (bare, self.counted) {
+            (Some(word), _) if left.is_some() || self.names.iter().any(|name| name == word) => {
                 Ok(ExprValue::One(Value::Word(word.to_string())))
+            }
+            (_, Some(node)) if self.facts.allows_unlisted(head) => {
+                self.variable(node, &path.head, &path.tail).map(ExprValue::One)
             }
             _ => Err(unknown_path(self.facts, path)),
         }

@@ -11,7 +11,7 @@ use super::condition::{Condition, end_of_condition};
 use super::number;
 use super::phrase::{CheckVerb, GivenValue, Joins, Link, LinkEnd, LocalOption, NodeVerb, Selector};
 use super::statement::{KUBECTL, RECIPE, Statement};
-use super::token::{Token, TokenKind, TokenReader};
+use super::token::{Token, TokenKind, TokenReader, is_part_of_a_name};
 use super::word::{Mode, Switch, Word, check_node, did_you_mean};
 use crate::protocol::value::COUNTER_MAX;
 use crate::scenario::diagnostic::Diagnostic;
@@ -78,6 +78,13 @@ fn check(verb: CheckVerb, words: &mut TokenReader) -> Result<Statement, Diagnost
 /// An annotation is read before its line is split into words, so one that comes here stands inside another statement.
 fn annotation(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
     Err(words.rest().error("an annotation must be on a line of its own"))
+}
+
+/// A section is split off before any line is read, so a heading that comes here is in the wrong place.
+fn heading(_: &mut TokenReader) -> Result<Statement, Diagnostic> {
+    Err(Diagnostic::invalid(
+        "`code` must be alone on its line, after the last statement of a scenario; the source follows on the next lines",
+    ))
 }
 
 /// A statement for one protocol of a comparison.
@@ -166,13 +173,32 @@ fn rule(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
 
 fn given(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
     let node = words.node()?;
+    if words.is_empty() {
+        return Err(words.wanted("VARIABLE=VALUE"));
+    }
+    Ok(Statement::Given { node, values: assignments(words, "VARIABLE=VALUE")? })
+}
+
+fn tell(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
+    let to = words.node()?;
+    words.expect("from")?;
+    let from = words.node()?;
+    if !words.peek().is_some_and(|next| next.word.text.chars().all(is_part_of_a_name)) {
+        return Err(words.wanted("a message type"));
+    }
+    let kind = words.word("a message type")?;
+    Ok(Statement::Tell { to, from, kind, fields: assignments(words, "FIELD=VALUE")? })
+}
+
+/// The names and values from here to the end of the line. `form` is how errors describe one of them.
+fn assignments(words: &mut TokenReader, form: &str) -> Result<Vec<(Word, GivenValue)>, Diagnostic> {
     let mut values: Vec<(Word, GivenValue)> = Vec::new();
-    while values.is_empty() || !words.is_empty() {
-        let word = words.word("VARIABLE=VALUE")?;
+    while !words.is_empty() {
+        let word = words.word(form)?;
         // Right behind a bracket a # begins no comment, but printed after a space it would.
         let is_name = |name: &str| !name.is_empty() && !name.starts_with('#');
         let Some((name, text)) = word.halves().filter(|(name, _)| is_name(&name.text)) else {
-            return Err(word.error(format!("expected VARIABLE=VALUE but found \"{word}\"")));
+            return Err(word.error(format!("expected {form} but found \"{word}\"")));
         };
         if values.iter().any(|(earlier, _)| *earlier == name) {
             return Err(name.error(format!("{name} is given twice")));
@@ -190,7 +216,7 @@ fn given(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
         };
         values.push((name, value));
     }
-    Ok(Statement::Given { node, values })
+    Ok(values)
 }
 
 /// The elements of a list whose opening bracket has been read.

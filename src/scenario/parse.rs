@@ -5,7 +5,7 @@ pub use crate::deprecated::scenario::parse::*;
 use super::grammar;
 use super::phrase::MULTI_RAFT;
 use super::statement::{AnnotationKind, Line, Place, Scenario, Statement};
-use super::{spelling, token};
+use super::{section, spelling, token};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::text::{is_invisible, normalize};
 
@@ -27,10 +27,11 @@ pub fn parse(text: &str) -> Result<Scenario, Vec<Diagnostic>> {
     if first_word(text).0 == "+++" {
         return Err(vec![Diagnostic::of_line(1, IS_A_LESSON)]);
     }
-    let mut scenario = Scenario::default();
+    let text = normalize(text);
+    let mut scenario = Scenario { lines: Vec::new(), section: section::read(&text) };
     let mut order = Order::default();
     let (mut errors, mut bad_lines, mut unknown_lines) = (Vec::new(), 0, 0);
-    for (number, text) in (1..).zip(normalize(text).lines()) {
+    for (number, text) in (1..).zip(section::split(&text).0.lines()) {
         if scenario.lines.len() + bad_lines >= LINES_MAX {
             let message = format!("the scenario is too long: the limit is {LINES_MAX} lines");
             errors.push(Diagnostic::invalid(message).on_line(number));

@@ -70,7 +70,7 @@ fn arguments(verb: &str, words: Vec<Token>) -> Result<Vec<Token>, Diagnostic> {
             let until = respelled(words[0].clone(), lowercase);
             return Ok([vec![until], condition::standardize(words[1..].to_vec())?].concat());
         }
-        "given" | "corrupt" => return Ok(lists::values(lists::pairs(words))),
+        "given" | "corrupt" | "tell" => return Ok(lists::values(lists::pairs(words))),
         "kubectl" => return Ok(lists::pairs(words)),
         "propose" if words.len() > 2 => {
             return Ok([&words[..2], &lists::pairs(words[2..].to_vec())].concat());

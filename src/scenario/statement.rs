@@ -8,6 +8,7 @@ use super::phrase::{
     LocalOption, MULTI_RAFT, MessageVerb, NodeVerb, Selector, optional, spaced,
 };
 use super::recovery::DiskStatement;
+use super::section::{Section, SectionKind};
 use super::token::in_quotes;
 use super::word::{Mode, Switch, Word};
 use crate::protocol::time::Micros;
@@ -32,11 +33,18 @@ pub const MAP: &str = "map";
 /// A whole scenario, line by line; printing keeps its comments and blank lines.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Scenario {
-    /// Every line, blank ones included.
+    /// Every line before the section, blank ones included.
     pub lines: Vec<Line>,
+    /// The section at its end, if it has one.
+    pub section: Option<Section>,
 }
 
 impl Scenario {
+    /// The source in its `code` section.
+    pub fn code(&self) -> Option<&str> {
+        self.section.as_ref().filter(|it| it.kind == SectionKind::Code).map(|it| it.text.as_str())
+    }
+
     /// The statements in order, each with the number of its line.
     pub fn statements(&self) -> impl Iterator<Item = (u32, &Statement)> {
         self.lines.iter().filter_map(|line| Some((line.number, line.statement.as_ref()?)))
@@ -97,7 +105,8 @@ impl Scenario {
 
 impl fmt::Display for Scenario {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.lines.iter().try_for_each(|line| writeln!(f, "{line}"))
+        self.lines.iter().try_for_each(|line| writeln!(f, "{line}"))?;
+        self.section.iter().try_for_each(|section| write!(f, "{section}"))
     }
 }
 
@@ -278,6 +287,17 @@ pub enum Statement {
     Check(CheckVerb, Condition),
     /// `backup A` and the other statements that act on disks.
     Disk(DiskStatement),
+    /// `tell A from B RequestVote term=2`: a node receives a message that no node sent.
+    Tell {
+        /// The receiver.
+        to: Word,
+        /// The node that the message appears to come from.
+        from: Word,
+        /// The message's type.
+        kind: Word,
+        /// Its fields and their values, none named twice.
+        fields: Vec<(Word, GivenValue)>,
+    },
 }
 
 /// The places in a scenario where a statement may stand.
@@ -316,6 +336,7 @@ impl Statement {
             | Statement::Delay { messages: Selector::Link { link, .. }, .. } => {
                 link.nodes_mut().collect()
             }
+            Statement::Tell { to, from, .. } => vec![to, from],
             Statement::SetLocal(option, _) => option.nodes_mut(),
             Statement::Cut(links) | Statement::Heal(links) => {
                 links.iter_mut().flat_map(Link::nodes_mut).collect()
@@ -381,6 +402,10 @@ impl fmt::Display for Statement {
             Statement::Given { node, values } => {
                 write!(f, "given {node}")?;
                 values.iter().try_for_each(|(name, value)| write!(f, " {name}={value}"))
+            }
+            Statement::Tell { to, from, kind, fields } => {
+                write!(f, "tell {to} from {from} {kind}")?;
+                fields.iter().try_for_each(|(name, value)| write!(f, " {name}={value}"))
             }
             Statement::Annotation(kind, text) => write!(f, "{} {text}", kind.word()),
             Statement::Step(1) => f.write_str("step"),

@@ -5,6 +5,7 @@ use super::condition::{Condition, Expr, Literal, Operator, Path, PathSegment};
 use super::diagnostic::Diagnostic;
 use super::evaluate::{Facts, Quantifier};
 use super::parse::{first_word, parse_line};
+use super::section;
 use super::statement::{KUBECTL, LEADER, Scenario, Statement};
 use super::word::{did_you_mean, unknown};
 use crate::protocol::domain::{Domain, Numbering};
@@ -16,6 +17,9 @@ pub(crate) const ROLE_ALIASES: [(&str, &str); 2] =
 
 /// The variable that holds the reply to a client's last request.
 pub(crate) const HEARD: &str = "heard";
+
+/// The variable that holds the time until each of a node's timers fires.
+pub(crate) const TIMER: &str = "timer";
 
 /// Words that mean `none` in other languages.
 const NULLS: [&str; 7] = ["None", "NONE", "null", "Null", "NULL", "nil", "undefined"];
@@ -47,7 +51,7 @@ impl Introduced {
                             .extend(statement.nodes_mut().into_iter().map(|it| it.text.clone()));
                     }
                 }
-                "request" | "propose" | "given" | "recipe" | KUBECTL => {
+                "request" | "propose" | "given" | "tell" | "recipe" | KUBECTL => {
                     found.nulls.extend(NULLS.iter().filter(|null| line.contains(**null)));
                 }
                 _ => {}
@@ -67,7 +71,7 @@ pub(crate) struct Vocabulary<'a> {
 
 /// The errors in the conditions of a whole scenario, before any of it has run.
 pub(crate) fn check_scenario(scenario: &Scenario, facts: &dyn Facts) -> Vec<Diagnostic> {
-    let introduced = Introduced::by(&scenario.to_string());
+    let introduced = Introduced::by(section::split(&scenario.to_string()).0);
     let vocabulary = Vocabulary::new(facts, Some(&introduced));
     let errors = scenario.statements().filter_map(|(line, statement)| {
         vocabulary.check_statement(statement).err().map(|error| error.on_line(line))
@@ -144,7 +148,7 @@ impl<'a> Vocabulary<'a> {
 
     /// True if a name has a value without a node before it.
     fn has_value(&self, name: &str, in_count: bool) -> bool {
-        let is_variable = in_count && unknown_variable(self.facts, name).is_none();
+        let is_variable = in_count && self.facts.variable_names().iter().any(|it| it == name);
         name == LEADER || is_variable || self.facts.global(name).is_some()
     }
 
@@ -177,12 +181,29 @@ impl<'a> Vocabulary<'a> {
                 unknown_variable(self.facts, variable).map_or(Ok(()), Err)?;
             }
             None if head == LEADER || self.names.iter().any(|name| name == head) => {}
+            _ if in_count && self.facts.allows_unlisted(head) => {}
             _ => return Err(unknown_path(self.facts, path)),
         }
+        self.timer(path)?;
         let last = path.tail.last().unwrap_or(&path.head);
         match (&last.index, self.domain(path)) {
             (Some(key), Some(Domain::ByNode)) if !self.is_node(key) => {
                 Err(unknown("node", key, &self.names))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Checks the timer that a path names, if any. A misspelled timer would always seem to be stopped.
+    fn timer(&self, path: &Path) -> Result<(), String> {
+        let mut segments = [&path.head].into_iter().chain(&path.tail);
+        let Some(variable) = segments.by_ref().take(2).find(|it| it.name == TIMER) else {
+            return Ok(());
+        };
+        let name = variable.index.as_ref().or_else(|| Some(&segments.next()?.name));
+        match (name, self.facts.variable(0, TIMER)) {
+            (Some(name), Some(Value::Map(timers))) if !timers.contains_key(name) => {
+                Err(unknown("timer", name, &timers.keys().collect::<Vec<_>>()))
             }
             _ => Ok(()),
         }
@@ -303,7 +324,7 @@ pub(super) fn is_role_alias(variable: &Expr, actual: &Value, typed: &Value) -> b
 /// The error about a variable that no node has.
 pub(super) fn unknown_variable(facts: &dyn Facts, name: &str) -> Option<String> {
     let names = facts.variable_names();
-    let is_known = names.iter().any(|known| known == name);
+    let is_known = names.iter().any(|known| known == name) || facts.allows_unlisted(name);
     (!is_known).then(|| format!("unknown variable \"{name}\"{}", did_you_mean(name, names)))
 }
 

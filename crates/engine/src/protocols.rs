@@ -76,6 +76,26 @@ impl ProtocolEntry {
         }
     }
 
+    /// A protocol whose nodes run a learner's own code. It is not here until it has been fetched.
+    pub const fn custom(
+        name: &'static str,
+        title: &'static str,
+        description: &'static str,
+        fetch: fn() -> Pin<Box<dyn Future<Output = Fetched>>>,
+    ) -> Self {
+        let fetched = OnceLock::new();
+        ProtocolEntry {
+            name,
+            title,
+            description,
+            leads: true,
+            on: None,
+            built_in: None,
+            fetched,
+            fetch,
+        }
+    }
+
     /// The protocol, if its code is here.
     pub fn protocol(&self) -> Option<&'static dyn AnyProtocol> {
         self.built_in.or_else(|| self.fetched.get().copied())

@@ -75,14 +75,36 @@ pub const GROUPS: [&str; ROWS.len()] = [
     "Comparisons",
     "Experiments",
     "Multi-Raft",
+    "Your own code",
 ];
+
+/// The `code` section of the examples that need one.
+macro_rules! ping {
+    () => {
+        r#"code
+const messages = ["Ping"];
+const timers = ["ping"];
+
+function start(node, saved) {
+  node.state = { pings: 0 };
+  node.setTimer("ping", 100);
+}
+function onTimer(node, timer) {
+  for (const peer of node.peers) node.send(peer, { type: "Ping", count: 1 });
+}
+function onMessage(node, from, message) {
+  node.state.pings += message.count;
+}
+function onRequest(node, command) {}"#
+    };
+}
 
 /// Every statement, in groups.
 #[rustfmt::skip]
 pub const ROWS: &[&[Row]] = &[
     &[
         form("cluster PROTOCOL 5, cluster PROTOCOL A B C or cluster PROTOCOL ROLE=2 ROLE=5", |words| Ok(Statement::Cluster(cluster::cluster(words)?)),
-            "Chooses the protocol and its nodes (1 to 9, and in Basic Paxos up to 9 for each role). By default, the nodes are named A, B, C and so on. Basic Paxos takes counts or names of `proposers`, `acceptors` and `learners`, as in `proposers=A,B acceptors=3`. With a plain list of names, each of its servers plays all three roles. `multi-raft` takes counts of `stores`, `ranges`, `replicas` and `zones`.",
+            "Chooses the protocol and its nodes (1 to 9, and in Basic Paxos up to 9 for each role). By default, the nodes are named A, B, C and so on. Basic Paxos takes counts or names of `proposers`, `acceptors` and `learners`, as in `proposers=A,B acceptors=3`. With a plain list of names, each of its servers plays all three roles. `multi-raft` takes counts of `stores`, `ranges`, `replicas` and `zones`. `custom-raft` and `custom` run your own `code`.",
             "cluster raft S1 S2 S3\nrun until leader != none"),
         form("seed 7", |words| Ok(Statement::Seed(number(words, "a seed", 0)?)),
             "Sets the random seed. The same file with the same seed produces the same run on every machine. The default seed is 1.",
@@ -294,5 +316,13 @@ pub const ROWS: &[&[Row]] = &[
         form("placer on or placer off", |words| Ok(Statement::Fleet(FleetVerb::Placer, words.rest())),
             "Turns the allocator on or off. When it is on, it automatically repairs and rebalances replicas, and splits and merges ranges.",
             "cluster multi-raft stores=3 ranges=2\nrun 10s\nplacer on\nrun 5s"),
+    ],
+    &[
+        form("code", heading,
+            "Begins the JavaScript that every node runs, which continues to the end of the file. It needs `cluster custom-raft`, for a Raft that uses the names in Figure 2 of the paper, or `cluster custom`, for any replicated log. Conditions read the fields of `node.state` as variables, and a field that a node does not have is `none`.",
+            concat!("cluster custom A B\nrun 150ms\nexpect all.pings = 1\n", ping!())),
+        form("tell A from B KIND FIELD=VALUE", tell,
+            "Makes A receive a message from B that B never sent, so that you can test one handler. The message arrives immediately, even if the link is cut. Values are written as for `given`, as in `tell A from B AppendEntries term=2 entries=[2:x=1]`.",
+            concat!("cluster custom A B\ntell A from B Ping count=3\nexpect A.pings = 3\n", ping!())),
     ],
 ];

@@ -289,7 +289,7 @@ fn scenario() -> impl Strategy<Value = Scenario> {
                 });
             let lines = lines.map(|(statement, comment)| line(statement, comment));
             let runners = runners.into_iter().map(|runner| line(Some(runner), None));
-            Scenario { lines: runners.chain(lines).collect() }
+            Scenario { lines: runners.chain(lines).collect(), section: None }
         },
     )
 }

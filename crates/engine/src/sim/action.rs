@@ -1,8 +1,10 @@
 //! Actions: everything that can be done to a world, as values.
 
 use super::local::Local;
-use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
+use crate::protocol::Given;
+use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use crate::protocol::command::Operation;
+use crate::protocol::erased::{AnyMessage, AnyProtocol};
 use crate::protocol::membership::AdminRequest;
 use crate::protocol::rule::Rule;
 use crate::protocol::time::Micros;
@@ -100,6 +102,55 @@ pub enum Action {
     Wait(Micros),
     /// An operator or a fault acts on disks.
     Disk(DiskAction),
+    /// A node receives a message that no node sent.
+    Tell(Box<Told>),
+}
+
+/// A message that a scenario makes up. It is kept as text, because only the protocol knows its own messages.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Told {
+    /// The receiver.
+    pub to: NodeId,
+    /// The node that it appears to come from.
+    pub from: NodeId,
+    /// Its type.
+    pub kind: String,
+    /// Its fields and their values.
+    pub fields: Vec<(String, FieldValue)>,
+}
+
+/// The value of a field of a [`Told`] message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum FieldValue {
+    /// One word.
+    Word(String),
+    /// Words in square brackets.
+    List(Vec<String>),
+}
+
+impl Told {
+    /// Builds the protocol's message, or returns the reason why the protocol has no such message.
+    pub fn message(
+        &self,
+        protocol: &dyn AnyProtocol,
+        cluster: &Cluster,
+    ) -> Result<AnyMessage, String> {
+        let lists: Vec<Vec<&str>> = self.fields.iter().map(|(_, value)| value.items()).collect();
+        let fields = self.fields.iter().zip(&lists).map(|((name, value), items)| match value {
+            FieldValue::Word(word) => (name.as_str(), Given::Word(word)),
+            FieldValue::List(_) => (name.as_str(), Given::List(items)),
+        });
+        protocol.message(&self.kind, &fields.collect::<Vec<_>>(), cluster)
+    }
+}
+
+impl FieldValue {
+    fn items(&self) -> Vec<&str> {
+        match self {
+            FieldValue::Word(_) => Vec::new(),
+            FieldValue::List(items) => items.iter().map(String::as_str).collect(),
+        }
+    }
 }
 
 /// An action on disks.
@@ -154,6 +205,7 @@ impl Action {
             }
             Action::Admin { request, to, .. } => request.servers() | (*to).into(),
             Action::Disk(action) => action.node().into_iter().collect(),
+            Action::Tell(told) => [told.to, told.from].into_iter().collect(),
             _ => NodeSet::EMPTY,
         }
     }

@@ -58,6 +58,8 @@ pub enum EventKind {
     Restore,
     /// A disk lost the end of its log.
     Corrupt,
+    /// A node received a message that a scenario made up.
+    Tell,
 }
 
 impl EventKind {
@@ -101,6 +103,7 @@ impl EventKind {
             EventKind::Backup => "backup",
             EventKind::Restore => "restore",
             EventKind::Corrupt => "corrupt",
+            EventKind::Tell => "tell",
         }
     }
 }

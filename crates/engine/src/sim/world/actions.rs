@@ -6,7 +6,7 @@ use super::*;
 use crate::protocol::fact::fill;
 use crate::protocol::inspect::Variable;
 use crate::protocol::membership::{AdminRequest, JoinAs};
-use crate::sim::action::oracle_recipients;
+use crate::sim::action::{Told, oracle_recipients};
 use crate::translation::{msg, tr};
 
 impl World {
@@ -70,6 +70,7 @@ impl World {
             Action::Admin { request, to, started } => self.admin_event(*request, *to, started),
             Action::Snapshot(node) => self.snapshot_event(*node),
             Action::Disk(action) => self.disk_event(*action),
+            Action::Tell(told) => self.tell_event(told),
             _ => unreachable!("this action does not produce an event"),
         }
     }
@@ -136,6 +137,27 @@ impl World {
         let mut event = self.begin(EventKind::Delay, to, Cause::You, true);
         self.remark(|_| tr!("The {kind} is delayed by {by}.", kind = label.kind, by));
         event.message = Some(label);
+        self.finish(event)
+    }
+
+    /// The message is never in flight, so it counts as delivered but not as sent.
+    fn tell_event(&mut self, told: &Told) -> Event {
+        let Ok(message) = told.message(self.protocol, self.cluster()) else {
+            unreachable!("the message was checked")
+        };
+        let mut event = self.begin(EventKind::Tell, Some(told.to), Cause::You, true);
+        let (from, to) = (Endpoint::Node(told.from), Endpoint::Node(told.to));
+        let (kind, is_reply) = (message.kind(), message.is_reply());
+        self.counts.total += 1;
+        let (number, sent_in) = (self.counts.total, self.steps);
+        event.message = Some(MessageLabel { number, kind, from, to, is_reply, sent_in });
+        self.count(kind, false);
+        self.remark(|cluster| {
+            let (to, from) = (cluster.name(told.to), cluster.name(told.from));
+            tr!("The scenario sends {kind} to {to} on behalf of {from}.", kind, to, from)
+        });
+        self.hand_over(from, to, Body::Protocol(message));
+        self.run_inputs();
         self.finish(event)
     }
 

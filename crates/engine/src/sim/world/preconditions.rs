@@ -131,6 +131,9 @@ impl World {
                 if leads { Ok(()) } else { Err(format!("{} is not the leader", name(*to))) }
             }
             Action::Disk(action) => self.check_disk_action(*action),
+            Action::Tell(told) => {
+                told.message(self.protocol, self.cluster()).and_then(|_| awake(told.to))
+            }
             Action::Snapshot(node) => self.check_administered().and_then(|()| awake(*node)),
             Action::Request { .. } if self.protocol.profile().workload != Workload::Requests => {
                 Err(format!("{} does not take client requests", self.protocol.profile().title))

@@ -66,6 +66,20 @@ impl World {
         &self.environment.rules_off
     }
 
+    /// True if the nodes run a learner's own code.
+    pub fn has_code(&self) -> bool {
+        self.environment.code.is_some()
+    }
+
+    /// The time until each of a node's timers fires, by name. A timer that is not running is `none`.
+    pub fn timers_left(&self, node: NodeId) -> Value {
+        let left = |(place, pending): (usize, &Option<PendingTimer>)| {
+            let left = pending.map(|timer| Value::Duration(timer.due.saturating_sub(self.now)));
+            (self.protocol.timer(place).name.to_string(), left.unwrap_or(Value::None))
+        };
+        self.host(node).timers.iter().enumerate().map(left).collect()
+    }
+
     /// The present instant.
     pub fn now(&self) -> Micros {
         self.now
