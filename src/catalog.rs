@@ -1,5 +1,9 @@
 //! Everything that has a lab, by name: the protocols, and the services on top of them.
 
+pub(crate) mod custom;
+
+pub use custom::is_custom;
+
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::rule::Rule;
 use crate::protocols::{Fetched, Missing, PROTOCOLS, ProtocolEntry};
@@ -65,7 +69,7 @@ pub fn own_rules(protocol: &dyn AnyProtocol) -> Vec<&'static Rule> {
         .collect()
 }
 
-/// The protocol or the service with this name.
+/// The protocol or the service with this name. It also finds the protocols for a learner's own code, which are not listed.
 pub fn find_protocol(name: &str) -> Option<&'static ProtocolEntry> {
-    entries().find(|entry| entry.name == name)
+    entries().chain(&custom::ENTRIES).find(|entry| entry.name == name)
 }

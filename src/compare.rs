@@ -151,6 +151,7 @@ impl Comparison {
     /// Runs a comparison to its end. It reports every invalid line, or else the first line that cannot be performed.
     pub fn open(text: &str) -> Result<Comparison, Vec<Diagnostic>> {
         let scenario = parse(text)?;
+        crate::session::code::reject(&scenario, "a comparison").map_err(|error| vec![error])?;
         let columns = column::columns(&scenario).map_err(|error| vec![error])?;
         let mut opened = Vec::new();
         for column in columns {

@@ -6,6 +6,7 @@ pub(crate) mod branch_name;
 mod budget;
 pub mod causal_past;
 mod checks;
+pub mod code;
 pub mod command_outcome;
 pub mod consequences;
 pub mod cost;
@@ -32,6 +33,8 @@ mod simulation;
 pub mod space_time;
 pub(crate) mod stops;
 pub mod swarm_export;
+mod tell;
+pub(crate) mod trust;
 mod wait;
 pub mod watching;
 pub mod why;
@@ -50,6 +53,7 @@ use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::evaluate::Facts;
 use crate::scenario::phrase::LocalOption;
+use crate::scenario::section::{self, Section};
 use crate::scenario::statement::Statement;
 use crate::sim::action::Action;
 use crate::sim::event::Event;
@@ -102,12 +106,15 @@ pub struct Session {
     pub(super) budget: Budget,
     /// The lines that set the cluster up, for `to_scenario`.
     pub(super) set_up: String,
+    /// The nodes' code, which ends every exported scenario.
+    pub(super) section: Option<Section>,
 }
 
 impl Session {
     /// A new session with the same setup, at step 0.
     pub fn restarted(&self) -> Result<Session, String> {
-        Session::new(self.context.history.setup().clone(), self.set_up.clone())
+        let session = Session::new(self.context.history.setup().clone(), self.set_up.clone())?;
+        Ok(Session { section: self.section.clone(), ..session })
     }
 
     /// Sends a client's command to the current leader, if there is one.
@@ -128,6 +135,7 @@ impl Session {
             failed_checks: None,
             budget: Budget::default(),
             set_up,
+            section: None,
         })
     }
 }
@@ -410,12 +418,17 @@ impl Session {
     /// The history up to the present state, as a scenario that replays to the same fingerprint. Later steps are left
     /// out.
     pub fn to_scenario(&self) -> String {
+        self.with_section(&self.to_scenario_without_code())
+    }
+    /// Like [`Session::to_scenario`], without the nodes' code.
+    pub fn to_scenario_without_code(&self) -> String {
         export::scenario(&self.context.history, &self.set_up)
     }
     /// Like [`Session::to_scenario`], with an annotation added. Returns `None` if the current state is before the
     /// annotation.
     pub fn to_annotated_scenario(&self, annotation: &Annotation) -> Option<String> {
-        export::annotated(&self.context.history, &self.set_up, annotation)
+        let statements = export::annotated(&self.context.history, &self.set_up, annotation)?;
+        Some(self.with_section(&statements))
     }
 
     /// Records that the current history came from this text.
@@ -431,14 +444,22 @@ impl Session {
     /// The recorded text, followed by what was added since. Returns `None` if one of its branches was deleted or
     /// renamed.
     pub fn continued(&self, written: &Written) -> Option<String> {
-        export::continued(&self.context.history, written, true)
+        self.continued_to(written, true)
+    }
+
+    fn continued_to(&self, written: &Written, has_position: bool) -> Option<String> {
+        let statements = export::continued(&self.context.history, written, has_position)?;
+        Some(match written.section.as_str() {
+            "" => self.with_section(&statements),
+            own => section::join(&statements, own),
+        })
     }
 
     /// The whole history without the present step, in the words of `written` where possible.
     pub(crate) fn to_script(&self, written: Option<&Written>) -> String {
-        let history = &self.context.history;
-        let kept = written.and_then(|written| export::continued(history, written, false));
-        kept.unwrap_or_else(|| export::whole(history, &self.set_up, false))
+        let whole =
+            || self.with_section(&export::whole(&self.context.history, &self.set_up, false));
+        written.and_then(|written| self.continued_to(written, false)).unwrap_or_else(whole)
     }
 
     /// Adds a `seed` line to a text of this history that has none, because a new lab and a file default to different seeds.
@@ -453,17 +474,22 @@ impl Session {
 
     /// The history up to the present state as a block of a lesson.
     pub fn to_block(&self) -> String {
-        format!("```scenario\n{}```\n", self.to_scenario())
+        let text = self.to_scenario();
+        // A shorter fence could be closed by a line of the nodes' code.
+        let ticks =
+            text.lines().map(|line| line.trim().bytes().take_while(|it| *it == b'`').count());
+        let fence = "`".repeat(ticks.fold(2, usize::max) + 1);
+        section::join(&format!("{fence}scenario\n{text}"), &fence) + "\n"
     }
     /// The actions that lead to the current state, without the setup, as the solution of a lesson's goal.
     pub fn to_solution(&self) -> String {
-        let text = self.to_scenario();
+        let text = self.to_scenario_without_code();
         let moves = text.strip_prefix(&self.set_up).unwrap_or(&text);
         format!("solution = \"\"\"\n{moves}\"\"\"\n")
     }
     /// The whole history as a scenario: all branches to their ends, and then the current branch and the present step.
     pub fn to_whole_scenario(&self) -> String {
-        export::whole(&self.context.history, &self.set_up, true)
+        self.with_section(&export::whole(&self.context.history, &self.set_up, true))
     }
 }
 

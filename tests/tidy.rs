@@ -26,7 +26,7 @@ const LAYERS: Layers = &[
     &["fleet", "text", "bundle.rs"],
     &["scenario", "presets.rs"],
     &["services", "custom", "console", "language"],
-    &["catalog.rs"],
+    &["catalog"],
     &["session"],
     &["render"],
     &["compare", "exercise", "experiment", "find", "practice"],

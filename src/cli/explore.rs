@@ -226,6 +226,9 @@ impl Explorer {
         let session =
             run::end_of(input, limits).map_err(|failure| Failure::invalid(failure.message))?;
         let invalid = |why: String| Failure::invalid(format!("{}: {why}", input.name));
+        if session.world().has_code() {
+            return Err(invalid(quorarium::session::code::NO_SEARCH.to_string()));
+        }
         let theory = theory(session.protocol()).ok_or_else(|| {
             invalid(format!(
                 "cannot explore {}, because its clients have their own timers. Try `quorarium swarm` instead",

@@ -130,6 +130,9 @@ fn names(
         Some((_, machine)) => with_machine(&arguments.protocol, machine)?.name,
         None => &arguments.protocol,
     };
+    if quorarium::catalog::is_custom(name) {
+        return Err(format!("{name} runs your own code: use `quorarium test FILE` instead"));
+    }
     let Some(protocol) = find_protocol(name).and_then(ProtocolEntry::protocol) else {
         let known: Vec<&str> = entries().map(|entry| entry.name).chain([MULTI_RAFT]).collect();
         return Err(format!("unknown protocol \"{name}\": expected one of {}", known.join(", ")));

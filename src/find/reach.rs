@@ -156,6 +156,9 @@ impl Reach {
     /// Replays the query's scenario, and prepares the search.
     pub fn new(query: &Query) -> Result<Reach, String> {
         let mut session = open_scenario(&query.scenario).map_err(|error| error.sentence())?.session;
+        if session.world().has_code() {
+            return Err(crate::session::code::NO_SEARCH.to_string());
+        }
         if session.fingerprint() != query.fingerprint {
             return Err("the run does not replay to the same state".to_string());
         }

@@ -30,6 +30,7 @@ impl Solution {
     /// Reads a file.
     pub fn read(text: &str) -> Result<Solution, Diagnostic> {
         let text = normalize(text);
+        let text = crate::scenario::section::split(&text).0;
         let lines = (1..).zip(text.lines().map(first_word));
         let names = lines.filter(|(_, (word, _))| word == AnnotationKind::Lesson.word());
         let (line, (_, name)) = names.last().ok_or_else(|| {

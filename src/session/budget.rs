@@ -17,6 +17,9 @@ const IN_FLIGHT: usize = 100;
 /// An event also costs one more step for a load of this size, because every checkpoint copies the load.
 const LOAD: usize = 1_000;
 
+/// Under a shared limit, an event costs this many steps if the nodes run a learner's code, which is that much slower.
+const CODE_COST: u64 = 10;
+
 /// The number of steps that are left. An event costs one, and so does each comparison that is checked after it.
 pub struct Budget {
     /// `None` once the budget has been exceeded.
@@ -79,7 +82,8 @@ impl Session {
             self.checks.watchers().iter().map(|(_, condition)| weight(condition)).sum();
         let goals = self.checks.goals_reached().filter(|is_reached| !is_reached).count();
         let in_flight = self.world().in_flight().len() / IN_FLIGHT;
-        self.spend(1 + watched + (goals + in_flight + self.world().load_size() / LOAD) as u64)
+        let own = if self.budget.is_shared && self.world().has_code() { CODE_COST } else { 1 };
+        self.spend(own + watched + (goals + in_flight + self.world().load_size() / LOAD) as u64)
     }
 
     /// Spends some steps. On an error, the caller must not do the work.

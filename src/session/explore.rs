@@ -13,6 +13,7 @@ use super::swarm_export::moves;
 use crate::protocol::rule::Rule;
 use crate::scenario::condition::{Condition, Expr};
 use crate::scenario::phrase::CheckVerb;
+use crate::scenario::vocabulary::TIMER;
 use crate::sim::action::Action;
 use crate::sim::explore::Watch;
 use crate::sim::world::World;
@@ -133,7 +134,8 @@ impl Session {
 fn untracked<'c>(world: &World, condition: &'c Condition) -> Option<&'c Expr> {
     let protocol = world.protocol();
     let is_timer = |name: &str| {
-        (0..protocol.timer_count()).any(|at| protocol.timer(at).variable == Some(name))
+        name == TIMER
+            || (0..protocol.timer_count()).any(|at| protocol.timer(at).variable == Some(name))
     };
     let of_term = |term: &'c Expr| match term {
         Expr::Count(counted) => untracked(world, counted),

@@ -10,6 +10,7 @@ use crate::scenario::command::CommandText;
 use crate::scenario::number::Rate;
 use crate::scenario::parse::{first_word, parse_statement};
 use crate::scenario::phrase::{Joins, Link, LinkEnd, LocalOption, MessageVerb, NodeVerb, Selector};
+use crate::scenario::section;
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::word::{Mode, Switch, Word};
 use crate::sim::action::{Action, oracle_recipients};
@@ -37,7 +38,10 @@ pub fn annotated(history: &History, set_up: &str, annotation: &Annotation) -> Op
 
 /// A text, and how much of a history it tells.
 pub struct Written {
+    /// The text before its section.
     text: String,
+    /// The section, which has to stay at the end.
+    pub(super) section: String,
     /// The name of each branch, its end, and the number of its annotations.
     branches: Vec<(String, HistoryPoint, usize)>,
     /// The branch at whose end the text ends; none if it ends in the past.
@@ -48,8 +52,10 @@ impl Written {
     /// The text that a history has just come from.
     pub(super) fn new(history: &History, text: &str) -> Written {
         let branches = history.branches().iter();
+        let (text, section) = section::split(text);
         Written {
             text: text.to_string(),
+            section: section.to_string(),
             branches: branches.map(|it| (it.name.clone(), it.ends(), it.remarks().len())).collect(),
             line: (!history.is_in_the_past()).then(|| history.current()),
         }
@@ -61,7 +67,7 @@ impl Written {
     }
 }
 
-/// A text with what was added to its history since; none if a branch of it was deleted or renamed.
+/// A text's statements with what was added to its history since; none if a branch of it was deleted or renamed.
 pub fn continued(history: &History, written: &Written, has_position: bool) -> Option<String> {
     if written.is_all(history) {
         return Some(written.text.clone());
@@ -91,7 +97,8 @@ pub fn whole(history: &History, set_up: &str, has_position: bool) -> String {
 
 /// The text with a `seed` line after its `cluster` line, unless it already has one.
 pub fn with_seed(text: String, seed: u32) -> String {
-    let lines = normalize(&text);
+    let normalized = normalize(&text);
+    let (lines, section) = section::split(&normalized);
     if lines.lines().any(|line| first_word(line).0.starts_with("seed")) {
         return text;
     }
@@ -102,7 +109,7 @@ pub fn with_seed(text: String, seed: u32) -> String {
             let _ = writeln!(seeded, "{}", Statement::Seed(seed));
         }
     }
-    seeded
+    seeded + section
 }
 
 /// Writes the rest of the branches that have cursors, and all others.
@@ -369,6 +376,7 @@ pub fn statement(
         },
         Action::Admin { request, started, .. } => admin(cluster, request, started),
         Action::Disk(action) => Statement::Disk(super::recovery::statement(cluster, *action)),
+        Action::Tell(told) => super::tell::statement(cluster, told),
         Action::Snapshot(node) => verb(NodeVerb::Snapshot, node),
         // The node that a client asks again follows from the state of the world.
         Action::Retry { client, .. } => Statement::Retry(Word::new(client.to_string())),

@@ -2,6 +2,7 @@
 
 use super::InvariantStatus;
 use super::resolve::client_of;
+use crate::custom;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::{Operation, Reply};
 use crate::protocol::domain::Domain;
@@ -10,7 +11,7 @@ use crate::protocol::recovery::DURABILITY;
 use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
 use crate::scenario::evaluate::Facts;
-use crate::scenario::vocabulary::{HEARD, ROLE_ALIASES};
+use crate::scenario::vocabulary::{HEARD, ROLE_ALIASES, TIMER};
 use crate::scenario::word::unknown;
 use crate::sim::history::History;
 use crate::sim::linearize::{self, Verdict};
@@ -80,7 +81,7 @@ impl Context {
     }
 }
 
-/// The variable names of a protocol never change, so they are gathered once: those of every node, each once.
+/// The variable names of every node, each once. Only a learner's code changes them during a run.
 fn variable_names(world: &World) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
     for shown in world.cluster().nodes().flat_map(|node| world.variables(node)) {
@@ -123,7 +124,16 @@ impl<T: Observed> Facts for T {
     }
 
     fn variable(&self, node: usize, name: &str) -> Option<Value> {
-        self.world().variable(id(node), name)
+        let world = self.world();
+        if name == TIMER {
+            return Some(world.timers_left(id(node)));
+        }
+        world.variable(id(node), name).or_else(|| world.has_code().then_some(Value::None))
+    }
+
+    /// A learner's code may add a variable at any step.
+    fn allows_unlisted(&self, name: &str) -> bool {
+        name == TIMER || self.world().has_code()
     }
 
     /// The indexes of a log stay as they are when a snapshot takes the place of its beginning.
@@ -135,7 +145,10 @@ impl<T: Observed> Facts for T {
     }
 
     fn variable_names(&self) -> Vec<String> {
-        self.known_variables().to_vec()
+        match self.world().has_code() {
+            true => variable_names(self.world()),
+            false => self.known_variables().to_vec(),
+        }
     }
 
     fn global(&self, name: &str) -> Option<Value> {
@@ -178,6 +191,9 @@ impl<T: Observed> Facts for T {
         let invariants =
             || protocol.invariants().iter().map(|it| it.name).chain(durability).collect();
         Some(match name {
+            // Such code names its own roles.
+            "role" if protocol.profile().name == custom::ANY => return None,
+            "leader" if self.world().has_code() => Domain::Node,
             "role" => {
                 let mut roles = roles(protocol.profile());
                 for program in cluster.nodes().filter_map(|node| cluster.program(node)) {

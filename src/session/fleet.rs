@@ -86,6 +86,7 @@ pub struct FleetSession {
 impl FleetSession {
     /// Opens a session from the set-up lines of a scenario.
     pub fn open(scenario: &Scenario, watched: Option<RangeId>) -> Result<FleetSession, Diagnostic> {
+        super::code::reject(scenario, "Multi-Raft")?;
         let (fleet, set_up) = setup::read(scenario, watched)?;
         Ok(FleetSession {
             fleet,

@@ -57,11 +57,14 @@ fn complete(
     Ok((GivenState { stated, disks }, reason))
 }
 
-/// Checks that no invariant is violated from the start.
+/// Checks that no invariant is violated from the start. If the nodes run a learner's code, a violation may be its fault, so the
+/// run begins and shows it.
 pub(super) fn check_invariants(world: &World, lines: &[GivenLine]) -> Result<(), Diagnostic> {
     match world.breaches().first() {
         Some(Breach { invariant, because, .. })
-            if world.rules_off().is_empty() && world.cluster().quorums_intersect() =>
+            if !world.has_code()
+                && world.rules_off().is_empty()
+                && world.cluster().quorums_intersect() =>
         {
             Err(contradiction(&format!("{because} No run can violate {invariant}"), lines))
         }

@@ -5,7 +5,7 @@ use super::checks::Watched;
 use super::facts::Context;
 use super::resolve::node;
 use super::wait::Wait;
-use super::{branch_name, recovery, resolve, setup};
+use super::{branch_name, recovery, resolve, setup, tell};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::membership::{AdminRequest, JoinAs};
 use crate::scenario::command::CommandText;
@@ -161,6 +161,9 @@ impl Session {
                 self.act(action)
             }
             Statement::Disk(disk) => self.act(Action::Disk(recovery::action(self.world(), disk)?)),
+            Statement::Tell { to, from, kind, fields } => {
+                self.act(tell::action(self.world(), [to, from, kind], fields)?)
+            }
             Statement::Fleet(..) | Statement::In { .. } => Err(Diagnostic::invalid(setup::A_FLEET)),
             other => unreachable!("{other} is not an action"),
         }

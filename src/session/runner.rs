@@ -120,8 +120,10 @@ fn play_limited(text: &str, limit: impl FnOnce(&mut Session), on_step: Option<On
     limit(&mut session);
     let mut runner = Runner { session, told: 0, on_step, may_break: false };
     let mut statements = setup::after_setup(&scenario);
-    let outcome =
-        statements.try_for_each(|(line, it)| runner.play(it).map_err(|error| error.on_line(line)));
+    let outcome = statements
+        .try_for_each(|(line, it)| runner.play(it).map_err(|error| error.on_line(line)))
+        // The nodes' own code can fail as they start, even if no statement follows.
+        .and_then(|()| if scenario.section.is_some() { runner.check_invariants() } else { Ok(()) });
     runner.tell();
     Played { errors: outcome.err().into_iter().collect(), session: Some(runner.session) }
 }

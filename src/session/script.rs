@@ -9,6 +9,7 @@ use super::open::{OpenedScenario, open_observed};
 use super::stops::{Stop, group};
 use crate::protocol::time::Micros;
 use crate::scenario::parse::LINE_MAX;
+use crate::scenario::section;
 use crate::scenario::statement::{AnnotationKind, Statement};
 use crate::scenario::word::Word;
 use crate::sim::history::HistoryPoint;
@@ -18,6 +19,8 @@ use std::ops::Range;
 /// A scenario's text and its run, seen from one step of one branch.
 pub(crate) struct Script {
     lines: Vec<String>,
+    /// The section at the end of the text, which no edit changes.
+    section: String,
     performed: Vec<Performed>,
     /// The session is at `place`.
     opened: OpenedScenario,
@@ -53,8 +56,11 @@ impl Script {
         let end = Bookmark::of(&opened.session);
         let at = opened.session.context.history.is_in_the_past().then_some(end.step);
         opened.session.perform(&place.statement()).ok()?;
+        let text = normalize(text);
+        let (statements, section) = section::split(&text);
         Some(Script {
-            lines: normalize(text).lines().map(str::to_string).collect(),
+            lines: statements.lines().map(str::to_string).collect(),
+            section: section.to_string(),
             performed,
             opened,
             place: place.clone(),
@@ -188,14 +194,18 @@ impl Script {
     /// The text with new lines in place of a stop's note, and without its asides.
     fn with_lines_of(&self, stop: &Stop<usize>, new: &[String]) -> String {
         let kept = self.lines.iter().enumerate().filter(|(index, _)| !stop.asides.contains(index));
-        joined(kept.flat_map(|(index, line)| match index == stop.note {
+        self.joined(kept.flat_map(|(index, line)| match index == stop.note {
             true => new,
             false => std::slice::from_ref(line),
         }))
     }
 
     fn replaced(&self, range: Range<usize>, new: Vec<String>) -> String {
-        joined(self.lines[..range.start].iter().chain(&new).chain(&self.lines[range.end..]))
+        self.joined(self.lines[..range.start].iter().chain(&new).chain(&self.lines[range.end..]))
+    }
+
+    fn joined<'l>(&self, lines: impl Iterator<Item = &'l String>) -> String {
+        lines.fold(String::new(), |text, line| text + line + "\n") + &self.section
     }
 }
 
@@ -213,10 +223,6 @@ impl Session {
                     && steps.into_iter().all(|step| ours.record(step) == theirs.record(step))
             })
     }
-}
-
-fn joined<'l>(lines: impl Iterator<Item = &'l String>) -> String {
-    lines.fold(String::new(), |text, line| text + line + "\n")
 }
 
 /// The line for an annotation, or `None` if the text is blank. Line breaks become spaces, so a text cannot add statements.

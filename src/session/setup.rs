@@ -2,13 +2,15 @@
 
 mod members;
 
-use super::Session;
 use super::facts::unknown_among;
 pub use super::given::give;
 use super::given::{self, GivenLine};
 use super::resolve::{locals, node};
+use super::{Session, code};
 use crate::catalog::{SERVICES, entries, find_protocol};
+use crate::custom;
 use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::code::SharedCode;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::options::{OptionSpec, Settings};
 use crate::protocol::rule::Rule;
@@ -37,9 +39,27 @@ impl Session {
     /// An error carries its line.
     pub fn open(scenario: &Scenario) -> Result<Session, Diagnostic> {
         let (line, cluster) = cluster_line(scenario)?;
-        let protocol = protocol(scenario, line, &cluster.protocol)?;
+        let entry = entry(scenario, line, &cluster.protocol)?;
+        if let Some((protocol, code)) = code::compile(scenario, line, entry.name)? {
+            let session = Session::open_as(scenario, protocol, Some(code))?;
+            return Ok(Session { section: scenario.section.clone(), ..session });
+        }
+        let missing = || {
+            let message = format!("the code for {} has not been loaded yet", entry.title);
+            cluster.protocol.error(message).on_line(line)
+        };
+        Session::open_as(scenario, entry.protocol().ok_or_else(missing)?, None)
+    }
+
+    /// Opens a session once its protocol is known.
+    pub(super) fn open_as(
+        scenario: &Scenario,
+        protocol: &'static dyn AnyProtocol,
+        code: Option<SharedCode>,
+    ) -> Result<Session, Diagnostic> {
+        let (line, cluster) = cluster_line(scenario)?;
         let members = members::nodes(protocol, cluster).map_err(|error| error.on_line(line))?;
-        let mut setup = Setup::new(protocol, members);
+        let mut setup = Setup { code, ..Setup::new(protocol, members) };
         for (line, statement) in set_up(scenario) {
             if let Statement::Kubernetes(counts) = statement {
                 setup.components =
@@ -91,7 +111,7 @@ impl Session {
 }
 
 /// The line that names the protocol and the nodes.
-fn cluster_line(scenario: &Scenario) -> Result<(u32, &phrase::ClusterSpec), Diagnostic> {
+pub(super) fn cluster_line(scenario: &Scenario) -> Result<(u32, &phrase::ClusterSpec), Diagnostic> {
     scenario.cluster().ok_or_else(|| match scenario.comparison() {
         Some(line) => {
             let message = "this is a comparison: run it with `quorarium compare`, or open it on the Compare page (#/compare)";
@@ -106,28 +126,27 @@ fn cluster_line(scenario: &Scenario) -> Result<(u32, &phrase::ClusterSpec), Diag
 }
 
 /// The protocol with the name on this line, or the service that the scenario runs on it.
-fn protocol(
+pub(super) fn entry(
     scenario: &Scenario,
     line: u32,
     name: &Word,
-) -> Result<&'static dyn AnyProtocol, Diagnostic> {
+) -> Result<&'static ProtocolEntry, Diagnostic> {
     if scenario.is_fleet() {
         return Err(name.error(A_FLEET).on_line(line));
     }
     let Some(named) = find_protocol(&name.text) else {
         let names: Vec<&str> =
             entries().map(|entry| entry.name).chain([phrase::MULTI_RAFT]).collect();
+        // The protocols for a learner's own code are not offered, unless the scenario has such code.
+        let names =
+            if scenario.section.is_some() { vec![custom::RAFT, custom::ANY] } else { names };
         return Err(name.error(unknown("protocol", &name.text, &names)).on_line(line));
     };
-    let entry = match set_up(scenario).filter_map(|(line, it)| Some((line, it.machine()?))).last() {
+    match set_up(scenario).filter_map(|(line, it)| Some((line, it.machine()?))).last() {
         Some((line, machine)) => with_machine(named.on.unwrap_or(named.name), &machine.text)
-            .map_err(|message| machine.error(message).on_line(line))?,
-        None => named,
-    };
-    let missing = || {
-        name.error(format!("the code for {} has not been loaded yet", entry.title)).on_line(line)
-    };
-    entry.protocol().ok_or_else(missing)
+            .map_err(|message| machine.error(message).on_line(line)),
+        None => Ok(named),
+    }
 }
 
 /// What runs if a protocol drives this machine.

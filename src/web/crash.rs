@@ -61,9 +61,10 @@ pub fn report(notes: &Notes, step: u64, message: &str) -> String {
         "" => String::new(),
         action => format!("# then: {action}\n"),
     };
-    let (lines, scenario) = (message.replace('\n', "\n# "), notes.scenario.trim_end());
+    let (scenario, section) = crate::scenario::section::split(&notes.scenario);
+    let (lines, scenario) = (message.replace('\n', "\n# "), scenario.trim_end());
     format!(
         "# quorarium {version}: internal error at step {step}\n# {lines}\n\n{scenario}\n\
-         {action}# then run to step {step}\n"
+         {action}# then run to step {step}\n{section}"
     )
 }
