@@ -14,6 +14,7 @@ mod usage;
 pub mod values;
 mod words;
 
+use crate::scenario::section;
 use values::Values;
 
 /// The questions that the editor asks about a text. All offsets are in bytes.
@@ -25,11 +26,17 @@ pub struct Language {
     pub complete: fn(text: &str, before: &str, values: &Values) -> Completions,
     /// Explains the statement on a line.
     pub help: fn(line: &str) -> Option<Help>,
+    /// The number of the last line that is in this language, counted from 1. Any lines after it are plain text.
+    pub last_line: fn(text: &str) -> usize,
 }
 
 /// The scenario language, which includes comparisons, experiments and Multi-Raft.
-pub const SCENARIOS: Language =
-    Language { highlight: highlight::line, complete: complete::at, help: usage::help };
+pub const SCENARIOS: Language = Language {
+    highlight: highlight::line,
+    complete: complete::at,
+    help: usage::help,
+    last_line: |text| section::split(text).0.matches('\n').count() + 1,
+};
 
 /// A part of a line with its style, which is one of the `tok-` classes in the editor's theme.
 #[derive(Debug, PartialEq)]

@@ -11,8 +11,22 @@ import { Decoration, EditorView, keymap, showPanel, tooltips } from "@codemirror
 import { element, withCode } from "./dom.js";
 
 /** @import { Completion, CompletionContext } from "@codemirror/autocomplete" */
-/** @import { EditorState } from "@codemirror/state" */
+/** @import { EditorState, Text } from "@codemirror/state" */
 /** @import { Language, Settings } from "./types.js" */
+
+/** @type {WeakMap<Text, number>} */
+const lastLines = new WeakMap();
+
+/**
+ * The last line that is in the language. The page reads the whole text to find it, so it is asked once per version of the text.
+ * @param {Language} language
+ * @param {Text} doc
+ */
+function lastLine(language, doc) {
+  const last = lastLines.get(doc) ?? language.lastLine(doc.toString());
+  lastLines.set(doc, last);
+  return last;
+}
 
 /** @param {Language} language */
 export function highlighting(language) {
@@ -20,6 +34,7 @@ export function highlighting(language) {
     const spans = /** @type {RangeSetBuilder<Decoration>} */ (new RangeSetBuilder());
     for (let at = viewport.from; at < viewport.to; ) {
       const line = state.doc.lineAt(at);
+      if (line.number > lastLine(language, state.doc)) break;
       for (const { from, to, style } of language.highlight(line.text)) {
         spans.add(line.from + from, line.from + to, Decoration.mark({ class: `tok-${style}` }));
       }
@@ -48,7 +63,7 @@ export function completion(language, settings) {
   function source({ state, pos, explicit }) {
     const line = state.doc.lineAt(pos);
     const before = line.text.slice(0, pos - line.from);
-    if (!explicit && !before.trim()) return null;
+    if ((!explicit && !before.trim()) || line.number > lastLine(language, state.doc)) return null;
     const { from, options } = language.complete(state.doc.toString(), before);
     typed = before.slice(from);
     return {
@@ -120,7 +135,8 @@ export function helpPanel(language, settings) {
   dom.id = "help";
   /** @param {EditorState} state */
   function show(state) {
-    const help = language.help(state.doc.lineAt(state.selection.main.head).text);
+    const line = Math.min(state.doc.lineAt(state.selection.main.head).number, lastLine(language, state.doc));
+    const help = language.help(state.doc.line(line).text);
     const parts = help ? [element("b", "", help.usage), " ", ...withCode(help.text)] : withCode(settings.helpHint);
     dom.replaceChildren(...parts);
     dom.title = dom.textContent ?? "";

@@ -27,6 +27,7 @@
  * @property {(line: string) => Span[]} highlight
  * @property {(text: string, before: string) => Completions} complete `before` is the cursor's line up to the cursor.
  * @property {(line: string) => Help | undefined} help
+ * @property {(text: string) => number} lastLine The number of the last line in this language. Any lines after it are plain text.
  */
 
 /**

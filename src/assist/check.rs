@@ -4,7 +4,9 @@ use crate::experiment::Experiment;
 use crate::language::tr;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
+use crate::scenario::section;
 use crate::session::open::open_within;
+use crate::session::trust;
 use crate::text::normalize;
 use std::cell::Cell;
 
@@ -28,7 +30,11 @@ pub fn is_error(problem: &Diagnostic) -> bool {
 
 /// The [`Check`] for a scenario of the lab. It runs the scenario, so it also finds unknown nodes and impossible actions.
 /// The lab runs the text after every pause in typing, so a run that would freeze the page is an error too.
+/// If the reader has not agreed to run the scenario's code, only the syntax of its statements is checked.
 pub fn scenario(text: &str) -> Vec<Diagnostic> {
+    if trust::withheld(text).is_some() {
+        return all_errors(text, |_| Vec::new());
+    }
     let is_spent = Cell::new(false);
     all_errors(text, |text| {
         let mut opened = match (!is_spent.get()).then(|| open_within(text, Some(STEPS_MAX))) {
@@ -58,10 +64,11 @@ pub fn experiment(text: &str) -> Vec<Diagnostic> {
 /// Collects the errors that `open` reports, and opens the text again without the bad lines until no more errors appear.
 pub fn all_errors(text: &str, open: impl Fn(&str) -> Vec<Diagnostic>) -> Vec<Diagnostic> {
     let text = normalize(text);
-    let mut lines: Vec<&str> = text.lines().collect();
+    let (statements, section) = section::split(&text);
+    let mut lines: Vec<&str> = statements.lines().collect();
     let mut found: Vec<Diagnostic> = Vec::new();
     for round in 0..ROUNDS_MAX {
-        let rest = lines.join("\n");
+        let rest = lines.iter().fold(String::new(), |text, line| text + line + "\n") + section;
         let problems = parse(&rest).err().unwrap_or_else(|| open(&rest));
         let mut can_continue = problems.iter().any(is_error);
         for problem in problems {

@@ -3,7 +3,7 @@
 use super::Completion;
 use super::usage::first_sentence;
 use super::values::Values;
-use crate::catalog::find_protocol;
+use crate::catalog::{find_protocol, is_custom};
 use crate::fleet;
 use crate::language::lookup;
 use crate::protocol::domain::Domain;
@@ -12,6 +12,7 @@ use crate::protocol::options::OptionSpec;
 use crate::protocol::rule::Rule;
 use crate::scenario::parse::{first_word, parse};
 use crate::scenario::phrase::MULTI_RAFT;
+use crate::scenario::section;
 use crate::scenario::statement::MACHINE;
 use crate::scenario::vocabulary::{HEARD, Introduced};
 use crate::session::Session;
@@ -24,6 +25,7 @@ pub(super) struct Words<'a> {
     /// The text's clusters before their first step. A comparison has several, and Multi-Raft has none.
     sessions: Vec<Session>,
     is_fleet: bool,
+    is_custom: bool,
     added_nodes: Vec<String>,
     /// The client of each `request` line.
     clients: Vec<String>,
@@ -32,6 +34,7 @@ pub(super) struct Words<'a> {
 impl<'a> Words<'a> {
     /// Reads only the lines that define the cluster, so that errors elsewhere do not affect completion.
     pub fn of(text: &str, values: &'a Values) -> Words<'a> {
+        let (text, section) = section::split(text);
         let lines: Vec<(String, &str)> = text.lines().map(first_word).collect();
         let (mut clusters, mut services) = (Vec::new(), String::new());
         for (verb, rest) in &lines {
@@ -41,7 +44,7 @@ impl<'a> Words<'a> {
                 _ => {}
             }
         }
-        let open = |text: String| Session::open(&parse(&text).ok()?).ok();
+        let open = |text: String| Session::open(&parse(&section::join(&text, section)).ok()?).ok();
         let session = |cluster: &&str| {
             open(format!("cluster {cluster}\n{services}"))
                 .or_else(|| open(format!("cluster {cluster}")))
@@ -55,6 +58,7 @@ impl<'a> Words<'a> {
             clients: lines.iter().filter(|it| it.0 == "request").map(|it| client(it.1)).collect(),
             sessions: clusters.iter().filter_map(session).collect(),
             is_fleet: clusters.iter().any(|cluster| first_word(cluster).0 == MULTI_RAFT),
+            is_custom: clusters.iter().any(|cluster| is_custom(&first_word(cluster).0)),
             added_nodes: Introduced::by(text).nodes,
             verbs: lines.into_iter().map(|(verb, _)| verb).collect(),
         }
@@ -65,6 +69,8 @@ impl<'a> Words<'a> {
         let has = |verb: &str| self.verbs.iter().any(|it| it == verb);
         match group {
             "Multi-Raft" => self.is_fleet,
+            "Your own code" => self.is_custom,
+            "Administration" => !self.is_custom,
             "Comparisons" => !has("cluster"),
             "Experiments" => has("vary") || has("measure") || !(has("cluster") || has("compare")),
             _ => true,

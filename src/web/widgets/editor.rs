@@ -11,6 +11,7 @@ use crate::assist::values::Values;
 use crate::language::tr;
 use crate::link::few;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::session::trust;
 use crate::web::browser::lazy::load_protocols;
 use crate::web::browser::{self, files};
 use field::Field;
@@ -278,8 +279,12 @@ impl Component for Editor {
                     Some(Timeout::new(PAUSE_MS, move || link.send_message(Message::Paused)));
                 self.store(props);
             }
-            Message::Paused => self.check(ctx, props.is_live && self.is_draft()),
-            Message::Run => self.check(ctx, true),
+            // The code in a stored draft may run only once the reader edits the draft or presses Run.
+            Message::Paused | Message::Run => {
+                trust::grant_scenario(&self.shown);
+                let is_asked = matches!(message, Message::Run);
+                self.check(ctx, is_asked || (props.is_live && self.is_draft()));
+            }
             Message::Discard => {
                 // The button is about to disappear.
                 browser::focus("#text");

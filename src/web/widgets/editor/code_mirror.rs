@@ -128,6 +128,7 @@ impl CodeMirror {
                 to_js(&Completions { from: units(&before, found.from), options: found.options })
             }),
         );
+        define("lastLine", Box::new(move |text, _| to_js(&((language.last_line)(&text) as u32))));
         define("help", Box::new(move |line, _| to_js(&(language.help)(&line))));
         let events =
             [("edited", Message::Edited as fn(String) -> Message), ("run", |_| Message::Run)];

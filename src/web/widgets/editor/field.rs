@@ -79,6 +79,7 @@ impl Field {
 }
 
 fn note_lines(text: &str) -> Vec<u32> {
+    let (text, _) = crate::scenario::section::split(text);
     let notes = (1..).zip(text.lines()).filter(|(_, line)| first_word(line).0 == "note");
     notes.map(|(number, _)| number).collect()
 }
