@@ -52,6 +52,8 @@ names! {
         Partition = "partition",
         /// The messages in flight.
         Messages = "messages",
+        /// The code that the nodes run, or that a scenario asks to run.
+        Code = "code",
     }
 }
 

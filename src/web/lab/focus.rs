@@ -1,7 +1,7 @@
 //! Manages keyboard focus. The focus follows the selection, enters a sheet or panel that opens, and returns when it closes.
 
 use super::state::LabState;
-use crate::web::action::UiAction;
+use crate::web::action::{Sheet, UiAction};
 use crate::web::browser;
 use crate::web::widgets::sheet::{follow_opener, follow_sheet};
 
@@ -52,7 +52,10 @@ impl Focus {
         let is_gone = |held: &String| browser::find(held).is_none();
         self.stay_on_stage(self.held.as_ref().is_some_and(is_gone) && browser::has_lost_focus());
         let had_sheet = self.sheet_from.is_some();
-        self.sheet_from = follow_sheet(options.sheet, self.sheet_from.take());
+        // An embed that asks for consent as it loads must not take the focus from the page around it.
+        let is_unasked = state.sharing.is_embedded && state.sharing.withheld.is_some();
+        let sheet = options.sheet.filter(|sheet| !(is_unasked && *sheet == Sheet::Code));
+        self.sheet_from = follow_sheet(sheet, self.sheet_from.take());
         self.stay_on_stage(had_sheet && options.sheet.is_none() && browser::has_lost_focus());
         let panel = match options.panel {
             // The focus stays put if the pointer opened the panel or selected another target.

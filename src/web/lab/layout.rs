@@ -12,7 +12,7 @@ use super::{console, sheets, views, words};
 use crate::language::tr;
 use crate::link::View;
 use crate::render::{Shape, stage};
-use crate::web::action::{CommonTask, UiAction};
+use crate::web::action::{CommonTask, Sheet, UiAction};
 use crate::web::lab::state::LabState;
 use crate::web::player::header::header;
 use crate::web::widgets::icon::{self, icon};
@@ -211,12 +211,17 @@ impl LabParts<'_> {
                 <button type="button" class="btn" data-do="bring-back">{ tr!("Restore run") }</button>
             }
         };
+        let review = html! { <button type="button" class="btn" data-do="sheet code">{ tr!("Show code") }</button> };
         html! {
             <>
                 if sharing.is_opening {
                     <p class="waiting" aria-busy="true">{ tr!("Loading the scenario…") }</p>
                 }
-                { notice(&sharing.notice, restore, CommonTask::Dismiss.into()) }
+                if sharing.withheld.is_none() {
+                    { notice(&sharing.notice, restore, CommonTask::Dismiss.into()) }
+                } else if self.state.view_options.sheet != Some(Sheet::Code) {
+                    { notice(tr!("The scenario is not open yet, because it contains code."), review, CommonTask::Dismiss.into()) }
+                }
             </>
         }
     }

@@ -4,6 +4,7 @@
 
 pub mod address;
 pub mod branch_edits;
+mod consent;
 mod opening;
 pub mod search;
 
@@ -17,6 +18,7 @@ use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use address::Address;
 use branch_edits::BranchEdits;
+pub(crate) use consent::Withheld;
 pub use opening::{Origin, ScenarioText};
 use search::Search;
 
@@ -36,6 +38,8 @@ commands! {
         UndoDelete = "undo",
         Branch(name: String) = "branch",
         Compare(branches: String) = "compare",
+        /// Opens the scenario whose code is waiting for the reader's consent.
+        RunCode = "run-code",
     }
 }
 
@@ -54,6 +58,8 @@ pub struct Sharing {
     pub origin: Option<Origin>,
     /// Whether a scenario is still loading.
     pub is_opening: bool,
+    /// The scenario that opens once the reader agrees to run its code.
+    pub(crate) withheld: Option<Withheld>,
     /// The most recently followed link. Downloads that finish for earlier links are ignored.
     pub followed: Option<Link>,
     /// The notice about what was opened.
@@ -145,6 +151,7 @@ impl LabState {
             CommonTask::Search(words) => self.sharing.search.find(&self.run, &words),
             CommonTask::Dismiss => {
                 self.sharing.notice.clear();
+                self.sharing.withheld = None;
                 BrowserEffect::Nothing
             }
         }
@@ -163,6 +170,7 @@ impl LabState {
             LabTask::StartRenaming(branch) => self.sharing.branches.renaming = branch.parse().ok(),
             LabTask::Rename(branch, name) => self.rename(branch, &name),
             LabTask::Delete(branch) => return self.delete(branch),
+            LabTask::RunCode => self.run_withheld(),
             LabTask::UndoDelete => self.undo_delete(),
             LabTask::Branch(name) => {
                 let (name, at) = (Word::new(name.trim()), self.run.step());

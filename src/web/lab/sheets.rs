@@ -3,6 +3,7 @@
 mod about;
 mod branches;
 mod cluster;
+mod code;
 mod compare;
 mod invariants;
 mod messages;
@@ -47,6 +48,7 @@ fn sheet(state: &LabState) -> Html {
             (tr!("Search"), search(&state.sharing.search.query, Some(search::events(state))))
         }
         Sheet::Labs | Sheet::Language | Sheet::Menu => menu(sheet, state.view_options.can_present),
+        Sheet::Code => code::code(state),
         Sheet::Editor => return Html::default(),
     };
     frame(sheet, title, body, &state.sharing.outcome)

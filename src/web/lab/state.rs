@@ -8,15 +8,17 @@ use super::run::LabRun;
 use super::sharing::Sharing;
 use super::story::Story;
 use super::view_options::{Panel, Spacing, ViewOptions};
+use crate::catalog::{custom, is_custom};
 use crate::language::tr;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
 use crate::protocol::time::Micros;
 use crate::render::target::Target;
 use crate::scenario::parse::parse;
+use crate::scenario::section::SectionKind;
 use crate::scenario::statement::Statement;
-use crate::session::Session;
 use crate::session::scene::Scene;
+use crate::session::{Session, trust};
 use crate::sim::event::EventKind;
 use crate::sim::world::Setup;
 use crate::web::action::{Sheet, UiAction};
@@ -53,11 +55,15 @@ pub struct LabState {
     pub(super) explorer: Explorer,
 }
 
-/// The set-up lines of a new lab.
+/// The set-up lines of a new lab, followed by a skeleton of a node if the protocol runs the reader's own code.
 pub fn fresh_text(protocol: &str, seed: u32, options: &[(&str, &str)]) -> String {
     let mut text = format!("cluster {protocol} {SIZE}\nseed {seed}\n");
     for (name, value) in options {
         text = format!("{text}set {name} {value}\n");
+    }
+    if let Some(runtime) = custom::runtime().filter(|_| is_custom(protocol)) {
+        trust::grant(runtime.skeleton);
+        text = format!("{text}{}\n{}", SectionKind::Code, runtime.skeleton);
     }
     text
 }
@@ -76,11 +82,14 @@ impl LabState {
         seed: u32,
         options: &[(&str, &str)],
     ) -> Result<LabState, String> {
+        let text = fresh_text(protocol.profile().name, seed, options);
+        if is_custom(protocol.profile().name) {
+            return open_session(&text).map(LabState::new);
+        }
         let mut setup = Setup::new(protocol, protocol.cluster(SIZE));
         setup.seed = seed;
         setup.options =
             options.iter().map(|(name, value)| ((*name).into(), (*value).into())).collect();
-        let text = fresh_text(protocol.profile().name, seed, options);
         Ok(LabState::new(Session::new(setup, text)?))
     }
 
@@ -213,6 +222,7 @@ impl LabState {
                 }
             }
             UiAction::Story(command) => self.story.queue.push(command),
+            UiAction::Explore(_) if run.session().world().has_code() => {}
             UiAction::Explore(command) => self.explorer.queue.push(command),
             UiAction::Keys(are_on) => options.has_keys = are_on,
             // While a story is open, every way to present starts from its beginning.
@@ -334,7 +344,7 @@ impl LabState {
             |known: &&str| !known.starts_with(&format!("{word} ")) && !is_outdated(known);
         let mut lines: Vec<&str> = session.set_up().lines().filter(is_other).collect();
         lines.insert(usize::from(word != "cluster").min(lines.len()), &changed);
-        match open_session(&(lines.join("\n") + "\n")) {
+        match open_session(&session.with_section(&(lines.join("\n") + "\n"))) {
             Ok(session) => self.stash_and_open(session),
             Err(message) => self.refusal = message,
         }
@@ -350,6 +360,7 @@ impl LabState {
         self.view_options.forget_targets();
         self.console.forget_run();
         self.explorer.is_stale = true;
+        self.view_options.is_exploring &= !self.run.session().world().has_code();
         self.sharing = self.sharing.of_another_history();
         old
     }

@@ -8,6 +8,7 @@ use super::sharing::branch_edits::UNDO_MS;
 use super::sharing::{BrowserEffect, ScenarioText};
 use super::state::LabState;
 use super::story::StoryTab;
+use crate::catalog::is_custom;
 use crate::language::tr;
 use crate::link::route::Route;
 use crate::link::{Link, QUESTION_PARAMETERS, Query, Source};
@@ -181,7 +182,9 @@ fn visit(state: &mut LabState, fragment: &str, set_up: &str) -> Option<Next> {
     let mut rest = Query::parse(&query);
     let story = (!state.sharing.is_embedded).then(|| rest.take_value("story", StoryTab::parse));
     story.flatten().into_iter().for_each(|tab| state.show_story(tab));
-    let has_question = rest.get("ask").is_some() && state.run.shown.scene.service.is_none();
+    let has_question = rest.get("ask").is_some()
+        && state.run.shown.scene.service.is_none()
+        && !is_custom(&protocol);
     let question = rest.take(&|it| has_question && QUESTION_PARAMETERS.contains(&it.name()));
     if has_question && !state.sharing.is_embedded {
         state.explorer.queue.push(format!("link {question}"));

@@ -37,7 +37,11 @@ pub fn toolbar(state: &LabState) -> Toolbar {
                     }
                 </h1>
                 { branch(state) }
-                { labeled("btn named", icon::BOLT, tr!("Scenarios"), "sheet presets") }
+                if state.run.session().world().has_code() {
+                    { labeled("btn named", icon::PEN, tr!("Code"), "sheet code") }
+                } else {
+                    { labeled("btn named", icon::BOLT, tr!("Scenarios"), "sheet presets") }
+                }
                 { labeled("btn named", icon::SLIDERS, tr!("Settings"), "sheet settings") }
                 { warning(&state.run.shown.scene) }
                 <button type="button" class="btn quiet overflow" aria-haspopup="dialog" data-do="sheet more">
@@ -58,7 +62,7 @@ pub fn branch(state: &LabState) -> Html {
     branch_button(state.run.shown.branch(), current, branches.len())
 }
 
-/// The buttons of "Can this happen?" and of the Story panel. The model checker cannot explore a service.
+/// The buttons of "Can this happen?" and of the Story panel. The model checker cannot explore a service or the reader's own code.
 fn side_panel_buttons(state: &LabState) -> Html {
     let button = |opens: &'static str,
                   data,
@@ -75,7 +79,7 @@ fn side_panel_buttons(state: &LabState) -> Html {
     let options = &state.view_options;
     html! {
         <>
-            if state.run.shown.scene.service.is_none() {
+            if state.run.shown.scene.service.is_none() && !state.run.session().world().has_code() {
                 { button("explorer", icon::FORK, tr!("Can this happen?"), options.shows_explorer(), ["explore open", "explore close"]) }
             }
             { button("story", icon::FLAG, tr!("Story"), options.shown_story().is_some(), ["story stops", "story close"]) }

@@ -40,7 +40,7 @@ pub async fn stills(spec: &Spec) -> Option<Stills> {
     let mut state = LabState::new(open_session(&set_up).ok()?);
     in_english(|| {
         state.open_text(&text, &link, Vec::new());
-        Some(Stills::of(state.run.session()))
+        state.sharing.withheld.is_none().then(|| Stills::of(state.run.session()))
     })
 }
 

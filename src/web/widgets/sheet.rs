@@ -7,11 +7,14 @@ use crate::web::browser;
 use yew::prelude::*;
 
 /// The styles of all sheets.
-pub const STYLE: &str = include_str!("../../../static/sheets.css");
+pub const STYLE: &str = concat!(
+    include_str!("../../../static/sheets.css"),
+    include_str!("../../../static/code-sheet.css")
+);
 
 /// The elements that can take the focus when a sheet opens, in order of preference.
 const FIRST_IN_SHEET: &[&str] = &[
-    ".sheet .body :is(input,select,textarea,.code.rich)",
+    ".sheet .body :is(input,select,textarea,.code.rich,.listing)",
     ".sheet .presets a",
     ".sheet .links a",
     ".sheet .body button",

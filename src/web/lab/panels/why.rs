@@ -1,5 +1,6 @@
 //! The Why panel, which explains the current step or the selected target and quotes the rules that were applied.
 
+use crate::catalog::is_custom;
 use crate::language::{lookup, tr};
 use crate::protocol::fact::Citation;
 use crate::protocol::rule::Rule;
@@ -123,6 +124,9 @@ impl WhyPanel {
 
     fn rule(&self, citation: &Citation) -> Html {
         let rule: &Rule = citation.rule;
+        if rule.id.split('.').next().is_some_and(is_custom) {
+            return Html::default();
+        }
         let shown = self.source.as_ref().filter(|(id, _)| id == rule.id);
         html! {
             <div class="rule">

@@ -3,6 +3,7 @@
 use super::BrowserEffect;
 use crate::language::{lookup, msg};
 use crate::link::{LINK_MAX, Link, View};
+use crate::scenario::section;
 use crate::web::action::Sheet;
 use crate::web::lab::state::LabState;
 use crate::web::lab::story::StoryTab;
@@ -111,7 +112,9 @@ impl LabState {
         let own = self.sharing.origin.as_ref().filter(|it| it.source.is_none());
         let own = own.filter(|it| session.is_all_in(&it.written) || !session.has_watchers());
         let text = own.map(|it| session.to_script(Some(&it.written)));
-        text.filter(|text| text.len() < LINK_MAX).unwrap_or_else(|| session.to_whole_scenario())
+        // The nodes' code is part of the link either way.
+        text.filter(|text| section::split(text).0.len() < LINK_MAX)
+            .unwrap_or_else(|| session.to_whole_scenario())
     }
 
     /// Copies the link, or remembers to do so once it is ready.

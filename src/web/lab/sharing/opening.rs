@@ -6,6 +6,7 @@ use crate::language::tr;
 use crate::link::{Link, Source, TEXT_MAX, quotable};
 use crate::presets;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
+use crate::scenario::section;
 use crate::session::{Session, Written, open};
 use crate::web::crash::{self, Notes};
 
@@ -30,7 +31,8 @@ impl ScenarioText {
     /// Builds a scenario that runs a new cluster up to the link's step.
     pub fn fresh(set_up: &str, link: &Link) -> ScenarioText {
         let steps = link.step.filter(|step| *step > 0).map(|step| format!("step {step}\n"));
-        ScenarioText::SetUp(format!("{set_up}{}", steps.unwrap_or_default()))
+        let (set_up, section) = section::split(set_up);
+        ScenarioText::SetUp(format!("{set_up}{}{section}", steps.unwrap_or_default()))
     }
 
     /// The scenario text.
@@ -99,6 +101,9 @@ impl LabState {
         let words = text.words();
         if words.len() > TEXT_MAX {
             return self.not_opened(too_long(text));
+        }
+        if self.withhold(text, link, &problems) {
+            return;
         }
         crash::note_step(0);
         crash::note(Notes {
@@ -171,6 +176,7 @@ impl LabState {
     pub fn not_opened(&mut self, problem: String) {
         self.view_options.sheet = None;
         self.sharing.is_opening = false;
+        self.sharing.withheld = None;
         self.sharing.notice = problem;
     }
 }

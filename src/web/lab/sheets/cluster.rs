@@ -26,11 +26,13 @@ pub fn switcher(state: &LabState) -> Html {
             { size_and_seed(state) }
             <p class="dim">{ tr!("Changing these settings starts a new run.") }</p>
             if can_grow { <p class="dim">{ tr!("To add a node to the running cluster, click the leader.") }</p> }
-            <p>
-                <button type="button" class="btn" data-do="sheet about">
-                    { icon(icon::BOOK) }{ tr!("About this protocol and our design choices") }
-                </button>
-            </p>
+            if !state.run.session().world().has_code() {
+                <p>
+                    <button type="button" class="btn" data-do="sheet about">
+                        { icon(icon::BOOK) }{ tr!("About this protocol and our design choices") }
+                    </button>
+                </p>
+            }
             <h3>{ tr!("Protocol") }</h3>
             { menus::links(&catalog::entries().map(site::lab).collect::<Vec<_>>()) }
         </>

@@ -25,11 +25,13 @@ pub fn settings(state: &LabState) -> Html {
                 { options(state) }
                 { locals(state) }
             </section>
-            <section>
-                <h3>{ tr!("Rules") }</h3>
-                <p class="dim">{ tr!("Turn a rule off to see what goes wrong without it.") }</p>
-                { rules(state) }
-            </section>
+            if !state.run.session().world().has_code() {
+                <section>
+                    <h3>{ tr!("Rules") }</h3>
+                    <p class="dim">{ tr!("Turn a rule off to see what goes wrong without it.") }</p>
+                    { rules(state) }
+                </section>
+            }
         </>
     }
 }

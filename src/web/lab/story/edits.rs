@@ -4,6 +4,7 @@ use super::StoryTab;
 use crate::assist::check::is_error;
 use crate::language::{lookup, tr};
 use crate::link::Link;
+use crate::scenario::section;
 use crate::scenario::statement::AnnotationKind;
 use crate::session::bookmark::Bookmark;
 use crate::session::open::{STEPS_MAX, open_within};
@@ -93,7 +94,8 @@ pub(super) fn update(state: &mut LabState) {
 impl LabState {
     /// The whole run as text, with its seed. A seed that the reader has just deleted in the editor is not put back.
     fn story_text(&self) -> String {
-        let (session, typed) = (self.run.session(), self.story.edits.typed.trim_end());
+        let (session, typed) =
+            (self.run.session(), section::split(&self.story.edits.typed).0.trim_end());
         let text = session.to_script(self.sharing.origin.as_ref().map(|it| &it.written));
         if !typed.is_empty() && text.starts_with(typed) { text } else { session.with_seed(text) }
     }

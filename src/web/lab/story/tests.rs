@@ -227,3 +227,28 @@ fn an_edit_keeps_the_line_at_the_prompt() {
     assert!(text(&mut lab).contains("run 2s"));
     assert_eq!(lab.console.take_prompt().1, "put x");
 }
+
+#[test]
+fn edits_keep_the_code_last_and_unchanged() {
+    let code = concat!(
+        "code\n/*\nnote\tno stop\n*/\n\n",
+        include_str!("../../../../content/exercises/skeleton.js")
+    );
+    let typed = format!("cluster custom-raft 3\nseed 2\nstep\n{code}");
+    let broken = format!("{typed}const = 1;");
+    assert_eq!(
+        check::scenario(&broken),
+        [],
+        "code that the reader has not allowed is not compiled"
+    );
+    crate::session::trust::grant_scenario(&broken);
+    assert_eq!(check::scenario(&broken)[0].line as usize, broken.lines().count());
+    let mut lab = file(&typed);
+    act(&mut lab, &["end", "do crash A"]);
+    send(&mut lab, Command::Add);
+    send(&mut lab, Command::Note(0, "A is down.".into()));
+    let statements = "cluster custom-raft 3\nseed 2\nstep\n\ncrash A\nnote A is down.\n";
+    assert_eq!(text(&mut lab), format!("{statements}{code}"));
+    act(&mut lab, &["set-up cluster 5"]);
+    assert_eq!(text(&mut lab), format!("cluster custom-raft 5\nseed 2\n{code}"));
+}
