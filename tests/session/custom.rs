@@ -1,3 +1,4 @@
 //! Tests of nodes that learners write.
 
 mod quickjs;
+mod scenarios;
