@@ -34,6 +34,6 @@ type Start = (node: ClusterNode, saved: any) => void;
 /** Runs when a timer fires. */
 type OnTimer = (node: ClusterNode, timer: string) => void;
 /** Runs when a message arrives. */
-type OnMessage = (node: ClusterNode, from: string, message: Message) => void;
+type OnMessage = (node: ClusterNode, from: string, message: any) => void;
 /** Runs when a client sends a command. */
 type OnRequest = (node: ClusterNode, command: string) => void;

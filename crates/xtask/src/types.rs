@@ -25,6 +25,10 @@ const TYPED_SCRIPTS: [&str; 4] = [
     "codemirror/src/editor.js",
 ];
 
+/// The folders whose scripts are nodes for `cluster custom` and `cluster custom-raft`, and the types of their API.
+const NODE_FOLDERS: [&str; 2] = ["content/exercises", "tests/data/custom"];
+const NODE_TYPES: &str = "content/exercises/node.d.ts";
+
 /// Puts the project together as somebody would who has installed the package, compiles it and runs it.
 pub fn check(project: &Project) -> Result<()> {
     let node = on_path("node").context("node is not on the PATH: install Node.js and npm")?;
@@ -52,12 +56,33 @@ pub fn check(project: &Project) -> Result<()> {
         .arg(from.join("node_modules/eslint/bin/eslint.js"))
         .args(["--max-warnings", "0", "--config", &config, &config, code_mirror::FOLDER])
         .args(TYPED_SCRIPTS)
+        .args(NODE_FOLDERS)
         .current_dir(&project.root))?;
+    check_nodes(project, &node, &compiler)?;
     run(Command::new(&node).arg("example.js").current_dir(&here))?;
     // A site that is rendered on a server imports the element where there is no document.
     run(Command::new(&node)
         .args(["--input-type=module", "-e", "import 'quorarium/embed.js'"])
         .current_dir(&here))
+}
+
+/// Compiles each node's script on its own, because they all declare the same names. Only their handlers have types, so that
+/// learners can read the code easily.
+fn check_nodes(project: &Project, node: &Path, compiler: &Path) -> Result<()> {
+    for folder in NODE_FOLDERS {
+        for entry in fs::read_dir(project.root.join(folder))? {
+            let script = entry?.path();
+            if script.extension().is_some_and(|it| it == "js") {
+                run(Command::new(node)
+                    .arg(compiler)
+                    .args(["--strict", "--noImplicitAny", "false", "--noEmit", "--allowJs"])
+                    .args(["--checkJs", "--target", "es2022", "--lib", "es2022", NODE_TYPES])
+                    .arg(&script)
+                    .current_dir(&project.root))?;
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Checks that every class, function, method and property of the types stands in the example, and in the package's

@@ -66,7 +66,9 @@ function onRequest(node, command) {
 function step(node, handler) {
   const me = node.state;
   const durable = () => ({ log: me.log, votedFor: me.votedFor, currentTerm: me.currentTerm });
-  const [before, applied, outbox] = [JSON.stringify(durable()), me.commitIndex, []];
+  const [before, applied] = [JSON.stringify(durable()), me.commitIndex];
+  /** @type {[string, Message][]} */
+  const outbox = [];
   handler(me, outbox);
   const quorum = Math.floor((node.peers.length + 1) / 2) + 1;
   if (me.role === "candidate" && Object.keys(me.ballots).length + 1 >= quorum) {
