@@ -192,6 +192,10 @@ impl Session {
     pub fn set_up(&self) -> &str {
         &self.set_up
     }
+    /// What the first world was made from.
+    pub(crate) fn setup(&self) -> &Setup {
+        self.context.history.setup()
+    }
     /// The seed that the cluster began with.
     pub fn seed(&self) -> u32 {
         self.context.history.setup().seed
