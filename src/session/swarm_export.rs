@@ -20,18 +20,23 @@ pub fn scenario(short: &ShrunkRun, failure: Failure) -> String {
         Err(error) => unreachable!("could not reopen a setup that has already run: {error}"),
     };
     lines.extend(moves(&mut world, &short.acts));
-    let stages = short.recovery.iter().flat_map(|recovery| &recovery.steps);
-    lines.extend(stages.filter_map(|stage| match stage {
+    lines.extend(short.recovery.iter().flat_map(|it| recovery_lines(&world, &it.steps)));
+    lines.push(expectation(failure));
+    lines.join("\n") + "\n"
+}
+
+/// The statements for the steps of a recovery.
+pub(crate) fn recovery_lines(world: &World, steps: &[RecoveryStep]) -> Vec<String> {
+    let lines = steps.iter().filter_map(|step| match step {
         // With all links whole, there is nothing to name.
         RecoveryStep::Do(Action::Heal(_)) => Some("heal".to_string()),
-        RecoveryStep::Do(action) => said(&world, action).map(|statement| statement.to_string()),
+        RecoveryStep::Do(action) => said(world, action).map(|statement| statement.to_string()),
         RecoveryStep::UntilLeader(within) => {
             Some(format!("run until leader != none within {within}"))
         }
         RecoveryStep::Run(length) => Some(format!("run {length}")),
-    }));
-    lines.push(expectation(failure));
-    lines.join("\n") + "\n"
+    });
+    lines.collect()
 }
 
 /// The lines that lead from a world to an invariant that breaks, and expect it.
@@ -82,7 +87,7 @@ fn set_up(setup: &Setup) -> Vec<String> {
 }
 
 /// The expectation that did not hold; for a breach, the breach itself.
-fn expectation(failure: Failure) -> String {
+pub(crate) fn expectation(failure: Failure) -> String {
     let (key, value) = PROBE_WRITE;
     match failure {
         Failure::Invariant(_) | Failure::LostWrite => {
