@@ -1,11 +1,12 @@
-// The lint rules for the page's scripts. They run in a browser, and only those in the CodeMirror bundle are modules.
+// The lint rules for the page's scripts. Only those in the npm bundles are modules, and the harness sees no browser.
 import js from "@eslint/js";
 import globals from "globals";
 
 export default [
   js.configs.recommended,
   { files: ["crates/**/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
-  { files: ["codemirror/**/*.js"], languageOptions: { globals: globals.browser } },
+  { files: ["codemirror/**/*.js", "quickjs/**/*.js"], languageOptions: { globals: globals.browser } },
+  { files: ["src/custom/quickjs/*.js"], languageOptions: { sourceType: "script" } },
   // A node's code is a script without any browser globals. The simulator reads its declarations and calls its handlers.
   {
     files: ["content/exercises/**/*.js", "tests/data/custom/**/*.js"],

@@ -10,12 +10,12 @@ use size::{LATER, OFFLINE};
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::bundles;
-use crate::code_mirror;
 use crate::compile::{WEB_APP, WasmProgram};
 use crate::data;
 use crate::first_screen;
 use crate::install;
 use crate::links::{self, Kind, Link};
+use crate::npm_bundles;
 use crate::project::{Project, printed};
 use crate::single;
 use crate::sources;
@@ -47,7 +47,7 @@ const FIRST_PICTURE: &str = "<!-- the first picture -->";
 
 /// Makes a release build of the page, unless `dist/` is up to date.
 pub fn build_unless_fresh(project: &Project) -> Result<()> {
-    if sources::is_built(&project.root) && code_mirror::is_in_page(project) {
+    if sources::is_built(&project.root) && npm_bundles::are_in_page(project) {
         return Ok(());
     }
     build(project, Profile::Release)
@@ -63,13 +63,13 @@ pub fn build(project: &Project, profile: Profile) -> Result<()> {
     // The data comes first, because the boot script lists some of its files.
     dist.written.extend(data::write(project, &dist.folder)?);
     let mut style = style(project, &links, &mut dist)?;
-    let editor = editor(project, &mut dist)?;
+    let scripts = npm_scripts(project, &mut dist)?;
     let mut page = String::new();
     let mut at = 0;
     for link in &links {
         page += &html[at..link.span.start];
         page += &match &link.kind {
-            Kind::Rust { bin } => editor.clone() + &program(project, profile, bin, &mut dist)?,
+            Kind::Rust { bin } => program(project, profile, bin, &scripts, &mut dist)?,
             // All style sheets are bundled into one, which replaces the first link.
             Kind::Css { .. } => std::mem::take(&mut style),
             Kind::CopyDir { href } | Kind::CopyFile { href } => {
@@ -121,13 +121,34 @@ fn style(project: &Project, links: &[Link], dist: &mut Dist) -> Result<String> {
     Ok(format!("<link rel=\"stylesheet\" href=\"./{name}\">"))
 }
 
-/// Writes the CodeMirror bundle, and returns the tag by which an editor finds it. Without the bundle there is no tag.
-fn editor(project: &Project, dist: &mut Dist) -> Result<String> {
-    let Some(bundle) = code_mirror::bundle(project)? else { return Ok(String::new()) };
-    dist.write(code_mirror::LICENSE_FILE, bundle.licenses.as_bytes())?;
-    let stem = format!("{}codemirror", LATER[0]);
-    let name = dist.write_hashed(&stem, "js", bundle.script.as_bytes())?;
-    Ok(format!("<meta name=\"{}\" content=\"./{name}\">\n", code_mirror::META))
+/// The name and the file of each npm bundle that could be built.
+type NpmScripts = Vec<(&'static str, String)>;
+
+/// Writes the npm bundles and their licenses.
+fn npm_scripts(project: &Project, dist: &mut Dist) -> Result<NpmScripts> {
+    let mut scripts = Vec::new();
+    for package in &npm_bundles::PACKAGES {
+        let Some(mut bundle) = package.bundle(project)? else { continue };
+        dist.write(&package.license_file(), bundle.licenses.as_bytes())?;
+        let stem = format!("{}{}", LATER[0], package.name);
+        if let Some(wasm) = &bundle.wasm {
+            let wasm = dist.write_hashed(&stem, "wasm", wasm)?;
+            bundle.script = bundle.script.replace("{{wasm}}", &format!("./{wasm}"));
+        }
+        scripts.push((package.name, dist.write_hashed(&stem, "js", bundle.script.as_bytes())?));
+    }
+    Ok(scripts)
+}
+
+/// The tags by which the page finds the npm bundles, and the script by which a worker does.
+fn npm_addresses(scripts: &NpmScripts) -> (String, String) {
+    let addresses = scripts.iter().map(|(name, file)| {
+        (
+            format!("<meta name=\"{name}\" content=\"./{file}\">\n"),
+            format!("self.bundles.{name} = () => import(\"./{file}\");\n"),
+        )
+    });
+    addresses.collect()
 }
 
 /// Replaces the placeholder in index.html with the picture of the start page's cluster.
@@ -165,7 +186,13 @@ fn report(project: &Project, profile: Profile) -> Result<()> {
 }
 
 /// Compiles and splits the program, writes its wasm and scripts, and returns the tags that load its initial files.
-fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> Result<String> {
+fn program(
+    project: &Project,
+    profile: Profile,
+    bin: &str,
+    scripts: &NpmScripts,
+    dist: &mut Dist,
+) -> Result<String> {
     let compiled = WasmProgram { bin, ..WEB_APP }.compile(project, profile)?;
     let mut parts = split::split(&compiled)?;
     let mut output = Bindgen::new()
@@ -221,13 +248,14 @@ fn program(project: &Project, profile: Profile, bin: &str, dist: &mut Dist) -> R
         dist.write_hashed(name, "js", slim(&script).as_bytes())
     };
     let boot = starter("boot", &format!("{}{first_screen}", include_str!("boot.js")))?;
-    let worker = starter("worker", include_str!("worker.js"))?;
+    let (tags, imports) = npm_addresses(scripts);
+    let worker = starter("worker", &format!("{}{imports}", include_str!("worker.js")))?;
     preloads.extend([js, later]);
     let preload = |name: &String| format!("<link rel=\"modulepreload\" href=\"./{name}\">\n");
     // Each preload saves a round trip, because the browser need not read the boot script to discover the file. The boot
     // script runs after the preceding styles have loaded, and before the first paint.
     Ok(format!(
-        "{}<link rel=\"preload\" href=\"./{wasm}\" as=\"fetch\" type=\"application/wasm\" crossorigin>\n\
+        "{tags}{}<link rel=\"preload\" href=\"./{wasm}\" as=\"fetch\" type=\"application/wasm\" crossorigin>\n\
          <meta name=\"worker\" content=\"./{worker}\">\n\
          <script src=\"./{boot}\"></script>",
         preloads.iter().map(preload).collect::<String>()

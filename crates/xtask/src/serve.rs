@@ -13,8 +13,8 @@ use anyhow::{Error, Result};
 use tiny_http::Request;
 
 use crate::build::{self, Profile};
-use crate::code_mirror;
 use crate::files;
+use crate::npm_bundles;
 use crate::project::Project;
 use crate::sources;
 
@@ -26,7 +26,7 @@ static BUILD: AtomicU64 = AtomicU64::new(1);
 
 /// Builds and serves the page until the process is ended.
 pub fn serve(project: &Project, profile: Profile, port: u16) -> Result<()> {
-    code_mirror::install_node();
+    npm_bundles::install_node();
     let before = sources::stamp(&project.root);
     build::build(project, profile)?;
     let (server, port) = live::listen(port).map_err(Error::msg)?;

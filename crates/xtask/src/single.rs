@@ -14,10 +14,10 @@ use serde_json::json;
 use size::{LATER, OFFLINE};
 
 use crate::build;
-use crate::code_mirror;
 use crate::digest::{base64, sha256};
 use crate::files;
 use crate::join_scripts;
+use crate::npm_bundles::PACKAGES;
 use crate::project::Project;
 use crate::static_pages;
 use crate::tags::{Tag, tags};
@@ -73,14 +73,12 @@ impl Inlined {
             ("meta", _, Some("Content-Security-Policy")) => {}
             // A page from a disk may start no worker.
             ("meta", ..) if tag.get("name") == Some("worker") => {}
-            // The bundle is among the packed files. The editor unpacks it when it opens, and runs it as an inline script.
-            ("meta", ..) if tag.get("name") == Some(code_mirror::META) => {
-                let name = tag.get("content").unwrap_or_default().trim_start_matches("./");
-                self.scripts.push(sha256(&read_text(dist, name)?));
-                self.page += &format!(
-                    "<meta name=\"{}\" content=\"{name}\" data-packed>",
-                    code_mirror::META
-                );
+            // An npm bundle is among the packed files. The page unpacks it when it is needed, and runs it as an inline script.
+            ("meta", ..) if PACKAGES.iter().any(|it| tag.get("name") == Some(it.name)) => {
+                let name = tag.get("name").unwrap_or_default();
+                let file = tag.get("content").unwrap_or_default().trim_start_matches("./");
+                self.scripts.push(sha256(&read_text(dist, file)?));
+                self.page += &format!("<meta name=\"{name}\" content=\"{file}\" data-packed>");
             }
             ("link", Some("stylesheet"), _) => self.style(dist, href)?,
             ("link", Some("icon"), _) => {

@@ -7,10 +7,13 @@ use std::path::Path;
 use std::time::SystemTime;
 
 /// The files and folders of the workspace that affect the page.
-const SOURCES: [&str; 12] = [
+const SOURCES: [&str; 15] = [
     "codemirror/src",
     "codemirror/build.js",
     "codemirror/package-lock.json",
+    "quickjs/src",
+    "quickjs/build.js",
+    "quickjs/package-lock.json",
     "crates/engine",
     "crates/xtask",
     "src",

@@ -8,9 +8,9 @@ use std::process::Command;
 use anyhow::{Context, Result, bail};
 
 use crate::build;
-use crate::code_mirror;
 use crate::install;
 use crate::npm;
+use crate::npm_bundles::PACKAGES;
 use crate::project::{Project, on_path, run};
 
 /// The files of the project; its compiler is installed beside them.
@@ -18,23 +18,30 @@ const FOLDER: &str = "tests/types";
 const FILES: [&str; 4] = ["example.ts", "element.ts", "package.json", "tsconfig.json"];
 
 /// The page's scripts that have JSDoc types. The compiler also checks what they import.
-const TYPED_SCRIPTS: [&str; 4] = [
+const TYPED_SCRIPTS: [&str; 6] = [
     "crates/xtask/src/first_screen.js",
     "crates/xtask/src/prefetch.js",
     "codemirror/build.js",
     "codemirror/src/editor.js",
+    "quickjs/build.js",
+    "quickjs/src/interpreter.js",
 ];
 
 /// The folders whose scripts are nodes for `cluster custom` and `cluster custom-raft`, and the types of their API.
 const NODE_FOLDERS: [&str; 2] = ["content/exercises", "tests/data/custom"];
 const NODE_TYPES: &str = "content/exercises/node.d.ts";
 
+/// The scripts that run inside QuickJS. They share one scope and see no browser, so they have their own `tsconfig.json`.
+const HARNESS: &str = "src/custom/quickjs";
+
 /// Puts the project together as somebody would who has installed the package, compiles it and runs it.
 pub fn check(project: &Project) -> Result<()> {
     let node = on_path("node").context("node is not on the PATH: install Node.js and npm")?;
     let from = project.root.join(FOLDER);
     install::packages(&from)?;
-    install::packages(&project.root.join(code_mirror::FOLDER))?;
+    for package in &PACKAGES {
+        install::packages(&project.root.join(package.name))?;
+    }
     let here = project.root.join("target/types");
     let package = here.join("node_modules/quorarium");
     npm::build(project, &package)?;
@@ -51,10 +58,12 @@ pub fn check(project: &Project) -> Result<()> {
         .args(["--strict", "--noEmit", "--allowJs", "--checkJs", "--target", "es2022"])
         .args(TYPED_SCRIPTS)
         .current_dir(&project.root))?;
+    run(Command::new(&node).arg(&compiler).args(["-p", HARNESS]).current_dir(&project.root))?;
     let config = format!("{FOLDER}/eslint.config.js");
     run(Command::new(&node)
         .arg(from.join("node_modules/eslint/bin/eslint.js"))
-        .args(["--max-warnings", "0", "--config", &config, &config, code_mirror::FOLDER])
+        .args(["--max-warnings", "0", "--config", &config, &config, HARNESS])
+        .args(PACKAGES.map(|package| package.name))
         .args(TYPED_SCRIPTS)
         .args(NODE_FOLDERS)
         .current_dir(&project.root))?;

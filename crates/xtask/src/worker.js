@@ -8,3 +8,6 @@ onmessage = ({ data }) => {
 
 // The page hears of errors, and not of broken promises.
 onunhandledrejection = ({ reason }) => reportError(reason);
+
+// The build appends a function for each npm bundle, which imports it.
+self.bundles = {};

@@ -110,7 +110,7 @@ function problemOf(state) {
 function lineOfProblem(question) {
   const { watch, lastLine } = watchWrites(() => currentLines()[0]);
   const holder = watch({ state: nodeOf(question).state });
-  const node = Object.defineProperty(nodeOf(question), "state", { get: () => holder.state, set: state => (holder.state = state) });
+  const node = Object.defineProperty(nodeOf(question), "state", { get: () => holder.state, set(state) { holder.state = state; } });
   beginStep(false);
   try {
     handle(node, question.input);

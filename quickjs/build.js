@@ -1,0 +1,14 @@
+// Prints the bundle. It has no imports or exports, so a page can run it as a classic script and a worker can import it.
+import { buildSync } from "esbuild";
+
+const { outputFiles } = buildSync({
+  entryPoints: ["src/interpreter.js"],
+  bundle: true,
+  minify: true,
+  format: "iife",
+  target: "es2022",
+  // Emscripten uses its own address only to find its wasm file, which we pass in.
+  define: { "import.meta.url": '""' },
+  write: false,
+});
+console.log(outputFiles.map(file => file.text).join(""));

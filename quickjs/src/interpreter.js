@@ -1,0 +1,110 @@
+// Runs the harness in QuickJS's wasm build and enforces the limits. The other side of this interface is
+// `src/custom/quickjs/page.rs`. QuickJS gets no function of the host, so a node's code cannot reach the page.
+/// <reference lib="esnext.disposable" />
+import variant from "@jitl/quickjs-ng-wasmfile-release-sync";
+import { newQuickJSWASMModuleFromVariant, newVariant } from "quickjs-emscripten-core";
+
+const PAGE_BYTES = 65536;
+const STACK_BYTES_MAX = 128 * 1024;
+
+/**
+ * A wasm instance that can be replaced synchronously. Emscripten binds its exports once, in asynchronous code, so it gets
+ * functions that forward to the current instance.
+ * @param {WebAssembly.Module} module
+ * @param {WebAssembly.Imports} imports
+ */
+function replaceableInstance(module, imports) {
+  /** @type {Record<string, any>} */
+  let current;
+  const replace = () => void (current = new WebAssembly.Instance(module, imports).exports);
+  replace();
+  /** @type {(name: string) => (...parameters: unknown[]) => unknown} */
+  const forward = name => (...parameters) => current[name](...parameters);
+  return { replace, exports: Object.fromEntries(WebAssembly.Module.exports(module).map(({ name }) => [name, forward(name)])) };
+}
+
+/**
+ * Copies the pages of a memory that are in use.
+ * @param {WebAssembly.Memory} memory
+ */
+function snapshotOf(memory) {
+  const words = new Int32Array(memory.buffer);
+  let end = words.length;
+  while (words[end - 1] === 0) end--;
+  return new Uint8Array(memory.buffer.slice(0, Math.ceil((end * 4) / PAGE_BYTES) * PAGE_BYTES));
+}
+
+/**
+ * Starts QuickJS and evaluates the harness.
+ * @param {Response} response the wasm file
+ * @param {string} harness
+ * @param {number} memoryBytes
+ * @param {number} milliseconds the limit of one call on the wall clock
+ */
+async function start(response, harness, memoryBytes, milliseconds) {
+  const module = await WebAssembly.compile(await response.arrayBuffer());
+  // QuickJS's own memory limit does not work in this build, so the wasm memory itself is the limit.
+  const memory = new WebAssembly.Memory({ initial: memoryBytes / PAGE_BYTES, maximum: memoryBytes / PAGE_BYTES });
+  /** @type {ReturnType<typeof replaceableInstance>} */
+  let instance;
+  /** @type {(imports: WebAssembly.Imports, done: (instance: WebAssembly.Instance) => void) => WebAssembly.Exports} */
+  const instantiateWasm = (imports, done) => {
+    instance = replaceableInstance(module, imports);
+    done(instance);
+    return instance.exports;
+  };
+  const quickJs = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory: memory, emscriptenModule: { instantiateWasm } }));
+  const runtime = quickJs.newRuntime({ maxStackSizeBytes: STACK_BYTES_MAX });
+  const context = runtime.newContext();
+  const respond = context.unwrapResult(context.evalCode(harness, "harness", { type: "global" }));
+
+  let pollsLeft = 0;
+  let deadline = 0;
+  let stop = "";
+  runtime.setInterruptHandler(() => {
+    stop ||= --pollsLeft <= 0 ? "polls" : performance.now() > deadline ? "clock" : "";
+    return stop !== "";
+  });
+  const snapshot = snapshotOf(memory);
+
+  /** @param {string} text */
+  function callHarness(text) {
+    const question = context.newString(text);
+    const result = context.callFunction(respond, context.undefined, question);
+    // The harness catches every exception, unless it is interrupted or has no memory left to report one.
+    if (result.error) return `?${stop || "memory"}\n${context.getString(context.getProp(result.error, "stack"))}`;
+    const reply = context.getString(result.value);
+    result.value.dispose();
+    question.dispose();
+    return stop ? `?${stop}\n` : runtime.hasPendingJob() ? "?job\n" : reply || "?memory\n";
+  }
+
+  return {
+    /** Returns to the state right after the harness was evaluated. A new instance also has a new stack pointer. */
+    reset() {
+      instance.replace();
+      new Uint8Array(memory.buffer).set(snapshot);
+    },
+
+    /**
+     * Returns the harness's reply, or `?` with the reason for stopping, a line break and a stack trace. After a stop, `reset`
+     * must be called, so nothing has to be freed.
+     * @param {string} text
+     * @param {number} polls
+     */
+    call(text, polls) {
+      pollsLeft = polls;
+      deadline = performance.now() + milliseconds;
+      stop = "";
+      try {
+        return callHarness(text);
+      } catch (error) {
+        // The browser's own stack can overflow before QuickJS's does, and QuickJS can trap when an allocation fails.
+        return `?${stop || (error instanceof WebAssembly.RuntimeError ? "memory" : "stack")}\n`;
+      }
+    },
+  };
+}
+
+// The build replaces the placeholder with the address of the wasm file.
+Object.assign(globalThis, { quorariumQuickJs: { wasm: "{{wasm}}", start } });
