@@ -3,9 +3,11 @@
 
 use crate::web::browser;
 use gloo_events::EventListener;
+use gloo_timers::callback::Interval;
 use gloo_timers::future::TimeoutFuture;
 use js_sys::{Date, Reflect, Uint8Array};
 use serde::{Serialize, de::DeserializeOwned};
+use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker, WorkerOptions, WorkerType};
@@ -77,6 +79,35 @@ impl<J: Job> Drop for Running<J> {
     }
 }
 
+/// Ends a worker that has stopped reporting, as one does while a learner's code is stuck inside a built-in function. Dropping
+/// this value stops watching.
+pub struct Watchdog {
+    _listener: EventListener,
+    _interval: Interval,
+}
+
+const SILENT_SECONDS_MAX: u32 = 5;
+
+impl Watchdog {
+    fn new(worker: &Worker, on_silence: Callback<()>) -> Watchdog {
+        // Counting ticks, not time, avoids a false alarm after the page itself was blocked or asleep.
+        let ticks = Rc::new(Cell::new(None));
+        let heard = ticks.clone();
+        let _listener = browser::on(worker, "message", move |_| heard.set(Some(0)));
+        let worker = worker.clone();
+        let _interval = Interval::new(1000, move || {
+            ticks.set(ticks.get().map(|ticks| ticks + 1));
+            // The first tick can come right after a report.
+            if ticks.get() > Some(SILENT_SECONDS_MAX) {
+                ticks.set(None);
+                worker.terminate();
+                on_silence.emit(());
+            }
+        });
+        Watchdog { _listener, _interval }
+    }
+}
+
 /// A job that is tried once more on the main thread if its worker cannot start.
 pub struct Supervised<J: Job> {
     /// What is needed for that second try, until there is no reason for one.
@@ -101,6 +132,15 @@ impl<J: Job + Clone> Supervised<J> {
             self.has_crashed = self.running.is_none();
         }
         report
+    }
+
+    /// Ends the worker and calls `on_silence` if it sends no report for five seconds. The count starts at the first report, because
+    /// a download can take longer, so the job must report once before it runs code that can hang. Drop the result when the job is
+    /// done. A job on the main thread cannot be watched.
+    #[expect(dead_code, reason = "no page tests a learner's code yet")]
+    pub fn watch(&self, on_silence: Callback<()>) -> Option<Watchdog> {
+        let (worker, _) = self.running.as_ref()?.worker.as_ref()?;
+        Some(Watchdog::new(worker, on_silence))
     }
 
     pub fn stop(&mut self) {
