@@ -94,12 +94,20 @@ function forbid(fail, functions) {
   for (const name of Reflect.ownKeys(global)) {
     if (typeof name === "string" && !ALLOWED_GLOBALS.includes(name)) delete global[name];
   }
-  // The first two are accessors that store their value in the interpreter, where freezing does not reach. The others return
-  // objects with hidden prototypes of their own.
+  // These accessors store their value in the interpreter, where freezing does not reach.
   delete global.Error.prepareStackTrace;
   delete global.Error.stackTraceLimit;
-  delete global.Array.fromAsync;
-  for (const name of ["concat", "zip", "zipKeyed"]) delete global.Iterator[name];
+  // These methods return objects with hidden prototypes, or exist only in the native build, which is newer than the page's.
+  for (const [object, names] of [
+    [Array, "fromAsync"],
+    [global.Iterator, "concat zip zipKeyed"],
+    [global.Iterator.prototype, "chunks windows includes join"],
+    [JSON, "rawJSON isRawJSON"],
+    [Uint8Array, "fromBase64 fromHex"],
+    [Uint8Array.prototype, "toBase64 toHex setFromBase64 setFromHex"],
+  ]) {
+    for (const name of names.split(" ")) delete object[name];
+  }
 
   Object.assign(global, {
     Date: Object.assign(stub("Date", clock), { now: stub("Date.now", clock) }),
