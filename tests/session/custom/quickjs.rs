@@ -142,7 +142,7 @@ fn code_finds_nothing_of_its_host() {
 
 #[test]
 fn nothing_that_outlives_a_step_can_be_changed() {
-    let source = node(include_str!("../../data/custom/hidden-state.js"));
+    let source = node(include_str!("../../data/custom/hidden-state.txt"));
     let code = compile(&source).unwrap();
     let first: Value = serde_json::from_str(&code.step(START).unwrap()).unwrap();
     assert_eq!(first["state"]["changeable"], json!([]));
