@@ -188,9 +188,11 @@ fn a_protocol_is_named_by_its_folder_and_one_line() {
             let module = entry.profile().name.replace('-', "_");
             let own = source.path == format!("protocols/{module}.rs")
                 || source.path.starts_with(&format!("protocols/{module}/"));
-            // etcd's checks of a membership change read Raft's configuration and matchIndex.
+            // etcd's checks of a membership change read Raft's configuration and matchIndex, and a learner's Raft is
+            // held to Raft's invariants.
             let is_made_of_it = module == "raft"
                 && (source.path.starts_with("fleet")
+                    || source.path.starts_with("custom/")
                     || source.path == "services/etcd/membership.rs");
             if own || is_made_of_it || source.path == "protocols.rs" {
                 continue;

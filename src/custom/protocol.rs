@@ -38,7 +38,6 @@ const ANY_PROFILE: Profile = Profile {
     description: "Any replicated log, running your own code.",
     vocabulary: Raft::PROFILE.vocabulary,
     roles: &[(Glyph::Hexagon, "leader"), (Glyph::Circle, "node")],
-    replies_after_write: true,
     ..Profile::PLAIN
 };
 

@@ -46,8 +46,6 @@ pub struct Profile {
     pub awaits_next_epoch: bool,
     /// True if its logs hold results that a leader has computed, which a `given` line cannot express.
     pub logs_results: bool,
-    /// True if a reply from the state machine waits for the node's disk, even if the protocol has a leader.
-    pub replies_after_write: bool,
     /// The rules, in the paper's order.
     pub rules: &'static [&'static Rule],
     /// The protocol's own options.
@@ -93,7 +91,6 @@ impl Profile {
         after_changes: &[],
         awaits_next_epoch: false,
         logs_results: false,
-        replies_after_write: false,
         rules: &[],
         options: &[],
         extensions: &[],

@@ -151,10 +151,10 @@ impl World {
     }
 
     /// When a reply from the state machine is sent. An entry that a leader has committed is already on a majority of disks,
-    /// so the reply does not wait for later writes. In a leaderless protocol, a node applies first and fsyncs afterward.
+    /// so the reply does not wait for later writes. In a leaderless protocol, a node applies first and fsyncs afterward,
+    /// and a learner's node may do the same.
     fn when_applied(&self) -> When {
-        let profile = self.protocol.profile();
-        let waits = profile.roles.len() <= 1 || profile.replies_after_write;
+        let waits = self.protocol.profile().roles.len() <= 1 || self.has_code();
         if waits { When::AfterWrite } else { When::Now }
     }
 
