@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 
 const LESSONS: &str = "lessons";
 const LANGUAGES: &str = "content/languages";
+const EXERCISE_TESTS: &str = "content/exercises/tests";
 const EXPERIMENTS: &str = "content/experiments";
 
 fn main() {
@@ -77,6 +78,7 @@ fn main() {
     });
     write("experiment_titles.rs", &format!("&{:?}", titles.collect::<Vec<_>>()));
     write("experiments.rs", &format!("&{experiments:?}"));
+    write("exercise_tests.rs", &format!("&{:?}", exercise_tests()));
     write("languages.rs", &format!("&{:?}", languages()));
 }
 
@@ -131,6 +133,21 @@ fn page() -> Option<PathBuf> {
             .then(|| Path::new("page.zip.br").canonicalize().ok())?
     };
     env::var_os("QUORARIUM_PAGE").map(PathBuf::from).or_else(packaged)
+}
+
+/// The path and the text of each file that the tests of a learner's node are made of.
+fn exercise_tests() -> Vec<(String, String)> {
+    println!("cargo::rerun-if-changed={EXERCISE_TESTS}");
+    let files = ["", "rules/", "stories/"].into_iter().flat_map(|folder| {
+        let entries = fs::read_dir(Path::new(EXERCISE_TESTS).join(folder)).into_iter().flatten();
+        entries.flatten().filter_map(move |entry| {
+            let text = fs::read_to_string(entry.path()).ok()?;
+            Some((format!("{folder}{}", entry.file_name().to_str()?), text))
+        })
+    });
+    let mut all: Vec<_> = files.collect();
+    all.sort();
+    all
 }
 
 /// The name and the text of each experiment, in the order of their files.

@@ -1,4 +1,10 @@
 //! Exercises in which a learner writes a node, and the tests that judge the learner's code.
 
 pub mod failed;
+pub mod plan;
+pub mod report;
+pub mod script;
 pub mod search;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod suites;
+pub mod tester;

@@ -1,0 +1,112 @@
+//! Runs the layers of an exercise's tests a little at a time, and stops at the first that fails.
+
+use super::plan::Plan;
+use super::report::{Layer, LayerReport, Report, Verdict};
+use super::script::{self, Ending};
+use super::search::{Search, SearchPlan};
+use crate::custom::NodeCode;
+use crate::protocol::code::Fault;
+
+pub struct Tester {
+    code: NodeCode,
+    /// The scenarios that have not been played yet, in reverse order.
+    scenarios: Vec<String>,
+    plan: SearchPlan,
+    first_seed: u32,
+    search: Option<Search>,
+    report: Report,
+}
+
+impl Tester {
+    /// `earlier` holds the scenarios in which an earlier version of the code failed, which are tried first. The error says why the
+    /// code does not fit the plan's protocol. In the page, await [`SearchPlan::load`] first.
+    pub fn new(
+        plan: &Plan,
+        code: &NodeCode,
+        earlier: &[String],
+        first_seed: u32,
+    ) -> Result<Tester, Fault> {
+        code.protocol(&plan.search.protocol)?;
+        let sizes = [
+            (Layer::Earlier, earlier.len() as u64),
+            (Layer::Rules, plan.rules.len() as u64),
+            (Layer::Stories, plan.stories.len() as u64),
+            (Layer::Search, plan.search.events),
+        ];
+        let waiting =
+            |(layer, total)| LayerReport { layer, done: 0, total, verdict: Verdict::Waiting };
+        let layers = sizes.into_iter().filter(|(_, total)| *total > 0).map(waiting).collect();
+        let own = plan.rules.iter().chain(&plan.stories);
+        let own = own.map(|text| script::with_setup(text, &plan.search.setup));
+        Ok(Tester {
+            code: code.clone(),
+            scenarios: earlier.iter().cloned().chain(own).rev().collect(),
+            plan: plan.search.clone(),
+            first_seed,
+            search: None,
+            report: Report { layers, ..Report::default() },
+        })
+    }
+
+    pub fn report(&self) -> &Report {
+        &self.report
+    }
+
+    /// Runs all tests.
+    pub fn finish(mut self) -> Report {
+        while self.step() {}
+        self.report
+    }
+
+    /// Plays one scenario, or searches for a few milliseconds. Returns false once there is nothing left to do.
+    pub fn step(&mut self) -> bool {
+        let layers = &self.report.layers;
+        let Some(at) = layers.iter().position(|it| it.verdict != Verdict::Passed) else {
+            return false;
+        };
+        let LayerReport { layer, done, total, verdict: Verdict::Waiting | Verdict::Running } =
+            layers[at]
+        else {
+            return false;
+        };
+        let (done, verdict) = match layer {
+            Layer::Search => self.search(),
+            _ => match self.play(layer) {
+                Some(verdict) => (done, verdict),
+                None if done + 1 == total => (total, Verdict::Passed),
+                None => (done + 1, Verdict::Running),
+            },
+        };
+        let verdict = self
+            .code
+            .unrepeatable()
+            .map_or(verdict, |fault| Verdict::Unfinished(fault.to_string()));
+        self.report.layers[at] = LayerReport { layer, done, total, verdict };
+        true
+    }
+
+    /// Plays the next scenario, and returns a verdict unless it passes.
+    fn play(&mut self, layer: Layer) -> Option<Verdict> {
+        match (script::play(&self.scenarios.pop()?, &self.code).map(|it| it.ending), layer) {
+            (Ok(Ending::Violated(failed)), _) => Some(Verdict::Failed(failed)),
+            // An earlier run was made for other code. If it goes differently now, that proves nothing.
+            (_, Layer::Earlier) => None,
+            (Ok(ending), _) => ending.failed().map(Verdict::Failed),
+            (Err(error), _) => {
+                Some(Verdict::Unfinished(format!("a test cannot start. {}", error.sentence())))
+            }
+        }
+    }
+
+    fn search(&mut self) -> (u64, Verdict) {
+        let search =
+            self.search.get_or_insert_with(|| Search::new(&self.plan, &self.code, self.first_seed));
+        let verdict = match (search.step(), search.error()) {
+            (true, _) => Verdict::Running,
+            (false, Some(error)) => Verdict::Unfinished(error.to_string()),
+            (false, None) => search.failure().map_or(Verdict::Passed, Verdict::Failed),
+        };
+        self.report.tried = search.tried();
+        (self.report.tried.events, verdict)
+    }
+}
