@@ -18,6 +18,7 @@ mod render;
 mod run;
 mod serve;
 mod swarm;
+mod test;
 mod watch;
 
 use clap::{CommandFactory, Parser, Subcommand};
@@ -68,6 +69,8 @@ enum Command {
     Compile(lessons::Compile),
     /// Replay students' solutions and print a table of results. Exit code 0: every solution reached its goals; 1: at least one solution failed; 2: invalid input.
     Grade(grade::Arguments),
+    /// Test a node that you have written. Exit code 0: all tests passed; 1: a test failed; 2: invalid input; 3: the tests could not finish.
+    Test(test::Arguments),
     /// Print a worksheet of practice problems with an answer key, optionally a different one for each student.
     Practice(practice::Arguments),
     /// Print the scenario language reference, with an example of every statement and condition.
@@ -148,6 +151,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::Check(arguments) => Ok(lessons::check::run(&arguments, limits)),
         Command::Compile(arguments) => lessons::compile(&arguments, limits),
         Command::Grade(arguments) => grade::run(&arguments, limits),
+        Command::Test(arguments) => test::run(&arguments, limits),
         Command::Practice(arguments) => practice::run(&arguments, limits),
         Command::Reference { format } => print(match &*format {
             "html" => reference::page(),

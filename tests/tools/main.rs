@@ -11,5 +11,6 @@ mod serving;
 mod cli;
 mod deprecated;
 mod input;
+mod own_node;
 mod practice;
 mod stills;

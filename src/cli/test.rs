@@ -1,0 +1,129 @@
+//! `quorarium test`: runs an exercise's tests on a learner's node.
+
+use super::Failure;
+use super::input::{Input, Limits};
+use super::output::{is_closed, progress, say};
+use quorarium::custom::NodeCode;
+use quorarium::exercise::failed::Failed;
+use quorarium::exercise::plan::Plan;
+use quorarium::exercise::report::{Layer, Report, Verdict};
+use quorarium::exercise::suites::Suites;
+use quorarium::exercise::tester::Tester;
+use quorarium::protocol::code::Fault;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+#[derive(clap::Args)]
+pub struct Arguments {
+    /// Your node, as a JavaScript file.
+    file: PathBuf,
+    /// The tests to run: elections, replication, repair, figure-8 or crashes for a Raft, each of which includes those before it; any-log or any-log-crashes for any other replicated log.
+    #[arg(long, value_name = "NAME", default_value = "crashes")]
+    exercise: String,
+    /// Run only this layer of the tests.
+    #[arg(long, value_parser = ["rules", "stories", "search"])]
+    layer: Option<String>,
+    /// The number of events to search, instead of the exercise's own number.
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+    events: Option<u64>,
+    /// The seed of the search's first run.
+    #[arg(long, default_value_t = 1)]
+    seed: u32,
+    /// Report every rule and story that fails, instead of stopping at the first.
+    #[arg(long)]
+    keep_going: bool,
+    /// Read the test suites from this folder, instead of using the built-in ones.
+    #[arg(long, value_name = "FOLDER")]
+    tests: Option<PathBuf>,
+    /// Where to write the failing run, as a scenario.
+    #[arg(long, value_name = "FILE", default_value = "failure.scenario")]
+    out: PathBuf,
+}
+
+/// Runs the tests and returns the exit code.
+pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
+    let plan = arguments.plan(limits)?;
+    let input = Input::read(&arguments.file, limits.file_size())?;
+    let in_file = |fault: Fault| {
+        let line = fault.line.map(|line| format!(":{line}")).unwrap_or_default();
+        Failure::invalid(format!("{}{line}: {}", input.name, printable(&fault.message)))
+    };
+    let code = NodeCode::compile(&input.text).map_err(in_file)?;
+    let mut reports = Vec::new();
+    for part in if arguments.keep_going { one_by_one(&plan) } else { vec![plan] } {
+        let report = finish(Tester::new(&part, &code, &[], arguments.seed).map_err(in_file)?);
+        if !arguments.keep_going || !report.has_passed() || part.search.events > 0 {
+            print(&report);
+        }
+        reports.push(report);
+    }
+    if let Some(failed) = reports.iter().find_map(Report::failure) {
+        save(failed, &input.text, &arguments.out)?;
+        return Ok(1);
+    }
+    Ok(if reports.iter().all(Report::has_passed) { 0 } else { 3 })
+}
+
+impl Arguments {
+    fn plan(&self, limits: Limits) -> Result<Plan, Failure> {
+        let suites = match &self.tests {
+            Some(folder) => Suites::read(&|path| {
+                let input = Input::read(&folder.join(path), limits.file_size());
+                input.map(|it| it.text).map_err(|it| it.message)
+            }),
+            None => Suites::built_in(),
+        };
+        let mut plan = suites.and_then(|it| it.plan(&self.exercise)).map_err(Failure::invalid)?;
+        let runs = |layer| self.layer.as_deref().is_none_or(|only| only == layer);
+        plan.rules.retain(|_| runs("rules"));
+        plan.stories.retain(|_| runs("stories"));
+        plan.search.events =
+            if runs("search") { self.events.unwrap_or(plan.search.events) } else { 0 };
+        if plan.rules.is_empty() && plan.stories.is_empty() && plan.search.events == 0 {
+            return Err(Failure::invalid(format!("{} has no tests in that layer", self.exercise)));
+        }
+        Ok(plan)
+    }
+}
+
+/// A plan for each rule and each story, and one for the search.
+fn one_by_one(plan: &Plan) -> Vec<Plan> {
+    let search = Plan { rules: Vec::new(), stories: Vec::new(), search: plan.search.clone() };
+    let mut nothing = search.clone();
+    nothing.search.events = 0;
+    let rules = plan.rules.iter().map(|it| Plan { rules: vec![it.clone()], ..nothing.clone() });
+    let stories =
+        plan.stories.iter().map(|it| Plan { stories: vec![it.clone()], ..nothing.clone() });
+    rules.chain(stories).chain((search.search.events > 0).then_some(search)).collect()
+}
+
+fn finish(mut tester: Tester) -> Report {
+    let search = tester.report().layers.iter().find(|it| it.layer == Layer::Search);
+    let bar = progress(search.map(|it| it.total), "events");
+    while !is_closed() && tester.step() {
+        bar.set_position(tester.report().tried.events);
+    }
+    bar.finish_and_clear();
+    tester.report().clone()
+}
+
+fn print(report: &Report) {
+    for layer in &report.layers {
+        say(format!("{:8} {}", layer.layer.name(), printable(&report.summary(layer))));
+        if let Verdict::Failed(Failed { property, steps, .. }) = &layer.verdict {
+            say(format!("{:8} {} (step {steps})", "", printable(property)));
+        }
+    }
+}
+
+/// A message may quote the code, which must not write on the terminal.
+fn printable(text: &str) -> String {
+    text.replace(char::is_control, " ")
+}
+
+fn save(failed: &Failed, source: &str, out: &Path) -> Result<(), Failure> {
+    let text = format!("{}code\n{source}", failed.scenario);
+    fs::write(out, text).map_err(|error| Failure::of_path(out, error))?;
+    say(format!("Saved the failing run. To step through it: quorarium open {}", out.display()));
+    Ok(())
+}
