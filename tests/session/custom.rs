@@ -1,4 +1,5 @@
 //! Tests of nodes that learners write.
 
+mod answers;
 mod quickjs;
 mod scenarios;
