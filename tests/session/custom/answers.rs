@@ -41,7 +41,7 @@ fn an_invalid_call_stops_the_node_and_says_what_is_allowed() {
         ("node.redirect(command, 'Z')", 2, r#""Z" is not a peer of A"#),
         ("for (let i = 0; i < 101; i++) node.send('B', {type: 'Ping'})", 2, "100 effects"),
         ("node.state.big = 'x'.repeat(70000)", 1, "64 KB"),
-        ("for (let i = 0; i < 40; i++) node.state.deep = [node.state.deep ?? 0]", 1, "32 levels"),
+        ("for (let i = 0; i < 40; i++) node.state.deep = [node.state.deep ?? 0]", 2, "32 levels"),
         ("node.send('B', {type: 'Ping'})", 7, "1,000 messages"),
     ] {
         let failed = violation(&node(body), "cluster custom 3\nrequest x=1 to A\nrun 100ms");
