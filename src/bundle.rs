@@ -14,30 +14,41 @@ extern "C" {
     fn fetch(address: &str) -> Promise;
 }
 
-/// Why a bundle cannot be used.
-pub(crate) enum Unavailable {
-    /// The page was built without Node.js.
-    NotBuilt,
-    NotDownloaded,
+/// How to run a bundle.
+enum Source {
+    Page(Document, Element),
+    Worker(Function),
 }
 
 fn field(object: &JsValue, name: &str) -> Option<JsValue> {
     Reflect::get(object, &name.into()).ok().filter(|value| !value.is_undefined())
 }
 
-/// Runs a bundle unless it has run before, and returns the value of its global variable.
-pub(crate) async fn load(name: &str, variable: &str) -> Result<JsValue, Unavailable> {
+fn source(name: &str) -> Option<Source> {
     let global = js_sys::global();
-    if field(&global, variable).is_none() {
-        if let Some(document) = field(&global, "document").map(Document::unchecked_from_js) {
-            let meta = document.query_selector(&format!("meta[name={name}]")).ok().flatten();
-            run_in_page(&document, &meta.ok_or(Unavailable::NotBuilt)?).await;
-        } else {
-            let import = field(&global, "bundles").and_then(|bundles| field(&bundles, name));
-            run_in_worker(import.ok_or(Unavailable::NotBuilt)?.unchecked_ref()).await;
+    let Some(document) = field(&global, "document").map(Document::unchecked_from_js) else {
+        return Some(Source::Worker(field(&field(&global, "bundles")?, name)?.unchecked_into()));
+    };
+    let meta = document.query_selector(&format!("meta[name={name}]")).ok()??;
+    Some(Source::Page(document, meta))
+}
+
+/// False if the page was built without the bundle, as it is without Node.js.
+pub(crate) fn is_built(name: &str) -> bool {
+    source(name).is_some()
+}
+
+/// Runs a bundle unless it has run before, and returns the value of its global variable. Returns `None` if the page was built
+/// without the bundle or the download fails.
+pub(crate) async fn load(name: &str, variable: &str) -> Option<JsValue> {
+    let value = || field(&js_sys::global(), variable);
+    if value().is_none() {
+        match source(name)? {
+            Source::Page(document, meta) => run_in_page(&document, &meta).await?,
+            Source::Worker(import) => run_in_worker(&import).await?,
         }
     }
-    field(&global, variable).ok_or(Unavailable::NotDownloaded)
+    value()
 }
 
 /// Fetches a file of the page, given its address relative to the page's folder.
@@ -68,6 +79,9 @@ async fn run_in_page(document: &Document, meta: &Element) -> Option<()> {
     Some(())
 }
 
-async fn run_in_worker(import: &Function) -> Option<JsValue> {
-    JsFuture::from(import.call0(&JsValue::NULL).ok()?.unchecked_into::<Promise>()).await.ok()
+async fn run_in_worker(import: &Function) -> Option<()> {
+    JsFuture::from(import.call0(&JsValue::NULL).ok()?.unchecked_into::<Promise>())
+        .await
+        .ok()
+        .map(drop)
 }

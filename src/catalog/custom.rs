@@ -39,7 +39,10 @@ static RUNTIME: Runtime = Runtime {
     skeleton: include_str!("../../content/exercises/skeleton.js"),
     load: |name| {
         Box::pin(async move {
-            quickjs::load().await.map_err(|_| Missing)?;
+            // A build without the interpreter explains that when the code is compiled.
+            if !quickjs::is_absent() {
+                quickjs::load().await.map_err(|_| Missing)?;
+            }
             custom::undeclared(name).ok_or(Missing)
         })
     },

@@ -198,3 +198,8 @@ pub fn compile(source: &str) -> Result<Rc<dyn Code>, Fault> {
 pub async fn load() -> Result<(), String> {
     platform::load().await
 }
+
+/// True if this build has no interpreter, so that trying again cannot help. Both [`load`] and [`compile`] then say why.
+pub(crate) fn is_absent() -> bool {
+    platform::absence().is_some()
+}

@@ -12,6 +12,10 @@ use std::time::{Duration, Instant};
 /// Native stack frames are larger than those in wasm, so this allows about as many nested calls as the page's 128 KB.
 const STACK_BYTES_MAX: usize = 384 * 1024;
 
+pub(super) fn absence() -> Option<&'static str> {
+    None
+}
+
 /// The interpreter is part of the program, so there is nothing to download.
 pub(super) fn load() -> impl Future<Output = Result<(), String>> {
     std::future::ready(Ok(()))

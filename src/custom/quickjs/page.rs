@@ -2,12 +2,14 @@
 //! other side of this interface is `quickjs/src/interpreter.js`.
 
 use super::{HARNESS, MEMORY_BYTES_MAX, MILLISECONDS_MAX, Stop, Stopped, line_in};
-use crate::bundle::{self, Unavailable};
+use crate::bundle;
 use js_sys::Promise;
 use js_sys::futures::JsFuture;
 use std::cell::OnceCell;
 use wasm_bindgen::prelude::*;
 use web_sys::Response;
+
+const BUNDLE: &str = "quickjs";
 
 const NOT_IN_PACKAGE: &str = "The npm package cannot run a node's code, because it does not include the JavaScript interpreter. Use the quorarium program or the web page instead.";
 const NOT_BUILT: &str = "This copy of Quorarium cannot run your code, because it was built without Node.js and so lacks the JavaScript interpreter. Install Node.js 18 or later with npm, and build the page again.";
@@ -45,18 +47,22 @@ fn loaded() -> Option<QuickJs> {
     LOADED.with(|loaded| loaded.get().cloned())
 }
 
-pub(super) async fn load() -> Result<(), String> {
+pub(super) fn absence() -> Option<&'static str> {
     if cfg!(feature = "api") {
-        return Err(NOT_IN_PACKAGE.into());
+        return Some(NOT_IN_PACKAGE);
+    }
+    (!bundle::is_built(BUNDLE)).then_some(NOT_BUILT)
+}
+
+pub(super) async fn load() -> Result<(), String> {
+    if let Some(reason) = absence() {
+        return Err(reason.into());
     }
     if loaded().is_some() {
         return Ok(());
     }
-    let bundle: Bundle = match bundle::load("quickjs", "quorariumQuickJs").await {
-        Ok(bundle) => bundle.unchecked_into(),
-        Err(Unavailable::NotBuilt) => return Err(NOT_BUILT.into()),
-        Err(Unavailable::NotDownloaded) => return Err(NOT_DOWNLOADED.into()),
-    };
+    let bundle: Bundle =
+        bundle::load(BUNDLE, "quorariumQuickJs").await.ok_or(NOT_DOWNLOADED)?.unchecked_into();
     let wasm = bundle::fetch_file(&bundle.wasm()).await.ok_or(NOT_DOWNLOADED)?;
     let started = JsFuture::from(bundle.start(wasm, HARNESS, MEMORY_BYTES_MAX, MILLISECONDS_MAX));
     let started = started.await.map_err(|_| NOT_DOWNLOADED)?;
@@ -70,10 +76,7 @@ pub(super) struct Interpreter(QuickJs);
 
 impl Interpreter {
     pub(super) fn new() -> Result<Interpreter, String> {
-        if cfg!(feature = "api") {
-            return Err(NOT_IN_PACKAGE.into());
-        }
-        let quick_js = loaded().ok_or(NOT_LOADED)?;
+        let quick_js = loaded().ok_or_else(|| absence().unwrap_or(NOT_LOADED))?;
         quick_js.reset().map_err(|_| "QuickJS could not start.")?;
         Ok(Interpreter(quick_js))
     }

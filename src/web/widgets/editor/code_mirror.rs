@@ -37,7 +37,7 @@ extern "C" {
 
 /// Runs the bundle unless it has run before. Returns `None` if the page was built without it or the download fails.
 pub(super) async fn load() -> Option<()> {
-    bundle::load("codemirror", GLOBAL).await.ok().map(drop)
+    bundle::load("codemirror", GLOBAL).await.map(drop)
 }
 
 #[derive(Serialize)]
