@@ -20,5 +20,6 @@ mod replay;
 mod scenario_language;
 mod sharing;
 mod speed;
+mod suites;
 mod waits_and_checks;
 mod why;

@@ -218,6 +218,7 @@ fn find(project: &Project) -> Result<()> {
         "--ignored",
         "find::",
         "practice::",
+        "suites::",
     ]))
 }
 

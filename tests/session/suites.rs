@@ -1,0 +1,174 @@
+//! The built-in test suites for a learner's node: they pass correct Rafts, and catch the planted bugs.
+//!
+//! The searches are slow, so they are ignored here and run by `cargo xtask test --only find`.
+
+use quorarium::custom::NodeCode;
+use quorarium::exercise::plan::Plan;
+use quorarium::exercise::report::Report;
+use quorarium::exercise::script::{Ending, play};
+use quorarium::exercise::suites::Suites;
+use quorarium::exercise::tester::Tester;
+use serde::Deserialize;
+use std::fs;
+use std::path::Path;
+
+const RAFT: &str = "content/exercises/raft.js";
+
+const CORRECT: [&str; 3] =
+    [RAFT, "tests/data/custom/raft-one-entry.js", "tests/data/custom/raft-pipelined.js"];
+
+/// Solutions of one part and no later one, each with the suite that it passes and the next suite.
+const PARTIAL: [(&str, &str, &str); 3] = [
+    ("tests/data/custom/only-elections.js", "elections", "replication"),
+    ("tests/data/custom/only-replication.js", "replication", "repair"),
+    ("tests/data/custom/only-repair.js", "repair", "figure-8"),
+];
+
+#[derive(Deserialize)]
+struct Bugs {
+    bug: Vec<Bug>,
+}
+
+#[derive(Deserialize)]
+struct Bug {
+    name: String,
+    old: String,
+    new: String,
+}
+
+impl Bug {
+    fn all() -> Vec<Bug> {
+        let bugs = toml::from_str::<Bugs>(&read("content/exercises/bugs.toml")).unwrap().bug;
+        assert_eq!(bugs.len(), 10);
+        bugs
+    }
+
+    fn code(&self) -> NodeCode {
+        let raft = read(RAFT);
+        assert_eq!(raft.matches(&self.old).count(), 1, "{}", self.name);
+        NodeCode::compile(&raft.replace(&self.old, &self.new)).unwrap()
+    }
+
+    fn failing_run(&self) -> String {
+        read(&format!("content/exercises/failing/{}.scenario", self.name))
+    }
+}
+
+fn read(path: &str) -> String {
+    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap()
+}
+
+fn compile(path: &str) -> NodeCode {
+    NodeCode::compile(&read(path)).unwrap()
+}
+
+fn plan(suite: &str) -> Plan {
+    Suites::built_in().unwrap().plan(suite).unwrap()
+}
+
+fn with_events(suite: &str, events: u64) -> Plan {
+    let mut plan = plan(suite);
+    plan.search.events = events;
+    plan
+}
+
+fn without_search(suite: &str) -> Plan {
+    with_events(suite, 0)
+}
+
+fn test(code: &NodeCode, plan: &Plan) -> Report {
+    Tester::new(plan, code, &[], 1).unwrap().finish()
+}
+
+#[track_caller]
+fn assert_passes(path: &str, plan: &Plan) {
+    let report = test(&compile(path), plan);
+    assert!(report.has_passed(), "{path}: {report:#?}");
+}
+
+#[test]
+fn correct_rafts_pass_every_rule_and_story() {
+    for path in CORRECT {
+        assert_passes(path, &without_search("crashes"));
+    }
+}
+
+#[test]
+fn a_raft_passes_the_stories_for_any_log() {
+    assert_passes(RAFT, &without_search("any-log-crashes"));
+}
+
+#[test]
+fn a_suite_demands_its_own_part_and_no_later_one() {
+    for (path, passed, next) in PARTIAL {
+        assert_passes(path, &without_search(passed));
+        assert!(test(&compile(path), &without_search(next)).failure().is_some(), "{path}");
+    }
+}
+
+#[test]
+fn every_bug_fails_a_rule_or_a_story() {
+    let plan = without_search("crashes");
+    for bug in Bug::all() {
+        assert!(test(&bug.code(), &plan).failure().is_some(), "{}", bug.name);
+    }
+}
+
+#[test]
+fn every_bug_does_harm_within_25_steps() {
+    for bug in Bug::all() {
+        let failed = match play(&bug.failing_run(), &bug.code()).unwrap().ending {
+            Ending::Violated(failed) => failed,
+            Ending::Unmet(failed) if bug.name == "any-request-resets-timer" => failed,
+            _ => panic!("{} does no harm in its run", bug.name),
+        };
+        assert!(failed.steps <= 25 && failed.line.is_none(), "{}: {failed:?}", bug.name);
+    }
+}
+
+#[test]
+fn the_correct_raft_passes_every_failing_run() {
+    let raft = compile(RAFT);
+    for bug in Bug::all() {
+        let failed = play(&bug.failing_run(), &raft).unwrap().ending.failed();
+        assert!(failed.is_none(), "{}: {failed:?}", bug.name);
+    }
+}
+
+#[test]
+fn every_rule_and_story_belongs_to_a_suite() {
+    let plans = [plan("crashes"), plan("any-log-crashes")];
+    let used: Vec<&String> =
+        plans.iter().flat_map(|it| it.rules.iter().chain(&it.stories)).collect();
+    let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("content/exercises/tests");
+    for entry in ["rules", "stories"].iter().flat_map(|it| fs::read_dir(tests.join(it)).unwrap()) {
+        let path = entry.unwrap().path();
+        assert!(used.contains(&&fs::read_to_string(&path).unwrap()), "{}", path.display());
+    }
+}
+
+#[test]
+#[ignore = "it searches for minutes"]
+fn correct_rafts_pass_every_suite_with_its_search() {
+    for path in CORRECT {
+        for suite in Suites::built_in().unwrap().names() {
+            assert_passes(path, &plan(suite));
+        }
+    }
+}
+
+#[test]
+#[ignore = "it searches for minutes"]
+fn correct_rafts_pass_a_search_of_a_million_events() {
+    for path in CORRECT {
+        assert_passes(path, &with_events("crashes", 1_000_000));
+    }
+}
+
+#[test]
+#[ignore = "it runs three searches"]
+fn a_solution_of_one_part_passes_its_search() {
+    for (path, suite, _) in PARTIAL {
+        assert_passes(path, &plan(suite));
+    }
+}
