@@ -71,7 +71,9 @@ impl Stop {
                 "This step used await or a promise, but a handler must finish in one step. To continue later, call node.setTimer or wait for a message."
             }
         };
-        Fault { message: message.into(), line, is_repeatable: self != Stop::Clock }
+        let is_repeatable = self != Stop::Clock;
+        // The position that QuickJS reports for an interrupt can be outside the loop, and a slow loop is too costly to run again.
+        Fault { message: message.into(), line: line.filter(|_| is_repeatable), is_repeatable }
     }
 }
 

@@ -201,5 +201,5 @@ fn the_stack_limit_is_the_same_at_every_depth_of_the_caller() {
 fn a_loop_around_a_slow_built_in_is_unfinished() {
     let fault = ask(&node("const all = Array(500000).fill(0);\nfor (;;) all.indexOf(1);"), START)
         .unwrap_err();
-    assert!(!fault.is_repeatable && fault.line == Some(3), "{fault}");
+    assert!(!fault.is_repeatable && fault.line.is_none(), "{fault}");
 }
