@@ -163,3 +163,9 @@ fn help_tells_statements_with_the_same_first_word_apart() {
     assert_eq!(usage("transfer r1 to s2"), Some("transfer RANGE to STORE"));
     assert_eq!(usage("# transfer"), None);
 }
+
+#[test]
+fn the_language_ends_where_the_code_begins() {
+    assert_eq!((SCENARIOS.last_line)("cluster custom 2\n\ncode\nrun()\ncode\n"), 3);
+    assert_eq!((SCENARIOS.last_line)("cluster raft 3\nstep"), 2);
+}

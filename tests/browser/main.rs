@@ -18,6 +18,7 @@ mod accessibility;
 mod authors;
 mod axe;
 mod book;
+mod code_links;
 mod compare;
 mod course;
 mod download;

@@ -1,0 +1,25 @@
+//! Links to scenarios whose nodes run code of their own.
+
+use crate::harness::Browser;
+use quorarium::reference;
+use quorarium::session::open::open_scenario;
+
+#[test]
+fn code_in_a_link_runs_after_a_click_and_reaches_the_native_state() {
+    let Some(browser) = Browser::open() else { return };
+    let text = concat!(
+        "cluster custom-raft 3\nrun until leader != none\nrequest x=1\nrun 100ms\ncode\n// <b>plain</b>\n",
+        include_str!("../../content/exercises/raft.js")
+    );
+    let native = format!("{:016x}", open_scenario(text).unwrap().session.fingerprint());
+    browser.run(async |page| {
+        page.open(&reference::address(text)).await?;
+        page.sees(".sheet .listing", "// <b>plain</b>").await?;
+        assert_eq!(page.step().await?, 0);
+        assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
+        page.press_button("Run this code").await?;
+        page.settle().await?;
+        assert_eq!(page.fingerprint().await?, native);
+        page.assert_no_console_errors().await
+    });
+}
