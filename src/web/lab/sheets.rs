@@ -35,6 +35,9 @@ fn sheet(state: &LabState) -> Html {
         Sheet::Request => (lookup(state.run.shown.scene.request_label()), request::request(state)),
         Sheet::Messages => (tr!("Messages in flight"), messages::messages(state)),
         Sheet::Partition => (tr!("Partition the network"), partition::partition(state)),
+        Sheet::Settings if state.run.session().world().has_code() => {
+            (tr!("Settings"), settings::settings(state))
+        }
         Sheet::Settings => (tr!("Settings and rules"), settings::settings(state)),
         Sheet::Cluster => (tr!("Protocol and cluster size"), cluster::switcher(state)),
         Sheet::About => (state.run.title(), about::about(state)),

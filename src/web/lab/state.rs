@@ -96,7 +96,10 @@ impl LabState {
     /// A lab that shows this session.
     pub fn new(session: Session) -> LabState {
         crash::note_step(session.position());
-        crash::note(Notes { scenario: session.set_up().to_string(), action: String::new() });
+        crash::note(Notes {
+            scenario: session.with_section(session.set_up()),
+            action: String::new(),
+        });
         crash::note_step(session.position());
         LabState {
             playback: Playback::new(session.now()),
@@ -352,7 +355,10 @@ impl LabState {
 
     /// Switches to another session, keeping the view options that still apply. Returns the old session.
     pub fn replace(&mut self, session: Session) -> Session {
-        crash::note(Notes { scenario: session.set_up().to_string(), action: String::new() });
+        crash::note(Notes {
+            scenario: session.with_section(session.set_up()),
+            action: String::new(),
+        });
         crash::note_step(session.position());
         let old = self.run.replace(session);
         self.playback.reset(self.run.session().now());
