@@ -77,6 +77,9 @@ impl Memo for WhyPanel {
 impl WhyPanel {
     fn answer(&self, why: &Why) -> Html {
         let citations = why.line.as_ref().map_or(&[][..], |line| &line.event.citations);
+        // The steps of the reader's own code follow no paper.
+        let is_own = |it: &Citation| it.rule.id.split('.').next().is_some_and(is_custom);
+        let citations = if citations.iter().any(is_own) { &[] } else { citations };
         let section = why.line.as_ref().map_or(lookup(SIMULATION), |line| &line.section);
         let is_by_you = why.line.as_ref().is_some_and(|line| line.event.by_hand);
         html! {
@@ -124,9 +127,6 @@ impl WhyPanel {
 
     fn rule(&self, citation: &Citation) -> Html {
         let rule: &Rule = citation.rule;
-        if rule.id.split('.').next().is_some_and(is_custom) {
-            return Html::default();
-        }
         let shown = self.source.as_ref().filter(|(id, _)| id == rule.id);
         html! {
             <div class="rule">
