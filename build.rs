@@ -10,8 +10,11 @@ use std::path::{Path, PathBuf};
 
 const LESSONS: &str = "lessons";
 const LANGUAGES: &str = "content/languages";
-const EXERCISE_TESTS: &str = "content/exercises/tests";
+const EXERCISES: &str = "content/exercises";
 const EXPERIMENTS: &str = "content/experiments";
+
+/// The ids of the lessons in `content/exercises/`, in the order in which a learner takes them.
+const EXERCISE_LESSONS: &[&str] = &["fix-raft"];
 
 fn main() {
     println!("cargo::rerun-if-changed={LESSONS}");
@@ -37,7 +40,10 @@ fn main() {
             let _ = write!(
                 entries,
                 "Entry {{ id: {:?}, title: {:?}, minutes: {}, parts: {} }},",
-                lesson.id, lesson.title, lesson.minutes, lesson.parts
+                lesson.id,
+                lesson.title,
+                lesson.minutes,
+                lesson.parts.len()
             );
             let _ = write!(abouts, "{:?},", lesson.about);
             let _ = write!(asked, "{:?},", lesson.asked);
@@ -78,7 +84,7 @@ fn main() {
     });
     write("experiment_titles.rs", &format!("&{:?}", titles.collect::<Vec<_>>()));
     write("experiments.rs", &format!("&{experiments:?}"));
-    write("exercise_tests.rs", &format!("&{:?}", exercise_tests()));
+    write_exercises();
     write("languages.rs", &format!("&{:?}", languages()));
 }
 
@@ -135,11 +141,27 @@ fn page() -> Option<PathBuf> {
     env::var_os("QUORARIUM_PAGE").map(PathBuf::from).or_else(packaged)
 }
 
-/// The path and the text of each file that the tests of a learner's node are made of.
-fn exercise_tests() -> Vec<(String, String)> {
-    println!("cargo::rerun-if-changed={EXERCISE_TESTS}");
-    let files = ["", "rules/", "stories/"].into_iter().flat_map(|folder| {
-        let entries = fs::read_dir(Path::new(EXERCISE_TESTS).join(folder)).into_iter().flatten();
+/// Writes the list of the exercises, and for the command line their files and their tests.
+fn write_exercises() {
+    println!("cargo::rerun-if-changed={EXERCISES}");
+    let mut files = texts(Path::new(EXERCISES), &[""]);
+    files.retain(|(name, _)| name.ends_with(".md") || name.ends_with(".js"));
+    let entry = |id: &&str| {
+        let (_, text) = files.iter().find(|(name, _)| *name == format!("{id}.md"))?;
+        let Lesson { title, parts, .. } = lesson(text)?;
+        Some(format!("ExerciseLesson {{ id: {id:?}, title: {title:?}, parts: &{parts:?} }},"))
+    };
+    let entries: String = EXERCISE_LESSONS.iter().filter_map(entry).collect();
+    write("exercise_lessons.rs", &format!("&[{entries}]"));
+    write("exercise_files.rs", &format!("&{files:?}"));
+    let tests = texts(&Path::new(EXERCISES).join("tests"), &["", "rules/", "stories/"]);
+    write("exercise_tests.rs", &format!("&{tests:?}"));
+}
+
+/// The path and the text of each file in some folders below a root.
+fn texts(root: &Path, folders: &[&str]) -> Vec<(String, String)> {
+    let files = folders.iter().flat_map(|folder| {
+        let entries = fs::read_dir(root.join(folder)).into_iter().flatten();
         entries.flatten().filter_map(move |entry| {
             let text = fs::read_to_string(entry.path()).ok()?;
             Some((format!("{folder}{}", entry.file_name().to_str()?), text))
@@ -170,7 +192,7 @@ struct Lesson {
     minutes: i64,
     about: String,
     asked: String,
-    parts: usize,
+    parts: Vec<String>,
     terms: Vec<(String, String)>,
     text: String,
 }
@@ -205,7 +227,7 @@ fn lesson(text: &str) -> Option<Lesson> {
         title: word("title")?,
         minutes: front.get("minutes")?.as_integer()?,
         about: about.split_whitespace().collect::<Vec<_>>().join(" "),
-        parts: titles().count(),
+        parts: titles().map(str::to_string).collect(),
         asked: asked.join(". "),
         terms: terms
             .filter_map(|(name, says)| Some((name.clone(), says.as_str()?.to_string())))

@@ -1,5 +1,6 @@
 //! Exercises in which a learner writes a node, and the tests that judge the learner's code.
 
+pub mod catalog;
 pub mod failed;
 pub mod plan;
 pub mod report;

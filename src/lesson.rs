@@ -15,6 +15,8 @@ pub mod collection;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod compile;
 pub mod course;
+#[doc(hidden)]
+pub mod exercise;
 mod format_1;
 mod format_4;
 #[cfg(not(target_arch = "wasm32"))]
@@ -26,9 +28,12 @@ pub mod progress;
 pub mod prose;
 pub mod solution;
 
+#[doc(hidden)]
+pub use exercise::Exercise;
 pub use picture::Picture;
 
 use crate::scenario::parse::{first_word, parse};
+use exercise::packing;
 use prose::{Prose, Text};
 use serde::{Deserialize, Serialize};
 
@@ -104,6 +109,15 @@ impl Part {
     /// The number of its goals.
     pub fn goals(&self) -> usize {
         self.blocks.iter().filter(|block| matches!(block, Block::Do(_))).count()
+    }
+
+    /// Its exercise, if it has one. Its other blocks are then prose, notes and the summary.
+    #[doc(hidden)]
+    pub fn exercise(&self) -> Option<&Exercise> {
+        self.blocks.iter().find_map(|block| match block {
+            Block::Exercise(exercise) => Some(&**exercise),
+            _ => None,
+        })
     }
 
     /// True if its picture shows the latency breakdown at some point.
@@ -197,6 +211,8 @@ pub enum Block {
     Quorums,
     /// From here on, the picture shows this count and these extras.
     Picture(Picture),
+    /// Code for the learner to fix or write, with its tests.
+    Exercise(Box<Exercise>),
 }
 
 /// A question, asked while the simulation is paused.
@@ -291,14 +307,16 @@ impl Lesson {
     pub fn to_bytes(&self) -> Vec<u8> {
         let mut bytes = MARK.to_vec();
         bytes.push(COMPILED);
+        let mut packed = self.clone();
+        packing::pack(&mut packed);
         // Serialization fails only for types that a lesson does not contain.
-        bytes.extend(postcard::to_allocvec(self).unwrap_or_default());
+        bytes.extend(postcard::to_allocvec(&packed).unwrap_or_default());
         bytes
     }
 
     /// Decodes a lesson that any release has compiled. Untrusted bytes cause nothing worse than an error.
     pub fn from_bytes(bytes: &[u8]) -> Result<Lesson, DecodeError> {
-        let (lesson, rest) = match bytes.strip_prefix(MARK) {
+        let (mut lesson, rest) = match bytes.strip_prefix(MARK) {
             Some([COMPILED, data @ ..]) => postcard::take_from_bytes::<Lesson>(data),
             Some([4, data @ ..]) => postcard::take_from_bytes::<format_4::Lesson>(data)
                 .map(|(lesson, rest)| (lesson.into(), rest)),
@@ -308,6 +326,7 @@ impl Lesson {
             _ => return Err(DecodeError::Foreign),
         }
         .map_err(|_| DecodeError::Foreign)?;
+        packing::unpack(&mut lesson).ok_or(DecodeError::Foreign)?;
         (rest.is_empty() && !lesson.parts.is_empty()).then_some(lesson).ok_or(DecodeError::Foreign)
     }
 

@@ -242,7 +242,7 @@ impl Reader<'_, '_> {
                         None => self.complain(
                             line,
                             format!(
-                                "\"{dest_url}\" is not a valid link: links start with look:, rule:, term:, lesson:, find: or https:"
+                                "\"{dest_url}\" is not a valid link: links start with look:, rule:, term:, lesson:, find:, write: or https:"
                             ),
                         ),
                     }

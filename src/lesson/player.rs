@@ -390,6 +390,7 @@ impl Player {
                 notes.iter().map(|prose| prose.filled(facts, &mut wrong)).collect(),
             )),
             Block::Compare(_)
+            | Block::Exercise(_)
             | Block::Experiment(_)
             | Block::Remember(_)
             | Block::Shows(_)

@@ -74,6 +74,8 @@ pub enum LinkTarget {
     Web(String),
     /// The counterexample search for the rule with this id, or the adversary's page.
     Find(String),
+    /// An exercise: the id of its lesson, and optionally a `/` and the number of its part.
+    Write(String),
 }
 
 impl LinkTarget {
@@ -87,6 +89,7 @@ impl LinkTarget {
             "term" => LinkTarget::Term(name),
             "lesson" => LinkTarget::Lesson(name),
             "find" => LinkTarget::Find(name),
+            "write" => LinkTarget::Write(name),
             // No other scheme is allowed, so that a link cannot run a script.
             "https" => LinkTarget::Web(address.to_string()),
             _ => return None,

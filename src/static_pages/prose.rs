@@ -74,6 +74,7 @@ impl Writer<'_> {
             }
             LinkTarget::Lesson(id) => self.address.of_lesson(id),
             LinkTarget::Find(name) => self.address.in_app(&crate::find::address(name)),
+            LinkTarget::Write(name) => self.address.in_app(&format!("#/write/{name}")),
             LinkTarget::Web(address) => address.clone(),
         };
         Some(format!("class=\"web\" href=\"{}\"", escaped(&address)))

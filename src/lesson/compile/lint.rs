@@ -23,6 +23,10 @@ impl Reader<'_> {
                         let at = self.line_of(&format!("lesson:{id}"), line);
                         self.refers.push((at, target.clone()));
                     }
+                    LinkTarget::Write(name) => {
+                        let at = self.line_of(&format!("write:{name}"), line);
+                        self.refers.push((at, target.clone()));
+                    }
                     LinkTarget::Find(name) if !crate::find::is_known(name) => {
                         let at = self.line_of(&format!("find:{name}"), line);
                         self.complain(at, "a find: link must name a safety rule, such as find:raft.refuse-log, or be find:adversary");

@@ -7,6 +7,7 @@ use crate::catalog::find_protocol;
 use crate::handout::Handout;
 use crate::language::{lookup, tr};
 use crate::lesson::course::headword;
+use crate::lesson::exercise::links::exercise_address;
 use crate::lesson::player::{Goal, Outcome, Pending, Question, ShownBlock};
 use crate::lesson::progress::Progress;
 use crate::lesson::prose::{Inline, LinkTarget, Prose, Text, filled};
@@ -281,6 +282,7 @@ impl LessonPart {
                     | LinkTarget::Look(name)
                     | LinkTarget::Lesson(name)
                     | LinkTarget::Find(name)
+                    | LinkTarget::Write(name)
                     | LinkTarget::Web(name) => ("term", "term", name),
                 };
                 let is_open = self.now.try_borrow().is_ok_and(|now| {
@@ -296,7 +298,10 @@ impl LessonPart {
             Inline::Link(text, LinkTarget::Lesson(id)) => {
                 html! { <a class="web" href={self.address_of_lesson(id)}>{ inside(text) }</a> }
             }
-            // The link opens in a new tab, so that the reader keeps their place in the lesson.
+            // These two links open in a new tab, so that the reader keeps their place in the lesson.
+            Inline::Link(text, LinkTarget::Write(name)) => {
+                html! { <a class="web" href={exercise_address(name, &self.lesson, &self.source)} target="_blank">{ inside(text) }</a> }
+            }
             Inline::Link(text, LinkTarget::Find(name)) => {
                 html! { <a class="btn finds" href={crate::find::address(name)} target="_blank">{ icon(icon::SEARCH) }{ inside(text) }</a> }
             }
