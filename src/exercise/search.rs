@@ -9,6 +9,7 @@ mod clients;
 mod dice;
 mod disks;
 mod healing;
+mod odds;
 mod report;
 mod run;
 mod start;
@@ -37,7 +38,10 @@ const SLICE: u64 = 40;
 const CHECK_EVERY: u32 = 5;
 
 /// The work that may go into a shorter failure, in events.
-const SHRINKING_MAX: u64 = 10_000;
+const SHRINKING_MAX: u64 = 12_000;
+
+/// The same once the failure is readable, and has the smallest cluster and empty disks.
+const POLISHING_MAX: u64 = 3_000;
 
 /// This many replayed events count as one, because the answers to most of them are cached.
 const REPLAYS_PER_EVENT: u64 = 4;
@@ -327,7 +331,12 @@ impl Search {
     }
 
     fn may_shrink(&self) -> bool {
-        self.shrinking < SHRINKING_MAX * REPLAYS_PER_EVENT
+        let is_good = |(failed, start): &(Failed, Start)| {
+            failed.steps <= READABLE && self.plain_start().as_ref() == Ok(start)
+        };
+        let most =
+            if self.best.as_ref().is_some_and(is_good) { POLISHING_MAX } else { SHRINKING_MAX };
+        self.shrinking < most * REPLAYS_PER_EVENT
     }
 
     /// Keeps a failure if it is simpler than the best one: first readable, then with few nodes and empty disks, then short.

@@ -15,6 +15,7 @@ const CLIENTS: [ClientId; 3] = [ClientId(1), ClientId(2), ClientId(3)];
 pub struct Clients {
     /// The number of commands that may still be sent.
     left: u32,
+    sends_requests: bool,
     /// The percentage of commands that are reads.
     reads: u32,
     /// The client that sent the last command, the node that received it, and the messages that nodes had sent until then.
@@ -26,11 +27,21 @@ pub struct Clients {
 impl Clients {
     pub fn new(sends_requests: bool, dice: &mut Dice) -> Clients {
         let left = if sends_requests { COMMANDS_MAX } else { 0 };
-        Clients { left, reads: dice.one_of([0, 25, 50]), last: None, server: NodeId(0) }
+        Clients {
+            left,
+            sends_requests,
+            reads: dice.one_of([0, 25, 50]),
+            last: None,
+            server: NodeId(0),
+        }
     }
 
     pub fn have_commands(&self) -> bool {
         self.left > 0
+    }
+
+    pub fn have_sent_all(&self) -> bool {
+        self.sends_requests && self.left == 0
     }
 
     /// Looks at the outcome of a request that was just sent. The next one follows its redirect, or goes to the next node if

@@ -5,6 +5,7 @@
 //! after a power failure.
 
 use super::dice::Dice;
+use super::odds::Odds;
 use super::untimed::Untimed;
 use super::{FaultKind, SearchPlan};
 use crate::protocol::cluster::NodeId;
@@ -13,29 +14,52 @@ use crate::protocol::value::Value;
 use crate::sim::swarm::trial::{Change, Trial};
 use crate::sim::world::{Setup, World};
 
-/// The number of runs to try, and the turns in each.
-const RUNS: u32 = 4;
-const TURNS: u32 = 70;
+/// The most runs to try, and the turns in each.
+const RUNS: u32 = 10;
+const TURNS: u32 = 30;
 
 /// Logs are kept this short, so that a learner can read them.
 const ENTRIES_MAX: usize = 4;
 
-/// The `given` lines for a cluster of this size, or none if no run led to different logs.
-pub fn different_logs(raft: &'static dyn AnyProtocol, size: u8, dice: &mut Dice) -> Vec<String> {
-    let wants_conflict = dice.chance(70);
-    let reached = (0..RUNS).find_map(|_| reach(raft, size, wants_conflict, dice));
-    reached.map_or_else(Vec::new, |world| {
-        world.cluster().nodes().map(|node| given(&world, node)).collect()
-    })
+/// How two logs differ.
+#[derive(Clone, Copy)]
+enum Difference {
+    Any,
+    /// Neither is a prefix of the other.
+    Conflict,
+    /// The shorter log ends in the later term, so length and term disagree on which is more up to date.
+    Inversion,
 }
 
-/// Runs our Raft until its logs differ.
+impl Difference {
+    fn is_between(self, one: &[u64], other: &[u64]) -> bool {
+        match self {
+            Difference::Any => one != other,
+            Difference::Conflict => !one.starts_with(other) && !other.starts_with(one),
+            Difference::Inversion => one.len() > other.len() && one.last() < other.last(),
+        }
+    }
+}
+
+/// The `given` lines for a cluster of this size, or none if no run led to different logs.
+pub fn different_logs(raft: &'static dyn AnyProtocol, size: u8, dice: &mut Dice) -> Vec<String> {
+    let wanted = dice.one_of([
+        Difference::Any,
+        Difference::Conflict,
+        Difference::Inversion,
+        Difference::Inversion,
+    ]);
+    let reached = (0..RUNS).find_map(|_| reach(raft, size, wanted, dice));
+    reached.unwrap_or_default()
+}
+
+/// Runs our Raft until its logs differ, and returns the `given` lines for that state.
 fn reach(
     raft: &'static dyn AnyProtocol,
     size: u8,
-    wants_conflict: bool,
+    wanted: Difference,
     dice: &mut Dice,
-) -> Option<World> {
+) -> Option<Vec<String>> {
     let mut setup = Setup::new(raft, raft.cluster(size));
     (setup.timers_manual, setup.network_manual) = (true, true);
     let options = [("no-op", "off"), ("batch", dice.one_of(["1", "64"]))];
@@ -49,24 +73,28 @@ fn reach(
         events: 0,
         setup: Vec::new(),
     };
-    let mut scheduler = Untimed::new(&plan, &world, Dice::new(dice.below(u32::MAX)));
+    let odds = Odds { eager_request: 80, burst: 40, save_reply: 0, ..Odds::succession(dice) };
+    let mut scheduler = Untimed::new(&plan, &world, odds, Dice::new(dice.below(u32::MAX)));
     let unwatched = &mut |_: &World, _: Change<'_>| {};
     let mut trial = Trial::new(world, unwatched);
-    let mut reached = None;
+    let (mut reached, mut writes) = (None, 0);
     for _ in 0..TURNS {
         scheduler.turn(&mut trial);
         let world = &trial.world;
+        // Reading the logs takes longer than a step, so this skips the steps that wrote nothing.
+        let written =
+            world.cluster().nodes().map(|node| world.host(node).disk.last_write().0).sum();
+        if std::mem::replace(&mut writes, written) == written {
+            continue;
+        }
         let logs: Vec<Vec<u64>> = world.cluster().nodes().map(|node| terms(world, node)).collect();
         if logs.iter().any(|log| log.len() > ENTRIES_MAX) {
             break;
         }
-        let differ = |one: &Vec<u64>, other: &Vec<u64>| match wants_conflict {
-            true => !one.starts_with(other) && !other.starts_with(one),
-            false => one != other,
-        };
-        if logs.iter().any(|one| logs.iter().any(|other| differ(one, other))) {
-            reached = Some(world.clone());
-            if dice.chance(15) {
+
+        if logs.iter().any(|one| logs.iter().any(|other| wanted.is_between(one, other))) {
+            reached = Some(world.cluster().nodes().map(|node| given(world, node)).collect());
+            if dice.chance(60) {
                 break;
             }
         }

@@ -2,6 +2,7 @@
 
 use super::dice::Dice;
 use super::healing::{Demand, Healing};
+use super::odds::Odds;
 use super::start::Start;
 use super::timed::{Timed, partition};
 use super::untimed::Untimed;
@@ -13,6 +14,9 @@ use crate::sim::world::{Setup, World};
 
 /// The number of turns in a row without an event after which the cluster has nothing left to do.
 const IDLE_MAX: u32 = 30;
+
+/// The number of events for which a run without a clock continues after its last command.
+const AFTERMATH: u64 = 30;
 
 /// A run that failed.
 #[derive(Clone)]
@@ -69,14 +73,16 @@ impl Run {
         }
         let world = World::new(&setup)?;
         // Disks with different logs already have a past, so such a run gets to a failure sooner.
-        let length = u64::from(50 + dice.below(if start.disks.is_empty() { 150 } else { 30 }));
+        let length = u64::from(50 + dice.below(if start.disks.is_empty() { 100 } else { 30 }));
         let can_lose = plan.allows(FaultKind::Loss) || plan.allows(FaultKind::Partition);
         let loses_held = !start.is_timed && can_lose && dice.chance(70);
+        let odds = Odds::draw(!start.disks.is_empty(), &mut dice);
         let (recorder, scheduler) = match start.is_timed {
             true => (Recorder::timed(setup, &world), Scheduler::Timed(Timed::new(plan, dice))),
-            false => {
-                (Recorder::new(setup, &world), Scheduler::Untimed(Untimed::new(plan, &world, dice)))
-            }
+            false => (
+                Recorder::new(setup, &world),
+                Scheduler::Untimed(Untimed::new(plan, &world, odds, dice)),
+            ),
         };
         Ok(Run {
             start,
@@ -99,7 +105,8 @@ impl Run {
 
     /// Plays about this many events, and returns how many it played.
     pub fn play(self, events: u64) -> (Progress, u64) {
-        let Run { world, mut recorder, mut scheduler, mut idle, mut healing, .. } = self;
+        let Run { world, mut recorder, mut scheduler, mut length, mut idle, mut healing, .. } =
+            self;
         let first = world.steps();
         let lines = std::cell::Cell::new(recorder.line_count());
         let record = &mut |world: &World, change: Change<'_>| {
@@ -115,9 +122,14 @@ impl Run {
             } else if let Some((healing, _)) = &mut healing {
                 let recovery = healing.turn(&mut trial);
                 (is_over, missing) = (recovery.is_some(), recovery.and_then(|it| it.missing));
-            } else if before < self.length && idle < IDLE_MAX {
+            } else if before < length && idle < IDLE_MAX {
                 match &mut scheduler {
-                    Scheduler::Untimed(scheduler) => scheduler.turn(&mut trial),
+                    Scheduler::Untimed(scheduler) => {
+                        scheduler.turn(&mut trial);
+                        if scheduler.is_out_of_commands() {
+                            length = length.min(before + AFTERMATH);
+                        }
+                    }
                     Scheduler::Timed(scheduler) => scheduler.turn(&mut trial),
                 }
                 idle = if trial.world.steps() > before { 0 } else { idle + 1 };
@@ -134,7 +146,7 @@ impl Run {
         let world = trial.world;
         let played = world.steps() - first;
         if !is_over {
-            let run = Run { world, recorder, scheduler, idle, healing, ..self };
+            let run = Run { world, recorder, scheduler, length, idle, healing, ..self };
             return (Progress::Running(Box::new(run)), played);
         }
         let Some(failure) = swarm::violation(&world).or(missing.map(Failure::Recovery)) else {

@@ -8,7 +8,9 @@
 
 use super::clients::Clients;
 use super::dice::Dice;
+use super::odds::Odds;
 use super::{FaultKind, SearchPlan};
+use crate::protocol::NodeStatus;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::sim::action::Action;
 use crate::sim::network::{Body, Packet};
@@ -18,62 +20,36 @@ use crate::sim::world::World;
 /// The most timeouts in a row at one node.
 const TICKS_MAX: u32 = 12;
 
-/// The probabilities of one run, in percent. Each run draws its own, because a bug that needs a lot of one fault is often
-/// hidden by another (Groce and others, "Swarm Testing", ISSTA 2012).
-#[derive(Clone, Copy, Debug)]
-struct Odds {
-    /// A new message is held back.
-    hold: u32,
-    /// A message is duplicated just before it arrives.
-    duplicate: u32,
-    /// A held message arrives next.
-    release: u32,
-    /// Something else happens although messages are waiting.
-    interrupt: u32,
-    /// A second node times out right after the first.
-    rival: u32,
-    /// A reign includes all nodes instead of a bare majority.
-    everyone: u32,
-    /// A reign ends right after its leader has appended a command.
-    depose_on_append: u32,
-    /// A reign ends right after a commit.
-    depose_on_commit: u32,
-    /// A reign ends when its group has nothing left to deliver.
-    depose_when_idle: u32,
-    /// A new leader gets a request before any of its messages arrive.
-    eager_request: u32,
-    /// A node crashes right after a message has changed its state.
-    crash: u32,
-}
-
-impl Odds {
-    fn draw(plan: &SearchPlan, dice: &mut Dice) -> Odds {
-        let only_with = |fault, percent| if plan.allows(fault) { percent } else { 0 };
-        Odds {
-            hold: dice.one_of([0, 5, 15, 30]),
-            duplicate: only_with(FaultKind::Duplicate, dice.one_of([0, 0, 5, 20])),
-            release: dice.one_of([0, 5, 15, 30]),
-            interrupt: dice.one_of([0, 10, 25]),
-            rival: dice.one_of([0, 0, 20, 60]),
-            everyone: dice.one_of([0, 25, 70]),
-            depose_on_append: dice.one_of([10, 35, 70]),
-            depose_on_commit: dice.one_of([0, 30, 90]),
-            depose_when_idle: dice.one_of([15, 35, 60]),
-            eager_request: dice.one_of([0, 35, 70]),
-            crash: only_with(FaultKind::Crash, dice.one_of([0, 0, 5, 30])),
-        }
-    }
-}
-
 /// What the last step makes worth doing next.
 #[derive(Clone, Copy)]
 enum Cue {
     /// A new reign begins.
     Depose,
+    /// A new reign of this node begins.
+    Campaign(NodeId),
     /// Another node times out, and competes with this one.
     Rival(NodeId),
     Request,
+    /// This leader sends a heartbeat to all nodes, including those that have missed its reign.
+    Announce(NodeId),
     Crash(NodeId),
+}
+
+/// A reply that is saved for a later term.
+struct Saved {
+    number: u64,
+    to: NodeId,
+    /// The receiver's status when the reply was sent.
+    status: NodeStatus,
+}
+
+impl Saved {
+    /// Returns `None` unless the message is a reply that its receiver is waiting for.
+    fn of(world: &World, packet: &Packet) -> Option<Saved> {
+        let to = packet.to.node().filter(|_| packet.body.is_reply())?;
+        let status = world.status(to).filter(|status| awaits_replies(*status))?;
+        Some(Saved { number: packet.number, to, status })
+    }
 }
 
 /// Chooses the steps of one run.
@@ -87,14 +63,37 @@ pub struct Untimed {
     queue: Vec<u64>,
     /// The number of the last message that was either queued or held back.
     sorted: u64,
+    saved: Vec<Saved>,
+    may_duplicate: bool,
     cue: Option<Cue>,
 }
 
 impl Untimed {
-    pub fn new(plan: &SearchPlan, world: &World, mut dice: Dice) -> Untimed {
-        let (odds, clients) = (Odds::draw(plan, &mut dice), Clients::new(plan.requests, &mut dice));
+    pub fn new(plan: &SearchPlan, world: &World, mut odds: Odds, mut dice: Dice) -> Untimed {
+        if !plan.allows(FaultKind::Duplicate) {
+            odds.duplicate = 0;
+        }
+        if !plan.allows(FaultKind::Crash) {
+            odds.crash = 0;
+        }
+        let clients = Clients::new(plan.requests, &mut dice);
         let group = world.cluster().running(None);
-        Untimed { dice, odds, clients, group, queue: Vec::new(), sorted: 0, cue: None }
+        Untimed {
+            dice,
+            odds,
+            clients,
+            group,
+            queue: Vec::new(),
+            sorted: 0,
+            saved: Vec::new(),
+            may_duplicate: plan.allows(FaultKind::Duplicate),
+            cue: None,
+        }
+    }
+
+    /// True once the clients have sent all their commands.
+    pub fn is_out_of_commands(&self) -> bool {
+        self.clients.have_sent_all()
     }
 
     /// Performs the next step or two, if it finds any.
@@ -103,7 +102,12 @@ impl Untimed {
         match self.cue.take() {
             Some(Cue::Depose) => self.depose(trial),
             Some(Cue::Rival(first)) => self.compete(trial, first),
+            Some(Cue::Campaign(node)) => self.campaign(trial, node),
             Some(Cue::Request) => self.request(trial),
+            Some(Cue::Announce(leader)) => {
+                self.group = trial.world.cluster().running(None);
+                self.fire(trial, leader);
+            }
             Some(Cue::Crash(node)) => self.crash(trial, node),
             None => self.proceed(trial),
         }
@@ -172,11 +176,11 @@ impl Untimed {
         let size = if everyone { all.len() } else { all.len() / 2 + 1 };
         // A group without the other leaders keeps them unaware that they are stale.
         let followers = nodes(world, |node| node == center || !leads(world, node));
-        let avoids_leaders = followers.len() >= size && self.dice.chance(50);
+        let avoids_leaders = followers.len() >= size && self.dice.chance(25);
         self.group = self.dice.group(center, if avoids_leaders { followers } else { all }, size);
     }
 
-    /// Begins a new reign, and holds back all messages of the old one.
+    /// Picks the node that begins the next reign.
     fn depose(&mut self, trial: &mut Trial<'_>) {
         let down = nodes(&trial.world, |node| trial.world.status(node).is_none());
         if let Some(node) = self.dice.node(down).filter(|_| self.dice.chance(60)) {
@@ -186,13 +190,28 @@ impl Untimed {
         let weight = |node| match world.status(node) {
             None => 0,
             Some(_) if world.leader() == Some(node) => 1,
+            Some(_) if self.saved.iter().any(|it| it.to == node && it.status.leads) => 24,
             Some(_) => 12,
         };
         let weighted = world.cluster().nodes().map(|node| (node, weight(node)));
-        let Some(node) = self.dice.weighted(weighted) else { return };
-        self.regroup(world, node);
+        if let Some(node) = self.dice.weighted(weighted) {
+            self.campaign(trial, node);
+        }
+    }
+
+    /// Begins a node's reign, and holds back all messages of the old one.
+    fn campaign(&mut self, trial: &mut Trial<'_>, node: NodeId) {
+        self.regroup(&trial.world, node);
+        let world = &trial.world;
+        let unread = world.in_flight().iter().filter(|it| self.queue.contains(&it.number));
+        self.saved.extend(unread.filter_map(|packet| Saved::of(world, packet)));
         self.queue.clear();
+        if self.dice.chance(70) {
+            let latest = self.group.iter().map(|member| term(&trial.world, member)).max();
+            self.catch_up(trial, node, latest.unwrap_or_default());
+        }
         self.fire(trial, node);
+        self.recall(&trial.world, node);
         self.cue = self.dice.chance(self.odds.rival).then_some(Cue::Rival(node));
     }
 
@@ -200,9 +219,24 @@ impl Untimed {
         let world = &trial.world;
         let others =
             nodes(world, |it| it != first && world.status(it).is_some() && !leads(world, it));
-        let Some(rival) = self.dice.node(others) else { return };
+        let before = term(world, first).saturating_sub(1);
+        let weight = |node| if term(world, node) <= before { 10 } else { 1 };
+        let weighted = others.iter().map(|node| (node, weight(node)));
+        let Some(rival) = self.dice.weighted(weighted) else { return };
+        self.catch_up(trial, rival, before);
         self.group.insert(rival);
         self.fire(trial, rival);
+    }
+
+    /// Lets a node time out unheard until it has reached a term, because a campaign in an old term is soon over.
+    fn catch_up(&mut self, trial: &mut Trial<'_>, node: NodeId, goal: u64) {
+        for _ in 0..goal.saturating_sub(term(&trial.world, node)).min(3) {
+            if !leads(&trial.world, node) {
+                self.fire(trial, node);
+            }
+        }
+        self.sorted =
+            trial.world.in_flight().last().map_or(self.sorted, |it| it.number.max(self.sorted));
     }
 
     /// Fires a node's timers until it sends something, because some code counts ticks instead of setting a long timer.
@@ -226,9 +260,10 @@ impl Untimed {
         let sent = trial.world.sent();
         trial.perform(&request);
         self.clients.observe(&trial.world);
+        request.nodes().iter().for_each(|node| self.recall(&trial.world, node));
         let is_accepted =
             trial.world.sent() > sent || request.nodes().iter().any(|it| leads(&trial.world, it));
-        if self.dice.chance(20) {
+        if self.dice.chance(self.odds.burst) {
             self.cue = Some(Cue::Request);
         } else if is_accepted && self.dice.chance(self.odds.depose_on_append) {
             self.cue = Some(Cue::Depose);
@@ -245,13 +280,20 @@ impl Untimed {
     }
 
     fn held_message(&mut self, world: &World) -> Option<u64> {
-        let held = world.in_flight().iter().filter(|packet| !self.queue.contains(&packet.number));
+        let is_held = |number| {
+            !self.queue.contains(&number) && self.saved.iter().all(|it| it.number != number)
+        };
+        let held = world.in_flight().iter().filter(|packet| is_held(packet.number));
         self.dice.weighted(held.map(|packet| (packet.number, danger(world, packet))))
     }
 
     fn deliver(&mut self, trial: &mut Trial<'_>, number: u64) {
         let packet = trial.world.in_flight().iter().find(|packet| packet.number == number);
-        let Some(to) = packet.map(|packet| packet.to.node()) else { return };
+        let Some((from, to)) = packet.map(|it| (it.from.node(), it.to.node())) else { return };
+        let follows_leader = from.is_some_and(|from| {
+            leads(&trial.world, from)
+                && to.is_some_and(|to| term(&trial.world, to) == term(&trial.world, from))
+        });
         if to.is_some_and(|node| trial.world.status(node).is_none()) {
             return;
         }
@@ -261,37 +303,117 @@ impl Untimed {
                 self.queue.push(self.sorted);
             }
         }
+        let Some(node) = to else {
+            trial.perform(&Action::Deliver(number));
+            return;
+        };
         let look = |world: &World| {
-            let written = to.map(|node| world.host(node).disk.last_write());
-            (to.is_some_and(|node| leads(world, node)), world.observer().committed_len(), written)
+            (
+                leads(world, node),
+                world.observer().committed_len(),
+                world.host(node).disk.last_write(),
+            )
         };
         let (led, committed, written) = look(&trial.world);
         trial.perform(&Action::Deliver(number));
+        if !trial.world.breaches().is_empty() {
+            return;
+        }
         let (leads, now_committed, now_written) = look(&trial.world);
+        let is_contested = self.is_contested(&trial.world, node);
+        self.save_reply(trial);
+        let (is_elected, commits) = (leads && !led, now_committed > committed);
+        if is_elected {
+            self.recall(&trial.world, node);
+        }
         // A node that should have written to its disk may have failed to, so a crash can follow any message.
-        let crash = if now_written == written { self.odds.crash / 3 } else { self.odds.crash };
+        let crash = match is_contested {
+            true => 8 * self.odds.crash,
+            false if now_written > written => self.odds.crash,
+            false => self.odds.crash / 3,
+        };
         self.cue = if self.dice.chance(crash) {
-            to.map(Cue::Crash)
-        } else if leads && !led && self.dice.chance(self.odds.eager_request) {
+            Some(Cue::Crash(node))
+        } else if is_elected && self.dice.chance(self.odds.eager_request) {
             Some(Cue::Request)
-        } else if now_committed > committed && self.dice.chance(self.odds.depose_on_commit) {
+        } else if commits && self.dice.chance(self.odds.depose_on_commit) {
             Some(Cue::Depose)
+        } else if commits && leads && self.dice.chance(80) {
+            Some(Cue::Announce(node))
+        } else if follows_leader
+            && now_written > written
+            && self.dice.chance(self.odds.depose_on_replicate)
+        {
+            Some(if self.dice.chance(50) { Cue::Campaign(node) } else { Cue::Depose })
         } else {
             None
         };
     }
+
+    /// True if a node has just answered one node, and a request from another is about to arrive.
+    fn is_contested(&self, world: &World, node: NodeId) -> bool {
+        let Some(reply) = new_reply(world) else { return false };
+        let is_queued = |packet: &&Packet| self.queue.contains(&packet.number);
+        let mut queued = world.in_flight().iter().filter(is_queued);
+        queued.any(|it| it.to.node() == Some(node) && it.from != reply.to && !it.body.is_reply())
+    }
+
+    /// Sometimes saves the reply that was just sent. A copy is saved if possible, because the current term needs the reply too.
+    fn save_reply(&mut self, trial: &mut Trial<'_>) {
+        let world = &trial.world;
+        let Some(reply) = new_reply(world).and_then(|it| Saved::of(world, it)) else { return };
+        let number = reply.number;
+        let percent = match (self.may_duplicate, reply.status.leads) {
+            (true, true) => self.odds.save_reply,
+            _ => self.odds.save_reply / 3,
+        };
+        if !self.dice.chance(percent) {
+            return;
+        }
+        self.sort_messages(world);
+        if self.may_duplicate && trial.perform(&Action::Duplicate(number)) {
+            self.sorted = trial.world.in_flight().last().map_or(self.sorted, |copy| copy.number);
+            self.saved.push(Saved { number: self.sorted, ..reply });
+        } else {
+            self.queue.retain(|queued| *queued != number);
+            self.saved.push(reply);
+        }
+    }
+
+    /// Sometimes lets a node's saved replies arrive next, if it has the role that it had in their term.
+    fn recall(&mut self, world: &World, node: NodeId) {
+        let Some(now) = world.status(node) else { return };
+        let is_due = |it: &mut Saved| {
+            it.to == node && it.status.role == now.role && it.status.epoch < now.epoch
+        };
+        if self.dice.chance(80) {
+            self.queue.splice(..0, self.saved.extract_if(.., is_due).map(|it| it.number));
+        }
+    }
+}
+
+/// The last message, if it is a reply that was sent in the last step.
+fn new_reply(world: &World) -> Option<&Packet> {
+    world.in_flight().last().filter(|it| it.sent_in == world.steps() && it.body.is_reply())
+}
+
+fn awaits_replies(status: NodeStatus) -> bool {
+    status.leads || status.role == "candidate"
 }
 
 /// How likely a late message is to confuse its receiver. Most late messages are simply rejected for their old term.
 fn danger(world: &World, packet: &Packet) -> u32 {
     let (Some(to), Body::Protocol(message)) = (packet.to.node(), &packet.body) else { return 4 };
     let Some(receiver) = world.status(to) else { return 0 };
-    let awaits_replies = receiver.leads || receiver.role == "candidate";
     match message.is_reply() {
-        true if awaits_replies => 24,
-        false if message.epoch() >= receiver.epoch => 6,
+        true if awaits_replies(receiver) => 12,
+        false if message.epoch() >= receiver.epoch => 12,
         _ => 1,
     }
+}
+
+fn term(world: &World, node: NodeId) -> u64 {
+    world.status(node).map_or(0, |status| status.epoch.number)
 }
 
 fn leads(world: &World, node: NodeId) -> bool {
