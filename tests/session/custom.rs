@@ -3,3 +3,4 @@
 mod answers;
 mod quickjs;
 mod scenarios;
+mod search;

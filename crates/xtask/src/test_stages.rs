@@ -216,6 +216,7 @@ fn find(project: &Project) -> Result<()> {
         "session",
         "--",
         "--ignored",
+        "custom::search::",
         "find::",
         "practice::",
         "suites::",
