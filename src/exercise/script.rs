@@ -4,7 +4,7 @@ use super::failed::Failed;
 use crate::custom::{NodeCode, RUNS_WITHOUT_ERROR, fault_of};
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::{first_word, parse};
-use crate::scenario::statement::AnnotationKind;
+use crate::scenario::statement::{AnnotationKind, Statement};
 use crate::session::Session;
 use crate::session::setup::after_setup;
 use crate::sim::linearize::Verdict;
@@ -62,7 +62,11 @@ pub fn play(text: &str, code: &NodeCode) -> Result<Played, Diagnostic> {
         if error.is_some() || !session.world().breaches().is_empty() {
             break;
         }
-        error = session.perform(statement).err().map(|it| it.on_line(line));
+        let is_wait = matches!(statement, Statement::RunUntil { .. });
+        error = session.perform(statement).err().map(|it| match it.kind {
+            ErrorKind::Impossible if is_wait => Diagnostic::unmet(it.message).on_line(line),
+            _ => it.on_line(line),
+        });
     }
     session.limit(None);
     let ending = match (violation(&mut session), error) {
