@@ -22,6 +22,8 @@ pub enum Kind {
     Adversary,
     /// A practice problem: `practice/raft-election`, with the seed in the query.
     Practice,
+    /// An exercise in which the reader fixes or writes a node: `write/fix-raft/3`.
+    Exercise,
 }
 
 impl Kind {
@@ -35,6 +37,7 @@ impl Kind {
             ("find", ADVERSARY) => Kind::Adversary,
             ("find", _) => Kind::Counterexample,
             ("practice", _) => Kind::Practice,
+            ("write", _) => Kind::Exercise,
             _ => Kind::Lab,
         }
     }
@@ -46,7 +49,9 @@ impl Kind {
             Kind::MultiRaft => &["stores", "ranges", "balance"],
             Kind::Comparison => &["space-time", "stage", "tables"],
             Kind::Counterexample => &["stage"],
-            Kind::Lesson | Kind::Experiment | Kind::Adversary | Kind::Practice => &[],
+            Kind::Lesson | Kind::Experiment | Kind::Adversary | Kind::Practice | Kind::Exercise => {
+                &[]
+            }
         }
     }
 

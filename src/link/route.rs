@@ -49,6 +49,13 @@ pub enum Route {
         /// The part after the `?`.
         query: String,
     },
+    /// An exercise in which the reader fixes or writes a node.
+    Write {
+        /// The lesson's id, and after a `/` the number of the part; empty if the page chooses one.
+        name: String,
+        /// The part after the `?`.
+        query: String,
+    },
     /// Multi-Raft.
     Fleet {
         /// The part after the `?`.
@@ -127,6 +134,9 @@ impl Route {
             ["practice"] | ["practice", _] => {
                 Route::Practice { family: parts[1..].join("/"), query: query.to_string() }
             }
+            ["write"] | ["write", _] | ["write", _, _] => {
+                Route::Write { name: parts[1..].join("/"), query: query.to_string() }
+            }
             ["studio", ..] => {
                 Route::Studio { name: parts[1..].join("/"), query: query.to_string() }
             }
@@ -148,6 +158,7 @@ impl Route {
                 | Route::Find { .. }
                 | Route::Fleet { .. }
                 | Route::Practice { .. }
+                | Route::Write { .. }
         )
     }
 
@@ -199,6 +210,10 @@ mod tests {
             ("#/learn?file=mine.lesson&part=2", learn("", "file=mine.lesson&part=2")),
             ("#/learn/a/b/c", Route::Unknown("/learn/a/b/c".to_string())),
             ("#/notes", Route::Notes),
+            (
+                "#/write/fix-raft/3?k=2",
+                Route::Write { name: "fix-raft/3".into(), query: "k=2".into() },
+            ),
             ("#/compare", compare("", "")),
             ("#/compare/one-command?t=7", compare("one-command", "t=7")),
             ("#/compare/a/b", Route::Unknown("/compare/a/b".to_string())),

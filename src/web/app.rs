@@ -248,6 +248,7 @@ fn title(route: &Route) -> &'static str {
         Route::Find { .. } => tr!("Find a bug"),
         Route::Fleet { .. } => "Multi-Raft",
         Route::Practice { .. } => tr!("Practice"),
+        Route::Write { .. } => tr!("Write a node"),
         Route::Learn { .. } => tr!("Lessons"),
         Route::Reference { name, .. } => Handout::named(name).map_or("", |it| lookup(it.title)),
         Route::Studio { .. } => tr!("Embed"),

@@ -140,6 +140,12 @@ pub fn teaching() -> Vec<Entry> {
             "exam, quiz, exercises, problems, homework, test yourself, revision, study",
         ),
         entry(
+            "#/write",
+            tr!("Write a node"),
+            tr!("Fix or implement Raft in JavaScript, and step through your own bug."),
+            "implement Raft, my own code, programming assignment, debug, JavaScript, Python, 6.824, DSLabs",
+        ),
+        entry(
             "#/studio",
             tr!("Embed"),
             tr!("Put a live cluster in your own page."),

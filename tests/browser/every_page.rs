@@ -175,6 +175,7 @@ fn the_header_leads_from_any_page_to_any_other() {
             ("Performance", "Performance"),
             ("The adversary", "Find a bug"),
             ("Practice", "Practice"),
+            ("Write a node", "Write a node"),
             ("Embed", "Embed"),
             ("Lessons", "Lessons"),
         ] {

@@ -61,8 +61,9 @@ fn navigation(open: Option<Sheet>) -> Html {
         matches!(route, Route::Find { .. }),
     );
     let in_practice = matches!(route, Route::Practice { .. });
-    let in_labs =
-        matches!(route, Route::Lab { .. }) || (route.is_playable() && !in_find && !in_practice);
+    let in_write = matches!(route, Route::Write { .. });
+    let in_labs = matches!(route, Route::Lab { .. })
+        || (route.is_playable() && !in_find && !in_practice && !in_write);
     let link = |address: &'static str, name: &'static str, is_current: bool| {
         html! { <a href={address} aria-current={is_current.then_some("true")}>{ name }</a> }
     };
@@ -77,6 +78,7 @@ fn navigation(open: Option<Sheet>) -> Html {
                 </button>
                 { link("#/practice", tr!("Practice"), in_practice) }
                 { link("#/find", tr!("Find a bug"), in_find) }
+                { link("#/write", tr!("Write a node"), in_write) }
             </nav>
         </div>
     }

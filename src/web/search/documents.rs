@@ -2,6 +2,7 @@
 
 use crate::catalog::find_protocol;
 use crate::compare::COMPARISONS;
+use crate::exercise::catalog::EXERCISE_LESSONS;
 use crate::experiment;
 use crate::find::listed_rules;
 use crate::handout::glossary;
@@ -25,6 +26,7 @@ pub enum Kind {
     Experiment,
     Rule,
     Problem,
+    Exercise,
 }
 
 /// One search result.
@@ -152,5 +154,10 @@ pub fn all() -> Vec<Document> {
         Document { subject: group.title(), names, ..topic }
             .with_keywords(["exam questions", "practice problems"].into_iter())
     }));
+    for lesson in EXERCISE_LESSONS {
+        all.extend((1..).zip(lesson.parts).map(|(part, title)| {
+            Document::new(Kind::Exercise, format!("#/write/{}/{part}", lesson.id), title, "")
+        }));
+    }
     all
 }

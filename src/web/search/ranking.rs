@@ -216,7 +216,7 @@ fn score(document: &Document, phrases: &[Phrase], terms: &[Term]) -> f32 {
         Kind::Page | Kind::Lesson | Kind::Path => 1.0,
         Kind::Term | Kind::Scenario | Kind::Comparison => 0.9,
         Kind::Experiment => 0.8,
-        Kind::Rule | Kind::Problem => 0.65,
+        Kind::Rule | Kind::Problem | Kind::Exercise => 0.65,
     };
     (words + max(phrases.iter().map(likeness))) * covered * priority
 }

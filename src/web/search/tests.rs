@@ -33,6 +33,7 @@ const ENGLISH: &[Case] = &[
     ("find a bug", "#/find", 1),
     ("practice", "#/practice", 1),
     ("quiz", "#/practice", 1),
+    ("implement raft", "#/write", 3),
     ("practice election restriction", "#/practice/raft-election", 1),
     ("What if the leader dies?", "raft-roles", 3),
     ("What if the leader dies?", "half-done-write", 3),

@@ -3,6 +3,7 @@
 use super::spec::Spec;
 use crate::catalog::{entries, find_protocol};
 use crate::compare::COMPARISONS;
+use crate::exercise::catalog::EXERCISE_LESSONS;
 use crate::experiment::TITLES;
 use crate::find::listed_rules;
 use crate::language::{lookup, msg, tr};
@@ -15,7 +16,7 @@ use crate::session::fleet;
 const ADVERSARY: &str = "find/adversary";
 
 /// The sections after the labs, each with the beginning of its addresses.
-const PAGES: [(&str, &str); 7] = [
+const PAGES: [(&str, &str); 8] = [
     ("learn", msg!("Lessons")),
     ("multi-raft", msg!("Multi-Raft")),
     ("compare", msg!("Comparisons")),
@@ -23,6 +24,7 @@ const PAGES: [(&str, &str); 7] = [
     ("find", msg!("Counterexamples")),
     (ADVERSARY, msg!("The adversary")),
     ("practice", msg!("Practice problems")),
+    ("write", msg!("Write a node")),
 ];
 
 /// One thing to embed.
@@ -88,6 +90,13 @@ pub fn items(section: &str) -> Vec<Item> {
                 add(group.title(), format!("practice/{id}?seed=1"), title);
             }
         }
+        Kind::Exercise => {
+            for lesson in EXERCISE_LESSONS {
+                for (part, title) in (1..).zip(lesson.parts) {
+                    add(lesson.title, format!("write/{}/{part}", lesson.id), title);
+                }
+            }
+        }
     }
     all
 }
@@ -129,7 +138,7 @@ mod tests {
                 assert!(!item.title.is_empty(), "{}", item.address);
                 assert_eq!(
                     item.group.is_empty(),
-                    !["learn", "find", "practice"].contains(&section)
+                    !["learn", "find", "practice", "write"].contains(&section)
                 );
             }
         }

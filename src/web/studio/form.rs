@@ -21,7 +21,7 @@ pub fn form(spec: &Spec, seen: Option<(u64, u64)>, chosen: &Callback<Spec>) -> H
         <form class="choices" onsubmit={|event: SubmitEvent| event.prevent_default()}>
             { form.content() }
             { match spec.kind() {
-                Kind::Lesson | Kind::Experiment => Html::default(),
+                Kind::Lesson | Kind::Experiment | Kind::Exercise => Html::default(),
                 Kind::Practice => form.seed(),
                 _ => form.starting_point(seen),
             } }

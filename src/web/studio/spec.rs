@@ -116,7 +116,7 @@ impl Spec {
     }
 
     pub(super) fn has_playback(&self) -> bool {
-        !matches!(self.kind(), Kind::Experiment | Kind::Practice)
+        !matches!(self.kind(), Kind::Experiment | Kind::Practice | Kind::Exercise)
     }
 
     pub(super) fn takes_faults(&self) -> bool {

@@ -52,6 +52,7 @@ fn result(document: &Document) -> Html {
         Kind::Comparison => tr!("Compare"),
         Kind::Experiment => tr!("Performance"),
         Kind::Problem => tr!("Practice"),
+        Kind::Exercise => tr!("Write a node"),
         Kind::Rule => tr!("Find a bug"),
     };
     let label = if subject.is_empty() {
