@@ -71,6 +71,7 @@ fn invitation(moment: &Moment) -> String {
     match (moment.kind, moment.step) {
         (Kind::Lab, Some(step)) => format!("Open step {step} in the lab: {title}"),
         (Kind::Practice, _) => format!("Solve this problem: {title}"),
+        (Kind::Exercise, _) => format!("Open the exercise: {title}"),
         (Kind::Lesson, _) => format!("Open the lesson: {title}"),
         _ => format!("Open in Quorarium: {title}"),
     }

@@ -1,11 +1,12 @@
-//! Opens the content that is not a lab or a lesson: Multi-Raft, comparisons, experiments, counterexamples, the adversary
-//! and practice problems.
+//! Opens the content that is not a lab or a lesson: Multi-Raft, comparisons, experiments, counterexamples, the adversary,
+//! practice problems and exercises.
 
 use crate::block::Block;
 use crate::moment::{Moment, Twin, check_length};
 use crate::settings::Still;
 use quorarium::catalog::{entries, find_protocol};
 use quorarium::compare::{self, COMPARISONS, Comparison, report};
+use quorarium::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
 use quorarium::experiment::measurement::Measurement;
 use quorarium::experiment::{self, EXPERIMENTS, Experiment};
 use quorarium::find::counterexample::Counterexample;
@@ -42,6 +43,7 @@ pub fn named(address: &str, block: &Block) -> Result<Moment, String> {
     let (kind, name) = (Kind::of(path), path.split_once('/').map_or("", |(_, name)| name));
     check_options(kind, &query, block)?;
     let drawn = match kind {
+        Kind::Exercise => return exercise(name, block),
         Kind::MultiRaft => {
             let name = if name.is_empty() { PRESETS[0].name } else { name };
             let all = PRESETS.iter().map(|it| (it.name, it.text));
@@ -234,6 +236,29 @@ fn problem(id: &str, query: &mut Query, block: &Block) -> Result<Drawn, String> 
         svg: practice::still::picture(&problem, block.settings.width(), &block.settings.style()),
         text: practice::still::text(&problem),
         caption: problem.question,
+    })
+}
+
+/// An exercise has no still, because it shows a run of the reader's own code.
+fn exercise(name: &str, block: &Block) -> Result<Moment, String> {
+    if block.step.is_some() {
+        return Err("an exercise has no fixed steps: remove the option step".to_string());
+    }
+    let (id, part) = name.split_once('/').unwrap_or((name, "1"));
+    let ids: Vec<&str> = EXERCISE_LESSONS.iter().map(|it| it.id).collect();
+    let lesson = find_exercise_lesson(id).ok_or_else(|| unknown("set of exercises", id, &ids))?;
+    let index = part.parse::<usize>().ok().and_then(|part| part.checked_sub(1));
+    let title = index.and_then(|index| lesson.parts.get(index)).ok_or_else(|| {
+        format!("{id} has no exercise {part}: its last exercise is {}", lesson.parts.len())
+    })?;
+    Ok(Moment {
+        kind: Kind::Exercise,
+        attribute: ("scenario", format!("write/{id}/{part}")),
+        step: None,
+        title: title.to_string(),
+        address: format!("#/write/{id}/{part}"),
+        twin: Twin::Nothing,
+        warning: None,
     })
 }
 

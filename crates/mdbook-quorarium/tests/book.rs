@@ -233,6 +233,8 @@ fn what_is_wrong_fails_the_build_with_its_file_and_line() {
         ("scenario=raft/figure-8 view=ranges", "", "has no view \"ranges\""),
         ("scenario=raft/figure-8 time=1ms", "", "the option time applies only to"),
         ("scenario=speed/disk step=1", "", "a plot has no steps"),
+        ("scenario=write/fix-rift/1", "", "unknown set of exercises \"fix-rift\""),
+        ("scenario=write/fix-raft/11", "", "fix-raft has no exercise 11"),
         ("scenario=practice/raft-elektion", "", "unknown practice topic \"raft-elektion\""),
         ("scenario=practice/raft-election?seed=x", "", "seed must be a number from 0 to"),
         ("scenario=practice/raft-election step=1", "", "a practice problem has no steps"),
