@@ -1,13 +1,12 @@
-// The entry point of the bundle: a CodeMirror editor for any language, with the few calls that the page needs.
-import { history, historyKeymap, insertNewline, standardKeymap } from "@codemirror/commands";
-import { Annotation, EditorState, Transaction } from "@codemirror/state";
+// What both editors share: the view, and the calls that the page makes on it.
+import { history, historyKeymap } from "@codemirror/commands";
+import { Annotation, Compartment, EditorState, Transaction } from "@codemirror/state";
 import { EditorView, highlightActiveLine, highlightActiveLineGutter, keymap, lineNumbers } from "@codemirror/view";
-import { completion, helpPanel, highlighting } from "./language.js";
-import { marks, setMarks } from "./marks.js";
 import { problems, setProblems } from "./problems.js";
 import { theme } from "./theme.js";
 
-/** @import { Language, Problem, Settings } from "./types.js" */
+/** @import { Extension } from "@codemirror/state" */
+/** @import { Events, Problem, Settings } from "./types.js" */
 
 /** The room in pixels that is kept below the cursor for an error message. */
 const MESSAGE_HEIGHT = 56;
@@ -20,33 +19,28 @@ const fromPage = Annotation.define();
  * security policy allows.
  * @param {HTMLElement} host
  * @param {Settings} settings
- * @param {Language & { edited: (text: string) => void, run: () => void }} page
+ * @param {Events} page
+ * @param {Extension} language
  */
-export function mount(host, settings, page) {
+export function createEditor(host, settings, page, language) {
+  const readOnly = new Compartment();
   const root = host.attachShadow({ mode: "open", delegatesFocus: true });
   const view = new EditorView({
     root,
     parent: root,
     extensions: [
+      keymap.of([{ key: "Mod-Enter", run: () => (page.submit(), true) }, ...historyKeymap]),
+      language,
       theme,
-      settings.hasMarks ? marks : [],
       lineNumbers(),
       highlightActiveLine(),
       highlightActiveLineGutter(),
       history(),
-      highlighting(page),
-      completion(page, settings),
-      helpPanel(page, settings),
       problems,
-      keymap.of([
-        { key: "Mod-Enter", run: () => (page.run(), true) },
-        { key: "Enter", run: insertNewline, shift: insertNewline },
-        ...standardKeymap,
-        ...historyKeymap,
-      ]),
+      readOnly.of([]),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ "aria-label": settings.label, tabindex: "0" }),
-      EditorState.phrases.of({ Completions: settings.completions }),
+      EditorState.phrases.of(Object.fromEntries(settings.phrases)),
       // The page opens a dropped file, so the editor must not insert it as well.
       EditorView.domEventHandlers({ drop: event => Boolean(event.dataTransfer?.files.length) }),
       EditorView.domEventHandlers({ beforeinput: typeOverSelection }),
@@ -68,18 +62,20 @@ export function mount(host, settings, page) {
     },
   });
 
+  // The browser would delegate the focus to the first element that can take it, which is not the text.
+  host.focus = () => view.focus();
+
   let hasText = false;
-  return {
+  const calls = {
     /**
      * Replaces only the part that differs, so that the cursor and the scroll position stay.
      * @param {string} text
-     * @param {number[]} marked
      */
-    setText(text, marked) {
+    setText(text) {
       const changes = difference(view.state.doc.toString(), view.state.toText(text).toString());
       // Undo brings back a discarded draft, but never the empty editor from before the first text.
       const annotations = [fromPage.of(true), Transaction.addToHistory.of(hasText)];
-      view.dispatch({ changes, effects: setMarks.of(marked), annotations });
+      view.dispatch({ changes, annotations });
       hasText = true;
     },
     /** @param {Problem[]} found */
@@ -88,6 +84,10 @@ export function mount(host, settings, page) {
       const { head } = view.state.selection.main;
       const scroll = view.hasFocus && found.length ? [EditorView.scrollIntoView(head, { yMargin: MESSAGE_HEIGHT })] : [];
       view.dispatch({ effects: [setProblems.of(found), ...scroll] });
+    },
+    /** @param {boolean} isReadOnly */
+    setReadOnly(isReadOnly) {
+      view.dispatch({ effects: readOnly.reconfigure(EditorState.readOnly.of(isReadOnly)) });
     },
     /** @param {number} number */
     goToLine(number) {
@@ -101,6 +101,7 @@ export function mount(host, settings, page) {
     },
     destroy: () => view.destroy(),
   };
+  return { view, calls };
 }
 
 /**
@@ -109,8 +110,12 @@ export function mount(host, settings, page) {
  * @param {EditorView} view
  */
 function typeOverSelection({ inputType, data }, view) {
-  if (inputType !== "insertText" || !data || view.state.selection.main.empty) return false;
-  view.dispatch(view.state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+  const { state } = view;
+  const { from, to, empty } = state.selection.main;
+  if (inputType !== "insertText" || !data || empty || state.readOnly) return false;
+  const replace = () => state.update(state.replaceSelection(data), { userEvent: "input.type", scrollIntoView: true });
+  // An input handler may do something else, such as putting brackets around the selection.
+  if (!state.facet(EditorView.inputHandler).some(handle => handle(view, from, to, data, replace))) view.dispatch(replace());
   return true;
 }
 

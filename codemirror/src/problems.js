@@ -1,6 +1,6 @@
 // Shows each error below its line, underlines the word that it is about, and colors the line's number.
 import { completionStatus } from "@codemirror/autocomplete";
-import { RangeSet, StateEffect, StateField } from "@codemirror/state";
+import { Facet, RangeSet, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, GutterMarker, WidgetType, gutterLineClass } from "@codemirror/view";
 import { element, withCode } from "./dom.js";
 
@@ -14,6 +14,12 @@ import { element, withCode } from "./dom.js";
 
 /** @type {StateEffectType<Problem[]>} */
 export const setProblems = StateEffect.define();
+
+/**
+ * Functions that find problems in the editor itself, in addition to those that the page reports.
+ * @type {Facet<(state: EditorState) => Placed[]>}
+ */
+export const problemFinders = Facet.define();
 
 /**
  * @param {Text} doc
@@ -47,7 +53,8 @@ const placed = StateField.define({
  */
 function visible(state) {
   const unfinished = completionStatus(state) && state.doc.lineAt(state.selection.main.head).number;
-  return state.field(placed).filter(({ from }) => state.doc.lineAt(from).number !== unfinished);
+  const all = [...state.field(placed), ...state.facet(problemFinders).flatMap(find => find(state))];
+  return all.filter(({ from }) => state.doc.lineAt(from).number !== unfinished);
 }
 
 class Message extends WidgetType {

@@ -1,4 +1,4 @@
-// The editor's styles. The page's tokens are inherited into the shadow root, so one theme serves both light and dark.
+// The styles that both editors share. The page's tokens are inherited into the shadow root, so one theme serves both light and dark.
 import { EditorView } from "@codemirror/view";
 
 const LIST = ".cm-tooltip.cm-tooltip-autocomplete";
