@@ -13,20 +13,34 @@ use crate::install::{self, Tool};
 use crate::licenses;
 use crate::project::{Project, on_path, printed};
 
-/// A folder with a `package.json`, and a `build.js` that prints the bundle.
+/// A script that is bundled from npm packages.
 pub struct Package {
-    /// The name of the folder, of the bundle's files, and of the `meta` tag that tells the page where the bundle is.
+    /// The name of the bundle's files, and of the `meta` tag that tells the page where the bundle is.
     pub name: &'static str,
+    /// A folder with a `package.json`, and a `build.js` that prints the bundle whose name it is given.
+    pub folder: &'static str,
     /// What the page lacks without the bundle.
     without: &'static str,
     /// A wasm file in the folder that the bundle needs. Its address replaces `{{wasm}}` in the script.
     wasm: Option<&'static str>,
 }
 
-pub const PACKAGES: [Package; 2] = [
-    Package { name: "codemirror", without: "the editor will be a plain text area", wasm: None },
+pub const PACKAGES: [Package; 3] = [
+    Package {
+        name: "codemirror",
+        folder: "codemirror",
+        without: "the scenario editor will be a plain text area",
+        wasm: None,
+    },
+    Package {
+        name: "codemirror-js",
+        folder: "codemirror",
+        without: "the JavaScript editor will be a plain text area",
+        wasm: None,
+    },
     Package {
         name: "quickjs",
+        folder: "quickjs",
         without: "the page will not run a learner's code",
         wasm: Some(
             "node_modules/@jitl/quickjs-ng-wasmfile-release-sync/dist/emscripten-module.wasm",
@@ -54,29 +68,29 @@ pub fn install_node() {
 impl Package {
     /// The file in `dist/` with the licenses of the bundled packages.
     pub fn license_file(&self) -> String {
-        format!("{}-LICENSE.txt", self.name)
+        format!("{}-LICENSE.txt", self.folder)
     }
 
     /// Builds the bundle, or warns and returns `None` if its tools are not available. With `CI=true` that is an error, so that no
     /// release or deployment lacks a bundle.
     pub fn bundle(&self, project: &Project) -> Result<Option<Bundle>> {
-        let Package { name, without, wasm } = self;
-        let folder = project.root.join(name);
+        let Package { name, folder: source, without, wasm } = self;
+        let folder = project.root.join(source);
         let node = on_path("node").context("Node.js is not on the PATH");
         let node = match node.and_then(|node| install_packages(&folder).map(|()| node)) {
             Ok(node) => node,
             Err(error) if env::var("CI").is_ok_and(|it| it == "true") => return Err(error),
             Err(error) => {
                 eprintln!(
-                    "warning: {without}, because {name}/ could not be bundled: {error:#}.\n\
+                    "warning: {without}, because {source}/ could not be bundled: {error:#}.\n\
                      To fix this, install Node.js 18 or later with npm (https://nodejs.org), \
-                     check that `npm ci` works in {name}/, and run this command again."
+                     check that `npm ci` works in {source}/, and run this command again."
                 );
                 return Ok(None);
             }
         };
-        let code = printed(Command::new(node).arg("build.js").current_dir(&folder))
-            .with_context(|| format!("could not bundle {name}/src: see above"))?;
+        let code = printed(Command::new(node).args(["build.js", name]).current_dir(&folder))
+            .with_context(|| format!("could not bundle {source}/src: see above"))?;
         let licenses = licenses::of_npm_packages(&folder)?;
         let wasm = wasm.map(|path| build::read(&folder.join(path))).transpose()?;
         Ok(Some(Bundle { script: format!("/*!\n{licenses}*/\n{code}"), wasm, licenses }))

@@ -18,11 +18,12 @@ const FOLDER: &str = "tests/types";
 const FILES: [&str; 4] = ["example.ts", "element.ts", "package.json", "tsconfig.json"];
 
 /// The page's scripts that have JSDoc types. The compiler also checks what they import.
-const TYPED_SCRIPTS: [&str; 6] = [
+const TYPED_SCRIPTS: [&str; 7] = [
     "crates/xtask/src/first_screen.js",
     "crates/xtask/src/prefetch.js",
     "codemirror/build.js",
-    "codemirror/src/editor.js",
+    "codemirror/src/javascript.js",
+    "codemirror/src/scenario.js",
     "quickjs/build.js",
     "quickjs/src/interpreter.js",
 ];
@@ -40,7 +41,7 @@ pub fn check(project: &Project) -> Result<()> {
     let from = project.root.join(FOLDER);
     install::packages(&from)?;
     for package in &PACKAGES {
-        install::packages(&project.root.join(package.name))?;
+        install::packages(&project.root.join(package.folder))?;
     }
     let here = project.root.join("target/types");
     let package = here.join("node_modules/quorarium");
@@ -63,7 +64,7 @@ pub fn check(project: &Project) -> Result<()> {
     run(Command::new(&node)
         .arg(from.join("node_modules/eslint/bin/eslint.js"))
         .args(["--max-warnings", "0", "--config", &config, &config, HARNESS])
-        .args(PACKAGES.map(|package| package.name))
+        .args(PACKAGES.map(|package| package.folder))
         .args(TYPED_SCRIPTS)
         .args(NODE_FOLDERS)
         .current_dir(&project.root))?;
