@@ -61,7 +61,7 @@ fn without_the_bundle_a_text_area_shows_every_error() {
         page.press_button("Edit script").await?;
         page.settle().await?;
         page.keys("crsh A\nset latncy 5ms\n").await?;
-        page.sees(".text-editor .wrong p:nth-child(1)", "Line 1: unknown statement").await?;
+        page.sees(".text-editor .wrong p:nth-child(1)", "Line 1: Unknown statement").await?;
         page.sees(".text-editor .wrong p:nth-child(2)", "Line 2, column 5").await
     });
 }

@@ -1,9 +1,15 @@
 //! The editor for a scenario, a comparison or an experiment. It checks the text while the reader types, runs only a text without
-//! errors, and keeps any other text in the browser's storage.
+//! errors, and keeps any other text in the browser's storage. [`CodeEditor`] edits a node's JavaScript in the same kind of field.
 
+mod annotations;
 mod code_mirror;
 mod field;
+mod javascript;
 mod plain;
+mod scenario;
+
+pub use annotations::{Annotated, Mark, MarkKind, Problem};
+pub use javascript::CodeEditor;
 
 use crate::assist::check::{self, Check, is_error};
 use crate::assist::draft;
@@ -16,7 +22,7 @@ use crate::web::browser::lazy::load_protocols;
 use crate::web::browser::{self, files};
 use field::Field;
 use gloo_timers::callback::Timeout;
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -131,7 +137,8 @@ pub struct Editor {
     /// The wait for a pause in typing.
     pause: Option<Timeout>,
     go_to: Option<GoTo>,
-    send: Callback<Message>,
+    /// The latest source of values. CodeMirror outlives the properties that it was created with.
+    values: Rc<RefCell<Option<Callback<(), Values>>>>,
     reported: Status,
 }
 
@@ -237,7 +244,7 @@ impl Component for Editor {
             is_checking: false,
             pause: None,
             go_to: ctx.props().go_to,
-            send: ctx.link().callback(|message| message),
+            values: Rc::default(),
             reported: Status::default(),
         };
         // This also clears the stored draft if the run has become the same text.
@@ -319,18 +326,26 @@ impl Component for Editor {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { label, is_live, marks_notes, values, .. } = ctx.props();
+        let Props { label, is_live, .. } = ctx.props();
+        let (source, marks_notes) = (self.values.clone(), ctx.props().marks_notes);
+        let values = Callback::from(move |()| {
+            let source = source.borrow().clone();
+            source.map(|it| it.emit(())).unwrap_or_default()
+        });
+        let download = Callback::from(move |()| scenario::download(values.clone(), marks_notes));
+        let problems: Vec<_> = self.problems.iter().map(scenario::problem).collect();
         html! {
             <div class={classes!("text-editor", is_live.then_some("live"))} aria-busy={self.is_checking.then_some("true")}>
                 if !is_live { <p class="label">{ label }</p> }
-                <Field {label} text={&self.shown} problems={self.problems.clone()} is_checked={!self.is_checking}
-                    marks_notes={*marks_notes} values={values.clone()} go_to={self.go_to} send={&self.send} />
+                <Field id="text" {label} text={&self.shown} {download} {problems} is_checked={!self.is_checking} go_to={self.go_to}
+                    on_edit={ctx.link().callback(Message::Edited)} on_submit={ctx.link().callback(|()| Message::Run)} />
                 { self.footer(ctx) }
             </div>
         }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        self.values.replace(ctx.props().values.clone());
         if self.reported != self.status() {
             self.reported = self.status();
             ctx.props().on_status.emit(self.reported);

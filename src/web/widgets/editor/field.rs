@@ -1,149 +1,160 @@
-//! The field that holds the editor's text. It is a plain text area until CodeMirror has been downloaded, and stays one if that fails.
+//! The field that holds an editor's text. It is a plain text area until CodeMirror has been downloaded, and stays one if that fails.
 
-use super::Message;
-use super::code_mirror::{self, CodeMirror, Setup};
+use super::annotations::{Annotated, Mark, Problem};
+use super::code_mirror::{CodeMirror, Setup};
 use super::{GoTo, plain};
-use crate::assist::SCENARIOS;
-use crate::assist::values::Values;
-use crate::scenario::diagnostic::Diagnostic;
-use crate::scenario::parse::first_word;
-use crate::web::browser::lazy::{Loading, lazy};
-use std::cell::RefCell;
-use std::rc::Rc;
-use web_sys::Element;
+use crate::web::browser::lazy::Loading;
+use std::mem;
 use yew::prelude::*;
-
-type Mount = fn(&Element, Setup) -> Option<CodeMirror>;
-
-lazy!(MOUNT: Mount, assist, "", mount);
-
-fn mount(host: &Element, setup: Setup) -> Option<CodeMirror> {
-    CodeMirror::mount(host, SCENARIOS, setup)
-}
-
-/// Downloads the bundle and the code that answers its questions, both at once.
-fn download() -> Loading<Option<Mount>> {
-    yew::platform::spawn_local(async { _ = (MOUNT.load)().await });
-    Box::pin(async {
-        code_mirror::load().await?;
-        (MOUNT.load)().await.ok().map(|loaded| loaded.code)
-    })
-}
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
+    pub id: AttrValue,
     pub label: AttrValue,
     pub text: AttrValue,
-    pub problems: Vec<Diagnostic>,
+    /// Downloads the editor for the text's language. It is called once.
+    pub download: Callback<(), Loading<Option<Setup>>>,
+    pub on_edit: Callback<String>,
+    pub on_submit: Callback<()>,
+    pub problems: Vec<Problem>,
     /// False while the positions of the problems refer to an earlier text.
     pub is_checked: bool,
-    pub marks_notes: bool,
-    pub values: Option<Callback<(), Values>>,
     pub go_to: Option<GoTo>,
-    pub send: Callback<Message>,
+    #[prop_or_default]
+    pub marks: Annotated<Mark>,
+    #[prop_or_default]
+    pub reveal: Option<GoTo>,
+    #[prop_or_default]
+    pub read_only: bool,
+}
+
+/// The editor outlives the properties that it was created with, so its events reach their callbacks through the component.
+pub(super) enum Message {
+    Downloaded(Option<Setup>),
+    Edited(String),
+    Submitted,
+}
+
+/// What the editor was last given, so that a page that plays does not update it on every frame.
+#[derive(Default)]
+struct Given {
+    text: Option<AttrValue>,
+    problems: Option<Vec<Problem>>,
+    marks: Annotated<Mark>,
+    go_to: Option<GoTo>,
+    reveal: Option<GoTo>,
+    read_only: bool,
 }
 
 #[derive(Default)]
 pub(super) struct Field {
     is_loading: bool,
     /// Set between the download and the next render, which creates the editor.
-    mount: Option<Mount>,
+    setup: Option<Setup>,
     editor: Option<CodeMirror>,
     host: NodeRef,
     area: NodeRef,
-    /// The latest source of values. The editor outlives the properties that it was created with.
-    values: Rc<RefCell<Option<Callback<(), Values>>>>,
-    /// What the editor was last given, so that a page that plays does not update it on every frame.
-    given_text: Option<AttrValue>,
-    given_problems: Option<Vec<Diagnostic>>,
-    visited: Option<GoTo>,
+    /// The element that scrolls the text area and its line numbers.
+    scroller: NodeRef,
+    given: Given,
     /// The cursor of the text area, if it had the focus when it was replaced.
     cursor: Option<u32>,
 }
 
 impl Field {
-    fn create_editor(&mut self, props: &Props) -> Option<CodeMirror> {
-        let source = self.values.clone();
-        let values = move || {
-            let source = source.borrow().clone();
-            source.map(|it| it.emit(())).unwrap_or_default()
-        };
-        let setup = Setup {
-            label: &props.label,
-            has_marks: props.marks_notes,
-            values: Rc::new(values),
-            send: props.send.clone(),
-        };
-        self.mount.take()?(&self.host.cast()?, setup)
+    fn create_editor(&self, ctx: &Context<Self>, mut setup: Setup) -> Option<CodeMirror> {
+        setup.set("label", ctx.props().label.as_str());
+        setup.listen("edited", ctx.link().callback(Message::Edited));
+        setup.listen("submit", ctx.link().callback(|_| Message::Submitted));
+        setup.mount(&self.host.cast()?)
     }
 }
 
-fn note_lines(text: &str) -> Vec<u32> {
-    let (text, _) = crate::scenario::section::split(text);
-    let notes = (1..).zip(text.lines()).filter(|(_, line)| first_word(line).0 == "note");
-    notes.map(|(number, _)| number).collect()
+/// The line of a request, unless that request has already been handled.
+fn new_line(handled: &mut Option<GoTo>, request: Option<GoTo>) -> Option<u32> {
+    let is_new = mem::replace(handled, request) != request;
+    request.filter(|_| is_new).map(|it| it.line)
 }
 
 impl Component for Field {
-    /// The result of the download.
-    type Message = Option<Mount>;
+    type Message = Message;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        ctx.link().send_future(download());
+        let download = ctx.props().download.emit(());
+        ctx.link().send_future(async { Message::Downloaded(download.await) });
         Field { is_loading: true, ..Field::default() }
     }
 
-    fn update(&mut self, _: &Context<Self>, mount: Option<Mount>) -> bool {
-        (self.is_loading, self.mount) = (false, mount);
-        self.cursor = plain::cursor(&self.area);
-        true
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        match message {
+            Message::Downloaded(setup) => {
+                (self.is_loading, self.setup) = (false, setup);
+                self.cursor = plain::cursor(&self.area);
+                return true;
+            }
+            Message::Edited(text) => ctx.props().on_edit.emit(text),
+            Message::Submitted => ctx.props().on_submit.emit(()),
+        }
+        false
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let Props { label, text, problems, send, .. } = ctx.props();
-        if self.mount.is_some() || self.editor.is_some() {
-            return html! { <div key="rich" id="text" class="code rich" ref={&self.host} /> };
+        let props = ctx.props();
+        if self.setup.is_some() || self.editor.is_some() {
+            return html! { <div key="rich" id={&props.id} class="code rich" ref={&self.host} /> };
         }
-        let on_edit = send.reform(Message::Edited);
         html! {
             <>
-                <div key="plain" class="code plain mono" aria-busy={self.is_loading.then_some("true")}>
-                    { plain::area(&self.area, label, text, problems, on_edit) }
+                <div key="plain" class="code plain mono" ref={&self.scroller} aria-busy={self.is_loading.then_some("true")}>
+                    { plain::area(&self.area, props) }
                 </div>
-                { plain::problems(problems) }
+                { plain::problems(&props.problems) }
             </>
         }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         let props = ctx.props();
-        self.values.replace(props.values.clone());
-        if self.mount.is_some() {
-            (self.editor, self.visited) = (self.create_editor(props), None);
+        if let Some(setup) = self.setup.take() {
+            (self.editor, self.given) = (self.create_editor(ctx, setup), Given::default());
             if self.editor.is_none() {
-                return ctx.link().send_message(None);
+                return ctx.link().send_message(Message::Downloaded(None));
             }
         }
-        let go_to = props.go_to.filter(|_| props.go_to != self.visited).map(|it| it.line);
-        self.visited = props.go_to;
+        let given = &mut self.given;
+        let go_to = new_line(&mut given.go_to, props.go_to);
+        let reveal = new_line(&mut given.reveal, props.reveal);
         let Some(editor) = &self.editor else {
             // Browsers put the cursor at the end of a text that a script has set.
             if let Some(line) = go_to.or(is_first.then_some(1)) {
                 plain::go_to_line(&self.area, &props.text, line);
             }
+            if let Some(line) = reveal.filter(|_| props.marks.text == props.text) {
+                plain::reveal(&self.scroller, line);
+            }
             return;
         };
-        if self.given_text.as_ref() != Some(&props.text) {
-            editor.set_text(&props.text, &note_lines(&props.text));
-            (self.given_text, self.given_problems) = (Some(props.text.clone()), None);
+        if given.text.as_ref() != Some(&props.text) {
+            editor.set_text(&props.text);
+            (given.text, given.problems) = (Some(props.text.clone()), None);
         }
-        if props.is_checked && self.given_problems.as_ref() != Some(&props.problems) {
+        if props.is_checked && given.problems.as_ref() != Some(&props.problems) {
             editor.set_problems(&props.problems);
-            self.given_problems = Some(props.problems.clone());
+            given.problems = Some(props.problems.clone());
+        }
+        if given.marks != props.marks {
+            editor.set_marks(&props.marks);
+            given.marks = props.marks.clone();
+        }
+        if mem::replace(&mut given.read_only, props.read_only) != props.read_only {
+            editor.set_read_only(props.read_only);
         }
         if let Some(cursor) = self.cursor.take() {
             editor.focus(cursor);
+        }
+        if let Some(line) = reveal {
+            editor.reveal(line);
         }
         if let Some(line) = go_to {
             editor.go_to_line(line);

@@ -1,0 +1,89 @@
+//! Connects CodeMirror to the scenario language. The editor asks its questions here, and `assist` answers them.
+
+use super::annotations::Problem;
+use super::code_mirror::{self, Setup, to_js};
+use crate::assist::check::is_error;
+use crate::assist::values::Values;
+use crate::assist::{Completion, SCENARIOS};
+use crate::language::tr;
+use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::parse::first_word;
+use crate::scenario::section;
+use crate::web::browser::lazy::{Loading, lazy};
+use serde::Serialize;
+use yew::Callback;
+
+lazy!(DEFINE_LANGUAGE: fn(&mut Setup, Callback<(), Values>), assist, "", define_language);
+
+/// Downloads the bundle and the code that answers its questions, both at once.
+pub(super) fn download(
+    values: Callback<(), Values>,
+    numbers_stops: bool,
+) -> Loading<Option<Setup>> {
+    yew::platform::spawn_local(async { _ = (DEFINE_LANGUAGE.load)().await });
+    Box::pin(async move {
+        let bundle = code_mirror::load("codemirror", "quorariumCodeMirror").await?;
+        let hint = tr!(
+            "Write one statement per line. Start typing, or press `Ctrl+Space`, to see suggestions."
+        );
+        let mut setup = Setup::new(bundle, hint, &[]);
+        ((DEFINE_LANGUAGE.load)().await.ok()?.code)(&mut setup, values);
+        if numbers_stops {
+            setup.define("stops", Box::new(|text, _| to_js(&note_lines(&text))));
+        }
+        Some(setup)
+    })
+}
+
+#[derive(Serialize)]
+struct Span {
+    from: usize,
+    to: usize,
+    style: &'static str,
+}
+
+#[derive(Serialize)]
+struct Completions {
+    from: usize,
+    options: Vec<Completion>,
+}
+
+/// Converts an offset in bytes to the UTF-16 units that JavaScript counts.
+fn units(line: &str, offset: usize) -> usize {
+    line[..offset].encode_utf16().count()
+}
+
+fn define_language(setup: &mut Setup, values: Callback<(), Values>) {
+    let highlight = |line: String, _| {
+        let spans = (SCENARIOS.highlight)(&line).into_iter().map(|it| Span {
+            from: units(&line, it.range.start),
+            to: units(&line, it.range.end),
+            style: it.style,
+        });
+        to_js(&spans.collect::<Vec<_>>())
+    };
+    let complete = move |text: String, before: String| {
+        let found = (SCENARIOS.complete)(&text, &before, &values.emit(()));
+        to_js(&Completions { from: units(&before, found.from), options: found.options })
+    };
+    setup.define("highlight", Box::new(highlight));
+    setup.define("complete", Box::new(complete));
+    setup.define("lastLine", Box::new(|text, _| to_js(&((SCENARIOS.last_line)(&text) as u32))));
+    setup.define("help", Box::new(|line, _| to_js(&(SCENARIOS.help)(&line))));
+}
+
+fn note_lines(text: &str) -> Vec<u32> {
+    let (text, _) = section::split(text);
+    let notes = (1..).zip(text.lines()).filter(|(_, line)| first_word(line).0 == "note");
+    notes.map(|(number, _)| number).collect()
+}
+
+pub(super) fn problem(diagnostic: &Diagnostic) -> Problem {
+    // The message is shown below its line, so it needs no position.
+    let mut message = diagnostic.clone().on_line(0).sentence();
+    if let Some(first) = message.get_mut(..1) {
+        first.make_ascii_uppercase();
+    }
+    let Diagnostic { line, column, .. } = *diagnostic;
+    Problem { line, column, message, is_error: is_error(diagnostic) }
+}
