@@ -38,14 +38,16 @@ const styles = EditorView.theme({
 
   // The code needs the room, so the help has one line and appears only while the editor has the focus.
   "&.cm-editor .help": { display: "block", height: "18px", margin: "3px 16px", whiteSpace: "nowrap", textOverflow: "ellipsis" },
-  "&:not(.cm-focused) .cm-panels-bottom": { display: "none" },
+  "&.cm-editor:not(.cm-focused) .help": { display: "none" },
+  // The panel itself must keep its place, because CodeMirror measures it to find the visible part of the text.
+  "&.cm-editor:not(:focus-within) .cm-panels-bottom": { borderTop: "none" },
 
   ".cm-panels.cm-panels-top": { zIndex: "auto", borderBottom: "1px solid var(--hair)", background: "var(--sunk)", color: "var(--ink-1)" },
   [`${SEARCH}, .cm-panel.cm-dialog`]: { padding: "4px calc(var(--hit) + 8px) 4px 16px", font: "var(--fs-3)/1 var(--font-ui)" },
   [`${SEARCH} label, .cm-dialog label`]: { display: "inline-flex", alignItems: "center", gap: "4px", fontSize: "inherit", verticalAlign: "middle" },
   [`${SEARCH} [name=select], ${SEARCH} label:has([name=re], [name=word])`]: { display: "none" },
   ".cm-panel .cm-textfield, .cm-panel .cm-button": {
-    boxSizing: "border-box", height: "calc(var(--hit) - 4px)", padding: "0 10px", border: "1px solid var(--line)", borderRadius: "6px",
+    boxSizing: "border-box", height: "var(--hit)", padding: "0 10px", border: "1px solid var(--line)", borderRadius: "6px",
     font: "inherit", color: "inherit", background: "var(--surface)",
   },
   ".cm-panel .cm-button": { fontWeight: "550", cursor: "pointer" },
