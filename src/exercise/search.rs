@@ -40,6 +40,9 @@ const CHECK_EVERY: u32 = 5;
 /// The work that may go into a shorter failure, in events.
 const SHRINKING_MAX: u64 = 12_000;
 
+/// The same while the failure is too long to read, and a run without a clock could still be much shorter.
+const RESCUING_MAX: u64 = 36_000;
+
 /// The same once the failure is readable, and has the smallest cluster and empty disks.
 const POLISHING_MAX: u64 = 3_000;
 
@@ -331,11 +334,21 @@ impl Search {
     }
 
     fn may_shrink(&self) -> bool {
-        let is_good = |(failed, start): &(Failed, Start)| {
-            failed.steps <= READABLE && self.plain_start().as_ref() == Ok(start)
+        let most = match &self.best {
+            Some((failed, start))
+                if failed.steps > READABLE
+                    && !start.is_timed
+                    && failed.property != report::LIVENESS =>
+            {
+                RESCUING_MAX
+            }
+            Some((failed, start))
+                if failed.steps <= READABLE && self.plain_start().as_ref() == Ok(start) =>
+            {
+                POLISHING_MAX
+            }
+            _ => SHRINKING_MAX,
         };
-        let most =
-            if self.best.as_ref().is_some_and(is_good) { POLISHING_MAX } else { SHRINKING_MAX };
         self.shrinking < most * REPLAYS_PER_EVENT
     }
 

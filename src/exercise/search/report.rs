@@ -16,7 +16,7 @@ use crate::sim::swarm::schedule::{Line, RecordedAction, Replay, replay};
 use crate::sim::world::World;
 
 /// The property of a cluster that works again after its faults.
-const LIVENESS: &str = "Liveness";
+pub const LIVENESS: &str = "Liveness";
 
 /// Replays a counterexample and describes it. Returns `None` if it does not fail, which happens if only an impatient
 /// liveness check failed.

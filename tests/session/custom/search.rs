@@ -208,9 +208,11 @@ fn a_mistake_in_the_plan_is_an_error() {
 #[test]
 #[ignore = "takes a minute if it is optimized"]
 fn every_bug_that_violates_safety_is_found_and_shrunk() {
+    let setup = vec!["set check-disks on".to_string()];
+    let plan = SearchPlan { setup, ..plan(ALL_FAULTS, 150_000) };
     for bug in bugs().iter().filter(|bug| bug.name != "any-request-resets-timer") {
         for seed in [1, 10_001, 20_001] {
-            let failed = failure(&plan(ALL_FAULTS, 150_000), &with_bug(&bug.name), seed);
+            let failed = failure(&plan, &with_bug(&bug.name), seed);
             assert!(failed.steps <= 25, "{}: {failed:#?}", bug.name);
         }
     }
