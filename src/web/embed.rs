@@ -13,6 +13,8 @@ pub(crate) mod bar;
 pub(crate) mod mailbox;
 #[cfg(target_arch = "wasm32")]
 pub mod parent;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod splice;
 
 #[cfg(target_arch = "wasm32")]
 pub use crate::deprecated::web::embed::*;

@@ -9,8 +9,7 @@ use crate::lesson::progress::Progress;
 use crate::lesson::solution::{Grade, Solution};
 use crate::session::Session;
 use crate::web::browser::location;
-use crate::web::embed::parent::{get, message_id, overhear, send};
-use serde::{Deserialize, Serialize};
+use crate::web::embed::splice::{self, State};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -25,29 +24,8 @@ struct Score {
     solutions: Vec<String>,
 }
 
-/// The state that the LMS stores.
-#[derive(Serialize, Deserialize)]
-struct State {
-    progress: String,
-    solutions: Vec<String>,
-}
-
-#[derive(Serialize)]
-struct Message {
-    subject: &'static str,
-    message_id: String,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    score: Option<f64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    state: Option<State>,
-}
-
 thread_local! {
     static SCORE: RefCell<Option<Score>> = const { RefCell::new(None) };
-}
-
-fn message(subject: &'static str) -> Message {
-    Message { subject, message_id: message_id(), score: None, state: None }
 }
 
 /// Starts scoring a lesson and requests its saved state, if it is the first lesson opened in an embed.
@@ -57,14 +35,7 @@ pub fn begin(lesson: &Rc<Lesson>) {
     }
     SCORE.set(Some(Score { lesson: lesson.clone(), reached: Vec::new(), solutions: Vec::new() }));
     let lesson = lesson.clone();
-    overhear(move |message| {
-        if get(message, "subject").as_string().as_deref() == Some("SPLICE.getState.response")
-            && let Ok(state) = serde_wasm_bindgen::from_value(get(message, "state"))
-        {
-            yew::platform::spawn_local(restore(lesson.clone(), state));
-        }
-    });
-    send(&message("SPLICE.getState"));
+    splice::request(move |state| yew::platform::spawn_local(restore(lesson.clone(), state)));
 }
 
 async fn restore(lesson: Rc<Lesson>, state: State) {
@@ -116,10 +87,7 @@ pub fn report(id: &str) {
             0 => (progress.count(id), lesson.own_parts()),
             goals => (reached.len(), goals),
         };
-        send(&Message {
-            score: Some(done.min(all) as f64 / all.max(1) as f64),
-            state: Some(State { progress: progress.to_string(), solutions: solutions.clone() }),
-            ..message("SPLICE.reportScoreAndState")
-        });
+        let state = State { progress: progress.to_string(), solutions: solutions.clone() };
+        splice::report(done.min(all) as f64 / all.max(1) as f64, state);
     });
 }
