@@ -129,9 +129,9 @@ impl Component for Lab {
             }
             Message::Frame(at) => {
                 self.next_frame = None;
-                // The start page plays on, and a lesson decides for itself where to stop.
+                let host = ctx.props().host.as_ref();
                 state.playback.pauses_at_consequences =
-                    ctx.props().host.is_none() || state.sharing.is_embedded;
+                    host.is_none_or(|host| host.0.pauses_at_consequences());
                 state.tick(at);
             }
             Message::Sources(file) => self.sources.came(file),

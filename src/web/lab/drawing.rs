@@ -65,7 +65,9 @@ impl Default for Drawing {
 impl Drawing {
     /// Measures the stage, which is magnified by `zoom`. Returns true if the stage or the timeline changed size.
     pub fn measure(&mut self, zoom: f64) -> bool {
-        let frame = self.stage.cast::<Element>().map(|stage| {
+        // A stage on a hidden tab keeps its last size.
+        let stage = self.stage.cast::<Element>().filter(|stage| stage.client_width() > 0);
+        let frame = stage.map(|stage| {
             let bounds = stage.get_bounding_client_rect();
             let pixels = |length: f64| (length / zoom).clamp(1.0, 8_000.0) as u32;
             Frame { width: pixels(bounds.width()), height: pixels(bounds.height()) }

@@ -1,5 +1,5 @@
-//! The interface between a lab and its host: the start page, a lesson, the presenter or an embed. The host opens the run,
-//! lays out the page, gets the first chance to handle each action, and observes the result.
+//! The interface between a lab and its host: the start page, a lesson, an exercise, the presenter or an embed. The host opens
+//! the run, lays out the page, gets the first chance to handle each action, and observes the result.
 
 use super::LabParts;
 use super::state::LabState;
@@ -30,6 +30,18 @@ pub trait LabHost {
     fn class(&self) -> String;
     /// Lays out the lab's parts together with the host's own content.
     fn view(&self, state: &LabState, parts: &LabParts) -> Html;
+    /// The open sheet, if the host draws it instead of the lab.
+    fn sheet(&self, _state: &LabState) -> Option<Html> {
+        None
+    }
+    /// What a slide shows next to the picture.
+    fn on_slide(&self) -> Html {
+        Html::default()
+    }
+    /// True if playback pauses at a consequence. The start page plays on, and a lesson decides for itself where to stop.
+    fn pauses_at_consequences(&self) -> bool {
+        false
+    }
     /// Maps a key to an action, overriding the lab's own bindings.
     fn key_action(&self, _key: &Key) -> Option<UiAction> {
         None

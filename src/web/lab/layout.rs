@@ -37,10 +37,13 @@ impl Lab {
             view: Some(state.view_options.view.name()),
             panel: state.view_options.panel.map(Panel::name),
         };
+        // A host's own sheet also waits for this chunk, which brings the styles.
+        let sheet = self.chunks.code(sheets::CODE).filter(|_| state.view_options.sheet.is_some());
+        let own = || self.host(ctx)?.sheet(state);
         let content = html! {
             <>
                 { inside }
-                if state.view_options.sheet.is_some() { { self.chunks.code(sheets::CODE).map(|draw| draw(state)) } }
+                { sheet.map(|draw| own().unwrap_or_else(|| draw(state))) }
                 { self.chunks.apology() }
                 <p class="sr" role="status" id="narration">{ state.spoken() }</p>
                 <p class="sr" role="alert" id="alarm">{ state.run.alarm() }</p>

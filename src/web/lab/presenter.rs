@@ -169,6 +169,7 @@ impl LabHost for Presenter {
             parts,
             self.lecture().as_ref(),
             &self.now.borrow(),
+            self.inner.as_ref().map(|inner| inner.on_slide()),
         ));
         let buttons = html! {
             <>

@@ -129,6 +129,14 @@ impl LabHost for EmbedHost {
         }
     }
 
+    fn sheet(&self, state: &LabState) -> Option<Html> {
+        self.inner()?.sheet(state)
+    }
+
+    fn pauses_at_consequences(&self) -> bool {
+        self.inner().is_none_or(LabHost::pauses_at_consequences)
+    }
+
     fn shows_console(&self) -> bool {
         self.options.has(Panel::Console) && self.options.has_faults
     }

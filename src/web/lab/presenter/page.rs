@@ -21,6 +21,7 @@ pub(super) fn slide(
     parts: &LabParts,
     lecture: Option<&Lecture>,
     now: &PresenterState,
+    beside: Option<Html>,
 ) -> Html {
     let (caption, step, last) =
         (caption(state, lecture, now), state.run.step(), state.run.shown.last_step);
@@ -47,6 +48,7 @@ pub(super) fn slide(
         address: &address(state),
         picture: html! {
             <>
+                { beside }
                 <section class="stagebox" aria-label={tr!("Cluster")}>
                     { parts.picture() }
                     { for lecture.map(|it| it.figure.clone()) }
