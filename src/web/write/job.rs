@@ -1,0 +1,72 @@
+//! The tests of a learner's code as a worker's job.
+
+use crate::catalog::find_protocol;
+use crate::custom::{NodeCode, quickjs};
+use crate::exercise::plan::Plan;
+use crate::exercise::report::Report;
+use crate::exercise::tester::Tester;
+use crate::language::tr;
+use crate::web::browser::lazy::load_protocol;
+use crate::web::browser::worker::{Job, run_slices};
+use serde::{Deserialize, Serialize};
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Tests {
+    pub source: String,
+    pub plan: Plan,
+    /// The schedules in which earlier code failed.
+    pub earlier: Vec<String>,
+    pub first_seed: u32,
+}
+
+#[derive(Serialize, Deserialize)]
+pub enum Progress {
+    /// Everything has been downloaded, and the learner's code is about to run.
+    Started,
+    Running(Report),
+    Finished(Report),
+    /// The tests could not start, for this reason.
+    Broken(String),
+}
+
+/// Downloads the interpreter and the protocol that runs a learner's code. The error says what is missing.
+pub async fn load_runtime(protocol: &str) -> Result<(), String> {
+    quickjs::load().await?;
+    let unknown = || tr!("Unknown protocol \"{name}\".", name = protocol);
+    load_protocol(find_protocol(protocol).ok_or_else(unknown)?).await
+}
+
+impl Tests {
+    async fn prepare(&self, tell: &dyn Fn(Progress) -> bool) -> Result<Tester, String> {
+        load_runtime(&self.plan.search.protocol).await?;
+        self.plan.search.load().await?;
+        tell(Progress::Started);
+        let code = NodeCode::compile(&self.source);
+        let tester =
+            code.and_then(|it| Tester::new(&self.plan, &it, &self.earlier, self.first_seed));
+        tester.map_err(|fault| fault.to_string())
+    }
+}
+
+impl Job for Tests {
+    const WORKER: &str = "write";
+    type Report = Progress;
+
+    async fn run(self, tell: &dyn Fn(Progress) -> bool, pauses: bool) {
+        let mut tester = match self.prepare(tell).await {
+            Ok(tester) => tester,
+            Err(reason) => {
+                tell(Progress::Broken(reason));
+                return;
+            }
+        };
+        let slice = |is_due: bool| match tester.step() {
+            true => !is_due || tell(Progress::Running(tester.report().clone())),
+            false => {
+                tell(Progress::Finished(tester.report().clone()));
+                false
+            }
+        };
+        run_slices(slice, pauses).await;
+    }
+}

@@ -1,0 +1,104 @@
+//! What can happen to the page: the commands of its buttons, and the events that reach it from outside the lab.
+
+use super::job::Progress;
+use crate::web::action::UiAction;
+use crate::web::action::commands::commands;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::Callback;
+
+commands! {
+    pub enum Command: "guide" => HostCommand {
+        /// Makes the lab update, so that the page reads its [`Mail`].
+        Wake = "mail",
+        /// Opens the first run of code that has been waiting for a click.
+        Start = "start",
+        Run = "run",
+        /// Plays the lab's schedule on the code in the editor.
+        Replay = "replay",
+        Test = "test",
+        Stop = "stop",
+        SearchLonger = "longer",
+        ShowFailure = "failure",
+        /// Goes to a step, and moves the cursor to its lines.
+        Lines(step: u64) = "lines",
+        /// Moves the cursor to the error that keeps the code from running.
+        GoToProblem = "problem",
+        Hint = "hint",
+        ShowSolution = "solution",
+        ShowOwn = "own",
+        /// Shows the other code with this index.
+        ShowGuest(index: usize) = "guest",
+        CloseGuest = "close-guest",
+        /// Replaces the learner's code with the other code that is shown.
+        Adopt = "adopt",
+        Reset = "reset",
+        UseStarter = "starter",
+        /// Takes back the replacement that was just made.
+        Undo = "undo",
+        RestorePrevious = "previous",
+        SaveCode = "save-code",
+        SaveShared = "save-shared",
+        SaveSolution = "save-solution",
+        OpenFile = "open-file",
+        CodeTab = "code-tab",
+        LabTab = "lab-tab",
+        ExerciseMenu = "exercises",
+        FileMenu = "files",
+    }
+}
+
+pub enum Event {
+    Edited(String),
+    /// The learner has stopped typing.
+    Paused,
+    /// Another tab has changed the storage.
+    Stored,
+    /// The name and the text of a file that the learner chose, or why it could not be read.
+    File(Result<(String, String), String>),
+    /// The code that a learning management system kept from an earlier visit.
+    Restored(String),
+    /// A report of the test with this number, or `None` if its worker failed.
+    Heard(u32, Option<Progress>),
+    /// The worker of the test with this number was ended, because it had stopped reporting.
+    Silent(u32),
+    /// The link for the Share dialog, or why there is none.
+    Linked(Result<String, &'static str>),
+}
+
+/// Holds events until the lab next updates, because handling one can change the lab's state.
+#[derive(Clone, Default)]
+pub struct Mail {
+    events: Rc<RefCell<Vec<Event>>>,
+    lab: Rc<RefCell<Callback<UiAction>>>,
+}
+
+impl Mail {
+    pub fn connect(&self, lab: Callback<UiAction>) {
+        self.lab.replace(lab);
+    }
+
+    pub fn command(&self, command: Command) {
+        let lab = self.lab.borrow().clone();
+        lab.emit(command.into());
+    }
+
+    pub fn send(&self, event: Event) {
+        self.events.borrow_mut().push(event);
+        self.command(Command::Wake);
+    }
+
+    pub fn callback<T>(&self, event: impl Fn(T) -> Event + 'static) -> Callback<T> {
+        let mail = self.clone();
+        Callback::from(move |value| mail.send(event(value)))
+    }
+
+    pub fn spawn(&self, event: impl Future<Output = Event> + 'static) {
+        let mail = self.clone();
+        yew::platform::spawn_local(async move { mail.send(event.await) });
+    }
+
+    pub fn take(&self) -> Vec<Event> {
+        self.events.take()
+    }
+}

@@ -1,0 +1,160 @@
+//! Starts and stops the tests, and acts on their verdict.
+
+use super::desk::Desk;
+use super::job::{Progress, Tests};
+use super::mail::{Event, Mail};
+use super::results::{Results, remember};
+use crate::custom::NodeCode;
+use crate::exercise::failed::Failed;
+use crate::language::tr;
+use crate::lesson::exercise::solution_file;
+use crate::lesson::progress::Progress as Completed;
+use crate::web::browser::files;
+use crate::web::browser::worker::{Supervised, Watchdog};
+use crate::web::embed::parent::{self, post};
+use crate::web::embed::splice;
+use crate::web::lab::state::LabState;
+use std::rc::Rc;
+
+/// The seed of every first search, so that the same code always gets the same verdict.
+const FIRST_SEED: u32 = 1;
+
+#[derive(Default)]
+pub struct Testing {
+    pub results: Option<Results>,
+    /// False if the tested code is not the learner's own, so that a pass does not count.
+    pub is_own: bool,
+    job: Option<(Supervised<Tests>, Option<Watchdog>)>,
+    /// Counts the jobs, so that a late report of an earlier one is ignored.
+    number: u32,
+    /// The schedules that have failed, the latest first.
+    earlier: Vec<String>,
+}
+
+impl Testing {
+    pub fn is_running(&self) -> bool {
+        self.job.is_some()
+    }
+
+    fn start(&mut self, tests: Tests, mail: &Mail) {
+        (self.job, self.number) = (None, self.number + 1);
+        let number = self.number;
+        let job = Supervised::start(tests, mail.callback(move |it| Event::Heard(number, it)));
+        let watchdog = job.watch(mail.callback(move |()| Event::Silent(number)));
+        self.job = Some((job, watchdog));
+    }
+
+    pub fn stop(&mut self) {
+        if let (Some(_), Some(results)) = (self.job.take(), &mut self.results) {
+            results.stop(tr!("you stopped the tests."));
+        }
+    }
+
+    fn give_up(&mut self, why: &str) {
+        if let (Some(_), Some(results)) = (self.job.take(), &mut self.results) {
+            results.give_up(why);
+        }
+    }
+
+    pub fn give_up_silent(&mut self, number: u32) {
+        if number == self.number {
+            self.give_up(tr!(
+                "the tests did not respond for 5 seconds. Check for a loop around a slow built-in function."
+            ));
+        }
+    }
+
+    /// Records a report. Returns true if it is the last one.
+    fn hear(&mut self, number: u32, progress: Option<Progress>) -> bool {
+        let job = self.job.as_mut().filter(|_| number == self.number);
+        let (Some((job, _)), Some(results)) = (job, &mut self.results) else { return false };
+        match job.hear(progress) {
+            Some(Progress::Running(report)) => results.hear(report),
+            Some(Progress::Finished(report)) => {
+                results.hear(report);
+                self.job = None;
+                return true;
+            }
+            Some(Progress::Broken(why)) => self.give_up(&why),
+            None if job.has_crashed => self.give_up(tr!("the tests crashed. Try again.")),
+            Some(Progress::Started) | None => {}
+        }
+        false
+    }
+}
+
+impl Desk {
+    pub fn test(&mut self) {
+        if self.compile_shown().is_none() {
+            return;
+        }
+        let (source, Desk { exercise, testing, runs, .. }) = (self.code(), &mut *self);
+        let mut earlier = testing.earlier.clone();
+        let first = runs.first_failure.iter().map(|(_, failed)| &failed.scenario);
+        let given = first.filter(|_| exercise.failing.is_empty()).chain([&exercise.failing]);
+        earlier.extend(given.filter(|it| !it.is_empty() && !testing.earlier.contains(it)).cloned());
+        testing.results = Some(Results::begin(source.clone(), &exercise.plan, earlier.len()));
+        let plan = exercise.plan.clone();
+        self.testing.is_own = source == *self.draft.text();
+        let tests = Tests { source: source.to_string(), plan, earlier, first_seed: FIRST_SEED };
+        self.testing.start(tests, &self.mail);
+        self.screen.scroll = Some(".verdicts");
+    }
+
+    pub fn search_longer(&mut self) {
+        let Some(results) = self.testing.results.as_mut().filter(|it| it.can_extend()) else {
+            return;
+        };
+        let (plan, first_seed) = results.extend(&self.exercise.plan);
+        let source = results.source.to_string();
+        self.testing.start(Tests { source, plan, earlier: Vec::new(), first_seed }, &self.mail);
+    }
+
+    pub fn hear_tests(&mut self, state: &mut LabState, number: u32, progress: Option<Progress>) {
+        if !self.testing.hear(number, progress) {
+            return;
+        }
+        if let Some((_, failed)) = self.failure() {
+            remember(&mut self.testing.earlier, &failed.scenario);
+            self.show_failure(state);
+        } else if let Some(solution) = self.solution() {
+            self.draft.pass();
+            self.screen.scroll = Some(".passed");
+            let (lesson, part) = (&self.lesson.id, self.place.part);
+            post(&parent::Event::Checkpoint { lesson, part: part + 1 });
+            let mut completed = Completed::default();
+            completed.add(lesson, part);
+            let state =
+                splice::State { progress: completed.to_string(), solutions: vec![solution] };
+            splice::report(1.0, state);
+        }
+    }
+
+    /// The failure that the results show, and the code that it happened with.
+    pub fn failure(&self) -> Option<(Rc<str>, Failed)> {
+        match &self.testing.results {
+            Some(results) => Some((results.source.clone(), results.report.failure()?.clone())),
+            None => self.runs.first_failure.clone(),
+        }
+    }
+
+    pub fn show_failure(&mut self, state: &mut LabState) {
+        let Some((source, failed)) = self.failure() else { return };
+        if let Ok(code) = NodeCode::compile(&source) {
+            self.open(state, &code, &failed.scenario);
+            self.screen.shows_lab = true;
+        }
+    }
+
+    /// The text of the solution file, if the learner's code has passed.
+    fn solution(&self) -> Option<String> {
+        let results =
+            self.testing.results.as_ref().filter(|it| it.has_passed() && self.testing.is_own)?;
+        Some(solution_file(&self.lesson.id, self.place.part, &results.source))
+    }
+
+    pub fn save_solution(&self) {
+        let name = format!("{}-{}.js", self.lesson.id, self.place.part + 1);
+        self.solution().iter().for_each(|text| files::save(&name, text));
+    }
+}
