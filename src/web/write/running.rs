@@ -1,0 +1,280 @@
+//! Runs code in the lab, and keeps the editor's marks on the lines of the lab's current step.
+
+use super::address::Shared;
+use super::desk::{Desk, GuestKind};
+use super::lines;
+use crate::custom::{NodeCode, Ran, fault_of};
+use crate::exercise::failed::Failed;
+use crate::exercise::script::{self, Ending};
+use crate::language::tr;
+use crate::render::target::Target;
+use crate::web::action::UiAction;
+use crate::web::lab::state::LabState;
+use crate::web::widgets::editor::{Annotated, GoTo, Mark, MarkKind, Problem};
+use std::rc::Rc;
+
+/// The run that was last opened in the lab.
+pub struct Opened {
+    pub code: Rc<str>,
+    pub schedule: String,
+    last_step: u64,
+}
+
+/// The step, its fingerprint and the selected message.
+type Position = (u64, u64, Option<u64>);
+
+#[derive(Default)]
+pub struct Runs {
+    /// This is `None` while the lab is waiting for a click, and shows nothing.
+    pub opened: Option<Opened>,
+    /// The schedule and the step of a link whose code has not run yet.
+    pub linked: Option<(String, Option<u64>)>,
+    /// The failure that the page opened with, and its code.
+    pub first_failure: Option<(Rc<str>, Failed)>,
+    /// What a replay has shown.
+    pub outcome: String,
+    pub marks: Annotated<Mark>,
+    pub reveal: Option<GoTo>,
+    marked: Option<Position>,
+    requests: u32,
+}
+
+impl Runs {
+    /// A new request to go to a line.
+    pub fn request(&mut self, line: u32) -> GoTo {
+        self.requests = self.requests.wrapping_add(1);
+        GoTo { line, serial: self.requests }
+    }
+
+    pub fn reveal_again(&mut self) {
+        self.marked = None;
+    }
+
+    /// The schedule of the lab's current branch. An unchanged run keeps its own text, which also has its expectations.
+    pub fn schedule(&self, state: &mut LabState) -> Option<String> {
+        let (opened, last) = (self.opened.as_ref()?, state.run.shown.last_step);
+        let session = state.run.session_mut();
+        let is_unchanged = session.branches().len() == 1 && opened.last_step == last;
+        Some(match is_unchanged {
+            true => opened.schedule.clone(),
+            false => session.at_step(last, |session| session.to_scenario_without_code()),
+        })
+    }
+
+    /// Marks the lines of the current step, or the line that sent the message that has just been selected.
+    pub fn follow(&mut self, state: &LabState) {
+        let Some(opened) = &self.opened else { return };
+        let (session, step) = (state.run.session(), state.run.step());
+        let message = match state.view_options.selected {
+            Some(Target::Message(number)) => Some(number),
+            _ => None,
+        };
+        // Marks that jump several times a second cannot be read.
+        if state.playback.is_playing {
+            self.marks.items.clear();
+            return self.reveal_again();
+        }
+        let position = (step, state.run.shown.fingerprint, message);
+        let before = self.marked.replace(position);
+        if before == Some(position) {
+            return;
+        }
+        let selected = message.filter(|_| before.is_none_or(|before| before.2 != message));
+        let (items, line) = match selected.and_then(|number| lines::sender(session, number)) {
+            Some(sender) => {
+                let label =
+                    tr!("Sent this {kind} in step {step}", kind = sender.kind, step = sender.step);
+                let first = sender.lines.first().copied();
+                (call_marks(&sender.lines, first, &label), first)
+            }
+            None => {
+                let mut ran = state
+                    .run
+                    .shown
+                    .line()
+                    .map(|it| Ran::of(&it.event.citations))
+                    .unwrap_or_default();
+                if step == 0 {
+                    ran.fault = fault_of(session.world()).and_then(|fault| fault.line);
+                }
+                (step_marks(&ran, step), lines::focus(&ran).map(|(first, _)| first))
+            }
+        };
+        self.marks = Annotated { text: opened.code.clone().into(), items };
+        self.reveal = line.map(|line| self.request(line)).or(self.reveal);
+    }
+}
+
+fn call_marks(lines: &[u32], labeled: Option<u32>, label: &str) -> Vec<Mark> {
+    let mark = |line: &u32| {
+        let label = if labeled == Some(*line) { label.to_string() } else { String::new() };
+        Mark { first: *line, last: *line, kind: MarkKind::Call, label }
+    };
+    lines.iter().map(mark).collect()
+}
+
+fn step_marks(ran: &Ran, step: u64) -> Vec<Mark> {
+    let (label, called) = (tr!("Ran in step {step}", step), lines::called(ran));
+    let mut marks = call_marks(&called, lines::focus(ran).map(|(first, _)| first), &label);
+    marks.extend(ran.handler.map(|(first, last)| {
+        let label = if called.is_empty() { label } else { String::new() };
+        Mark { first, last, kind: MarkKind::Handler, label }
+    }));
+    marks.extend(ran.fault.map(|line| {
+        let label = tr!("Error in step {step}", step);
+        Mark { first: line, last: line, kind: MarkKind::Fault, label }
+    }));
+    marks
+}
+
+impl Desk {
+    /// Compiles code for this exercise, or marks the error in the editor.
+    pub fn compile(&mut self, source: &Rc<str>) -> Option<NodeCode> {
+        self.draft.retry();
+        let compiled = NodeCode::compile(source)
+            .and_then(|code| code.protocol(&self.exercise.plan.search.protocol).map(|_| code));
+        let problem = compiled.as_ref().err().map(|fault| Problem {
+            line: fault.line.unwrap_or(1),
+            column: 0,
+            message: fault.message.clone(),
+            is_error: true,
+        });
+        self.problems =
+            Annotated { text: source.clone().into(), items: problem.into_iter().collect() };
+        compiled.ok()
+    }
+
+    /// Compiles the code in the editor because the learner has asked to run it, and goes to its error if it has one.
+    pub fn compile_shown(&mut self) -> Option<NodeCode> {
+        self.is_trusted = true;
+        let code = self.compile(&self.code());
+        if let Some(line) = self.problem().map(|problem| problem.line) {
+            self.go_to(line);
+        }
+        code
+    }
+
+    /// Plays a schedule, and shows it in the lab at its end or at its failure. If it cannot start, the last run stays.
+    pub fn open(
+        &mut self,
+        state: &mut LabState,
+        code: &NodeCode,
+        schedule: &str,
+    ) -> Option<Ending> {
+        let played = match script::play(schedule, code) {
+            Ok(played) => played,
+            Err(error) => {
+                state.not_opened(tr!("Couldn't play this run: {why}", why = error.sentence()));
+                return None;
+            }
+        };
+        let (code, last_step) =
+            (code.source().unwrap_or_default().into(), played.session.last_step());
+        self.runs.opened = Some(Opened { code, schedule: schedule.to_string(), last_step });
+        self.runs.outcome.clear();
+        self.runs.reveal_again();
+        state.replace(played.session);
+        (state.playback.narration, state.view_options.panel) = (state.run.sentence(), None);
+        state.refusal.clear();
+        Some(played.ending)
+    }
+
+    /// Opens the run that the exercise begins with: a link's schedule, or else the failing run, or else a new cluster.
+    fn open_first(&mut self, state: &mut LabState, code: &NodeCode) {
+        let exercise = self.exercise.clone();
+        let own = if exercise.failing.is_empty() { &exercise.run } else { &exercise.failing };
+        let is_for_link =
+            self.guest().is_some() || self.guests.iter().all(|it| it.kind != GuestKind::Link);
+        let (schedule, step) = self.runs.linked.take_if(|_| is_for_link).unwrap_or_default();
+        let linked = (!schedule.is_empty()).then(|| self.open(state, code, &schedule)).flatten();
+        let notice = state.sharing.notice.clone();
+        let Some(ending) = linked.or_else(|| self.open(state, code, own)) else { return };
+        state.sharing.notice = notice;
+        let source = code.source().unwrap_or_default();
+        self.runs.first_failure = ending.failed().map(|failed| (source.into(), failed));
+        step.into_iter().for_each(|step| state.apply(UiAction::Seek(step)));
+    }
+
+    /// Opens the first run without a click, if it is one of a built-in starter.
+    pub fn open_unasked(&mut self, state: &mut LabState) {
+        let exercise = self.exercise.clone();
+        let has_run = !exercise.failing.is_empty() || self.runs.linked.is_some();
+        let is_relevant = has_run || **self.draft.text() == exercise.starter;
+        let is_free = self.runs.opened.is_none() && self.guest().is_none();
+        if self.is_trusted
+            && is_free
+            && is_relevant
+            && let Ok(code) = NodeCode::compile(&exercise.starter)
+        {
+            self.open_first(state, &code);
+        }
+    }
+
+    /// Takes what a link holds. Its code is only shown, until the learner clicks.
+    pub fn take_shared(&mut self, Shared { schedule, code }: Shared, step: Option<u64>) {
+        self.runs.linked = Some((schedule, step));
+        if let Some(code) = code {
+            (self.runs.opened, self.runs.first_failure) = (None, None);
+            self.runs.marks = Annotated::default();
+            self.show_guest(GuestKind::Link, code.into());
+        }
+    }
+
+    pub fn start(&mut self, state: &mut LabState) {
+        if let Some(code) = self.compile_shown() {
+            self.open_first(state, &code);
+            (self.screen.shows_lab, self.screen.focus) = (true, Some(".transport .play"));
+        }
+    }
+
+    pub fn run(&mut self, state: &mut LabState) {
+        if self.runs.linked.is_some() && self.guest().is_some_and(|it| it.kind == GuestKind::Link) {
+            return self.start(state);
+        }
+        let (Some(code), exercise) = (self.compile_shown(), self.exercise.clone()) else { return };
+        let Some(ending) = self.open(state, &code, &exercise.run) else { return };
+        self.screen.shows_lab = true;
+        if matches!(ending, Ending::Passed) {
+            state.apply(UiAction::Seek(0));
+            state.apply(UiAction::TogglePlay);
+        }
+    }
+
+    pub fn replay(&mut self, state: &mut LabState) {
+        let (Some(schedule), Some(code)) = (self.runs.schedule(state), self.compile_shown()) else {
+            return;
+        };
+        let Some(ending) = self.open(state, &code, &schedule) else { return };
+        self.screen.focus = Some(".transport .play");
+        self.runs.outcome = match ending {
+            Ending::Passed => {
+                tr!("Nothing goes wrong in this run. Press Test to try other schedules.")
+                    .to_string()
+            }
+            Ending::Violated(failed) | Ending::Unmet(failed) => {
+                tr!("This code fails in the same schedule: {why}", why = failed.sentence)
+            }
+            Ending::Impossible(failed) => tr!(
+                "This code behaves differently, so the schedule cannot continue after step {step}. Press Test to try other schedules.",
+                step = failed.steps
+            ),
+        };
+    }
+
+    /// Goes to a step and to its lines in the editor.
+    pub fn show_lines(&mut self, state: &mut LabState, step: u64) {
+        state.apply(UiAction::Seek(step));
+        self.runs.reveal_again();
+        let line = lines::focus(&lines::ran_in(state.run.session(), step));
+        match line.filter(|_| !self.is_lab_outdated()) {
+            Some((first, _)) => self.go_to(first),
+            // The lines may have moved, and the editor knows where to.
+            None => (self.screen.shows_lab, self.screen.focus) = (false, Some(self.editor())),
+        }
+    }
+
+    /// True if the lab runs other code than the editor shows.
+    pub fn is_lab_outdated(&self) -> bool {
+        self.runs.opened.as_ref().is_some_and(|opened| opened.code != self.code())
+    }
+}
