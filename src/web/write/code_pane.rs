@@ -1,0 +1,176 @@
+//! The editor, the buttons above it, and the messages about its text.
+
+use super::desk::{Desk, Guest, GuestKind, Menu};
+use super::draft::Unsaved;
+use super::mail::{Command, Event};
+use crate::language::tr;
+use crate::web::browser::location;
+use crate::web::widgets::editor::CodeEditor;
+use crate::web::widgets::icon::{self, icon};
+use yew::prelude::*;
+
+/// The editor's callbacks. They are created once, so that playback does not redraw the editor in every frame.
+pub struct Callbacks {
+    on_change: Callback<String>,
+    on_submit: Callback<()>,
+}
+
+impl Callbacks {
+    pub fn of(desk: &Desk) -> Callbacks {
+        let mail = desk.mail.clone();
+        Callbacks {
+            on_change: desk.mail.callback(Event::Edited),
+            on_submit: Callback::from(move |()| mail.command(Command::Test)),
+        }
+    }
+}
+
+pub fn button(class: &'static str, command: Command, label: &str) -> Html {
+    html! { <button type="button" {class} data-do={command}>{ label }</button> }
+}
+
+/// A message in a row of its own, followed by its buttons.
+pub fn strip(class: &'static str, message: &str, buttons: Html) -> Html {
+    html! { <div class={classes!("strip", class)}><p>{ message }</p>{ buttons }</div> }
+}
+
+impl GuestKind {
+    fn name(self) -> &'static str {
+        match self {
+            GuestKind::Solution => tr!("Solution"),
+            GuestKind::Link => tr!("Shared code"),
+        }
+    }
+}
+
+impl Desk {
+    pub fn code_pane(&self, callbacks: &Callbacks) -> Html {
+        let editor = |guest: Option<&Guest>| {
+            let is_shown = guest.is_some() == self.guest().is_some();
+            let (id, label, text) = match guest {
+                Some(guest) => ("guest-code", guest.kind.name(), &guest.code),
+                None => ("code", tr!("Your code"), self.draft.text()),
+            };
+            let problems = Some(self.problems.clone()).filter(|it| *it.text == **text);
+            html! {
+                <div class="page" hidden={!is_shown}>
+                    <CodeEditor key={label} {id} {label} text={AttrValue::from(text.clone())} read_only={guest.is_some()}
+                        on_change={&callbacks.on_change} on_submit={&callbacks.on_submit}
+                        problems={problems.unwrap_or_default()} marks={self.runs.marks.clone()}
+                        go_to={self.screen.go_to.filter(|_| is_shown)} reveal={self.runs.reveal} />
+                </div>
+            }
+        };
+        html! {
+            <section class="source" aria-label={tr!("Code")}>
+                { self.bar() }
+                <div role="status">{ self.about_text() }</div>
+                // The learner's editor stays while other code is shown, so that it keeps its undo history.
+                { editor(None) }
+                if let Some(guest) = self.guest() { { editor(Some(guest)) } }
+                <div role="alert">{ self.warnings() }</div>
+            </section>
+        }
+    }
+
+    fn bar(&self) -> Html {
+        let tab = |command: Command, label: &str, is_on: bool| {
+            html! { <button type="button" class={is_on.then_some("on")} aria-pressed={is_on.to_string()} data-do={command}>{ label }</button> }
+        };
+        let guests = self.guests.iter().enumerate().map(|(index, guest)| {
+            tab(Command::ShowGuest(index), guest.kind.name(), self.screen.guest == Some(index))
+        });
+        html! {
+            <div class="file-bar">
+                { self.file_menu() }
+                if !self.guests.is_empty() {
+                    <div class="seg" role="group" aria-label={tr!("Code in the editor")}>
+                        { tab(Command::ShowOwn, tr!("Your code"), self.guest().is_none()) }{ for guests }
+                    </div>
+                }
+                <span class="grow" />
+                if self.guests.is_empty() { { button("btn quiet resets", Command::Reset, tr!("Reset code")) } }
+                <button type="button" class="btn" data-do={Command::Run}>{ icon(icon::PLAY) }{ tr!("Run") }</button>
+                <button type="button" class="btn pri" aria-keyshortcuts="Control+Enter" data-do={Command::Test}>
+                    { tr!("Test") }<kbd aria-hidden="true">{ "Ctrl+Enter" }</kbd>
+                </button>
+            </div>
+        }
+    }
+
+    fn file_menu(&self) -> Html {
+        let is_open = self.screen.menu == Some(Menu::Files);
+        let previous = &self.draft.record().previous;
+        html! {
+            <div class="file-menu">
+                <button type="button" class="btn quiet" title={tr!("Save, open or replace the code")}
+                    aria-expanded={is_open.to_string()} data-do={Command::FileMenu}>
+                    <span class="mono">{ &self.exercise.file }</span>{ icon(icon::MORE) }
+                </button>
+                if is_open {
+                    <div class="scrim" data-do="close" />
+                    <div class="popup">
+                        { button("", Command::SaveCode, tr!("Save to a file")) }
+                        <label>
+                            { tr!("Open a file…") }
+                            <input class="sr opens-code" type="file" accept=".js,.txt,.scenario" data-do={Command::OpenFile} />
+                        </label>
+                        { button("", Command::Reset, tr!("Reset code")) }
+                        if self.inherited_from.is_some() { { button("", Command::UseStarter, tr!("Start from our code instead")) } }
+                        if !previous.is_empty() && **previous != **self.draft.text() {
+                            { button("", Command::RestorePrevious, tr!("Restore previous code")) }
+                        }
+                        { button("", Command::ShowSolution, tr!("Show solution")) }
+                    </div>
+                }
+            </div>
+        }
+    }
+
+    /// Says where the text in the editor came from, unless the learner typed it.
+    fn about_text(&self) -> Html {
+        if let Some(guest) = self.guest() {
+            let message = match guest.kind {
+                GuestKind::Solution => tr!("This is our solution. Your code is unchanged."),
+                GuestKind::Link => tr!("Someone shared this code. Your code is unchanged."),
+            };
+            let adopt = button("btn", Command::Adopt, tr!("Use as my code"));
+            return strip(
+                "",
+                message,
+                html! { <>{ adopt }{ button("btn quiet", Command::CloseGuest, tr!("Close")) }</> },
+            );
+        }
+        if let Some((what, _)) = &self.replaced {
+            return strip("", what, button("btn", Command::Undo, tr!("Undo")));
+        }
+        match self.inherited_from.filter(|_| *self.draft.text() == self.draft.start) {
+            Some(part) => strip(
+                "",
+                &tr!("This is your code from exercise {number}.", number = part + 1),
+                button("btn", Command::UseStarter, tr!("Start from our code instead")),
+            ),
+            None => Html::default(),
+        }
+    }
+
+    fn warnings(&self) -> Html {
+        let unsaved = self.draft.unsaved.map(|unsaved| match unsaved {
+            _ if location::is_embed() => tr!("An embedded exercise does not keep your code after you leave."),
+            Unsaved::Rejected => tr!("Your code is not being saved, because the browser's storage is full or blocked."),
+            Unsaved::Newer => tr!("Your code is not being saved, because a newer version of Quorarium has stored this exercise."),
+        });
+        let class = if location::is_embed() { "" } else { "wrong" };
+        html! {
+            <>
+                if let Some(problem) = self.problem() {
+                    <div class="strip wrong problem">
+                        <p>{ tr!("The code cannot run.") }<span class="sr">{ " " }{ &problem.message }</span></p>
+                        { button("btn", Command::GoToProblem, &tr!("Go to line {line}", line = problem.line)) }
+                    </div>
+                }
+                if let Some(message) = unsaved { { strip(class, message, button("btn", Command::SaveCode, tr!("Save to a file"))) } }
+            </>
+        }
+    }
+}

@@ -1,0 +1,180 @@
+//! The task: the menu of exercises, the title, the description and the hints.
+
+use super::address::Place;
+use super::desk::{Desk, Menu};
+use super::draft::Record;
+use super::mail::Command;
+use super::storage::LocalStorage;
+use crate::exercise::catalog::EXERCISE_LESSONS;
+use crate::language::tr;
+use crate::lesson::exercise::links::{exercise_address, lesson_address};
+use crate::lesson::prose::{Inline, LinkTarget, Prose, Text};
+use crate::lesson::{Block, Part};
+use crate::web::browser::location;
+use crate::web::language::authored;
+use crate::web::widgets::icon::{self, icon};
+use yew::prelude::*;
+
+/// An exercise in the menu.
+pub struct Entry {
+    pub place: Place,
+    pub title: String,
+}
+
+impl Desk {
+    /// The lessons that the menu offers, each with its title and its exercises. A lecturer's lesson stands alone.
+    fn lessons(&self) -> Vec<(&str, Vec<Entry>)> {
+        if self.place.file.is_some() {
+            let parts =
+                self.lesson.parts.iter().enumerate().filter(|(_, it)| it.exercise().is_some());
+            let entries = parts.map(|(at, part)| Entry {
+                place: self.place.with_part(at),
+                title: part.title.clone(),
+            });
+            return vec![(&self.lesson.title, entries.collect())];
+        }
+        let lessons = EXERCISE_LESSONS.iter().map(|lesson| {
+            let entries = lesson.parts.iter().enumerate().map(|(part, title)| Entry {
+                place: Place { lesson: lesson.id.to_string(), part, file: None },
+                title: title.to_string(),
+            });
+            (lesson.title, entries.collect())
+        });
+        lessons.collect()
+    }
+
+    /// What comes after this exercise. In a lecturer's lesson, that may be a part without one. An embed is a single exercise.
+    pub fn next(&self) -> Option<Entry> {
+        let place = self.place.with_part(self.place.part + 1);
+        if place.part < self.lesson.own_parts() && !location::is_embed() {
+            return Some(Entry { title: self.lesson.parts[place.part].title.clone(), place });
+        }
+        let all = self.lessons().into_iter().flat_map(|(_, entries)| entries);
+        all.skip_while(|entry| entry.place != self.place).nth(1).filter(|_| !location::is_embed())
+    }
+
+    pub fn task_pane(&self) -> Html {
+        let blocks = &self.lesson.parts[self.place.part].blocks;
+        let description = blocks.iter().filter_map(|block| match block {
+            Block::Prose(prose) => Some(self.prose(prose)),
+            _ => None,
+        });
+        let hint = |(number, hint): (usize, &Text)| {
+            html! { <p class="clue"><b>{ tr!("Hint {number}:", number) }</b>{ " " }{ self.text(hint) }</p> }
+        };
+        html! {
+            <section class="assignment" aria-label={tr!("Task")}>
+                { self.position() }
+                <h1>{ authored(&self.lesson.lang, self.title().into()) }</h1>
+                <div class="statement" tabindex="0" role="group" aria-label={tr!("Description")}>
+                    { for description }
+                    <div aria-live="polite">{ for (1..=self.screen.hints).zip(&self.exercise.hints).map(hint) }</div>
+                    <p class="offer">{ self.offer() }</p>
+                </div>
+            </section>
+        }
+    }
+
+    /// The next hint, or the solution once there are no more.
+    fn offer(&self) -> Html {
+        let (command, label) = match self.screen.hints {
+            shown if shown == self.exercise.hints.len() => {
+                (Command::ShowSolution, tr!("Show solution"))
+            }
+            0 => (Command::Hint, tr!("Show a hint")),
+            _ => (Command::Hint, tr!("Show another hint")),
+        };
+        html! { <button type="button" class="as-link" data-do={command}>{ label }</button> }
+    }
+
+    fn position(&self) -> Html {
+        let exercises = |parts: &[Part]| parts.iter().filter(|it| it.exercise().is_some()).count();
+        let (title, parts) = (&self.lesson.title, &self.lesson.parts);
+        let place = match exercises(parts) {
+            1 => title.clone(),
+            all => tr!(
+                "{title}: exercise {number} of {all}",
+                title,
+                number = exercises(&parts[..=self.place.part]),
+                all
+            ),
+        };
+        let tick = self.draft.record().has_passed.then(passed);
+        if location::is_embed() {
+            return html! { <p class="position">{ place }{ tick }</p> };
+        }
+        let is_open = self.screen.menu == Some(Menu::Exercises);
+        html! {
+            <div class="position">
+                <button type="button" aria-expanded={is_open.to_string()} data-do={Command::ExerciseMenu}>
+                    { place }{ icon(icon::MORE) }
+                </button>
+                { tick }
+                if is_open {
+                    <div class="scrim" data-do="close" />
+                    <nav class="popup" aria-label={tr!("Exercises")}>{ for self.lessons().into_iter().map(|it| self.group(it)) }</nav>
+                }
+            </div>
+        }
+    }
+
+    fn group(&self, (title, entries): (&str, Vec<Entry>)) -> Html {
+        let entry = |(number, Entry { place, title }): (u32, Entry)| {
+            let is_current = place == self.place;
+            html! {
+                <li>
+                    <a href={place.address()} aria-current={is_current.then_some("page")} data-do={is_current.then_some("close")}>
+                        <span class="no">{ number }</span><span>{ title }</span>
+                        { Record::load(&LocalStorage, &place).has_passed.then(passed) }
+                    </a>
+                </li>
+            }
+        };
+        html! { <><h2>{ title }</h2><ol>{ for (1..).zip(entries).map(entry) }</ol></> }
+    }
+
+    fn prose(&self, prose: &Prose) -> Html {
+        match prose {
+            Prose::Paragraph(text) => html! { <p>{ self.text(text) }</p> },
+            Prose::Verbatim(lines) => html! { <pre class="mono">{ lines }</pre> },
+            Prose::List(is_numbered, items) => {
+                let item = |item: &Vec<Prose>| html! { <li>{ for item.iter().map(|it| self.prose(it)) }</li> };
+                html! { <@{if *is_numbered { "ol" } else { "ul" }}>{ for items.iter().map(item) }</@> }
+            }
+        }
+    }
+
+    pub fn text(&self, text: &Text) -> Html {
+        authored(&self.lesson.lang, self.inlines(text))
+    }
+
+    fn inlines(&self, text: &Text) -> Html {
+        text.iter().map(|part| self.inline(part)).collect()
+    }
+
+    /// Links open in a new tab, so that the learner keeps their run and their test results.
+    fn inline(&self, part: &Inline) -> Html {
+        let link = |href: String, text| html! { <a {href} target="_blank" rel="noopener">{ self.inlines(text) }</a> };
+        match part {
+            Inline::Words(words) | Inline::Value(words) => html! { words },
+            Inline::Strong(text) => html! { <b>{ self.inlines(text) }</b> },
+            Inline::Emphasis(text) => html! { <em>{ self.inlines(text) }</em> },
+            Inline::Code(text) => html! { <code class="mono">{ self.inlines(text) }</code> },
+            Inline::Link(text, LinkTarget::Lesson(id)) => {
+                link(lesson_address(id, &self.place.source()), text)
+            }
+            Inline::Link(text, LinkTarget::Write(name)) => {
+                link(exercise_address(name, &self.lesson, &self.place.source()), text)
+            }
+            Inline::Link(text, LinkTarget::Find(name)) => link(crate::find::address(name), text),
+            Inline::Link(text, LinkTarget::Web(url)) if url.starts_with("https://") => {
+                link(url.clone(), text)
+            }
+            Inline::Link(text, _) => self.inlines(text),
+        }
+    }
+}
+
+fn passed() -> Html {
+    html! { <span class="ticked" title={tr!("Passed")}>{ icon(icon::TICK) }<span class="sr">{ tr!("Passed") }</span></span> }
+}
