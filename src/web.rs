@@ -51,6 +51,8 @@ pub(crate) mod speed;
 mod topics;
 #[cfg(target_arch = "wasm32")]
 mod widgets;
+#[cfg(any(test, target_arch = "wasm32"))]
+mod write;
 
 /// Starts the web app, which replaces the placeholder in index.html.
 #[cfg(target_arch = "wasm32")]
@@ -72,12 +74,13 @@ pub fn start() {
     }
 }
 
-/// In a worker, the same program runs an experiment or a search.
+/// In a worker, the same program runs an experiment, a search, or the tests of a learner's code.
 #[cfg(target_arch = "wasm32")]
 async fn work() {
     let work = match &*browser::worker::name() {
         "find" => (find::CODE.load)().await.map(|loaded| loaded.code.work),
         "explorer" => (lab::explorer::panel::CODE.load)().await.map(|loaded| loaded.code.work),
+        "write" => (write::CODE.load)().await.map(|loaded| loaded.code.work),
         _ => (speed::CODE.load)().await.map(|loaded| loaded.code.work),
     };
     match work {

@@ -45,7 +45,7 @@ const WEB_LAYERS: Layers = &[
     &["embed", "present"],
     &["player"],
     &["lab"],
-    &["compare", "find", "fleet", "practice", "speed", "hero"],
+    &["compare", "find", "fleet", "practice", "speed", "hero", "write"],
     &["learn", "pages"],
     &["handout", "home", "studio"],
     &["app"],

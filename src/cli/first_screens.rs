@@ -4,6 +4,7 @@
 use super::Failure;
 use quorarium::catalog::{entries, find_protocol};
 use quorarium::compare::COMPARISONS;
+use quorarium::exercise::catalog::EXERCISE_LESSONS;
 use quorarium::find::{ADVERSARY, undecided};
 use quorarium::handout::HANDOUTS;
 use quorarium::language::{ENGLISH, LANGUAGES};
@@ -48,6 +49,24 @@ impl Screens {
         }
         Ok(())
     }
+
+    /// Adds "Write a node". A first visit without a lesson opens the first one.
+    fn add_exercises(&mut self, page: &Path) {
+        let first = EXERCISE_LESSONS.iter().take(1).map(|lesson| ("write".to_string(), lesson));
+        let all = EXERCISE_LESSONS.iter().map(|lesson| (format!("write/{}", lesson.id), lesson));
+        for (address, lesson) in all.chain(first) {
+            let own = ["write", "custom", &lesson.file().replace("./", "")];
+            self.add(&address, "Write a node", &own, interpreter(page).as_slice());
+        }
+    }
+}
+
+/// The interpreter's wasm file, whose name has a hash. A page that was built without Node.js has none.
+fn interpreter(page: &Path) -> Option<String> {
+    let files = fs::read_dir(page.join("later")).ok()?;
+    let mut names = files.filter_map(|file| file.ok()?.file_name().into_string().ok());
+    let name = names.find(|name| name.starts_with("quickjs-") && name.ends_with(".wasm"))?;
+    Some(format!("later/{name}"))
 }
 
 /// The list as JSON. `page` is the folder of the web app, which must already contain the compiled lessons.
@@ -92,6 +111,7 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     for lesson in lessons() {
         screens.add_lesson(lesson.id, page).map_err(Failure::invalid)?;
     }
+    screens.add_exercises(page);
     // These are not addresses. The page adds them to an address that has the corresponding option.
     for chunk in ["embed", "views", "present", "slides"] {
         screens.add(&format!("with={chunk}"), "", &[chunk], &[]);

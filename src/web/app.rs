@@ -213,6 +213,7 @@ fn subjects(route: &Route) -> Option<Vec<&'static str>> {
         Route::Find { .. } => &["find-page"],
         Route::Fleet { .. } => &["multi-raft-page"],
         Route::Practice { .. } => &["practice-page", "raft", "paxos", "zab"],
+        Route::Write { .. } => &["write-page"],
         _ => &[],
     };
     Some(own.iter().copied().chain(protocol(route).map(|entry| entry.name)).collect())

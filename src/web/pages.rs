@@ -2,7 +2,7 @@
 
 use super::browser::lazy::{Lazy, Loaded};
 use super::player::page::Page;
-use super::{compare, find, fleet, practice, speed};
+use super::{compare, find, fleet, practice, speed, write};
 use crate::catalog::find_protocol;
 use crate::link::route::Route;
 use crate::protocols::ProtocolEntry;
@@ -33,6 +33,7 @@ pub fn chunk(route: &Route) -> Option<Lazy<Draw>> {
         Route::Find { .. } => page_of!(find::CODE),
         Route::Fleet { .. } => fleet::CODE,
         Route::Practice { .. } => practice::CODE,
+        Route::Write { .. } => page_of!(write::CODE),
         _ => return None,
     })
 }
@@ -56,6 +57,7 @@ pub fn draw(draw: Draw, page: &Page, route: &Route) -> Html {
         | Route::Speed { name, query }
         | Route::Find { name, query }
         | Route::Practice { family: name, query }
+        | Route::Write { name, query }
         | Route::Studio { name, query } => draw(page, name, query),
         Route::Fleet { query } => draw(page, "", query),
         _ => draw(page, "", ""),

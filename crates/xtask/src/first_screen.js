@@ -37,7 +37,7 @@
       isLab && isEmbed && ["with=embed"],
       isLab && hasConsole && ["with=console", path[1]],
       isLab && query.has("v") && ["with=views"],
-      query.has("present") && [isLab || path[0] === "learn" ? "with=present" : "with=slides"],
+      query.has("present") && [isLab || ["learn", "write"].includes(path[0]) ? "with=present" : "with=slides"],
     ];
     files.push(...options.flatMap(option => (option ? rowOf(option).slice(1) : [])));
     return { title, files, isEmbed, theme: query.get("theme") };

@@ -48,7 +48,12 @@ pub fn message(error: &JsValue) -> String {
 
 /// The file that was chosen in the sheet.
 pub fn chosen() -> Option<File> {
-    let field = browser::find(".sheet input[type=file]")?.dyn_into::<HtmlInputElement>().ok()?;
+    chosen_in(".sheet input[type=file]")
+}
+
+/// The file that was chosen in the field with this selector.
+pub fn chosen_in(selector: &str) -> Option<File> {
+    let field = browser::find(selector)?.dyn_into::<HtmlInputElement>().ok()?;
     let file = field.files()?.get(0);
     // The field is cleared so that the same file can be chosen again.
     field.set_value("");
@@ -117,9 +122,12 @@ fn storage() -> Option<Storage> {
 
 /// Stores a text under a name.
 pub fn store(name: &str, text: &str) {
-    if let Some(storage) = storage() {
-        let _ = storage.set_item(name, text);
-    }
+    try_store(name, text);
+}
+
+/// Like [`store`], but returns false if the storage is full or unavailable.
+pub fn try_store(name: &str, text: &str) -> bool {
+    storage().is_some_and(|storage| storage.set_item(name, text).is_ok())
 }
 
 /// The text that is stored under a name; empty if there is none.

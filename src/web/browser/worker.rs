@@ -137,7 +137,6 @@ impl<J: Job + Clone> Supervised<J> {
     /// Ends the worker and calls `on_silence` if it sends no report for five seconds. The count starts at the first report, because
     /// a download can take longer, so the job must report once before it runs code that can hang. Drop the result when the job is
     /// done. A job on the main thread cannot be watched.
-    #[expect(dead_code, reason = "no page tests a learner's code yet")]
     pub fn watch(&self, on_silence: Callback<()>) -> Option<Watchdog> {
         let (worker, _) = self.running.as_ref()?.worker.as_ref()?;
         Some(Watchdog::new(worker, on_silence))

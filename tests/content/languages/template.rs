@@ -21,13 +21,14 @@ use std::path::Path;
 const SHARED: [&str; 4] = ["interface", "simulation", "titles", "options"];
 
 /// The section of a source file, by the start of its path. The first match wins, and a protocol's folder comes before all.
-const SECTIONS: [(&str, &[&str]); 11] = [
+const SECTIONS: [(&str, &[&str]); 12] = [
     ("find-page", &["src/web/find", "src/find", "src/render/undecided"]),
     (
         "multi-raft-page",
         &["src/web/fleet", "src/render/fleet", "src/session/fleet", "crates/engine/src/fleet"],
     ),
     ("practice-page", &["src/web/practice", "src/practice"]),
+    ("write-page", &["src/web/write", "src/web/widgets/editor/javascript"]),
     ("speed-page", &["src/web/speed", "src/experiment"]),
     ("course-page", &["src/handout/glossary"]),
     ("compare-page", &["src/web/compare", "src/compare"]),

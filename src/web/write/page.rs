@@ -1,0 +1,251 @@
+//! Loads the exercise that an address names, together with the interpreter, and opens it.
+
+use super::address::{Place, Shared, read_link};
+use super::desk::Desk;
+use super::draft::{last_opened, remember_opened};
+use super::host::Host;
+use super::job::{Tests, load_runtime};
+use super::mail::Event;
+use super::storage::LocalStorage;
+use crate::catalog::{find_protocol, is_custom};
+use crate::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
+use crate::language::{in_english, tr};
+use crate::lesson::Lesson;
+use crate::lesson::exercise::{Exercise, solution_file};
+use crate::link::{Link, Query, quotable};
+use crate::protocols::ProtocolEntry;
+use crate::web::browser::lazy::lazy;
+use crate::web::browser::{self, files, location, worker};
+use crate::web::embed::{mailbox, splice};
+use crate::web::lab::host::HostProp;
+use crate::web::lab::state::{LabState, SEED};
+use crate::web::lab::{Lab, embedded};
+use crate::web::player::address::unpack;
+use crate::web::player::page::{Mode, Page};
+use crate::web::widgets::shell::loading;
+use crate::web::widgets::still_buttons::Stills;
+use std::rc::Rc;
+use yew::prelude::*;
+
+const STYLE: &str =
+    concat!(include_str!("../../../static/editor.css"), include_str!("../../../static/write.css"));
+
+/// The entry points of this chunk.
+#[derive(Clone, Copy)]
+pub struct Code {
+    pub page: fn(&Page, &str, &str) -> Html,
+    /// Runs the tests in a worker.
+    pub work: fn(),
+}
+
+lazy!(CODE: Code, write, STYLE, Code { page, work: worker::work::<Tests> });
+
+fn page(page: &Page, name: &str, query: &str) -> Html {
+    html! { <Write key={page.visit} page={page.clone()} name={name.to_string()} query={query.to_string()} /> }
+}
+
+enum Found {
+    Exercise(Box<Loaded>),
+    /// A part of a lecturer's lesson that has no exercise, and so belongs on the lesson page.
+    Ordinary(Place),
+}
+
+/// Everything that the address of an exercise refers to.
+struct Loaded {
+    place: Place,
+    lesson: Rc<Lesson>,
+    exercise: Exercise,
+    shared: Option<Shared>,
+    link: Link,
+    /// What is wrong with the link.
+    problems: Vec<String>,
+}
+
+/// The exercise at which the learner left off, or else the first one.
+fn default_place() -> Option<Place> {
+    let last = last_opened(&LocalStorage)
+        .and_then(|name| Place::parse(&name, &mut Query::default()).ok()?);
+    let exists = |place: &Place| {
+        find_exercise_lesson(&place.lesson).is_some_and(|it| place.part < it.parts.len())
+    };
+    let first =
+        || Some(Place { lesson: EXERCISE_LESSONS.first()?.id.to_string(), part: 0, file: None });
+    last.filter(exists).or_else(first)
+}
+
+async fn fetch_lesson(place: &Place) -> Result<Lesson, String> {
+    let built_in = || find_exercise_lesson(&place.lesson).map(|lesson| lesson.file());
+    let unknown =
+        || tr!("There are no exercises named \"{name}\".", name = quotable(&place.lesson));
+    let address = place.file.clone().or_else(built_in).ok_or_else(unknown)?;
+    let failed = |why| tr!("Couldn't load {address}: {why}.", address = quotable(&address), why);
+    Lesson::from_bytes(&files::fetch(&address).await.map_err(failed)?).map_err(|it| it.to_string())
+}
+
+async fn load(name: &str, query: &str) -> Result<Found, String> {
+    let mut query = Query::parse(query);
+    let place = Place::parse(name, &mut query)?.or_else(default_place);
+    let mut place = place.ok_or(tr!("This copy of Quorarium has no exercises."))?;
+    let lesson = fetch_lesson(&place).await?;
+    place.lesson.clone_from(&lesson.id);
+    let part = lesson.parts.get(place.part);
+    if place.file.is_some() && part.is_some_and(|part| part.exercise().is_none()) {
+        return Ok(Found::Ordinary(place));
+    }
+    let exercise = part.and_then(|part| part.exercise());
+    let exercise =
+        exercise.filter(|it| is_custom(&it.plan.search.protocol)).cloned().ok_or_else(|| {
+            tr!(
+                "\"{title}\" has no exercise in part {part}.",
+                title = lesson.title,
+                part = place.part.saturating_add(1)
+            )
+        })?;
+    load_runtime(&exercise.plan.search.protocol).await?;
+    let (packed, mut link, mut problems) = read_link(&query);
+    let mut shared = None;
+    if let Some(bytes) = packed {
+        match unpack(&bytes).await {
+            Ok(text) => shared = Some(Shared::read(&text)),
+            Err(problem) => {
+                problems.push(problem);
+                link.step = None;
+            }
+        }
+    }
+    if shared.is_none() && query.get("s").is_some() {
+        problems.push(
+            tr!("Its code and its run could not be read, so the exercise opens without them.")
+                .to_string(),
+        );
+    }
+    Ok(Found::Exercise(Box::new(Loaded {
+        place,
+        lesson: Rc::new(lesson),
+        exercise,
+        shared,
+        link,
+        problems,
+    })))
+}
+
+/// Creates the page's state and the lab's. Until code may run, the lab holds a cluster whose nodes do nothing.
+fn open(
+    Loaded { place, lesson, exercise, shared, link, mut problems }: Loaded,
+) -> Result<(Desk, LabState), String> {
+    let protocol = find_protocol(&exercise.plan.search.protocol).and_then(ProtocolEntry::protocol);
+    let mut state =
+        LabState::fresh(protocol.ok_or(tr!("Couldn't load the simulator."))?, SEED, &[])?;
+    let mut desk = Desk::new(place, lesson, exercise);
+    match shared {
+        Some(shared) => desk.take_shared(shared, link.step),
+        None => desk.runs.linked = link.step.map(|step| (String::new(), Some(step))),
+    }
+    desk.open_unasked(&mut state);
+    problems.push(std::mem::take(&mut state.sharing.notice));
+    state.sharing.notice = problems.join(" ").trim().to_string();
+    state.view_options.view = link.view.unwrap_or(state.view_options.view);
+    link.is_dark.into_iter().for_each(|is_dark| browser::set_theme(Some(is_dark)));
+    Ok((desk, state))
+}
+
+/// Asks a learning management system for the solution of an earlier visit.
+fn restore(desk: &Desk) {
+    let (mail, heading) = (desk.mail.clone(), solution_file(&desk.lesson.id, desk.place.part, ""));
+    splice::request(move |state| {
+        let code = state.solutions.iter().find_map(|text| text.strip_prefix(&heading));
+        code.into_iter().for_each(|code| mail.send(Event::Restored(code.to_string())));
+    });
+}
+
+#[derive(PartialEq, Properties)]
+struct Props {
+    page: Page,
+    name: AttrValue,
+    query: AttrValue,
+}
+
+/// The lab or the error, once the download has finished.
+struct Write(Option<Result<Html, String>>);
+
+impl Write {
+    fn download(ctx: &Context<Write>) -> Write {
+        let (name, query) = (ctx.props().name.clone(), ctx.props().query.clone());
+        ctx.link().send_future(async move { Some(load(&name, &query).await) });
+        Write(None)
+    }
+}
+
+fn show(Props { page, name, query }: &Props, desk: Desk, state: LabState) -> Html {
+    gloo_utils::document().set_title(&format!("{} | Quorarium", desk.title()));
+    if page.embedding().is_some() {
+        restore(&desk);
+    } else {
+        remember_opened(&LocalStorage, &desk.place);
+        if **name != desk.place.name() {
+            let mut query = Query::parse(query);
+            query.take(&|parameter| parameter.name() == "file");
+            location::set_address(&desk.place.address_with(query), false);
+        }
+    }
+    let protocol = desk.exercise.plan.search.protocol.clone();
+    let host = embedded::around(page, HostProp(Rc::new(Host::new(desk, state))));
+    html! { <Lab {protocol} page={page.clone()} {host} /> }
+}
+
+impl Component for Write {
+    /// The result of the download, or `None` to try again.
+    type Message = Option<Result<Found, String>>;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        Write::download(ctx)
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, loaded: Self::Message) -> bool {
+        let page = &ctx.props().page;
+        let loaded = match loaded {
+            None => {
+                *self = Write::download(ctx);
+                return true;
+            }
+            Some(Ok(Found::Ordinary(place))) => {
+                match &page.mode {
+                    Mode::Still(done) => done.emit(None),
+                    _ => location::replace(&page.lesson_address(&place.source(), place.part)),
+                }
+                return false;
+            }
+            Some(Ok(Found::Exercise(loaded))) => Ok(*loaded),
+            Some(Err(problem)) => Err(problem),
+        };
+        if let Mode::Still(done) = &page.mode {
+            let opened =
+                || loaded.and_then(open).ok().filter(|(desk, _)| desk.runs.opened.is_some());
+            done.emit(in_english(|| opened().map(|(_, state)| Stills::of(state.run.session()))));
+            return false;
+        }
+        let shown = loaded.and_then(open).map(|(desk, state)| show(ctx.props(), desk, state));
+        if let (Err(problem), Some(_)) = (&shown, page.embedding()) {
+            mailbox::give_up(problem);
+        }
+        self.0 = Some(shown);
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        match &self.0 {
+            None => loading(tr!("Loading the exercise…")),
+            Some(Ok(lab)) => lab.clone(),
+            Some(Err(problem)) => html! {
+                <main class="shell">
+                    <h1>{ tr!("Couldn't open this exercise") }</h1>
+                    <p role="alert">{ problem }</p>
+                    <p><button type="button" class="btn" onclick={ctx.link().callback(|_| None)}>{ tr!("Try again") }</button></p>
+                    <p><a href="#/write">{ tr!("Go to the exercises") }</a></p>
+                    <p><a href="#/">{ tr!("Go to the start page") }</a></p>
+                </main>
+            },
+        }
+    }
+}
