@@ -148,8 +148,10 @@ fn write_exercises() {
     files.retain(|(name, _)| name.ends_with(".md") || name.ends_with(".js"));
     let entry = |id: &&str| {
         let (_, text) = files.iter().find(|(name, _)| *name == format!("{id}.md"))?;
-        let Lesson { title, parts, .. } = lesson(text)?;
-        Some(format!("ExerciseLesson {{ id: {id:?}, title: {title:?}, parts: &{parts:?} }},"))
+        let Lesson { title, about, parts, .. } = lesson(text)?;
+        Some(format!(
+            "ExerciseLesson {{ id: {id:?}, title: {title:?}, about: {about:?}, parts: &{parts:?} }},"
+        ))
     };
     let entries: String = EXERCISE_LESSONS.iter().filter_map(entry).collect();
     write("exercise_lessons.rs", &format!("&[{entries}]"));

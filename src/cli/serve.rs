@@ -7,9 +7,9 @@ mod page;
 use super::input::{Input, Limits};
 use super::lessons::{self, files::Lessons};
 use super::output::{plural, say, warn};
-use super::watch::Watcher;
 use super::{Failure, exit_code};
 use page::Files;
+use quorarium::lesson::Lesson;
 use quorarium::link::{LINK_MAX, TEXT_MAX};
 use quorarium::reference;
 use quorarium::scenario::parse::parse;
@@ -65,23 +65,25 @@ struct Preview {
 /// Serves the web app until the program is stopped.
 pub fn serve(Serve { lessons, open, server }: &Serve, limits: Limits) -> Result<u8, Failure> {
     let Some(path) = lessons else { return server.run(&RwLock::default(), "", *open, || {}) };
-    let mut watcher = Watcher::new(std::slice::from_ref(path));
-    let files = match compile(path, limits) {
+    let watch = || Lessons::watcher(std::slice::from_ref(path), limits);
+    let mut watcher = watch();
+    let (files, fragment) = match compile(path, limits) {
         // The author may have started the preview in order to fix these errors.
         Err(failure) if failure.code == 1 => {
             warn(format!(
                 "{}\nthe preview will appear when the lessons have no errors",
                 failure.message
             ));
-            Files::new()
+            (Files::new(), list_address())
         }
         outcome => outcome?,
     };
     let preview = RwLock::new(Preview { files, version: 0 });
-    server.run(&preview, &format!("#/learn?course={OWN}"), *open, || {
+    server.run(&preview, &fragment, *open, || {
         loop {
             watcher.wait();
-            exit_code(compile(path, limits).map(|files| {
+            watcher = watch();
+            exit_code(compile(path, limits).map(|(files, _)| {
                 let mut preview = preview.write().unwrap_or_else(PoisonError::into_inner);
                 *preview = Preview { files, version: preview.version + 1 };
                 0
@@ -90,15 +92,24 @@ pub fn serve(Serve { lessons, open, server }: &Serve, limits: Limits) -> Result<
     })
 }
 
-fn compile(path: &Path, limits: Limits) -> Result<Files, Failure> {
+fn list_address() -> String {
+    format!("#/learn?course={OWN}")
+}
+
+/// The compiled files, and the address at which the preview begins.
+fn compile(path: &Path, limits: Limits) -> Result<(Files, String), Failure> {
     let mut collection = Lessons::read_valid(&[path.to_path_buf()], limits)?.collection;
     let title = collection.outline.take().map_or("Preview".to_string(), |outline| outline.title);
     collection.number(title);
     say(format!("{}: compiled {}", path.display(), plural(collection.lessons.len(), "lesson")));
-    Ok(lessons::compiled(&collection)
-        .into_iter()
-        .map(|(name, bytes)| (format!("{OWN}/{name}"), bytes))
-        .collect())
+    let address = match &collection.lessons[..] {
+        [(_, only)] if only.lesson.parts.first().is_some_and(|it| it.exercise().is_some()) => {
+            format!("#/write?file={OWN}/{}", Lesson::file_name(&only.lesson.id, None))
+        }
+        _ => list_address(),
+    };
+    let files = lessons::compiled(&collection).into_iter();
+    Ok((files.map(|(name, bytes)| (format!("{OWN}/{name}"), bytes)).collect(), address))
 }
 
 /// Serves the web app, and opens a scenario in it.

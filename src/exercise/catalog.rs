@@ -6,6 +6,8 @@ pub struct ExerciseLesson {
     /// Its name in links.
     pub id: &'static str,
     pub title: &'static str,
+    /// Its description.
+    pub about: &'static str,
     /// The title of each part.
     pub parts: &'static [&'static str],
 }

@@ -1,11 +1,13 @@
 //! Assembles the lessons of a folder, and resolves the links and glossary terms that they share.
 
-use super::compile::{Source, from_toml, lines, read};
+use super::compile::{Source, from_toml, lines, read_with};
 use super::course::{Listed, Outline};
 use super::path::LearningPath;
 use super::path::read::{PathText, resolve};
 use super::prose::LinkTarget;
 use super::{Block, Detail, GlossaryTerm, Lesson, Part, Place};
+use crate::exercise::catalog::EXERCISE_LESSONS;
+use crate::exercise::plan::Plan;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::word::did_you_mean;
 use crate::text::{natural_order, normalize, straighten_toml};
@@ -96,12 +98,25 @@ struct PartText {
 const RECALL: &str = "recall";
 
 /// Reads lessons, and `course.toml` if it is among the files. The order of the paths is that of the course.
+/// The scripts that exercises name must be among the files too.
 pub fn assemble(files: &[File]) -> Collection {
+    assemble_with(files, &|lesson, path| {
+        let folder = &lesson.path[..lesson.path.len() - lesson.name().len()];
+        let found = files.iter().find(|file| file.path.strip_prefix(folder) == Some(path));
+        found.map(|file| file.text.clone()).ok_or_else(|| "there is no such file".to_string())
+    })
+}
+
+/// Like [`assemble`], but `beside` reads the scripts. It gets the lesson, and the script's path from the lesson's folder.
+pub fn assemble_with(
+    files: &[File],
+    beside: &dyn Fn(&File, &str) -> Result<String, String>,
+) -> Collection {
     let mut made = Collection::default();
     for file in
         files.iter().filter(|file| lesson_stem(file.name()).is_some() || file.path == File::STDIN)
     {
-        match read(&file.text) {
+        match read_with(&file.text, &|path| beside(file, path)) {
             Ok(source) => made.add(file, source),
             Err(wrong) => {
                 made.wrong.extend(wrong.into_iter().map(|it| (file.path.clone(), it)));
@@ -173,6 +188,7 @@ impl Collection {
     /// Resolves the links between lessons, and the terms that they use.
     fn resolve(&mut self) {
         let ids: Vec<String> = self.lessons.iter().map(|(_, it)| it.lesson.id.clone()).collect();
+        let exercises = self.exercises();
         let known = &self.terms;
         let mut wrong = Vec::new();
         for (path, source) in &mut self.lessons {
@@ -181,6 +197,12 @@ impl Collection {
                 let message = match target {
                     LinkTarget::Lesson(id) if !ids.contains(id) => {
                         format!("unknown lesson \"{id}\"{}", did_you_mean(id, &ids))
+                    }
+                    LinkTarget::Write(name) if !exercises.contains(name) => {
+                        format!(
+                            "there is no exercise \"{name}\": write a lesson id and a part number, as in write:fix-raft/3{}",
+                            did_you_mean(name, &exercises)
+                        )
                     }
                     LinkTarget::Term(name) => match known.iter().find(|term| term.name == *name) {
                         Some(term) if used.contains(term) => continue,
@@ -211,6 +233,21 @@ impl Collection {
             source.lesson.terms = used;
         }
         self.wrong.extend(wrong);
+    }
+
+    /// Every name that a `write:` link can have: `ID/PART`, or `ID` for the first part.
+    fn exercises(&self) -> Vec<String> {
+        let own = self.lessons.iter().flat_map(|(_, Source { lesson, .. })| {
+            let parts = (1..).zip(&lesson.parts).filter(|(_, part)| part.exercise().is_some());
+            parts.map(|(number, _)| (&*lesson.id, number))
+        });
+        let built_in = EXERCISE_LESSONS
+            .iter()
+            .flat_map(|it| (1..=it.parts.len()).map(|number| (it.id, number)));
+        let names = |(id, number): (&str, usize)| {
+            [format!("{id}/{number}")].into_iter().chain((number == 1).then(|| id.to_string()))
+        };
+        own.flat_map(names).chain(built_in.flat_map(names)).collect()
     }
 
     /// Hides each detail in all parts before the one that introduces it.
@@ -372,7 +409,7 @@ impl Collection {
             for ((part, model), lines) in lesson.parts.iter_mut().zip(&original.parts).zip(&*lines)
             {
                 part.hides.clone_from(&model.hides);
-                if script(part) != script(model) {
+                if script(part) != script(model) || plan(part) != plan(model) {
                     complain(
                         lines.heading,
                         format!(
@@ -416,6 +453,9 @@ fn script(part: &Part) -> Vec<&str> {
                         .map(String::as_str),
                 );
             }
+            Block::Exercise(it) => {
+                all.extend([&it.starter, &it.solution, &it.failing, &it.run].map(String::as_str));
+            }
             Block::Picture(picture) => {
                 all.extend(picture.show.iter().chain([&picture.count]).map(String::as_str));
             }
@@ -423,6 +463,10 @@ fn script(part: &Part) -> Vec<&str> {
         }
     }
     all
+}
+
+fn plan(part: &Part) -> Option<&Plan> {
+    part.exercise().map(|exercise| &exercise.plan)
 }
 
 /// The folder of a file.

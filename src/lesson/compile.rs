@@ -1,16 +1,19 @@
 //! Compiles the text of a lesson: its front matter, prose and blocks. Every error has a line number.
 
 mod blocks;
+#[doc(hidden)]
+pub mod exercise;
 mod goal;
 mod lint;
 
-use super::markdown;
+use super::markdown::{self, Braces};
 use super::prose::{LinkTarget, plain};
 use super::{FORMAT, GlossaryTerm, Lesson};
 use crate::language::{ENGLISH, is_tag};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::text::{is_invisible, normalize, straighten_toml};
 use blocks::Reader;
+use exercise::ExerciseLines;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
@@ -41,6 +44,9 @@ pub struct PartLines {
     pub heading: u32,
     /// The lines of its blocks.
     pub blocks: Vec<BlockLines>,
+    /// The lines of its exercise, if it has one.
+    #[doc(hidden)]
+    pub exercise: Option<ExerciseLines>,
 }
 
 /// The lines of a block.
@@ -110,8 +116,16 @@ fn nothing() -> Spanned<Vec<String>> {
     Spanned::new(0..0, Vec::new())
 }
 
+/// Returns the text of a file that a lesson names, given its path from the lesson's folder, or why it cannot be read.
+pub type Beside<'a> = &'a dyn Fn(&str) -> Result<String, String>;
+
 /// Reads a lesson. Its links to other lessons are resolved by [`super::collection`].
 pub fn read(text: &str) -> Result<Source, Vec<Diagnostic>> {
+    read_with(text, &|_| Err("this lesson has no folder".to_string()))
+}
+
+/// Reads a lesson whose exercises may keep their code in files.
+pub fn read_with(text: &str, beside: Beside) -> Result<Source, Vec<Diagnostic>> {
     let text = &*normalize(text);
     let [(front, front_line), (body, first)] = split(text).map_err(|wrong| vec![wrong])?;
     let front_matter: FrontMatter = from_toml(front, front_line).map_err(|wrong| vec![wrong])?;
@@ -127,8 +141,9 @@ pub fn read(text: &str) -> Result<Source, Vec<Diagnostic>> {
         .iter()
         .map(|id| (line(front_matter.after.span()), LinkTarget::Lesson(id.clone())))
         .collect();
-    let (about, raw) = markdown::read(&markdown::with_spaced_headings(body), first, &mut wrong);
-    let mut reader = Reader::new(text, front_matter.constants, wrong);
+    let (about, raw) =
+        markdown::read(&markdown::with_spaced_headings(body), first, Braces::Values, &mut wrong);
+    let mut reader = Reader::new(text, beside, front_matter.constants, wrong);
     for (line, prose) in &about {
         reader.proof_read(prose, *line);
     }
@@ -136,16 +151,20 @@ pub fn read(text: &str) -> Result<Source, Vec<Diagnostic>> {
         reader.complain(first, "the lesson has no parts: start each part with a `##` heading");
     }
     let (mut parts, mut lines_of_parts) = (Vec::new(), Vec::new());
+    let mut has_cluster = false;
     for part in raw {
+        let is_exercise = part.has_exercise;
         let (part, lines) = reader.part(part);
+        if !is_exercise && !has_cluster && !part.sets_up() {
+            let message = format!(
+                "\"{}\" must begin with a scenario block that has a cluster line",
+                part.title
+            );
+            reader.complain(lines.heading, message);
+        }
+        has_cluster = !is_exercise;
         parts.push(part);
         lines_of_parts.push(lines);
-    }
-    if let Some(part) = parts.first().filter(|part| !part.sets_up()) {
-        let line = lines_of_parts.first().map_or(first, |lines| lines.heading);
-        let message =
-            format!("\"{}\" must begin with a scenario block that has a cluster line", part.title);
-        reader.complain(line, message);
     }
     refers.append(&mut reader.refers);
     let mut wrong = reader.wrong;

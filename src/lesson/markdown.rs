@@ -1,12 +1,14 @@
 //! Parses Markdown into the blocks of a lesson. Headings begin parts, fences hold everything that is not prose, and other
 //! constructs are rejected.
 
+use super::compile::exercise::without_language;
 use super::prose::{Inline, LinkTarget, Prose, Text};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::text::is_invisible;
 use pulldown_cmark::{
     CodeBlockKind, Event, HeadingLevel, Options, Parser, Tag, TagEnd, TextMergeWithOffset,
 };
+use std::collections::BTreeSet;
 use std::iter::Peekable;
 use std::vec::IntoIter;
 
@@ -16,6 +18,8 @@ pub(super) struct RawPart {
     pub title: String,
     /// The line of its heading.
     pub line: u32,
+    /// True if it has an `exercise` block.
+    pub has_exercise: bool,
     /// Its contents, each with the line where it begins.
     pub blocks: Vec<(u32, RawBlock)>,
 }
@@ -28,10 +32,26 @@ pub(super) enum RawBlock {
     Fence(String, String),
 }
 
-/// The text before the first part, and the parts. Lines are counted from `first`.
+/// What braces in prose mean.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Braces {
+    /// They enclose a value of the cluster.
+    Values,
+    /// They are ordinary characters. An exercise has no cluster to ask, and its prose often quotes JavaScript.
+    Literal,
+}
+
+impl Braces {
+    pub(super) fn in_part(has_exercise: bool) -> Braces {
+        if has_exercise { Braces::Literal } else { Braces::Values }
+    }
+}
+
+/// The text before the first part, and the parts. Lines are counted from `first`, and `braces` applies before the first part.
 pub(super) fn read(
     text: &str,
     first: u32,
+    braces: Braces,
     wrong: &mut Vec<Diagnostic>,
 ) -> (Vec<(u32, Prose)>, Vec<RawPart>) {
     let text = &with_one_word_addresses(text);
@@ -45,13 +65,15 @@ pub(super) fn read(
     let line = |at: usize| first + breaks.partition_point(|end| *end < at) as u32;
     let events: Vec<_> =
         TextMergeWithOffset::new(events).map(|(event, span)| (event, line(span.start))).collect();
-    let mut reader = Reader { events: events.into_iter().peekable(), wrong };
+    let exercises = headings_of_exercises(&events);
+    let mut reader = Reader { events: events.into_iter().peekable(), braces, wrong };
     let (mut about, mut parts) = (Vec::new(), Vec::<RawPart>::new());
     while let Some((event, line)) = reader.events.next() {
         match event {
             Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => {
-                let title = reader.plain(line);
-                parts.push(RawPart { title, line, blocks: Vec::new() });
+                let (title, has_exercise) = (reader.plain(line), exercises.contains(&line));
+                reader.braces = Braces::in_part(has_exercise);
+                parts.push(RawPart { title, line, has_exercise, blocks: Vec::new() });
             }
             event => {
                 let Some(block) = reader.block(event, line) else { continue };
@@ -67,6 +89,27 @@ pub(super) fn read(
         }
     }
     (about, parts)
+}
+
+/// The lines of the headings whose parts have an `exercise` block.
+fn headings_of_exercises(events: &[(Event, u32)]) -> BTreeSet<u32> {
+    let (mut found, mut heading) = (BTreeSet::new(), 0);
+    for (event, line) in events {
+        match event {
+            Event::Start(Tag::Heading { level: HeadingLevel::H2, .. }) => heading = *line,
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info)))
+                if without_language(&info_string(info)) == "exercise" =>
+            {
+                found.insert(heading);
+            }
+            _ => {}
+        }
+    }
+    found
+}
+
+fn info_string(typed: &str) -> String {
+    typed.replace(is_invisible, "").trim().to_ascii_lowercase()
 }
 
 /// Puts a space after each `##` that begins a line outside a fence. Without it, Markdown reads the heading as prose, and two
@@ -109,8 +152,13 @@ fn with_one_word_addresses(text: &str) -> String {
 const SPACE: &str = "%20";
 
 /// Parses prose without parts or fences, as in a question, a choice or a note. Each piece comes with its line.
-pub(super) fn prose(text: &str, line: u32, wrong: &mut Vec<Diagnostic>) -> Vec<(u32, Prose)> {
-    let (prose, parts) = read(text, line, wrong);
+pub(super) fn prose(
+    text: &str,
+    line: u32,
+    braces: Braces,
+    wrong: &mut Vec<Diagnostic>,
+) -> Vec<(u32, Prose)> {
+    let (prose, parts) = read(text, line, braces, wrong);
     if !parts.is_empty() {
         wrong.push(Diagnostic::of_line(
             line,
@@ -121,8 +169,8 @@ pub(super) fn prose(text: &str, line: u32, wrong: &mut Vec<Diagnostic>) -> Vec<(
 }
 
 /// Parses a single paragraph.
-pub(super) fn text(text: &str, line: u32, wrong: &mut Vec<Diagnostic>) -> Text {
-    let mut prose = prose(text, line, wrong);
+pub(super) fn text(text: &str, line: u32, braces: Braces, wrong: &mut Vec<Diagnostic>) -> Text {
+    let mut prose = prose(text, line, braces, wrong);
     match (prose.pop(), prose.is_empty()) {
         (Some((_, Prose::Paragraph(text))), true) => text,
         _ => {
@@ -134,6 +182,7 @@ pub(super) fn text(text: &str, line: u32, wrong: &mut Vec<Diagnostic>) -> Text {
 
 struct Reader<'a, 'w> {
     events: Peekable<IntoIter<(Event<'a>, u32)>>,
+    braces: Braces,
     wrong: &'w mut Vec<Diagnostic>,
 }
 
@@ -153,7 +202,7 @@ impl Reader<'_, '_> {
                         _ => break,
                     }
                 }
-                Some(RawBlock::Fence(word.trim().to_ascii_lowercase(), inside))
+                Some(RawBlock::Fence(info_string(&word), inside))
             }
             event => self.prose(event, line).map(RawBlock::Prose),
         }
@@ -263,7 +312,9 @@ impl Reader<'_, '_> {
     /// Splits a text into words and the values between braces.
     fn split(&mut self, words: &str, line: u32, text: &mut Text) {
         let mut rest = words;
-        while let Some((before, behind)) = rest.split_once('{') {
+        while self.braces == Braces::Values
+            && let Some((before, behind)) = rest.split_once('{')
+        {
             let Some((asked, behind)) = behind.split_once('}') else {
                 let read = words.len() - behind.len();
                 let line = line + words[..read].matches('\n').count() as u32;

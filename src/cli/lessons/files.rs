@@ -1,10 +1,13 @@
 //! Finds and reads the lessons that a command is given. A file that might be a lesson is never skipped silently.
 
-use crate::cli::input::{Input, Limits, is_stdin, quote};
+use crate::cli::input::{Input, Limits, is_stdin, quote, read_bytes};
+use crate::cli::watch::Watcher;
 use crate::cli::{Failure, folder};
-use quorarium::lesson::collection::{Collection, File, assemble, is_course_file, lesson_stem};
+use quorarium::lesson::collection::{Collection, File, assemble_with, is_course_file, lesson_stem};
 use quorarium::lesson::compile::has_front_matter;
 use quorarium::scenario::diagnostic::Diagnostic;
+use quorarium::text::decode;
+use std::cell::RefCell;
 use std::path::{Path, PathBuf};
 
 /// Markdown files that describe a folder, unless they begin as a lesson does.
@@ -17,6 +20,8 @@ pub struct Lessons {
     /// The files that could be taken for lessons, but are not read.
     pub skipped: Vec<String>,
     files: Vec<File>,
+    /// The scripts that exercises name, whether or not they exist.
+    scripts: Vec<PathBuf>,
 }
 
 impl Lessons {
@@ -54,7 +59,12 @@ impl Lessons {
         if wanted.iter().all(|path| is_course(path)) {
             return Err(Failure::invalid("no lessons found: a lesson's file name must end in .md"));
         }
-        let mut collection = assemble(&files);
+        let scripts = RefCell::new(Vec::new());
+        let mut collection = assemble_with(&files, &|lesson, path| {
+            let folder = Path::new(".").join(&lesson.path).with_file_name("");
+            scripts.borrow_mut().push(folder.join(path));
+            read_script(&folder, path, limits)
+        });
         if !wanted.iter().any(|path| is_course(path)) {
             collection.paths.clear();
         }
@@ -62,7 +72,7 @@ impl Lessons {
         collection.translations.retain(|(path, _)| wanted.contains(path));
         collection.recall.take_if(|(path, _)| !wanted.contains(path));
         collection.wrong.retain(|(path, _)| wanted.contains(path) || is_course(path));
-        Ok(Lessons { collection, skipped, files })
+        Ok(Lessons { collection, skipped, files, scripts: scripts.into_inner() })
     }
 
     /// The same, but an error in any of them is a failure with exit code 1.
@@ -72,6 +82,12 @@ impl Lessons {
             errors if errors.is_empty() => Ok(lessons),
             errors => Err(Failure { code: 1, message: errors.join("\n") }),
         }
+    }
+
+    /// Watches lessons, and the scripts that their exercises name now.
+    pub fn watcher(paths: &[PathBuf], limits: Limits) -> Watcher {
+        let scripts = Lessons::read(paths, limits).map(|it| it.scripts).unwrap_or_default();
+        Watcher::new(&[paths, &scripts].concat())
     }
 
     /// The errors that were found without playing the lessons.
@@ -114,6 +130,16 @@ fn read_file(path: &Path, limits: Limits) -> Result<Found, Failure> {
         true => Found::Document,
         false => Found::File(File { path: slashes(Path::new(&name)), text }),
     })
+}
+
+/// Reads a script. Compiling publishes it, so a symbolic link must not lead out of the lesson's folder either.
+fn read_script(folder: &Path, path: &str, limits: Limits) -> Result<String, String> {
+    let real = |path: &Path| path.canonicalize().map_err(|error| error.to_string());
+    let file = real(&folder.join(path))?;
+    if !file.starts_with(real(folder)?) {
+        return Err("it is a link to a file outside the lesson's folder".to_string());
+    }
+    decode(&read_bytes(&file, limits.lesson_size())?).map_err(|why| why.to_string())
 }
 
 fn below(path: &Path) -> Result<Vec<PathBuf>, Failure> {

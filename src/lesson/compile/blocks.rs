@@ -1,11 +1,11 @@
 //! The parts of a lesson and the contents of their fences.
 
-use super::super::markdown::{self, RawBlock, RawPart};
+use super::super::markdown::{self, Braces, RawBlock, RawPart};
 use super::super::player::statements;
 use super::super::prose::{LinkTarget, Prose, Text};
-use super::super::{Block, Choice, Detail, Part, Picture, Predict, has_cluster};
+use super::super::{Block, Choice, Detail, Exercise, Part, Picture, Predict, has_cluster};
 use super::goal::DoText;
-use super::{BlockLines, PartLines, from_toml, lines};
+use super::{Beside, BlockLines, PartLines, exercise, from_toml, lines};
 use crate::catalog;
 use crate::compare::{COMPARISONS, find_comparison};
 use crate::experiment::Experiment;
@@ -63,6 +63,11 @@ pub(super) struct Reader<'t> {
     /// The present cluster before its first action, which conditions are checked against.
     cluster: Option<Box<dyn Simulation>>,
     introduced: Introduced,
+    pub(super) beside: Beside<'t>,
+    /// True while a part with an exercise is being read.
+    pub(super) in_exercise: bool,
+    /// The exercise of the previous part if it has one, which is an error if it could not be read.
+    pub(super) previous_exercise: Option<Result<Exercise, ()>>,
     /// The links to terms and lessons, with their lines.
     pub(super) refers: Vec<(u32, LinkTarget)>,
     /// The errors so far.
@@ -71,7 +76,12 @@ pub(super) struct Reader<'t> {
 
 impl<'t> Reader<'t> {
     /// A reader of this file.
-    pub fn new(text: &'t str, constants: Vec<String>, wrong: Vec<Diagnostic>) -> Reader<'t> {
+    pub fn new(
+        text: &'t str,
+        beside: Beside<'t>,
+        constants: Vec<String>,
+        wrong: Vec<Diagnostic>,
+    ) -> Reader<'t> {
         let introduced = Introduced::by(text);
         Reader {
             lines: text.lines().collect(),
@@ -79,6 +89,9 @@ impl<'t> Reader<'t> {
             names: Vec::new(),
             cluster: None,
             introduced,
+            beside,
+            in_exercise: false,
+            previous_exercise: None,
             refers: Vec::new(),
             wrong,
         }
@@ -93,6 +106,12 @@ impl Reader<'_> {
 
     /// A part, with the lines of everything in it.
     pub fn part(&mut self, raw: RawPart) -> (Part, PartLines) {
+        self.in_exercise = raw.has_exercise;
+        if raw.has_exercise {
+            (self.names, self.cluster) = (Vec::new(), None);
+            return self.exercise_part(raw);
+        }
+        self.previous_exercise = None;
         let (mut blocks, mut lines_of_blocks) = (Vec::new(), Vec::new());
         let mut has_goals = false;
         for (line, block) in raw.blocks {
@@ -128,15 +147,22 @@ impl Reader<'_> {
             self.complain(raw.line, format!("the part \"{}\" is empty", raw.title));
         }
         let part = Part { title: raw.title, blocks, hides: Vec::new() };
-        (part, PartLines { heading: raw.line, blocks: lines_of_blocks })
+        (part, PartLines { heading: raw.line, blocks: lines_of_blocks, exercise: None })
     }
 
     /// A fenced block, and the line before its statements.
-    fn fence(&mut self, word: &str, text: &str, line: u32, is_first: bool) -> Option<(Block, u32)> {
-        const WORDS: [&str; 11] = [
+    pub(super) fn fence(
+        &mut self,
+        word: &str,
+        text: &str,
+        line: u32,
+        is_first: bool,
+    ) -> Option<(Block, u32)> {
+        const WORDS: [&str; 12] = [
             "scenario",
             "predict",
             "do",
+            "exercise",
             "compare",
             "experiment",
             "note",
@@ -155,7 +181,12 @@ impl Reader<'_> {
             "do" => self.toml::<DoText>(text, line).map(|read| self.goal(read, text, line)),
             "picture" => self.toml(text, line).map(|read| (self.picture(read, line), line)),
             "note" => {
-                let notes = markdown::prose(text, line + 1, &mut self.wrong);
+                let notes = markdown::prose(
+                    text,
+                    line + 1,
+                    Braces::in_part(self.in_exercise),
+                    &mut self.wrong,
+                );
                 notes.iter().for_each(|(line, prose)| self.proof_read(prose, *line));
                 Some((Block::Note(notes.into_iter().map(|(_, prose)| prose).collect()), line))
             }
@@ -195,6 +226,13 @@ impl Reader<'_> {
                 Some((Block::Quorums, line))
             }
             "text" => Some((Block::Prose(Prose::Verbatim(text.to_string())), line)),
+            _ if exercise::is_piece(word) => {
+                self.complain(
+                    line,
+                    "this block belongs to an exercise, but its part has no exercise block",
+                );
+                None
+            }
             _ => {
                 let meant = did_you_mean(word, WORDS);
                 self.complain(
@@ -207,7 +245,7 @@ impl Reader<'_> {
     }
 
     /// Parses the TOML of the block that begins on a line.
-    fn toml<T: DeserializeOwned>(&mut self, text: &str, line: u32) -> Option<T> {
+    pub(super) fn toml<T: DeserializeOwned>(&mut self, text: &str, line: u32) -> Option<T> {
         from_toml(text, line + 1).map_err(|wrong| self.wrong.push(wrong)).ok()
     }
 
@@ -355,7 +393,7 @@ impl Reader<'_> {
     }
 
     pub(super) fn text(&mut self, text: &str, line: u32) -> Text {
-        let words = markdown::text(text, line, &mut self.wrong);
+        let words = markdown::text(text, line, Braces::in_part(self.in_exercise), &mut self.wrong);
         self.proof_read(&Prose::Paragraph(words.clone()), line);
         words
     }

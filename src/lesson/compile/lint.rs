@@ -1,5 +1,6 @@
 //! Checks that everything that prose refers to exists, and that a bold node name is meant to be fixed.
 
+use super::super::course::lessons;
 use super::super::prose::{Inline, LinkTarget, Prose, Text, targets};
 use super::blocks::Reader;
 use crate::scenario::condition::{Condition, Expr};
@@ -12,6 +13,15 @@ impl Reader<'_> {
             targets(text, &mut found);
             for target in found {
                 match target {
+                    LinkTarget::Look(name) | LinkTarget::Rule(name) | LinkTarget::Term(name)
+                        if self.in_exercise =>
+                    {
+                        let at = self.line_of(&format!(":{name}"), line);
+                        self.complain(at, "in a part with an exercise, links start with lesson:, write:, find: or https:");
+                    }
+                    // An exercise can link to the built-in course from any lesson.
+                    LinkTarget::Lesson(id)
+                        if self.in_exercise && lessons().any(|it| it.id == id) => {}
                     LinkTarget::Rule(id) => {
                         self.rule(id, self.line_of(&format!("rule:{id}"), line))
                     }
