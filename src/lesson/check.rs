@@ -1,5 +1,8 @@
 //! Checks a lesson by playing it as the author's script says. Every claim in the lesson must hold.
 
+#[doc(hidden)]
+pub mod exercises;
+
 use super::Block;
 use super::compile::Source;
 use super::player::{Goal, Outcome, Pending, PlayError, Player, Question, ShownBlock};
@@ -10,7 +13,7 @@ use crate::experiment::measurement::Measurement;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Simulation;
-
+use exercises::Tested;
 use std::cell::LazyCell;
 use std::rc::Rc;
 
@@ -74,15 +77,25 @@ impl Guesses {
 
 /// Plays every part, and reports each claim that does not hold with its line in the file.
 pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
+    check_with(source, &mut Tested::default())
+}
+
+/// Like [`check`], but it does not repeat the tests of exercises that were checked before.
+#[doc(hidden)]
+pub fn check_with(source: &Source, tested: &mut Tested) -> Result<CheckReport, Vec<Diagnostic>> {
     let lesson = Rc::new(source.lesson.clone());
     let mut proof = CheckReport::default();
-    let mut wrong = Vec::new();
+    let (mut wrong, mut complaints) = (Vec::new(), Vec::new());
     // The previous part, if its script reached its end.
     let mut previous: Option<(Player, Box<dyn Simulation>)> = None;
     // The recall questions about earlier lessons are checked with their own file.
     for (at, part) in lesson.parts.iter().enumerate().take(source.lines.len()) {
         proof.parts += 1;
         proof.goals += part.goals();
+        if let Some((exercise, lines)) = part.exercise().zip(source.lines[at].exercise.as_ref()) {
+            complaints.extend(tested.check(exercise, lines));
+            continue;
+        }
         for (block, it) in part.blocks.iter().enumerate() {
             if let Block::Experiment(text) = it
                 && let Err(error) = measure(text)
@@ -111,10 +124,10 @@ pub fn check(source: &Source) -> Result<CheckReport, Vec<Diagnostic>> {
             }
         }
     }
-    if wrong.is_empty() {
+    complaints.extend(wrong.into_iter().map(|it| placed(source, it)));
+    if complaints.is_empty() {
         return Ok(proof);
     }
-    let mut complaints: Vec<Diagnostic> = wrong.into_iter().map(|it| placed(source, it)).collect();
     complaints.sort();
     complaints.dedup();
     Err(complaints)

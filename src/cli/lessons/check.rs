@@ -2,13 +2,16 @@
 
 use super::files::Lessons;
 use crate::cli::input::Limits;
-use crate::cli::output::{is_closed, plural, say, warn};
-use crate::cli::watch::Watcher;
+use crate::cli::output::{is_closed, plural, progress, say, warn};
 use crate::cli::{Failure, exit_code, folder, languages};
-use quorarium::lesson::check::{Answer, CheckReport, Guesses, check};
+use quorarium::lesson::check::exercises::Tested;
+use quorarium::lesson::check::{Answer, CheckReport, Guesses, check_with};
 use quorarium::lesson::collection::{Collection, is_course_file, lesson_stem};
+use quorarium::lesson::compile::Source;
+use quorarium::scenario::diagnostic::Diagnostic;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 /// The arguments of `check`.
 #[derive(clap::Args)]
@@ -29,14 +32,16 @@ const MANY: usize = 30;
 
 /// Checks the files, and returns the exit code.
 pub fn run(arguments: &Arguments, limits: Limits) -> u8 {
-    let watcher = arguments.watch.then(|| Watcher::new(&arguments.paths));
-    let mut code = check_all(arguments, limits);
+    let (watch, tested) = (|| Lessons::watcher(&arguments.paths, limits), &mut Tested::default());
+    let watcher = arguments.watch.then(watch);
+    let mut code = check_all(arguments, tested, limits);
     let Some(mut watcher) = watcher else { return code };
     say("watching for changes; press Ctrl+C to stop");
     while !is_closed() {
         watcher.wait();
+        watcher = watch();
         say("");
-        code = check_all(arguments, limits);
+        code = check_all(arguments, tested, limits);
         say(if code == 0 {
             "watching for changes"
         } else {
@@ -47,7 +52,7 @@ pub fn run(arguments: &Arguments, limits: Limits) -> u8 {
 }
 
 /// A folder may hold both language files and lessons.
-fn check_all(arguments: &Arguments, limits: Limits) -> u8 {
+fn check_all(arguments: &Arguments, tested: &mut Tested, limits: Limits) -> u8 {
     let (mut code, mut lessons) = (0, Vec::new());
     for path in &arguments.paths {
         let tables = language_files(path);
@@ -63,7 +68,7 @@ fn check_all(arguments: &Arguments, limits: Limits) -> u8 {
     if lessons.is_empty() {
         code
     } else {
-        code.max(exit_code(check_lessons(&lessons, arguments.answers, limits)))
+        code.max(exit_code(check_lessons(&lessons, arguments.answers, tested, limits)))
     }
 }
 
@@ -83,7 +88,12 @@ fn language_files(path: &Path) -> Vec<PathBuf> {
     }
 }
 
-fn check_lessons(paths: &[PathBuf], prints_answers: bool, limits: Limits) -> Result<u8, Failure> {
+fn check_lessons(
+    paths: &[PathBuf],
+    prints_answers: bool,
+    tested: &mut Tested,
+    limits: Limits,
+) -> Result<u8, Failure> {
     let lessons = Lessons::read(paths, limits)?;
     let (assembled, errors) = (&lessons.collection, lessons.errors());
     lessons
@@ -93,7 +103,7 @@ fn check_lessons(paths: &[PathBuf], prints_answers: bool, limits: Limits) -> Res
     errors.iter().for_each(warn);
     let (mut total, mut failed) = (CheckReport::default(), !errors.is_empty());
     for (path, source) in assembled.all() {
-        match check(source) {
+        match check(source, tested) {
             Ok(proof) => {
                 if prints_answers {
                     say(path);
@@ -118,8 +128,12 @@ fn check_lessons(paths: &[PathBuf], prints_answers: bool, limits: Limits) -> Res
     if failed {
         return Ok(1);
     }
+    let exercises = match assembled.lessons.iter().map(|(_, it)| exercises(it)).sum::<usize>() {
+        0 => String::new(),
+        count => format!(", {}", plural(count, "exercise")),
+    };
     say(format!(
-        "{}, {}, {}, {}: all checks passed",
+        "{}, {}, {}, {}{exercises}: all checks passed",
         plural(assembled.lessons.len(), "lesson"),
         plural(total.parts, "part"),
         plural(total.answers.len(), "question"),
@@ -142,6 +156,22 @@ fn check_lessons(paths: &[PathBuf], prints_answers: bool, limits: Limits) -> Res
         ));
     }
     Ok(0)
+}
+
+fn exercises(source: &Source) -> usize {
+    source.lesson.parts.iter().filter(|part| part.exercise().is_some()).count()
+}
+
+/// Checks one lesson. The tests of exercises take a while, so a spinner runs meanwhile.
+fn check(source: &Source, tested: &mut Tested) -> Result<CheckReport, Vec<Diagnostic>> {
+    let spinner =
+        progress(None, "exercises are being tested").with_position(exercises(source) as u64);
+    if exercises(source) > 0 {
+        spinner.enable_steady_tick(Duration::from_millis(100));
+    }
+    let outcome = check_with(source, tested);
+    spinner.finish_and_clear();
+    outcome
 }
 
 /// For each language, lists the lessons that have not been translated.
