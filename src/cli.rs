@@ -65,10 +65,13 @@ enum Command {
     ListExperiments { folder: PathBuf, out: PathBuf },
     /// Check lessons by playing through them, or list the untranslated strings in language files. Exit code 0: all checks passed; 1: a check failed; 2: a file is unreadable.
     Check(lessons::check::Arguments),
-    /// Compile lessons for the web app. Serve them from the same host and open them with `#/learn?file=<url>`.
+    /// Compile lessons for the web app. Serve them from the same host and open them with `#/learn?file=<url>`, or `#/write?file=<url>` for exercises.
     Compile(lessons::Compile),
-    /// Replay students' solutions and print a table of results. Exit code 0: every solution reached its goals; 1: at least one solution failed; 2: invalid input.
+    /// Replay students' solutions, test their code, and print a table of results. Exit code 0: every solution reached its goals; 1: at least one solution failed; 2: invalid input.
     Grade(grade::Arguments),
+    /// Test one student's code for `grade`, which starts this command.
+    #[command(hide = true)]
+    GradeCode,
     /// Test a node that you have written. Exit code 0: all tests passed; 1: a test failed; 2: invalid input; 3: the tests could not finish.
     Test(test::Arguments),
     /// Print a worksheet of practice problems with an answer key, optionally a different one for each student.
@@ -151,6 +154,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::Check(arguments) => Ok(lessons::check::run(&arguments, limits)),
         Command::Compile(arguments) => lessons::compile(&arguments, limits),
         Command::Grade(arguments) => grade::run(&arguments, limits),
+        Command::GradeCode => grade::code::run_as_child(),
         Command::Test(arguments) => test::run(&arguments, limits),
         Command::Practice(arguments) => practice::run(&arguments, limits),
         Command::Reference { format } => print(match &*format {
