@@ -6,6 +6,7 @@ mod noise;
 
 mod bounds;
 mod branches;
+mod bugs;
 mod compare;
 mod custom;
 mod find;

@@ -2,13 +2,13 @@
 //!
 //! The searches are slow, so they are ignored here and run by `cargo xtask test --only find`.
 
+use crate::bugs::{LIVENESS, bugs};
 use quorarium::custom::NodeCode;
 use quorarium::exercise::plan::Plan;
 use quorarium::exercise::report::Report;
 use quorarium::exercise::script::{Ending, play};
 use quorarium::exercise::suites::Suites;
 use quorarium::exercise::tester::Tester;
-use serde::Deserialize;
 use std::fs;
 use std::path::Path;
 
@@ -23,36 +23,6 @@ const PARTIAL: [(&str, &str, &str); 3] = [
     ("tests/data/custom/only-replication.js", "replication", "repair"),
     ("tests/data/custom/only-repair.js", "repair", "figure-8"),
 ];
-
-#[derive(Deserialize)]
-struct Bugs {
-    bug: Vec<Bug>,
-}
-
-#[derive(Deserialize)]
-struct Bug {
-    name: String,
-    old: String,
-    new: String,
-}
-
-impl Bug {
-    fn all() -> Vec<Bug> {
-        let bugs = toml::from_str::<Bugs>(&read("content/exercises/bugs.toml")).unwrap().bug;
-        assert_eq!(bugs.len(), 10);
-        bugs
-    }
-
-    fn code(&self) -> NodeCode {
-        let raft = read(RAFT);
-        assert_eq!(raft.matches(&self.old).count(), 1, "{}", self.name);
-        NodeCode::compile(&raft.replace(&self.old, &self.new)).unwrap()
-    }
-
-    fn failing_run(&self) -> String {
-        read(&format!("content/exercises/failing/{}.scenario", self.name))
-    }
-}
 
 fn read(path: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).unwrap()
@@ -109,29 +79,33 @@ fn a_suite_demands_its_own_part_and_no_later_one() {
 #[test]
 fn every_bug_fails_a_rule_or_a_story() {
     let plan = without_search("crashes");
-    for bug in Bug::all() {
-        assert!(test(&bug.code(), &plan).failure().is_some(), "{}", bug.name);
+    for (title, bug) in bugs() {
+        assert!(
+            test(&NodeCode::compile(&bug.starter).unwrap(), &plan).failure().is_some(),
+            "{title}"
+        );
     }
 }
 
 #[test]
 fn every_bug_does_harm_within_25_steps() {
-    for bug in Bug::all() {
-        let failed = match play(&bug.failing_run(), &bug.code()).unwrap().ending {
-            Ending::Violated(failed) => failed,
-            Ending::Unmet(failed) if bug.name == "any-request-resets-timer" => failed,
-            _ => panic!("{} does no harm in its run", bug.name),
-        };
-        assert!(failed.steps <= 25 && failed.line.is_none(), "{}: {failed:?}", bug.name);
+    for (title, bug) in bugs() {
+        let failed =
+            match play(&bug.failing, &NodeCode::compile(&bug.starter).unwrap()).unwrap().ending {
+                Ending::Violated(failed) => failed,
+                Ending::Unmet(failed) if title == LIVENESS => failed,
+                _ => panic!("{title} does no harm in its run"),
+            };
+        assert!(failed.steps <= 25 && failed.line.is_none(), "{title}: {failed:?}");
     }
 }
 
 #[test]
 fn the_correct_raft_passes_every_failing_run() {
     let raft = compile(RAFT);
-    for bug in Bug::all() {
-        let failed = play(&bug.failing_run(), &raft).unwrap().ending.failed();
-        assert!(failed.is_none(), "{}: {failed:?}", bug.name);
+    for (title, bug) in bugs() {
+        let failed = play(&bug.failing, &raft).unwrap().ending.failed();
+        assert!(failed.is_none(), "{title}: {failed:?}");
     }
 }
 

@@ -1,5 +1,5 @@
-//! The data that the page fetches: the lessons, scenarios, experiments, languages and reference pages, and the source code of
-//! every rule.
+//! The data that the page fetches: the lessons, exercises, scenarios, experiments, languages and reference pages, and the
+//! source code of every rule.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -15,6 +15,8 @@ use crate::rule_source;
 pub fn write(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
     let mut written = write_sources(project, folder)?;
     written.extend(compiled(project, ["compile", "lessons", "--out"], &folder.join("lessons"))?);
+    let exercises = ["compile", "content/exercises", "--out"];
+    written.extend(compiled(project, exercises, &folder.join("exercises"))?);
     written.extend(write_scenarios(project, folder)?);
     let experiments = write_into(folder, "experiments/list.bin", &[])?;
     run(project.quorarium().args(["list-experiments", "content/experiments"]).arg(&experiments))?;

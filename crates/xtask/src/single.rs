@@ -208,6 +208,7 @@ mod tests {
             ("later/c.js", "editor"),
             ("sources/s.json", "{}"),
             ("lessons/l.lesson", "lesson"),
+            ("exercises/e.lesson", ""),
             ("experiments/list.bin", ""),
             ("languages/de.bin", ""),
             ("handouts/raft.txt", ""),

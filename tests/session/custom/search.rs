@@ -1,5 +1,6 @@
 //! The random search in a learner's code: it finds bugs, leaves correct code alone, and reports runs that replay.
 
+use crate::bugs::{LIVENESS, bugs};
 use quorarium::custom::{self, NodeCode};
 use quorarium::exercise::failed::Failed;
 use quorarium::exercise::search::FaultKind::{self, *};
@@ -9,7 +10,6 @@ use quorarium::scenario::diagnostic::ErrorKind;
 use quorarium::scenario::parse::parse;
 use quorarium::session::Session;
 use quorarium::session::setup::after_setup;
-use serde::Deserialize;
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -34,29 +34,9 @@ function onRequest(node, command) {
   node.apply(command, { answer: true });
 }"#;
 
-#[derive(Deserialize)]
-struct Bug {
-    name: String,
-    old: String,
-    new: String,
-}
-
-fn bugs() -> Vec<Bug> {
-    #[derive(Deserialize)]
-    struct File {
-        bug: Vec<Bug>,
-    }
-    toml::from_str::<File>(include_str!("../../../content/exercises/bugs.toml")).unwrap().bug
-}
-
 fn edited(source: &str, old: &str, new: &str) -> String {
     assert_eq!(source.matches(old).count(), 1, "{old}");
     source.replace(old, new)
-}
-
-fn with_bug(name: &str) -> String {
-    let bug = bugs().into_iter().find(|bug| bug.name == name).unwrap();
-    edited(RAFT, &bug.old, &bug.new)
 }
 
 fn plan(faults: &[FaultKind], events: u64) -> SearchPlan {
@@ -111,7 +91,7 @@ fn assert_passes(plan: &SearchPlan, source: &str) {
 
 #[test]
 fn a_bug_is_shrunk_to_a_few_steps_of_three_nodes_and_the_same_seed_finds_the_same_run() {
-    let (plan, source) = (plan(ALL_FAULTS, 5_000), with_bug("votes-twice"));
+    let (plan, source) = (plan(ALL_FAULTS, 5_000), bugs().remove(0).1.starter);
     let failed = failure(&plan, &source, 1);
     assert!(failed.steps <= 6, "{failed:#?}");
     assert!(failed.scenario.starts_with("cluster custom-raft 3\ntimers manual\n"));
@@ -210,10 +190,10 @@ fn a_mistake_in_the_plan_is_an_error() {
 fn every_bug_that_violates_safety_is_found_and_shrunk() {
     let setup = vec!["set check-disks on".to_string()];
     let plan = SearchPlan { setup, ..plan(ALL_FAULTS, 150_000) };
-    for bug in bugs().iter().filter(|bug| bug.name != "any-request-resets-timer") {
+    for (title, bug) in bugs().iter().filter(|(title, _)| title != LIVENESS) {
         for seed in [1, 10_001, 20_001] {
-            let failed = failure(&plan, &with_bug(&bug.name), seed);
-            assert!(failed.steps <= 25, "{}: {failed:#?}", bug.name);
+            let failed = failure(&plan, &bug.starter, seed);
+            assert!(failed.steps <= 25, "{title}: {failed:#?}");
         }
     }
 }

@@ -32,8 +32,16 @@ pub const EMBED_CAP: u64 = 4 * 1024;
 const EMBED: &str = "embed.js";
 
 /// The places in `dist/` of the files that the page fetches when they are first needed.
-pub const LATER: [&str; 7] =
-    ["later/", SOURCES, "scenarios/", "lessons/", "experiments/", "languages/", "handouts/"];
+pub const LATER: [&str; 8] = [
+    "later/",
+    SOURCES,
+    "scenarios/",
+    "lessons/",
+    "exercises/",
+    "experiments/",
+    "languages/",
+    "handouts/",
+];
 
 /// The page in one file. It lies in the folder to be downloaded, and is no part of the page's weight.
 pub const OFFLINE: &str = "quorarium.html";
