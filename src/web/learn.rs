@@ -16,7 +16,7 @@ mod syllabus;
 pub use course::continue_link;
 pub use syllabus::syllabus;
 
-use super::browser::{StyleSheet, files};
+use super::browser::{StyleSheet, files, location};
 use super::embed::parent::{Event, post};
 use super::lab::host::HostProp;
 use super::lab::{Lab, embedded};
@@ -25,8 +25,10 @@ use super::player::document;
 use super::player::page::Page;
 use super::widgets::still_buttons::Stills;
 use crate::catalog::find_protocol;
+use crate::exercise::catalog::find_exercise_lesson;
 use crate::language::{ENGLISH, in_english, lookup, tr};
 use crate::lesson::course::Outline;
+use crate::lesson::exercise::links::exercise_address;
 use crate::lesson::path::LearningPath;
 use crate::lesson::player::Player;
 use crate::lesson::{Block, Lesson};
@@ -84,6 +86,8 @@ pub enum Needed {
     Path(LessonSource, LearningPath),
     /// A part of a lesson, the code that it runs on, and the path that the reader follows.
     Part(fleet::PartOf, Code, Option<LearningPath>),
+    /// A part with an exercise, which another page shows at this address.
+    Exercise(String),
 }
 
 /// The code that a part runs on.
@@ -206,6 +210,10 @@ impl Learn {
                 gloo_utils::window().scroll_to_with_x_and_y(0.0, 0.0);
                 return Ok(document(page, LIST, course::path(&source, &path)));
             }
+            Needed::Exercise(address) => {
+                location::replace(&in_same_frame(page, query, &address));
+                return Ok(html! { <main class="shell" aria-busy="true" /> });
+            }
             Needed::Part(place, code, path) => (place, code, &page.following(path)),
         };
         score::begin(&lesson);
@@ -227,6 +235,19 @@ impl Learn {
     }
 }
 
+/// The address of another page, as an embed or a presentation if this page is one.
+fn in_same_frame(page: &Page, query: &str, address: &str) -> String {
+    let (path, own) = Query::split(address);
+    let presented = Query::parse(query).get("present").map_or("", |_| "present=1");
+    let own = own.and(Query::parse(presented));
+    match page.embedding() {
+        Some(embedding) => {
+            own.and(embedding.query.clone()).address(&path.replacen("#/", "#/embed/", 1))
+        }
+        None => own.address(path),
+    }
+}
+
 async fn needed(
     name: &str,
     query: &str,
@@ -245,11 +266,18 @@ async fn needed(
         }
     }
     let (source, part) = LessonSource::parse(name, query)?;
+    if matches!(&source, LessonSource::Ours(id) if find_exercise_lesson(id).is_some()) {
+        return Ok(Needed::Exercise(format!("#/write/{name}")));
+    }
     let lesson = match known.filter(|(known, _)| *known == source) {
         Some((_, lesson)) => lesson,
         None => Rc::new(fetch(&source, is_shown).await?),
     };
     let part = part.unwrap_or_else(|| order(&lesson).first().copied().unwrap_or_default());
+    if lesson.parts.get(part).is_some_and(|it| it.exercise().is_some()) {
+        let name = format!("{}/{}", lesson.id, part + 1);
+        return Ok(Needed::Exercise(exercise_address(&name, &lesson, &source)));
+    }
     let code = code(&lesson, part).await?;
     // A link still opens its lesson after the path has been removed, or the lesson has been taken out of it.
     let path = path(&course, query).await.ok().flatten();
@@ -342,7 +370,7 @@ pub async fn stills(name: &str, query: &str) -> Option<Stills> {
         Needed::Part((lesson, _, part), ..) => {
             in_english(|| Some(Stills::of(&Player::enter(lesson, part).ok()?.1)))
         }
-        Needed::Course(..) | Needed::Path(..) => None,
+        Needed::Course(..) | Needed::Path(..) | Needed::Exercise(_) => None,
     }
 }
 

@@ -37,7 +37,7 @@ pub struct Embedding {
     /// What is wrong with the options in the address.
     pub problems: Vec<String>,
     /// The options as the address gives them.
-    query: Query,
+    pub query: Query,
 }
 
 impl Mode {
