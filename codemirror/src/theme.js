@@ -4,7 +4,8 @@ import { EditorView } from "@codemirror/view";
 const LIST = ".cm-tooltip.cm-tooltip-autocomplete";
 
 export const theme = EditorView.theme({
-  "&": { flex: "1", minWidth: "0", minHeight: "0", color: "var(--ink-1)" },
+  // The page's font features would turn ligatures back on, and draw `!==` as one symbol.
+  "&": { flex: "1", minWidth: "0", minHeight: "0", color: "var(--ink-1)", fontFeatureSettings: "normal" },
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { flex: "1", minHeight: "0", overflow: "auto", fontFamily: "var(--font-mono)", fontVariantLigatures: "none", lineHeight: "22px" },
   ".cm-content": { padding: "12px 0", caretColor: "var(--ink-1)" },
