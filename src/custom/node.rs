@@ -86,11 +86,11 @@ impl Node {
             self.received.push(command.clone());
         }
         // Only a traced answer has the line of a faulty call.
-        let answer = self.ask(protocol, cause, step, step.telling).or_else(|fault| match fault {
+        let answer = self.ask(protocol, cause, step, step.telling).map_err(|fault| match fault {
             Fault { line: None, is_repeatable: true, .. } if !step.telling => {
-                Err(self.ask(protocol, cause, step, true).err().unwrap_or(fault))
+                self.ask(protocol, cause, step, true).err().unwrap_or(fault)
             }
-            _ => Err(fault),
+            _ => fault,
         });
         match answer {
             Ok(answer) => {
