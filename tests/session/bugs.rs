@@ -1,6 +1,9 @@
-//! The ten planted bugs, which are the exercises of `content/exercises/fix-raft.md`.
+//! The ten planted bugs, which are the exercises of `content/exercises/fix-raft.md`, and twenty more.
 
+use quorarium::custom::NodeCode;
 use quorarium::exercise::catalog::FILES;
+use quorarium::exercise::suites::Suites;
+use quorarium::exercise::tester::Tester;
 use quorarium::lesson::Exercise;
 use quorarium::lesson::collection::{File, assemble};
 
@@ -17,4 +20,30 @@ pub fn bugs() -> Vec<(String, Exercise)> {
     let bugs: Vec<_> = parts.map(|it| (it.title.clone(), it.exercise().unwrap().clone())).collect();
     assert_eq!(bugs.len(), 10);
     bugs
+}
+
+#[derive(serde::Deserialize)]
+struct Edits {
+    bug: Vec<Edit>,
+}
+
+#[derive(serde::Deserialize)]
+struct Edit {
+    name: String,
+    old: String,
+    new: String,
+}
+
+#[test]
+fn twenty_bugs_that_were_written_without_the_tests_are_caught() {
+    let raft = include_str!("../../content/exercises/raft.js");
+    let edits: Edits = toml::from_str(include_str!("../data/custom/more-bugs.toml")).unwrap();
+    let mut plan = Suites::built_in().unwrap().plan("crashes").unwrap();
+    plan.search.events = 0;
+    assert_eq!(edits.bug.len(), 20);
+    for Edit { name, old, new } in edits.bug {
+        assert_eq!(raft.matches(&old).count(), 1, "{name}");
+        let code = NodeCode::compile(&raft.replace(&old, &new)).unwrap();
+        assert!(Tester::new(&plan, &code, &[], 1).unwrap().finish().failure().is_some(), "{name}");
+    }
 }
