@@ -65,3 +65,42 @@ fn without_the_bundle_a_text_area_shows_every_error() {
         page.sees(".text-editor .wrong p:nth-child(2)", "Line 2, column 5").await
     });
 }
+
+#[test]
+fn the_javascript_editor_completes_indents_and_lets_the_keyboard_out() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        let code = async || -> WebDriverResult<String> {
+            page.evaluate("return document.querySelector('#code').value").await?.convert()
+        };
+        let has = |selector: &str| {
+            format!("document.querySelector('#code')?.shadowRoot?.querySelector('{selector}')")
+        };
+        let has_left = "document.activeElement.id !== 'code'";
+        page.open("#/write/fix-raft/1").await?;
+        page.until("the lines that ran", &has(".ran-call")).await?;
+        let starter = code().await?;
+        page.give_focus("#code").await?;
+        page.keys(Key::Tab + "").await?;
+        assert!(page.is_true(has_left).await?);
+        assert_eq!(code().await?, starter);
+
+        page.evaluate("document.querySelector('#code').value = ''").await?;
+        page.give_focus("#code").await?;
+        page.keys("let timers = [\"retry\"];\nfunction start(node) {\nnode.setT").await?;
+        page.until("the methods of node", &has("[role=option]")).await?;
+        page.keys(Key::Tab + "(\"r").await?;
+        page.until("the declared timers", &has("[role=option]")).await?;
+        page.keys(Key::Tab + "\", 5);").await?;
+        let typed =
+            "let timers = [\"retry\"];\nfunction start(node) {\n  node.setTimer(\"retry\", 5);\n}";
+        assert_eq!(code().await?, typed);
+        page.until("the warning about let", &has(".problem.warning")).await?;
+        assert!(!page.is_true(&format!("Boolean({})", has(".ran-call"))).await?);
+        page.keys(Key::Tab + "").await?;
+        assert_eq!(code().await?, typed.replace("  node", "    node"));
+        page.keys(Key::Escape + Key::Tab).await?;
+        assert!(page.is_true(has_left).await?);
+        page.assert_no_console_errors().await
+    });
+}
