@@ -59,6 +59,7 @@ impl AnyNode for Node {
             badge: if has_badge { view.badge.clone() } else { String::new() },
             doing: self.doing(cluster),
             log: self.log(),
+            card: self.votes(),
             ..view
         }
     }
@@ -72,6 +73,12 @@ impl Node {
         let vote = self.raft.as_ref().and_then(|server| server.stable.voted_for);
         let vote = vote.filter(|_| self.role == Some("follower"));
         vote.map(|node| tr!("voted for {node}", node = cluster.name(node))).unwrap_or_default()
+    }
+
+    /// The variables about votes, such as `votedFor = A` and `votes = [A B]`.
+    fn votes(&self) -> Vec<String> {
+        let fields = self.state.fields().filter(|(name, _)| name.starts_with("vote"));
+        fields.map(|(name, text)| format!("{name} = {}", Shown(text).to_value())).collect()
     }
 
     /// The state's `log`, or else the commands that the node has applied.

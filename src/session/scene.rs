@@ -58,6 +58,8 @@ pub struct Scene {
     pub timers_manual: bool,
     /// True if the resource behind a lock checks tokens.
     pub is_fenced: bool,
+    /// True if the nodes run a learner's own code.
+    pub has_code: bool,
     /// The current state, in at most eight words.
     pub headline: String,
     /// How fast clients get replies, if there is a load or disk writes take time.
@@ -377,6 +379,7 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
         requests: world.clients().iter().map(|(_, client)| client.sequence).sum(),
         network_manual: world.network_manual(),
         timers_manual: world.timers_manual(),
+        has_code: world.has_code(),
         is_fenced: world.cluster().has_programs()
             && world.settings().is_on(&recipe::resource::FENCING),
         headline: fill(says, &claim.facts),
