@@ -234,7 +234,8 @@ impl World {
         let mut event = self.begin(EventKind::Timer, Some(node), cause, by_hand);
         let name = self.protocol.timer(timer).name;
         event.timer = Some(name);
-        if by_hand {
+        // A learner mostly sees timers that a test has fired, so this remark would be wrong for a learner's code.
+        if by_hand && !self.has_code() {
             self.remark(|cluster| match pending {
                 Some(pending) => {
                     let due = pending.due;
