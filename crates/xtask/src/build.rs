@@ -145,7 +145,7 @@ fn npm_addresses(scripts: &NpmScripts) -> (String, String) {
     let addresses = scripts.iter().map(|(name, file)| {
         (
             format!("<meta name=\"{name}\" content=\"./{file}\">\n"),
-            format!("self.bundles.{name} = () => import(\"./{file}\");\n"),
+            format!("self.bundles[\"{name}\"] = () => import(\"./{file}\");\n"),
         )
     });
     addresses.collect()
