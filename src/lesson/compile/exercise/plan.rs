@@ -137,13 +137,11 @@ fn without_suite(protocol: Option<&String>, searches: bool) -> Plan {
     Plan { rules: Vec::new(), stories: Vec::new(), search }
 }
 
-/// A run without faults, in which the cluster starts and then serves one write. The request names a node, because the code
-/// may have no leader.
+/// A run without faults, in which the cluster starts and then serves one write. The code may have no leader, so the client
+/// asks A first, and retries in order to follow a redirect.
 pub(super) fn default_run(plan: &SearchPlan) -> String {
-    let cluster = format!("cluster {} {}", plan.protocol, plan.sizes.first().unwrap_or(&3));
-    let write: &[&str] = if plan.requests { &["request x=1 to A", "run 100ms"] } else { &[] };
-    let setup = plan.setup.iter().map(String::as_str);
-    let lines =
-        [&*cluster].into_iter().chain(setup).chain(["run 400ms"]).chain(write.iter().copied());
-    lines.flat_map(|line| [line, "\n"]).collect()
+    let (protocol, size) = (&plan.protocol, plan.sizes.first().unwrap_or(&3));
+    let setup: String = plan.setup.iter().flat_map(|line| [line, "\n"]).collect();
+    let write = if plan.requests { "request x=1 to A\nrun 300ms\n" } else { "" };
+    format!("cluster {protocol} {size}\nset client-retry 100ms\n{setup}run 400ms\n{write}")
 }
