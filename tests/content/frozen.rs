@@ -14,6 +14,7 @@ const GERMAN: &str = include_str!("../data/frozen/de-8f70330.toml");
 const FORMAT_1: &[u8] = include_bytes!("../data/frozen/old-own-97bc6ca.lesson");
 const FORMAT_4: &[u8] = include_bytes!("../data/frozen/old-own-8f70330.lesson");
 const FORMAT_5: &[u8] = include_bytes!("../data/frozen/own-format5.lesson");
+const EXERCISES: &[u8] = include_bytes!("../data/frozen/exercises-format5.lesson");
 
 /// Runs the command line on a sample, and returns what it prints.
 fn quorarium(arguments: &[&str]) -> String {
@@ -55,8 +56,14 @@ fn a_compiled_lesson_of_format_5_equals_its_source() {
 }
 
 #[test]
+fn compiled_exercises_of_format_5_equal_their_source() {
+    let source = compile::read(include_str!("../data/frozen/exercises-format5.md")).unwrap();
+    assert_eq!(Lesson::from_bytes(EXERCISES), Ok(source.lesson));
+}
+
+#[test]
 fn a_damaged_lesson_of_any_format_is_an_error() {
-    for bytes in [FORMAT_1, FORMAT_4, FORMAT_5] {
+    for bytes in [FORMAT_1, FORMAT_4, FORMAT_5, EXERCISES] {
         for length in 0..bytes.len() {
             assert_eq!(Lesson::from_bytes(&bytes[..length]), Err(DecodeError::Foreign), "{length}");
         }
@@ -69,6 +76,14 @@ fn a_solution_still_reaches_its_goals() {
     let table = quorarium(&["grade", "solution-8f70330.scenario", "--csv"]);
     let row = table.lines().nth(1).unwrap_or_default().replace('"', "");
     assert_eq!(row, "solution-8f70330.scenario,quorums,5,2,2,");
+}
+
+#[test]
+fn the_code_in_a_solution_of_format_1_still_passes() {
+    let lessons = "--lessons=exercises-format5.md";
+    let table = quorarium(&["grade", "code-solution-format1.js", lessons, "--csv"]);
+    let row = table.lines().nth(1).unwrap_or_default().replace('"', "");
+    assert_eq!(row, "code-solution-format1.js,exercises-format5,1,1,1,");
 }
 
 #[test]

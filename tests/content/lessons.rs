@@ -4,6 +4,7 @@ mod breaks;
 mod bytes;
 mod command;
 mod course;
+mod exercises;
 mod order;
 mod paths;
 mod pictures;

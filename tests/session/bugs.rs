@@ -5,16 +5,21 @@ use quorarium::exercise::catalog::FILES;
 use quorarium::exercise::suites::Suites;
 use quorarium::exercise::tester::Tester;
 use quorarium::lesson::Exercise;
-use quorarium::lesson::collection::{File, assemble};
+use quorarium::lesson::collection::{Collection, File, assemble};
 
 /// The title of the only bug that violates liveness rather than safety.
 pub const LIVENESS: &str = "Raft: a majority that elects no leader";
 
-/// Each exercise with its title.
-pub fn bugs() -> Vec<(String, Exercise)> {
+/// All built-in lessons of exercises.
+pub fn built_in() -> Collection {
     let file =
         |(path, text): &(&str, &str)| File { path: path.to_string(), text: text.to_string() };
-    let lessons = assemble(&FILES.iter().map(file).collect::<Vec<_>>()).lessons;
+    assemble(&FILES.iter().map(file).collect::<Vec<_>>())
+}
+
+/// Each exercise with its title.
+pub fn bugs() -> Vec<(String, Exercise)> {
+    let lessons = built_in().lessons;
     let (_, source) = lessons.into_iter().find(|(_, it)| it.lesson.id == "fix-raft").unwrap();
     let parts = source.lesson.parts.iter();
     let bugs: Vec<_> = parts.map(|it| (it.title.clone(), it.exercise().unwrap().clone())).collect();

@@ -2,13 +2,14 @@
 //!
 //! The searches are slow, so they are ignored here and run by `cargo xtask test --only find`.
 
-use crate::bugs::{LIVENESS, bugs};
+use crate::bugs::{LIVENESS, bugs, built_in};
 use quorarium::custom::NodeCode;
 use quorarium::exercise::plan::Plan;
 use quorarium::exercise::report::Report;
 use quorarium::exercise::script::{Ending, play};
 use quorarium::exercise::suites::Suites;
 use quorarium::exercise::tester::Tester;
+use quorarium::lesson::check::check;
 use std::fs;
 use std::path::Path;
 
@@ -144,5 +145,13 @@ fn correct_rafts_pass_a_search_of_a_million_events() {
 fn a_solution_of_one_part_passes_its_search() {
     for (path, suite, _) in PARTIAL {
         assert_passes(path, &plan(suite));
+    }
+}
+
+#[test]
+#[ignore = "it runs the full search of every solution"]
+fn every_built_in_starter_fails_and_every_solution_passes() {
+    for (path, source) in built_in().lessons {
+        assert_eq!(check(&source).err(), None, "{path}");
     }
 }
