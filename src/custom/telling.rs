@@ -16,7 +16,12 @@ use crate::protocol::fact::Citation;
 use crate::protocol::rule::{Rule, Switch};
 use crate::protocol::value::Value;
 
-pub static STEP: Rule = Rule {
+pub static STEP: Rule = RULE;
+
+/// The further sentences of a step, which never stand for the whole step.
+static DETAIL: Rule = Rule { is_aside: true, ..RULE };
+
+const RULE: Rule = Rule {
     id: "custom.step",
     section: "Your code",
     switch: Switch::Fixed,
@@ -53,7 +58,7 @@ impl Ran {
     /// Reads the citations of an event that was handled with tracing on.
     pub fn of(citations: &[Citation]) -> Ran {
         let mut ran = Ran::default();
-        for Citation { facts, .. } in citations.iter().filter(|it| it.rule == &STEP) {
+        for Citation { facts, .. } in citations.iter().filter(|it| it.rule.id == STEP.id) {
             let fact = |name| facts.iter().find(|it| it.0 == name).map(|it| &it.1);
             let lines = |name| match fact(name) {
                 Some(Value::List(items)) => {
@@ -76,8 +81,9 @@ impl Ran {
 }
 
 fn cite(step: &mut Step, what: String, why: String, mut facts: Vec<(&'static str, Value)>) {
+    let rule = if why.is_empty() { &DETAIL } else { &STEP };
     facts.extend([("what", Value::Word(what)), ("why", Value::Word(why))]);
-    step.citations.push(Citation { rule: &STEP, facts, counted: None });
+    step.citations.push(Citation { rule, facts, counted: None });
 }
 
 fn numbers(lines: impl IntoIterator<Item = u32>) -> Value {
