@@ -51,7 +51,8 @@ impl Desk {
                 Some(guest) => ("guest-code", guest.kind.name(), &guest.code),
                 None => ("code", tr!("Your code"), self.draft.text()),
             };
-            let problems = Some(self.problems.clone()).filter(|it| *it.text == **text);
+            let mut problems = [&self.problems, &self.runs.fault].into_iter();
+            let problems = problems.find(|it| !it.items.is_empty() && *it.text == **text).cloned();
             html! {
                 <div class="page" hidden={!is_shown}>
                     <CodeEditor key={label} {id} {label} text={AttrValue::from(text.clone())} read_only={guest.is_some()}

@@ -148,7 +148,14 @@ impl Desk {
             Command::Wake => {}
             Command::Start => self.start(state),
             Command::Run => self.run(state),
-            Command::Replay => self.replay(state),
+            Command::Replay => {
+                // The button is about to disappear.
+                self.screen.focus = Some(".step-list");
+                self.replay(state);
+            }
+            Command::GoToCode => {
+                (self.screen.shows_lab, self.screen.focus) = (false, Some(self.editor()))
+            }
             Command::Test => self.test(),
             Command::Stop => self.testing.stop(),
             Command::SearchLonger => self.search_longer(),

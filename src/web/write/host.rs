@@ -111,6 +111,7 @@ impl LabHost for Host {
         desk.mail.connect(parts.dispatch());
         html! {
             <>
+                <button type="button" class="btn skip" data-do={Command::GoToCode}>{ tr!("Skip to the code") }</button>
                 { header(Some(toolbar(&desk, state)), state.view_options.sheet) }
                 { parts.notices() }
                 { desk.task_pane() }
@@ -135,7 +136,11 @@ impl LabHost for Host {
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
-        matches!(key.name, "h" | "H").then(|| Command::Hint.into())
+        match key.name {
+            "h" | "H" => Some(Command::Hint.into()),
+            "e" | "E" => Some(Command::GoToCode.into()),
+            _ => None,
+        }
     }
 
     fn apply(&self, state: &mut LabState, action: UiAction) -> Handled {

@@ -31,7 +31,7 @@ impl Desk {
                 { parts.view() }
                 <div class="history">
                     <div role="status">{ self.about_run() }</div>
-                    <div class="step-list" ref={list} tabindex="0" role="group" aria-label={tr!("Steps")}>{ steps(state) }</div>
+                    <div class="step-list" ref={list} tabindex="0" role="group" aria-label={tr!("Steps")}>{ steps(state, self.is_lab_outdated()) }</div>
                 </div>
                 { parts.dock(true, true) }
             </div>
@@ -99,11 +99,11 @@ impl Desk {
     }
 }
 
-fn steps(state: &LabState) -> Html {
+fn steps(state: &LabState, is_outdated: bool) -> Html {
     let (lines, now) = (&state.run.shown.lines, state.run.step());
     let rows = lines.iter().map(|line| {
         let step = line.trace.event.step;
-        memo_keyed(step, Row { line: line.trace.clone(), time: step.cmp(&now) })
+        memo_keyed(step, Row { line: line.trace.clone(), time: step.cmp(&now), is_outdated })
     });
     html! {
         <>
@@ -121,6 +121,8 @@ struct Row {
     line: Rc<TraceLine>,
     /// How the step compares with the current one.
     time: Ordering,
+    /// True if the editor shows other code, in which the lines may have other numbers.
+    is_outdated: bool,
 }
 
 impl Memo for Row {
@@ -140,7 +142,9 @@ impl Memo for Row {
                     <span>{ first }if !rest.is_empty() { { " " }<span class="mid">{ rest }</span> }</span>
                 </button>
                 if let Some(range) = lines::focus(&Ran::of(&self.line.event.citations)) {
-                    <button type="button" class="as-link" {tabindex} data-do={Command::Lines(step)}>{ lines::label(range) }</button>
+                    <button type="button" class="as-link" {tabindex} data-do={Command::Lines(step)}>
+                        if self.is_outdated { { tr!("Show lines") } } else { { lines::label(range) } }
+                    </button>
                 }
             </li>
         }

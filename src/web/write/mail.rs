@@ -24,6 +24,7 @@ commands! {
         Lines(step: u64) = "lines",
         /// Moves the cursor to the error that keeps the code from running.
         GoToProblem = "problem",
+        GoToCode = "editor",
         Hint = "hint",
         ShowSolution = "solution",
         ShowOwn = "own",

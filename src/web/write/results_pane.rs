@@ -45,7 +45,7 @@ impl Desk {
                     <p>{ note }</p>
                     if let Some((command, label)) = action { { button("btn", command, label) } }
                 </div>
-                <div class="lines" tabindex="0" role="group" aria-label={tr!("Test results")}>
+                <div class="layers" tabindex="0" role="group" aria-label={tr!("Test results")}>
                     <ul>
                         if let Some(results) = results {
                             { for results.report.layers.iter().map(|layer| layer_line(results, layer)) }

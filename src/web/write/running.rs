@@ -7,11 +7,13 @@ use crate::custom::{NodeCode, Ran, fault_of};
 use crate::exercise::failed::Failed;
 use crate::exercise::script::{self, Ending};
 use crate::language::tr;
+use crate::protocol::code::Fault;
 use crate::render::target::Target;
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::editor::{Annotated, GoTo, Mark, MarkKind, Problem};
 use std::rc::Rc;
+use yew::AttrValue;
 
 /// The run that was last opened in the lab.
 pub struct Opened {
@@ -34,6 +36,8 @@ pub struct Runs {
     /// What a replay has shown.
     pub outcome: String,
     pub marks: Annotated<Mark>,
+    /// The error that stopped a node in the current step.
+    pub fault: Annotated<Problem>,
     pub reveal: Option<GoTo>,
     marked: Option<Position>,
     requests: u32,
@@ -72,6 +76,7 @@ impl Runs {
         // Marks that jump several times a second cannot be read.
         if state.playback.is_playing {
             self.marks.items.clear();
+            self.fault.items.clear();
             return self.reveal_again();
         }
         let position = (step, state.run.shown.fingerprint, message);
@@ -100,8 +105,23 @@ impl Runs {
                 (step_marks(&ran, step), lines::focus(&ran).map(|(first, _)| first))
             }
         };
-        self.marks = Annotated { text: opened.code.clone().into(), items };
+        let is_marked =
+            |line| items.iter().any(|it| it.kind == MarkKind::Fault && Some(it.first) == line);
+        let fault = fault_of(session.world()).filter(|fault| is_marked(fault.line));
+        let text = AttrValue::from(opened.code.clone());
+        self.fault = Annotated { text: text.clone(), items: fault.iter().map(problem).collect() };
+        self.marks = Annotated { text, items };
         self.reveal = line.map(|line| self.request(line)).or(self.reveal);
+    }
+}
+
+/// A fault without a line, such as a missing handler, is shown on the first line.
+fn problem(fault: &Fault) -> Problem {
+    Problem {
+        line: fault.line.unwrap_or(1),
+        column: 0,
+        message: fault.message.clone(),
+        is_error: true,
     }
 }
 
@@ -133,14 +153,8 @@ impl Desk {
         self.draft.retry();
         let compiled = NodeCode::compile(source)
             .and_then(|code| code.protocol(&self.exercise.plan.search.protocol).map(|_| code));
-        let problem = compiled.as_ref().err().map(|fault| Problem {
-            line: fault.line.unwrap_or(1),
-            column: 0,
-            message: fault.message.clone(),
-            is_error: true,
-        });
-        self.problems =
-            Annotated { text: source.clone().into(), items: problem.into_iter().collect() };
+        let items = compiled.as_ref().err().into_iter().map(problem).collect();
+        self.problems = Annotated { text: source.clone().into(), items };
         compiled.ok()
     }
 
@@ -245,8 +259,11 @@ impl Desk {
             return;
         };
         let Some(ending) = self.open(state, &code, &schedule) else { return };
-        self.screen.focus = Some(".transport .play");
         self.runs.outcome = match ending {
+            Ending::Passed | Ending::Impossible(_) if self.has_code_passed() => {
+                tr!("This is the same schedule on the new code, as far as it still applies.")
+                    .to_string()
+            }
             Ending::Passed => {
                 tr!("Nothing goes wrong in this run. Press Test to try other schedules.")
                     .to_string()

@@ -130,7 +130,10 @@ impl Desk {
                 </li>
             }
         };
-        html! { <><h2>{ title }</h2><ol>{ for (1..).zip(entries).map(entry) }</ol></> }
+        let built_in =
+            EXERCISE_LESSONS.iter().find(|it| it.title == title && self.place.file.is_none());
+        let about = built_in.map(|lesson| html! { <p>{ lesson.about }</p> });
+        html! { <><h2>{ title }</h2><ol>{ for (1..).zip(entries).map(entry) }</ol>{ about }</> }
     }
 
     fn prose(&self, prose: &Prose) -> Html {

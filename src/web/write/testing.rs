@@ -6,6 +6,7 @@ use super::mail::{Event, Mail};
 use super::results::{Results, remember};
 use crate::custom::NodeCode;
 use crate::exercise::failed::Failed;
+use crate::exercise::report::{Layer, Verdict};
 use crate::language::tr;
 use crate::lesson::exercise::solution_file;
 use crate::lesson::progress::Progress as Completed;
@@ -115,10 +116,19 @@ impl Desk {
             return;
         }
         if let Some((_, failed)) = self.failure() {
-            remember(&mut self.testing.earlier, &failed.scenario);
+            let first = self.testing.results.as_ref().and_then(|it| it.report.layers.first());
+            // A schedule that failed in the replay is already on the list.
+            if !first.is_some_and(|it| it.layer == Layer::Earlier && it.verdict != Verdict::Passed)
+            {
+                remember(&mut self.testing.earlier, &failed.scenario);
+            }
             self.show_failure(state);
         } else if let Some(solution) = self.solution() {
             self.draft.pass();
+            // The lab must not go on showing a violation that has been fixed.
+            if self.has_code_passed() && self.is_lab_outdated() {
+                self.replay(state);
+            }
             self.screen.scroll = Some(".passed");
             let (lesson, part) = (&self.lesson.id, self.place.part);
             post(&parent::Event::Checkpoint { lesson, part: part + 1 });
@@ -128,6 +138,11 @@ impl Desk {
                 splice::State { progress: completed.to_string(), solutions: vec![solution] };
             splice::report(1.0, state);
         }
+    }
+
+    /// True if the code in the editor is the code that has passed.
+    pub fn has_code_passed(&self) -> bool {
+        self.testing.results.as_ref().is_some_and(|it| it.has_passed() && it.source == self.code())
     }
 
     /// The failure that the results show, and the code that it happened with.
