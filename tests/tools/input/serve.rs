@@ -30,6 +30,13 @@ fn a_preview_has_the_compiled_lessons_and_no_other_file() {
 }
 
 #[test]
+fn a_lesson_that_begins_with_an_exercise_opens_on_the_page_for_code() {
+    let serving = start(&["serve", "content/exercises/fix-raft.md"], "page-of-exercise");
+    assert!(serving.address.ends_with("/#/write?file=preview/fix-raft.lesson"));
+    assert!(get(&serving, "preview/fix-raft.lesson").is_some());
+}
+
+#[test]
 fn a_folder_is_served_by_its_index_with_or_without_the_final_slash() {
     let page = folder("page-with-folders");
     written(&page, "index.html", "<head></head>");
