@@ -33,7 +33,7 @@ pub struct Arguments {
     #[arg(long)]
     csv: bool,
     /// The most time for testing one student's code. Code that takes longer does not pass.
-    #[arg(long, value_name = "SECONDS", default_value_t = 120, value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, value_name = "SECONDS", default_value_t = 300, value_parser = clap::value_parser!(u64).range(1..))]
     time_limit: u64,
 }
 
