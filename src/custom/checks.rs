@@ -118,15 +118,24 @@ impl Ghost {
                     SAME_COMMANDS,
                     format!(
                         "{name} applies {} as write number {}, but {} applied {} at that position.",
-                        shown(command),
+                        told_apart(command, first),
                         checked.writes,
                         cluster.name(*by),
-                        shown(first)
+                        told_apart(first, command)
                     ),
                 ),
             }
         }
         (checked.received, checked.applied) = (node.received.len(), node.applied.len());
+    }
+}
+
+/// A command, followed by its call if the other command would look the same.
+fn told_apart(command: &Command, other: &Command) -> String {
+    let shown = written(&command.to_string());
+    match command.call().filter(|_| command.operation() == other.operation()) {
+        Some(CallId { client, sequence }) => format!("{shown} ({client}'s request {sequence})"),
+        None => shown,
     }
 }
 

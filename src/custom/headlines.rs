@@ -14,11 +14,22 @@ const IS_CANDIDATE: &str = "{nodes} is a candidate.";
 const IS_APPLIED: &str = "{entry} is applied on {have} of {all} nodes.";
 const LEADS: &str = "{nodes} is the {role}.";
 const NO_LEADER: &str = "There is no leader.";
+const NO_PRIMARY: &str = "There is no primary.";
+const CHANGES_VIEW: &str = "A view change is in progress.";
 const NOTHING_APPLIED: &str = "No write has been applied yet.";
 
 /// In order of priority.
-pub const HEADLINES: [&str; 7] =
-    [SEVERAL_LEAD, COMPETE, IS_CANDIDATE, NO_LEADER, IS_APPLIED, LEADS, NOTHING_APPLIED];
+pub const HEADLINES: [&str; 9] = [
+    SEVERAL_LEAD,
+    COMPETE,
+    IS_CANDIDATE,
+    CHANGES_VIEW,
+    NO_LEADER,
+    NO_PRIMARY,
+    IS_APPLIED,
+    LEADS,
+    NOTHING_APPLIED,
+];
 
 pub fn headline(ghost: &Ghost, witness: &dyn Witness) -> (&'static str, Claim) {
     let cluster = witness.cluster();
@@ -32,11 +43,17 @@ pub fn headline(ghost: &Ghost, witness: &dyn Witness) -> (&'static str, Claim) {
     let about = |says, nodes: NodeSet| {
         (says, vec![("nodes", nodes.value(cluster)), ("role", Value::Word(role.to_string()))])
     };
+    let has_role = |role| !those(&|it| it.role == Some(role)).is_empty();
+    // A minority that is cut off changes views forever, which is no news while there is a primary.
+    let changing = those(&Node::is_changing_view).len();
+    let changes_view = 2 * changing > cluster.size() || (changing > 0 && leaders.is_empty());
     let (says, facts) = match (leaders.len(), candidates.len(), ghost.writes.last()) {
         (2.., ..) => about(SEVERAL_LEAD, leaders),
         (0, 2.., _) => about(COMPETE, candidates),
         (0, 1, _) => about(IS_CANDIDATE, candidates),
-        (0, ..) if !those(&|it| it.role == Some("follower")).is_empty() => (NO_LEADER, Vec::new()),
+        _ if changes_view => (CHANGES_VIEW, Vec::new()),
+        (0, ..) if has_role("follower") => (NO_LEADER, Vec::new()),
+        (0, ..) if has_role("backup") => (NO_PRIMARY, Vec::new()),
         (.., Some((command, _))) => {
             let has_it =
                 |id: &_| ghost.checked.get(id).is_some_and(|it| it.writes == ghost.writes.len());

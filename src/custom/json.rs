@@ -64,8 +64,19 @@ impl Object {
 
     /// The term, or what other protocols call it.
     pub fn epoch(&self) -> u64 {
-        let names = ["currentTerm", "term", "view", "viewNumber", "epoch"];
-        names.iter().find_map(|name| self.number(name)).unwrap_or(0)
+        self.named_epoch().map_or(0, |(_, number)| number)
+    }
+
+    /// The same number with the protocol's word for it, or `None` if there is no such field.
+    pub fn named_epoch(&self) -> Option<(&'static str, u64)> {
+        let fields = [
+            ("currentTerm", "term"),
+            ("term", "term"),
+            ("view", "view"),
+            ("viewNumber", "view"),
+            ("epoch", "epoch"),
+        ];
+        fields.into_iter().find_map(|(name, word)| Some((word, self.number(name)?)))
     }
 }
 

@@ -13,7 +13,7 @@ use crate::protocol::erased::{
 };
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Claim;
-use crate::protocol::inspect::{BallotRow, Glyph};
+use crate::protocol::inspect::{BallotRow, Glyph, Vocabulary};
 use crate::protocol::invariant::Invariant;
 use crate::protocol::membership::Configuration;
 use crate::protocol::options::{OptionKind, OptionSpec, Settings};
@@ -41,6 +41,12 @@ const ANY_PROFILE: Profile = Profile {
     ..Profile::PLAIN
 };
 
+/// The profile of code that declares a message such as `StartView`.
+static VIEW_PROFILE: Profile = Profile {
+    vocabulary: Vocabulary { epoch: "view", letter: "V", ..ANY_PROFILE.vocabulary },
+    ..ANY_PROFILE
+};
+
 static RAFT_PROFILE: Profile = Profile {
     name: RAFT,
     title: "Your Raft",
@@ -59,7 +65,11 @@ pub struct Custom {
 
 impl AnyProtocol for Custom {
     fn profile(&self) -> &'static Profile {
-        if self.is_raft { &RAFT_PROFILE } else { &ANY_PROFILE }
+        match self.is_raft {
+            true => &RAFT_PROFILE,
+            false if self.kinds.iter().any(|kind| kind.contains("View")) => &VIEW_PROFILE,
+            false => &ANY_PROFILE,
+        }
     }
 
     fn has_oracle(&self, _: &Settings) -> bool {

@@ -7,6 +7,7 @@ use super::answer::{Act, Answer};
 use super::figure_2::Server;
 use super::json::{Object, Shown, shortened};
 use super::node::{Cause, Node};
+use super::view::{command_of, entries};
 use crate::protocol::Message;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::code::Fault;
@@ -151,10 +152,11 @@ pub fn stopped(step: &mut Step) {
 fn input(cause: &Cause, cluster: &Cluster) -> String {
     match cause {
         Cause::Start(_) => "starts".to_string(),
-        Cause::Timer("election") => "times out".to_string(),
+        Cause::Timer("election" | "timeout") => "times out".to_string(),
         Cause::Timer(timer) => format!("handles its {timer} timer"),
         Cause::Message(from, letter) => {
-            let term = letter.body.number("term").map(|term| format!(" (term {term})"));
+            let term =
+                letter.body.named_epoch().map(|(word, number)| format!(" ({word} {number})"));
             format!(
                 "receives {}'s {}{}",
                 cluster.name(*from),
@@ -182,8 +184,9 @@ fn outcomes(node: &Node, answer: &Answer, me: NodeId, cluster: &Cluster) -> Vec<
         Some(role) if Some(role) != node.role => all.push(format!("becomes {}", shortened(role))),
         _ => {}
     }
-    if let Some((old, new)) = node.raft.as_ref().zip(answer.raft.as_ref()) {
-        all.extend(raft_outcomes(old, new, me, cluster));
+    match node.raft.as_ref().zip(answer.raft.as_ref()) {
+        Some((old, new)) => all.extend(raft_outcomes(old, new, me, cluster)),
+        None => all.extend(other_outcomes(&node.state, &answer.state, all.is_empty())),
     }
     let applied: Vec<&Command> = (answer.calls.iter())
         .filter_map(|(act, _)| match act {
@@ -215,21 +218,54 @@ fn raft_outcomes(old: &Server, new: &Server, me: NodeId, cluster: &Cluster) -> V
     }
     let (before, log) = (&old.stable.log, &new.stable.log);
     let first = (1..=before.last_index()).find(|index| before.get(*index) != log.get(*index));
-    match (first, log.last_index().saturating_sub(before.last_index()), log.get(log.last_index())) {
-        (Some(index), ..) if log.get(index).is_none() => {
-            all.push(format!("deletes its log from index {index}"))
-        }
-        (Some(index), ..) => all.push(format!("overwrites its log from index {index}")),
-        (None, 1, Some(entry)) if !entry.command.is_unstated() => {
-            all.push(format!("appends {} at index {}", shown(&entry.command), log.last_index()))
-        }
-        (None, 1.., _) => all.push(format!("appends entries up to index {}", log.last_index())),
-        (None, 0, _) => {}
-    }
+    let last = log.get(log.last_index()).map(|entry| &entry.command);
+    all.extend(log_outcome(first, before.last_index(), log.last_index(), last));
     if new.commit_index > old.commit_index {
         all.push(format!("commits up to index {}", new.commit_index));
     }
     all
+}
+
+/// The outcomes of a node that need not be a Raft. A new role matters more than a new term or view.
+fn other_outcomes(old: &Object, new: &Object, keeps_role: bool) -> Vec<String> {
+    let mut all = Vec::new();
+    if let (Some((_, before)), Some((word, number))) = (old.named_epoch(), new.named_epoch())
+        && number != before
+        && keeps_role
+    {
+        all.push(format!("moves to {word} {number}"));
+    }
+    if let Some((before, log)) = entries(old).zip(entries(new)) {
+        // An entry that only gains a field, such as a list of votes, is not overwritten.
+        let first = (0..before.len())
+            .find(|at| before.get(*at).map(command_of) != log.get(*at).map(command_of));
+        let last = log.last().and_then(command_of);
+        all.extend(log_outcome(
+            first.map(|at| at as u64 + 1),
+            before.len() as u64,
+            log.len() as u64,
+            last.as_ref(),
+        ));
+    }
+    all
+}
+
+/// How a log changed, given the first of its old entries that differs, its old and new lengths, and its last command.
+fn log_outcome(
+    first: Option<u64>,
+    before: u64,
+    length: u64,
+    last: Option<&Command>,
+) -> Option<String> {
+    Some(match (first, length.saturating_sub(before), last) {
+        (Some(index), ..) if index > length => format!("deletes its log from index {index}"),
+        (Some(index), ..) => format!("overwrites its log from index {index}"),
+        (None, 1, Some(command)) if !command.is_unstated() => {
+            format!("appends {} at index {length}", shown(command))
+        }
+        (None, 1.., _) => format!("appends entries up to index {length}"),
+        (None, 0, _) => return None,
+    })
 }
 
 /// "sends RequestVote to B and C", or `None` if the node sends nothing.
@@ -254,6 +290,9 @@ fn sends(answer: &Answer, cluster: &Cluster) -> Option<String> {
 
 fn timer_outcome(answer: &Answer, timers: &[&str]) -> Option<String> {
     answer.calls.iter().find_map(|(act, _)| match act {
+        Act::SetTimer(timer, _) if timers[*timer] == "timeout" => {
+            Some("resets its timeout".to_string())
+        }
         Act::SetTimer(timer, _) => Some(format!("sets its {} timer", timers[*timer])),
         _ => None,
     })

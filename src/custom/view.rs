@@ -3,10 +3,11 @@
 use super::command;
 use super::disk::inspect_persistent;
 use super::figure_2::PERSISTENT;
-use super::json::{Shown, shortened};
+use super::json::{Object, Shown, shortened};
 use super::node::Node;
 use crate::language::tr;
 use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::command::Command;
 use crate::protocol::erased::AnyNode;
 use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
 use crate::protocol::{NodeStatus, Stable};
@@ -47,28 +48,45 @@ impl AnyNode for Node {
         let glyph = match status.role {
             _ if status.leads => Glyph::Hexagon,
             "candidate" => Glyph::Diamond,
+            _ if self.is_changing_view() => Glyph::Diamond,
             _ => Glyph::Circle,
         };
-        let letter = match self.state.get("view").or(self.state.get("viewNumber")) {
-            Some(_) => "V",
-            None => "T",
-        };
-        let view = NodeView::new(status, glyph, letter);
-        let has_badge = self.raft.is_some() || status.epoch.number > 0;
+        let badge = self
+            .state
+            .named_epoch()
+            .map(|(word, number)| format!("{}{number}", word[..1].to_ascii_uppercase()));
         NodeView {
-            badge: if has_badge { view.badge.clone() } else { String::new() },
+            badge: badge.unwrap_or_default(),
             doing: self.doing(cluster),
             log: self.log(),
             card: self.votes(),
-            ..view
+            ..NodeView::new(status, glyph, "")
         }
     }
 }
 
+/// The entries of a state's `log`, if it has one.
+pub fn entries(state: &Object) -> Option<Vec<Json>> {
+    serde_json::from_str(state.get("log")?).ok()
+}
+
+/// The command of an entry, which is either a command or an object that has one.
+pub fn command_of(entry: &Json) -> Option<Command> {
+    command::from_json(entry.get("command").unwrap_or(entry)).ok()
+}
+
 impl Node {
+    /// True if the node has the status that Viewstamped Replication gives a replica between two views.
+    pub fn is_changing_view(&self) -> bool {
+        self.state.string("status").is_some_and(|status| status == "view-change")
+    }
+
     fn doing(&self, cluster: &Cluster) -> String {
         if self.fault.is_some() {
             return "stopped by an error".to_string();
+        }
+        if self.is_changing_view() {
+            return "in a view change".to_string();
         }
         let vote = self.raft.as_ref().and_then(|server| server.stable.voted_for);
         let vote = vote.filter(|_| self.role == Some("follower"));
@@ -93,17 +111,19 @@ impl Node {
             };
             return (1..).zip(server.stable.log.iter()).map(entry).collect();
         }
-        let Some(Ok(Json::Array(items))) = self.state.get("log").map(serde_json::from_str) else {
+        let Some(items) = entries(&self.state) else {
             let commands = (1..).zip(self.applied.iter());
-            return commands.map(|(index, it)| cell(index, 0, it.to_string(), true)).collect();
+            return commands
+                .map(|(index, it)| cell(index, 0, it.operation().brief(), true))
+                .collect();
         };
         let commit = ["commitIndex", "commitNumber"].iter().find_map(|it| self.state.number(it));
         let commit = commit.unwrap_or(self.applied.len() as u64);
         let item = |(index, item): (u64, &Json)| {
             let term = ["term", "view", "epoch"].iter().find_map(|name| item[name].as_u64());
-            let label = match command::from_json(item.get("command").unwrap_or(item)) {
-                Ok(command) => command.operation().brief(),
-                Err(_) => shortened(&item.to_string()),
+            let label = match command_of(item) {
+                Some(command) => command.operation().brief(),
+                None => shortened(&item.to_string()),
             };
             cell(index, term.unwrap_or(0), label, index <= commit)
         };

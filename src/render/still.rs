@@ -181,7 +181,7 @@ fn row(node: &NodeScene, vocabulary: Vocabulary) -> String {
     let committed = view.committed();
     let entries = view.log.iter().map(|cell| {
         let bar = if cell.index == committed { " |" } else { "" };
-        let colon = if cell.label.is_empty() { "" } else { ":" };
+        let colon = if cell.label.is_empty() || cell.number.is_empty() { "" } else { ":" };
         format!("{}{colon}{}{bar}", cell.number, cell.label)
     });
     let entries: Vec<String> = entries.collect();

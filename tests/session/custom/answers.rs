@@ -92,6 +92,13 @@ fn nodes_must_apply_the_same_commands_and_only_those_of_clients() {
 }
 
 #[test]
+fn equal_writes_of_different_clients_are_told_apart() {
+    let both = "cluster custom 2\nrequest x=1 as c1 to A\nrequest x=1 as c2 to B";
+    let sentence = violation(&node("node.apply(command);"), both).sentence;
+    assert!(sentence.contains("x←1 (c2's request 1) as write number 1"), "{sentence}");
+}
+
+#[test]
 fn a_stale_read_violates_linearizability() {
     let scenario = "cluster custom 2\nrequest x=1 as c1 to A\nrequest get x as c2 to B";
     let failed = violation(&node("node.apply(command, {answer: true})"), scenario);
