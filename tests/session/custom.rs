@@ -4,3 +4,4 @@ mod answers;
 mod quickjs;
 mod scenarios;
 mod search;
+mod viewstamped;
