@@ -18,7 +18,7 @@ struct Row {
     plays: bool,
 }
 
-const PAGES: [Row; 8] = [
+const PAGES: [Row; 9] = [
     Row {
         address: "#/lab/raft?scenario=figure-8&k=20",
         figure: ".stage .node",
@@ -61,6 +61,12 @@ const PAGES: [Row; 8] = [
         figure: ".part .entry",
         words: "Could it be elected?",
         plays: false,
+    },
+    Row {
+        address: "#/write/fix-raft/3?k=3",
+        figure: ".stage .node",
+        words: "candidate",
+        plays: true,
     },
 ];
 

@@ -65,4 +65,5 @@ mod style_leaks;
 mod touch;
 mod typed;
 mod uses;
+mod write;
 mod zookeeper;

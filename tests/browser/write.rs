@@ -1,0 +1,151 @@
+//! Write a node: solving an exercise, keeping the learner's text, and opening code from a link.
+
+use std::process::Command;
+
+use quorarium::link::Link;
+use serde_json::json;
+use thirtyfour::prelude::*;
+
+use crate::harness::Browser;
+use crate::page::Page;
+
+const EXERCISE: &str = "#/write/fix-raft/3";
+
+impl Page {
+    /// The learner's own code.
+    async fn code(&self) -> WebDriverResult<String> {
+        self.settle().await?;
+        self.evaluate("return document.querySelector('#code').value").await?.convert()
+    }
+
+    /// Presses Tab until the focused control has this label.
+    async fn tab_to(&self, label: &str) -> WebDriverResult<()> {
+        let is_there = format!(
+            "document.activeElement.matches('a,button') && document.activeElement.textContent.startsWith({})",
+            json!(label)
+        );
+        for _ in 0..40 {
+            self.action_chain().send_keys(Key::Tab + "").perform().await?;
+            if self.is_true(&is_there).await? {
+                return Ok(());
+            }
+        }
+        panic!("Tab does not reach {label}")
+    }
+
+    /// Presses Ctrl+Enter, and returns the verdict. The search has a budget of events, so its duration depends on the machine.
+    async fn test_code(&self) -> WebDriverResult<String> {
+        let chord = self.action_chain().key_down(Key::Control).send_keys(Key::Enter + "");
+        chord.key_up(Key::Control).perform().await?;
+        self.settle().await?;
+        loop {
+            let state = self.find(By::Css(".verdicts")).await?.attr("data-state").await?.unwrap();
+            if state != "running" {
+                return Ok(state);
+            }
+            let before = json!(self.text(".verdicts .layers").await?);
+            self.until("progress", &format!("document.querySelector('.verdicts .layers').textContent !== {before} || !document.querySelector('.in-progress')")).await?;
+            tokio::time::sleep(std::time::Duration::from_millis(250)).await;
+        }
+    }
+}
+
+#[test]
+fn an_exercise_is_solved_by_keyboard_alone_and_its_solution_is_graded() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.viewport(1366, 650).await?;
+        let downloads = page.downloads("write").await?;
+        page.open(EXERCISE).await?;
+        page.sees(".headline", "Election Safety").await?;
+        page.screenshot("write-failing").await?;
+        assert_eq!(page.accessibility_violations().await?, [""; 0]);
+        assert_eq!(page.test_code().await?, "failed");
+
+        // Step 4 counts a vote from an earlier term, on the line above the one that makes A the leader.
+        page.keys(",,,").await?;
+        page.sees(".step-list .now", "becomes leader").await?;
+        page.tab_to("Line").await?;
+        page.keys(Key::Enter + "").await?;
+        page.keys(Key::Up + Key::Home + "if (reply.term !== s.currentTerm) return; ").await?;
+        page.sees(".history .strip", "older code").await?;
+        assert_eq!(page.test_code().await?, "passed");
+        page.sees(".passed", "A candidate needs votes").await?;
+        page.screenshot("write-passed").await?;
+
+        page.keys(Key::Escape + "").await?;
+        page.tab_to("Save solution").await?;
+        page.keys(Key::Enter + "").await?;
+        let file = downloads.file("fix-raft-3.js").await;
+        let graded =
+            Command::new(env!("CARGO_BIN_EXE_quorarium")).arg("grade").arg(file).output()?;
+        assert!(graded.status.success(), "{graded:?}");
+
+        page.viewport(390, 844).await?;
+        page.screenshot("write-passed-phone").await?;
+        assert_eq!(page.accessibility_violations().await?, [""; 0]);
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn the_text_survives_bad_input_a_reset_and_a_reload() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open(EXERCISE).await?;
+        let (starter, run) = (page.code().await?, page.fingerprint().await?);
+        page.press_labeled(".step-list li:first-child button", "Line").await?;
+        page.keys(Key::Home + "while true; ").await?;
+        page.press_button("Run").await?;
+        page.sees(".source .problem", "The code cannot run").await?;
+        page.press_button("Go to the last step").await?;
+        assert_eq!(page.fingerprint().await?, run, "the last run stays");
+
+        let endless = page.code().await?.replace("while true;", "while (true);");
+        page.execute("document.querySelector('#code').value = arguments[0]", vec![json!(endless)])
+            .await?;
+        assert_eq!(page.test_code().await?, "failed");
+        page.sees(".verdicts .failed", "endless loop").await?;
+
+        page.open(EXERCISE).await?;
+        assert_eq!(
+            (page.code().await?, page.fingerprint().await?),
+            (endless.clone(), run),
+            "only the starter runs by itself"
+        );
+        page.press_button("Reset code").await?;
+        assert_eq!(page.code().await?, starter);
+        page.open(EXERCISE).await?;
+        page.press(".file-menu>.btn").await?;
+        page.press_button("Restore previous code").await?;
+        assert_eq!(page.code().await?, endless);
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn the_code_in_a_link_waits_for_a_click_and_its_markup_stays_text() {
+    let code = include_str!("../../content/exercises/raft.js").replace(
+        "function startElection(node) {",
+        "function startElection(node) { node.note('<img src=x><b>bold</b>');",
+    );
+    let link =
+        Link::packed(&format!("cluster custom-raft 3\ntimeout A election\ncode\n{code}")).print();
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open(&format!("{EXERCISE}?{link}")).await?;
+        let own = page.code().await?;
+        assert!(page.count(".stage").await? == 0 && own != code);
+        page.press_button("Run this code").await?;
+        page.sees(".step-list .now", "<img src=x><b>bold</b>").await?;
+        assert_eq!((page.count("main img").await?, page.code().await?), (0, own.clone()));
+        page.press_button("Use as my code").await?;
+        assert_eq!(page.code().await?, code);
+        page.press_button("Undo").await?;
+        assert_eq!(page.code().await?, own);
+
+        page.open(&format!("{EXERCISE}?{}", &link[..link.len() / 2])).await?;
+        page.sees(".notice", "damaged or incomplete").await?;
+        page.assert_no_console_errors().await
+    });
+}
