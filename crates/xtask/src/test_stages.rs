@@ -217,6 +217,7 @@ fn find(project: &Project) -> Result<()> {
         "--",
         "--ignored",
         "custom::search::",
+        "custom::viewstamped::",
         "find::",
         "practice::",
         "suites::",
