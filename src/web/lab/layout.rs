@@ -43,7 +43,7 @@ impl Lab {
         let content = html! {
             <>
                 { inside }
-                { sheet.map(|draw| own().unwrap_or_else(|| draw(state))) }
+                if let Some(draw) = sheet { { own().unwrap_or_else(|| draw(state)) } }
                 { self.chunks.apology() }
                 <p class="sr" role="status" id="narration">{ state.spoken() }</p>
                 <p class="sr" role="alert" id="alarm">{ state.run.alarm() }</p>
