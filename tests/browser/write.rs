@@ -19,7 +19,7 @@ impl Page {
     }
 
     /// Presses Tab until the focused control has this label.
-    async fn tab_to(&self, label: &str) -> WebDriverResult<()> {
+    async fn tab_to_label(&self, label: &str) -> WebDriverResult<()> {
         let is_there = format!(
             "document.activeElement.matches('a,button') && document.activeElement.textContent.startsWith({})",
             json!(label)
@@ -65,7 +65,7 @@ fn an_exercise_is_solved_by_keyboard_alone_and_its_solution_is_graded() {
         // Step 4 counts a vote from an earlier term, on the line above the one that makes A the leader.
         page.keys(",,,").await?;
         page.sees(".step-list .now", "becomes leader").await?;
-        page.tab_to("Line").await?;
+        page.tab_to_label("Line").await?;
         page.keys(Key::Enter + "").await?;
         page.keys(Key::Up + Key::Home + "if (reply.term !== s.currentTerm) return; ").await?;
         page.sees(".history .strip", "older code").await?;
@@ -74,7 +74,7 @@ fn an_exercise_is_solved_by_keyboard_alone_and_its_solution_is_graded() {
         page.screenshot("write-passed").await?;
 
         page.keys(Key::Escape + "").await?;
-        page.tab_to("Save solution").await?;
+        page.tab_to_label("Save solution").await?;
         page.keys(Key::Enter + "").await?;
         let file = downloads.file("fix-raft-3.js").await;
         let graded =
