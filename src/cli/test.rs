@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 pub struct Arguments {
     /// Your node, as a JavaScript file.
     file: PathBuf,
-    /// The tests to run: elections, replication, repair, figure-8 or crashes for a Raft, each of which includes those before it; any-log or any-log-crashes for any other replicated log.
+    /// The tests to run: primary-backup for a primary and a backup; elections, replication, repair, figure-8 or crashes for a Raft, each of which includes those before it; any-log or any-log-crashes for any other replicated log.
     #[arg(long, value_name = "NAME", default_value = "crashes")]
     exercise: String,
     /// Run only this layer of the tests.

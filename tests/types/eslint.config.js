@@ -15,4 +15,9 @@ export default [
       "no-unused-vars": ["error", { varsIgnorePattern: "^(messages|timers|start|onTimer|onMessage|onRequest)$" }],
     },
   },
+  // These scripts have empty functions for the learner to fill in.
+  {
+    files: ["content/exercises/*-starter.js", "content/exercises/skeleton.js"],
+    rules: { "no-unused-vars": "off" },
+  },
 ];
