@@ -14,7 +14,7 @@ const EXERCISES: &str = "content/exercises";
 const EXPERIMENTS: &str = "content/experiments";
 
 /// The ids of the lessons in `content/exercises/`, in the order in which a learner takes them.
-const EXERCISE_LESSONS: &[&str] = &["fix-raft", "own-protocol"];
+const EXERCISE_LESSONS: &[&str] = &["fix-raft", "write-raft", "own-protocol"];
 
 fn main() {
     println!("cargo::rerun-if-changed={LESSONS}");

@@ -18,11 +18,12 @@ const RAFT: &str = "content/exercises/raft.js";
 const CORRECT: [&str; 3] =
     [RAFT, "tests/data/custom/raft-one-entry.js", "tests/data/custom/raft-pipelined.js"];
 
-/// Solutions of one part and no later one, each with the suite that it passes and the next suite.
-const PARTIAL: [(&str, &str, &str); 3] = [
-    ("tests/data/custom/only-elections.js", "elections", "replication"),
-    ("tests/data/custom/only-replication.js", "replication", "repair"),
-    ("tests/data/custom/only-repair.js", "repair", "figure-8"),
+/// The solutions of `write-raft.md` that lead up to [`RAFT`], each with the suite that it passes and the next suite.
+const PARTIAL: [(&str, &str, &str); 4] = [
+    ("content/exercises/raft-elections.js", "elections", "replication"),
+    ("content/exercises/raft-replication.js", "replication", "repair"),
+    ("content/exercises/raft-repair.js", "repair", "figure-8"),
+    ("content/exercises/raft-figure-8.js", "figure-8", "crashes"),
 ];
 
 fn read(path: &str) -> String {
@@ -78,6 +79,27 @@ fn a_suite_demands_its_own_part_and_no_later_one() {
 }
 
 #[test]
+fn the_last_two_solutions_differ_only_in_persistence() {
+    let raft = read(RAFT).replace(", ...saved", "").replace(", saved", "");
+    let (before, persist) = raft.split_once("function persist").unwrap();
+    let (_, after) = persist.split_once("\n\n").unwrap();
+    let lines = before.lines().chain(after.lines()).filter(|line| !line.contains("persist("));
+    let figure_8 = read("content/exercises/raft-figure-8.js");
+    assert_eq!(lines.collect::<Vec<_>>(), figure_8.lines().collect::<Vec<_>>());
+}
+
+#[test]
+fn a_primary_and_a_backup_pass_their_tests_and_lose_a_write_in_a_partition() {
+    let mut lessons = built_in().lessons.into_iter();
+    let (_, source) = lessons.find(|(_, it)| it.lesson.id == "write-raft").unwrap();
+    let exercise = source.lesson.parts[0].exercise().unwrap();
+    let code = NodeCode::compile(&exercise.solution).unwrap();
+    assert!(test(&code, &without_search("primary-backup")).has_passed());
+    let ending = play(&exercise.run, &code).unwrap().ending;
+    assert!(matches!(ending, Ending::Violated(failed) if failed.property == "Linearizability"));
+}
+
+#[test]
 fn every_bug_fails_a_rule_or_a_story() {
     let plan = without_search("crashes");
     for (title, bug) in bugs() {
@@ -112,7 +134,7 @@ fn the_correct_raft_passes_every_failing_run() {
 
 #[test]
 fn every_rule_and_story_belongs_to_a_suite() {
-    let plans = [plan("crashes"), plan("any-log-crashes")];
+    let plans = [plan("primary-backup"), plan("crashes"), plan("any-log-crashes")];
     let used: Vec<&String> =
         plans.iter().flat_map(|it| it.rules.iter().chain(&it.stories)).collect();
     let tests = Path::new(env!("CARGO_MANIFEST_DIR")).join("content/exercises/tests");
@@ -127,7 +149,9 @@ fn every_rule_and_story_belongs_to_a_suite() {
 fn correct_rafts_pass_every_suite_with_its_search() {
     for path in CORRECT {
         for suite in Suites::built_in().unwrap().names() {
-            assert_passes(path, &plan(suite));
+            if suite != "primary-backup" {
+                assert_passes(path, &plan(suite));
+            }
         }
     }
 }
@@ -137,14 +161,6 @@ fn correct_rafts_pass_every_suite_with_its_search() {
 fn correct_rafts_pass_a_search_of_a_million_events() {
     for path in CORRECT {
         assert_passes(path, &with_events("crashes", 1_000_000));
-    }
-}
-
-#[test]
-#[ignore = "it runs three searches"]
-fn a_solution_of_one_part_passes_its_search() {
-    for (path, suite, _) in PARTIAL {
-        assert_passes(path, &plan(suite));
     }
 }
 
