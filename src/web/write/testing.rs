@@ -89,11 +89,12 @@ impl Desk {
         if self.compile_shown().is_none() {
             return;
         }
-        let (source, Desk { exercise, testing, runs, .. }) = (self.code(), &mut *self);
+        let (source, Desk { exercise, testing, .. }) = (self.code(), &mut *self);
         let mut earlier = testing.earlier.clone();
-        let first = runs.first_failure.iter().map(|(_, failed)| &failed.scenario);
-        let given = first.filter(|_| exercise.failing.is_empty()).chain([&exercise.failing]);
-        earlier.extend(given.filter(|it| !it.is_empty() && !testing.earlier.contains(it)).cloned());
+        // The exercise's `run` is no test, because it may show a fault that even the solution does not tolerate.
+        if !exercise.failing.is_empty() && !earlier.contains(&exercise.failing) {
+            earlier.push(exercise.failing.clone());
+        }
         testing.results = Some(Results::begin(source.clone(), &exercise.plan, earlier.len()));
         let plan = exercise.plan.clone();
         self.testing.is_own = source == *self.draft.text();
