@@ -27,6 +27,7 @@ mod site;
 mod explorer;
 mod first_visit;
 mod practice;
+mod write;
 
 use std::collections::BTreeMap;
 use std::time::Duration;
