@@ -63,6 +63,32 @@ fn a_lab_acts_with_the_program_and_its_protocol() {
     });
 }
 
+/// The most that Write a node may download beyond the Raft lab.
+const WRITE_CAP: u64 = 450 * 1024;
+
+#[test]
+fn only_write_a_node_downloads_the_interpreter_and_it_stays_under_its_cap() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        let mut totals = Vec::new();
+        for (address, ready) in
+            [("#/lab/raft", ".stage"), ("#/write/fix-raft/1", ".step-list .now")]
+        {
+            page.open(address).await?;
+            page.query(By::Css(ready)).first().await?;
+            page.settle().await?;
+            let asked = fetched(page, weights()).await?;
+            let runs_code = asked.iter().any(|it| it.path.contains("quickjs"));
+            assert_eq!(runs_code, address.contains("write"), "{address}");
+            totals.push(asked.iter().filter(|it| !it.is_font()).map(|it| it.brotli).sum::<u64>());
+        }
+        let added = totals[1] - totals[0];
+        println!("Write a node adds {:.1} KB", added as f64 / 1024.0);
+        assert!(added <= WRITE_CAP, "Write a node adds {added} bytes");
+        Ok(())
+    });
+}
+
 /// The protocol of the cluster on the start page.
 const HERO: &str = "raft";
 

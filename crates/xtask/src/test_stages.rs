@@ -51,8 +51,9 @@ const ON_DEMAND: &[Stage] = &[
 ];
 
 /// The shorter half of the browser tests, which covers using and drawing the labs and the course.
-const SHORTER_HALF: [&str; 9] = [
+const SHORTER_HALF: [&str; 10] = [
     "--include-ignored",
+    "code_links::",
     "course::the_course_is_done_",
     "drawn::",
     "gestures::",
