@@ -17,6 +17,8 @@ mod message;
 mod node;
 mod protocol;
 pub mod quickjs;
+pub mod recording;
+pub mod skeleton;
 mod telling;
 mod view;
 

@@ -56,7 +56,8 @@
 //! other end: then both ends have noticed at once. Otherwise they notice by their timers.
 //!
 //! `cluster custom-raft` and `cluster custom` run a learner's JavaScript, which follows a line `code` at the end of the file
-//! ([`section`]). `tell` hands such a node a message that no node sent.
+//! ([`section`]). A line `recording` is followed by the answers of a program instead. `tell` hands such a node a message
+//! that no node sent.
 //!
 //! Every scenario ends: timers must have a length, counters are at most a billion, and `docs/input.md` lists the limits on
 //! events. If a statement is stopped at a limit, the events before that point remain in the history.

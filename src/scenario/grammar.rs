@@ -87,6 +87,12 @@ fn heading(_: &mut TokenReader) -> Result<Statement, Diagnostic> {
     ))
 }
 
+fn recording(_: &mut TokenReader) -> Result<Statement, Diagnostic> {
+    Err(Diagnostic::invalid(
+        "`recording` must be alone on its line, after the last statement of a scenario",
+    ))
+}
+
 /// A statement for one protocol of a comparison.
 fn within(protocol: &Word, statement: Statement) -> Result<Statement, Diagnostic> {
     match statement {

@@ -13,6 +13,8 @@ worded! {
     SectionKind {
         /// The JavaScript that every node runs.
         Code = "code",
+        /// The answers that a program gave, which stand in for its code.
+        Recording = "recording",
     }
 }
 
@@ -56,6 +58,11 @@ fn heading(line: &str) -> Option<SectionKind> {
 pub fn split(text: &str) -> (&str, &str) {
     let lines = text.split_inclusive(['\n', '\r']);
     text.split_at(lines.take_while(|line| heading(line).is_none()).map(str::len).sum())
+}
+
+/// The kind of a scenario's section, if it has one. This works even if its statements have errors.
+pub fn kind(text: &str) -> Option<SectionKind> {
+    text.split(['\n', '\r']).find_map(heading)
 }
 
 /// The inverse of [`split`].

@@ -324,5 +324,15 @@ pub const ROWS: &[&[Row]] = &[
         form("tell A from B KIND FIELD=VALUE", tell,
             "Makes A receive a message from B that B never sent, so that you can test one handler. The message arrives immediately, even if the link is cut. Values are written as for `given`, as in `tell A from B AppendEntries term=2 entries=[2:x=1]`.",
             concat!("cluster custom A B\ntell A from B Ping count=3\nexpect A.pings = 3\n", ping!())),
+        form("recording", recording,
+            "Begins the answers that a program in another language gave, which continue to the end of the file and take the place of `code`. `quorarium test` writes this section. No code runs, so the scenario can take only the steps that were recorded.",
+            r#"cluster custom A
+timeout A tick
+expect A.ticks = 1
+recording
+{"version":1,"answers":3}
+{"n":1,"question":{"input":{"kind":"declare"}},"answer":{"messages":[],"timers":["tick"]}}
+{"n":2,"question":{"id":"A","peers":[],"state":null,"input":{"kind":"start","saved":null}},"answer":{"state":{"ticks":0},"effects":[{"do":"setTimer","timer":"tick","min":100}]}}
+{"n":3,"question":{"id":"A","peers":[],"state":2,"input":{"kind":"timer","timer":"tick"}},"answer":{"state":{"ticks":1},"effects":[]}}"#),
     ],
 ];
