@@ -22,6 +22,7 @@ pub mod json;
 pub mod open;
 pub(crate) mod partition;
 mod perform;
+pub mod recording;
 mod recovery;
 mod resolve;
 pub mod runner;
@@ -71,6 +72,7 @@ use command_outcome::CommandOutcome;
 use cost::Cost;
 pub use export::Written;
 use facts::Context;
+use recording::Replay;
 use scene::{BranchSummary, Scene};
 pub use simulation::Simulation;
 use space_time::SpaceTime;
@@ -106,15 +108,17 @@ pub struct Session {
     pub(super) budget: Budget,
     /// The lines that set the cluster up, for `to_scenario`.
     pub(super) set_up: String,
-    /// The nodes' code, which ends every exported scenario.
+    /// The nodes' code or their recording, which ends every exported scenario.
     pub(super) section: Option<Section>,
+    /// Set if that section is a recording.
+    replay: Option<Replay>,
 }
 
 impl Session {
     /// A new session with the same setup, at step 0.
     pub fn restarted(&self) -> Result<Session, String> {
         let session = Session::new(self.context.history.setup().clone(), self.set_up.clone())?;
-        Ok(Session { section: self.section.clone(), ..session })
+        Ok(Session { section: self.section.clone(), replay: self.replay.clone(), ..session })
     }
 
     /// Sends a client's command to the current leader, if there is one.
@@ -136,6 +140,7 @@ impl Session {
             budget: Budget::default(),
             set_up,
             section: None,
+            replay: None,
         })
     }
 }
@@ -246,12 +251,12 @@ impl Session {
     }
     /// Takes one step, into the recorded future if there is one. Returns false if no event is scheduled.
     pub fn step(&mut self) -> bool {
-        let event = self.context.history.step();
+        let event = self.may_step().then(|| self.context.history.step()).flatten();
         self.took_step(event.as_ref())
     }
     /// Takes one step and describes it, without the replay that [`Session::tell`] needs.
     pub fn step_traced(&mut self) -> Option<TraceLine> {
-        let event = self.context.history.step_traced();
+        let event = self.may_step().then(|| self.context.history.step_traced()).flatten();
         self.took_step(event.as_ref());
         event.map(|event| TraceLine::new(event, self.world().cluster()))
     }
@@ -277,7 +282,7 @@ impl Session {
     /// The time of the next step: the recorded step when in the past, or else the next event. Returns `None` if no event is
     /// scheduled.
     pub fn next_due(&self) -> Option<Micros> {
-        self.context.history.next_due()
+        self.context.history.next_due().filter(|_| !self.is_at_end_of_recording())
     }
     /// The current simulated time.
     pub fn now(&self) -> Micros {

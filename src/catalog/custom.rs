@@ -1,13 +1,15 @@
 //! The two protocols whose nodes run a learner's own code. They are found by name, but no list offers them.
 //!
-//! The page downloads the interpreter and everything around it only for a scenario that needs it, so the rest of the
-//! program must reach [`crate::custom`] through [`runtime`].
+//! The page downloads [`crate::custom`] only for a scenario that needs it, so the rest of the program must reach it through
+//! [`runtime`]. The interpreter is a further download, which a recording does not need.
 
-use crate::custom::{self, NodeCode, quickjs};
+use crate::custom::recording::{Replayer, Unanswered};
+use crate::custom::{self, NodeCode, quickjs, skeleton};
 use crate::protocol::code::{Fault, SharedCode};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocols::{Fetched, Missing, ProtocolEntry};
 use std::pin::Pin;
+use std::rc::Rc;
 use std::sync::OnceLock;
 
 pub(super) static ENTRIES: [ProtocolEntry; 2] = [
@@ -22,6 +24,16 @@ pub(super) static ENTRIES: [ProtocolEntry; 2] = [
     ),
 ];
 
+/// The download that a `code` section needs in addition to its protocol. No scenario can name it.
+#[cfg(target_arch = "wasm32")]
+pub(crate) static INTERPRETER: ProtocolEntry =
+    ProtocolEntry::custom("interpreter", "the JavaScript interpreter", "", || {
+        Box::pin(async {
+            (download().await?.load_interpreter)().await?;
+            fetch(custom::ANY).await
+        })
+    });
+
 /// The protocol that a piece of code declares, and that code for a setup.
 pub(crate) type Compiled = (&'static dyn AnyProtocol, SharedCode);
 
@@ -29,21 +41,36 @@ pub(crate) type Compiled = (&'static dyn AnyProtocol, SharedCode);
 pub(crate) struct Runtime {
     /// Compiles a source for the protocol with this name.
     pub compile: fn(source: &str, name: &str) -> Result<Compiled, Fault>,
+    /// Does the same for the text of a recording.
+    pub replay: fn(text: &str, name: &str) -> Result<(Compiled, Unanswered), Fault>,
     /// The code of a new lab, whose nodes start and then do nothing.
     pub skeleton: &'static str,
-    load: fn(name: &'static str) -> Pin<Box<dyn Future<Output = Fetched>>>,
+    undeclared: fn(name: &str) -> Option<&'static dyn AnyProtocol>,
+    #[cfg_attr(not(target_arch = "wasm32"), expect(dead_code, reason = "only the page downloads"))]
+    load_interpreter: fn() -> Download,
 }
 
+type Download = Pin<Box<dyn Future<Output = Result<(), Missing>>>>;
+
 static RUNTIME: Runtime = Runtime {
-    compile: |source, name| compiled(&NodeCode::compile(source)?, name),
-    skeleton: include_str!("../../content/exercises/skeleton.js"),
-    load: |name| {
-        Box::pin(async move {
+    compile: |source, name| match NodeCode::compile(source) {
+        Err(_) if source == skeleton::SOURCE => compiled(&skeleton::without_interpreter()?, name),
+        code => compiled(&code?, name),
+    },
+    replay: |text, name| {
+        let replayer = Replayer::read(text)?;
+        let (protocol, unanswered) = (replayer.protocol(name)?, replayer.unanswered.clone());
+        Ok(((protocol, SharedCode(Rc::new(replayer))), unanswered))
+    },
+    skeleton: skeleton::SOURCE,
+    undeclared: custom::undeclared,
+    load_interpreter: || {
+        Box::pin(async {
             // A build without the interpreter explains that when the code is compiled.
             if !quickjs::is_absent() {
                 quickjs::load().await.map_err(|_| Missing)?;
             }
-            custom::undeclared(name).ok_or(Missing)
+            Ok(())
         })
     },
 };
@@ -63,9 +90,8 @@ async fn download() -> Result<&'static Runtime, Missing> {
 
 async fn fetch(name: &'static str) -> Fetched {
     let runtime = download().await?;
-    let protocol = (runtime.load)(name).await?;
     let _ = FETCHED.set(runtime);
-    Ok(protocol)
+    (runtime.undeclared)(name).ok_or(Missing)
 }
 
 /// The runtime, if it is here. The command line always has it, and the npm package never does.

@@ -31,6 +31,7 @@ impl EventLoop for Session {
     /// In the recorded past, this replays the next recorded step.
     fn advance(&mut self) -> Result<bool, Diagnostic> {
         self.spend_on_event()?;
+        self.check_answered(None)?;
         let sent = self.world().load().sent;
         let Some(event) = self.context.history.step() else { return Ok(false) };
         self.after_event(&event)?;

@@ -1,8 +1,9 @@
-//! Sessions whose nodes run a learner's own code, which comes from the scenario's `code` section or from the caller.
+//! Sessions whose nodes run a learner's own code, which comes from the scenario's section or from the caller.
 
+use super::recording::Replay;
 use super::setup::{cluster_line, entry};
 use super::{Session, trust};
-use crate::catalog::custom::{Compiled, compiled, runtime};
+use crate::catalog::custom::{compiled, runtime};
 use crate::catalog::is_custom;
 use crate::custom::NodeCode;
 use crate::protocol::code::Fault;
@@ -44,12 +45,12 @@ impl Session {
     }
 }
 
-/// Compiles the section of a scenario for the protocol that is named on `line`. Returns `None` for a built-in protocol.
-pub(super) fn compile(
+/// Opens a scenario on its own section, for the protocol that is named on `line`. Returns `None` for a built-in protocol.
+pub(super) fn open(
     scenario: &Scenario,
     line: u32,
     name: &str,
-) -> Result<Option<Compiled>, Diagnostic> {
+) -> Result<Option<Session>, Diagnostic> {
     let section = match (&scenario.section, is_custom(name)) {
         (None, false) => return Ok(None),
         (Some(section), true) => section,
@@ -61,16 +62,28 @@ pub(super) fn compile(
             return Err(Diagnostic::of_line(line, message));
         }
     };
+    let is_code = section.kind == SectionKind::Code;
     let Some(runtime) = runtime() else {
-        let message = "the JavaScript interpreter is not available here: open the scenario in the lab, or use `quorarium run`";
+        let missing = match is_code {
+            true => "the JavaScript interpreter is not available here",
+            false => "a recording cannot be played here",
+        };
+        let message = format!("{missing}: open the scenario in the lab, or use `quorarium run`");
         return Err(section.error(None, message));
     };
-    if cfg!(target_arch = "wasm32") && !trust::is_granted(&section.text) {
+    if cfg!(target_arch = "wasm32") && is_code && !trust::is_granted(&section.text) {
         let message = "this code runs only if you allow it: open the scenario in the lab";
         return Err(section.error(None, message));
     }
-    let error = |fault: Fault| section.error(fault.line, clause(&fault));
-    (runtime.compile)(&section.text, name).map(Some).map_err(error)
+    let loaded = match is_code {
+        true => (runtime.compile)(&section.text, name).map(|compiled| (compiled, None)),
+        false => (runtime.replay)(&section.text, name).map(|(compiled, it)| (compiled, Some(it))),
+    };
+    let ((protocol, code), unanswered) =
+        loaded.map_err(|fault| section.error(fault.line, clause(&fault)))?;
+    let session = Session::open_as(scenario, protocol, Some(code))?;
+    let replay = unanswered.map(|it| Replay::begin(it, line)).transpose()?;
+    Ok(Some(Session { section: Some(section.clone()), replay, ..session }))
 }
 
 /// Rejects a scenario that has code or needs some. `what` is the feature that works only with the built-in protocols.

@@ -55,6 +55,7 @@ pub(super) fn open_observed(
     }
     let is_truncated = session.is_spent();
     session.limit(None);
+    session.finish_recording();
     problems.sort_by_key(|problem| problem.line);
     Ok(OpenedScenario { session, problems, is_truncated })
 }

@@ -23,6 +23,7 @@ const BRANCH_COST: u64 = 100;
 impl Session {
     /// Performs one statement.
     pub(super) fn dispatch(&mut self, statement: &Statement) -> Result<(), Diagnostic> {
+        self.check_writable(statement)?;
         self.spend_on_statement(match statement {
             Statement::Branch { .. } | Statement::Switch { .. } => BRANCH_COST,
             _ => 1,
@@ -229,6 +230,7 @@ impl Session {
     pub(super) fn act(&mut self, action: Action) -> Result<(), Diagnostic> {
         if action.is_event() {
             self.spend_on_event()?;
+            self.check_answered(Some(&action))?;
         }
         match self
             .context

@@ -40,9 +40,8 @@ impl Session {
     pub fn open(scenario: &Scenario) -> Result<Session, Diagnostic> {
         let (line, cluster) = cluster_line(scenario)?;
         let entry = entry(scenario, line, &cluster.protocol)?;
-        if let Some((protocol, code)) = code::compile(scenario, line, entry.name)? {
-            let session = Session::open_as(scenario, protocol, Some(code))?;
-            return Ok(Session { section: scenario.section.clone(), ..session });
+        if let Some(session) = code::open(scenario, line, entry.name)? {
+            return Ok(session);
         }
         let missing = || {
             let message = format!("the code for {} has not been loaded yet", entry.title);

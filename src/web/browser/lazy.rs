@@ -5,7 +5,7 @@
 //! available at once.
 
 use super::StyleSheet;
-use crate::catalog::find_protocol;
+use crate::catalog::{custom, find_protocol};
 use crate::language::tr;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::stage;
@@ -140,11 +140,12 @@ impl Chunks {
     }
 }
 
-/// The protocols that a scenario or a comparison uses and whose code has not been downloaded.
+/// The protocols that a scenario or a comparison uses and whose code has not been downloaded. The interpreter counts as one.
 pub fn missing_protocols(text: &str) -> Vec<&'static ProtocolEntry> {
     let scenario = parse(text).unwrap_or_default();
     let entries = scenario.protocols().into_iter().filter_map(find_protocol);
-    entries.filter(|entry| entry.protocol().is_none()).collect()
+    let interpreter = scenario.code().map(|_| &custom::INTERPRETER);
+    entries.chain(interpreter).filter(|entry| entry.protocol().is_none()).collect()
 }
 
 /// Downloads the code of a protocol. The error is a message for the reader.
