@@ -27,6 +27,7 @@ mod project;
 mod project_urls;
 mod public_api;
 mod public_links;
+mod python;
 mod release;
 mod rule_source;
 mod scorm;

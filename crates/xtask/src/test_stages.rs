@@ -15,6 +15,7 @@ use crate::npm;
 use crate::pack_page;
 use crate::project::{Project, WASM, run, run_watched};
 use crate::public_api;
+use crate::python;
 use crate::types;
 
 struct Stage {
@@ -29,6 +30,7 @@ type Remarks = Vec<String>;
 const STAGES: &[Stage] = &[
     Stage { name: "format", work: |project, _| format(project) },
     Stage { name: "workflows", work: |project, _| workflows(project) },
+    Stage { name: "python", work: |project, _| python::check(project) },
     Stage { name: "clippy", work: |project, _| clippy(project) },
     Stage { name: "api", work: |project, _| public_api::check(project) },
     Stage { name: "native", work: |project, _| native(project) },
@@ -176,6 +178,8 @@ fn tests_of(project: &Project, package: &str) -> Command {
 /// Tests each package separately. Otherwise cargo would unify the features of shared dependencies, and rebuild those of
 /// xtask.
 fn native(project: &Project) -> Result<()> {
+    // The tests of the line protocol run nodes that are written in Python.
+    install::tools(&[install::Tool::Python])?;
     for package in PACKAGES {
         run(&mut tests_of(project, package))?;
     }
