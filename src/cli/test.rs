@@ -1,22 +1,38 @@
-//! `quorarium test`: runs an exercise's tests on a learner's node.
+//! `quorarium test`: runs an exercise's tests on a learner's node, which is a JavaScript file or a process.
+
+mod pipe;
+mod process;
+mod watchdog;
 
 use super::Failure;
 use super::input::{Input, Limits};
 use super::output::{is_closed, progress, say};
-use quorarium::custom::NodeCode;
+use process::Process;
+use quorarium::custom::{NodeCode, quickjs};
 use quorarium::exercise::failed::Failed;
 use quorarium::exercise::plan::Plan;
 use quorarium::exercise::report::{Layer, Report, Verdict};
 use quorarium::exercise::suites::Suites;
 use quorarium::exercise::tester::Tester;
 use quorarium::protocol::code::Fault;
+use quorarium::session::recording::record;
+use std::ffi::OsString;
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::rc::Rc;
+use watchdog::Watched;
+
+const PYTHON_ADAPTER: &str = include_str!("../../content/python/quorarium.py");
+const PYTHON_EXAMPLE: &str = include_str!("../../content/python/raft.py");
 
 #[derive(clap::Args)]
 pub struct Arguments {
     /// Your node, as a JavaScript file.
-    file: PathBuf,
+    #[arg(conflicts_with_all = ["command", "python_adapter", "python_example"])]
+    file: Option<PathBuf>,
+    /// Your node in any other language, as a command that speaks the line protocol, such as `python3 node.py`.
+    #[arg(last = true)]
+    command: Vec<OsString>,
     /// The tests to run: primary-backup for a primary and a backup; elections, replication, repair, figure-8 or crashes for a Raft, each of which includes those before it; any-log or any-log-crashes for any other replicated log.
     #[arg(long, value_name = "NAME", default_value = "crashes")]
     exercise: String,
@@ -38,30 +54,87 @@ pub struct Arguments {
     /// Where to write the failing run, as a scenario.
     #[arg(long, value_name = "FILE", default_value = "failure.scenario")]
     out: PathBuf,
+    /// Print the module for writing a node in Python, which you save as quorarium.py.
+    #[arg(long, conflicts_with_all = ["command", "python_example"])]
+    python_adapter: bool,
+    /// Print a Raft in Python that uses that module.
+    #[arg(long, conflicts_with = "command")]
+    python_example: bool,
 }
 
 /// Runs the tests and returns the exit code.
 pub fn run(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
-    let plan = arguments.plan(limits)?;
-    let input = Input::read(&arguments.file, limits.file_size())?;
+    match (&arguments.file, arguments.command.split_first()) {
+        _ if arguments.python_adapter => super::print(PYTHON_ADAPTER),
+        _ if arguments.python_example => super::print(PYTHON_EXAMPLE),
+        (Some(file), _) => test_file(arguments, &arguments.plan(limits)?, file, limits),
+        (None, Some((program, rest))) => {
+            let process = Rc::new(Process::new(program, rest));
+            let outcome = test_process(arguments, &arguments.plan(limits)?, &process);
+            process.end();
+            process.breakdown().map_or(outcome, |why| Err(Failure::invalid(why)))
+        }
+        (None, None) => Err(Failure::invalid(
+            "there is no node to test: name a JavaScript file, or put a command after --, as in `quorarium test -- python3 node.py`",
+        )),
+    }
+}
+
+fn test_file(
+    arguments: &Arguments,
+    plan: &Plan,
+    file: &Path,
+    limits: Limits,
+) -> Result<u8, Failure> {
+    let input = Input::read(file, limits.file_size())?;
     let in_file = |fault: Fault| {
         let line = fault.line.map(|line| format!(":{line}")).unwrap_or_default();
         Failure::invalid(format!("{}{line}: {}", input.name, printable(&fault.message)))
     };
-    let code = NodeCode::compile(&input.text).map_err(in_file)?;
+    let watched = Watched::new(quickjs::compile(&input.text).map_err(in_file)?);
+    let code = NodeCode::new(Rc::new(watched)).map_err(in_file)?;
+    let reports = test(arguments, plan, &code, &print).map_err(in_file)?;
+    conclude(&reports, &arguments.out, |failed| {
+        Ok(format!("{}code\n{}", failed.scenario, input.text))
+    })
+}
+
+fn test_process(arguments: &Arguments, plan: &Plan, process: &Rc<Process>) -> Result<u8, Failure> {
+    let invalid =
+        |why: String| Failure::invalid(format!("{}: {}", process.name(), printable(&why)));
+    let in_process = |fault: Fault| invalid(fault.to_string());
+    let code = NodeCode::new(process.clone()).map_err(in_process)?;
+    // If the process has broken down, the error says so, and the layers' results mean nothing.
+    let show = |report: &Report| {
+        if process.breakdown().is_none() {
+            print(report);
+        }
+    };
+    let reports = test(arguments, plan, &code, &show).map_err(in_process)?;
+    conclude(&reports, &arguments.out, |failed| {
+        process.begin_recording();
+        record(&failed.scenario, process.clone()).map_err(|error| {
+            invalid(format!("the failing run cannot be recorded. {}", error.sentence()))
+        })
+    })
+}
+
+/// Runs a plan, and shows each report that is worth reading as soon as it is ready.
+fn test(
+    arguments: &Arguments,
+    plan: &Plan,
+    code: &NodeCode,
+    show: &dyn Fn(&Report),
+) -> Result<Vec<Report>, Fault> {
     let mut reports = Vec::new();
-    for part in if arguments.keep_going { one_by_one(&plan) } else { vec![plan] } {
-        let report = finish(Tester::new(&part, &code, &[], arguments.seed).map_err(in_file)?);
+    for part in if arguments.keep_going { one_by_one(plan) } else { vec![plan.clone()] } {
+        let report = finish(Tester::new(&part, code, &[], arguments.seed)?);
         if !arguments.keep_going || !report.has_passed() || part.search.events > 0 {
-            print(&report);
+            show(&report);
         }
         reports.push(report);
     }
-    if let Some(failed) = reports.iter().find_map(Report::failure) {
-        save(failed, &input.text, &arguments.out)?;
-        return Ok(1);
-    }
-    Ok(if reports.iter().all(Report::has_passed) { 0 } else { 3 })
+    Ok(reports)
 }
 
 impl Arguments {
@@ -121,9 +194,16 @@ fn printable(text: &str) -> String {
     text.replace(char::is_control, " ")
 }
 
-fn save(failed: &Failed, source: &str, out: &Path) -> Result<(), Failure> {
-    let text = format!("{}code\n{source}", failed.scenario);
-    fs::write(out, text).map_err(|error| Failure::of_path(out, error))?;
+/// Saves the first failure, if there is one, and returns the exit code.
+fn conclude(
+    reports: &[Report],
+    out: &Path,
+    scenario_of: impl FnOnce(&Failed) -> Result<String, Failure>,
+) -> Result<u8, Failure> {
+    let Some(failed) = reports.iter().find_map(Report::failure) else {
+        return Ok(if reports.iter().all(Report::has_passed) { 0 } else { 3 });
+    };
+    fs::write(out, scenario_of(failed)?).map_err(|error| Failure::of_path(out, error))?;
     say(format!("Saved the failing run. To step through it: quorarium open {}", out.display()));
-    Ok(())
+    Ok(1)
 }

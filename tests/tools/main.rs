@@ -12,5 +12,6 @@ mod cli;
 mod deprecated;
 mod input;
 mod own_node;
+mod own_process;
 mod practice;
 mod stills;

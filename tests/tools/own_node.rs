@@ -49,3 +49,9 @@ fn an_error_message_cannot_write_on_the_terminal() {
     let ((code, text, _), _) = test("escape", &source, &[]);
     assert!(code == Some(1) && text.contains("gone") && !text.contains('\x1b'), "{text:?}");
 }
+
+#[test]
+fn a_slow_built_in_function_cannot_hang_the_tests() {
+    let ((code, text, _), _) = test("slow", &format!("Array(2**32-1).join('');\n{RAFT}"), &[]);
+    assert!(code == Some(3) && text.starts_with("Not finished:"), "{text}");
+}
