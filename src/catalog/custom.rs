@@ -29,7 +29,7 @@ pub(super) static ENTRIES: [ProtocolEntry; 2] = [
 pub(crate) static INTERPRETER: ProtocolEntry =
     ProtocolEntry::custom("interpreter", "the JavaScript interpreter", "", || {
         Box::pin(async {
-            (download().await?.load_interpreter)().await?;
+            (fetch_runtime().await?.load_interpreter)().await?;
             fetch(custom::ANY).await
         })
     });
@@ -88,10 +88,23 @@ async fn download() -> Result<&'static Runtime, Missing> {
     Ok(&RUNTIME)
 }
 
-async fn fetch(name: &'static str) -> Fetched {
+/// Makes the runtime part of the caller's own download. Write a node uses nearly all of it anyway, and would otherwise
+/// download it twice.
+#[cfg(target_arch = "wasm32")]
+pub(crate) fn include_runtime() {
+    let _ = FETCHED.set(&RUNTIME);
+}
+
+async fn fetch_runtime() -> Result<&'static Runtime, Missing> {
+    if let Some(runtime) = FETCHED.get() {
+        return Ok(runtime);
+    }
     let runtime = download().await?;
-    let _ = FETCHED.set(runtime);
-    (runtime.undeclared)(name).ok_or(Missing)
+    Ok(FETCHED.get_or_init(|| runtime))
+}
+
+async fn fetch(name: &'static str) -> Fetched {
+    (fetch_runtime().await?.undeclared)(name).ok_or(Missing)
 }
 
 /// The runtime, if it is here. The command line always has it, and the npm package never does.

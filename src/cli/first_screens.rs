@@ -55,7 +55,7 @@ impl Screens {
         let first = EXERCISE_LESSONS.iter().take(1).map(|lesson| ("write".to_string(), lesson));
         let all = EXERCISE_LESSONS.iter().map(|lesson| (format!("write/{}", lesson.id), lesson));
         for (address, lesson) in all.chain(first) {
-            let own = ["write", "custom", &lesson.file().replace("./", "")];
+            let own = ["write", &lesson.file().replace("./", "")];
             self.add(&address, "Write a node", &own, interpreter(page).as_slice());
         }
     }

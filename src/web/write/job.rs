@@ -1,5 +1,6 @@
 //! The tests of a learner's code as a worker's job.
 
+use crate::catalog::custom::include_runtime;
 use crate::catalog::find_protocol;
 use crate::custom::{NodeCode, quickjs};
 use crate::exercise::plan::Plan;
@@ -31,6 +32,7 @@ pub enum Progress {
 
 /// Downloads the interpreter and the protocol that runs a learner's code. The error says what is missing.
 pub async fn load_runtime(protocol: &str) -> Result<(), String> {
+    include_runtime();
     quickjs::load().await?;
     let unknown = || tr!("Unknown protocol \"{name}\".", name = protocol);
     load_protocol(find_protocol(protocol).ok_or_else(unknown)?).await
