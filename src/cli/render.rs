@@ -65,7 +65,8 @@ impl From<Colours> for Theme {
     }
 }
 
-/// Renders the still. A failing scenario produces no picture, and exits with the same code as `run`.
+/// Renders the still. A failing scenario produces no picture, and exits with the same code as `run`, unless its nodes are
+/// your own.
 pub fn render(arguments: &Arguments, limits: Limits) -> Result<Vec<u8>, Failure> {
     match (arguments.format, arguments.scale) {
         (Format::Png, _) if io::stdout().is_terminal() => Err(Failure::invalid(
@@ -90,7 +91,7 @@ fn still(arguments: &Arguments, limits: Limits) -> Result<String, Failure> {
         Ok(it) if it.is_experiment() => return of_experiment(arguments, &input),
         _ => {}
     }
-    let (mut session, name) = (run::end_of(&input, limits)?, &input.name);
+    let (mut session, name) = (run::end_to_draw(&input, limits)?, &input.name);
     if let Some(step) = arguments.at {
         let last = session.last_step();
         if step > last {

@@ -1,7 +1,7 @@
 //! `quorarium run`: runs scenarios and checks their expectations.
 
 use super::input::{Input, Limits};
-use super::output::{is_closed, say, write};
+use super::output::{is_closed, say, warn, write};
 use super::{Failure, exit_code, fleet};
 use quorarium::session::Session;
 use quorarium::session::json::{self, Step};
@@ -56,6 +56,15 @@ fn stream(input: &Input, limits: Limits) -> Result<(), Failure> {
 /// The session at the end of a scenario that runs without an error.
 pub fn end_of(input: &Input, limits: Limits) -> Result<Session, Failure> {
     succeeded(input, runner::play(&input.text, limits.max_events, None))
+}
+
+/// The same, for a picture. A run of your own code is usually saved because it fails, so that failure is only a warning.
+pub fn end_to_draw(input: &Input, limits: Limits) -> Result<Session, Failure> {
+    let mut played = runner::play(&input.text, limits.max_events, None);
+    if played.code() == 1 && played.session.as_ref().is_some_and(|it| it.world().has_code()) {
+        warn(input.failure(1, &std::mem::take(&mut played.errors)).message);
+    }
+    succeeded(input, played)
 }
 
 fn succeeded(input: &Input, played: Played) -> Result<Session, Failure> {

@@ -13,6 +13,8 @@ use quorarium::lesson::Lesson;
 use quorarium::link::{LINK_MAX, TEXT_MAX};
 use quorarium::reference;
 use quorarium::scenario::parse::parse;
+use quorarium::scenario::section::{self, SectionKind};
+use quorarium::session::Session;
 use std::path::{Path, PathBuf};
 use std::sync::{PoisonError, RwLock};
 use std::thread;
@@ -119,6 +121,9 @@ pub fn open(Open { file, no_browser, server }: &Open, limits: Limits) -> Result<
     let problem = |why: &str| Failure::invalid(format!("{}: {why}", input.name));
     if scenario.protocols().is_empty() {
         return Err(problem("the scenario has no cluster: add a line such as `cluster raft 3`"));
+    }
+    if section::kind(&input.text) == Some(SectionKind::Recording) {
+        Session::open(&scenario).map_err(|error| input.failure(2, &[error]))?;
     }
     let (link, hosted) = (reference::address(&input.text), format!("{OWN}/opened.scenario"));
     // A link that holds the scenario still works after this program has stopped, wherever the web app is hosted.
