@@ -15,6 +15,7 @@ pub mod explained;
 pub(crate) mod explorer;
 pub mod input;
 pub mod playback;
+mod recording;
 pub mod run;
 pub mod sharing;
 #[cfg(any(target_arch = "wasm32", test))]

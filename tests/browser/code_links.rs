@@ -1,4 +1,4 @@
-//! Links to scenarios whose nodes run code of their own.
+//! Links to scenarios whose nodes run code of their own, or answer from a recording.
 
 use crate::harness::Browser;
 use quorarium::reference;
@@ -20,6 +20,27 @@ fn code_in_a_link_runs_after_a_click_and_reaches_the_native_state() {
         page.press_button("Run this code").await?;
         page.settle().await?;
         assert_eq!(page.fingerprint().await?, native);
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_recording_opens_without_the_interpreter_and_can_be_stepped_through() {
+    let Some(browser) = Browser::open() else { return };
+    let text = include_str!("../data/frozen/recording-format1.scenario");
+    let native = open_scenario(text).unwrap().session;
+    browser.run(async |page| {
+        page.open(&reference::address(text)).await?;
+        page.sees(".dock", "This recording is read-only").await?;
+        page.keys(",,").await?;
+        assert_eq!(page.step().await?, native.last_step() - 2);
+        page.keys("...").await?;
+        page.sees(".refusal", "The recording ends here.").await?;
+        assert_eq!(page.fingerprint().await?, format!("{:016x}", native.fingerprint()));
+        page.press(".dock .steps").await?;
+        page.sees(".panel", "Note: ").await?;
+        assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
+        assert!(page.requests().await?.iter().all(|file| !file.contains("quickjs")));
         page.assert_no_console_errors().await
     });
 }

@@ -2,6 +2,7 @@
 
 mod answers;
 mod quickjs;
+mod recordings;
 mod scenarios;
 mod search;
 mod viewstamped;

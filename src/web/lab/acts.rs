@@ -1,14 +1,18 @@
 //! Draws the suggested actions as a row of buttons.
 
+use super::recording::READ_ONLY;
 use super::state::LabState;
 use super::suggestions::{Kind, Suggestion, suggestions};
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::web::action::Sheet;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
-/// The row of buttons.
+/// The row of buttons, or the reason why there are none.
 pub fn acts(state: &LabState) -> Html {
+    if state.is_recording() {
+        return html! { <p class="acts-now read-only">{ lookup(READ_ONLY) }</p> };
+    }
     let is_open = state.view_options.sheet == Some(Sheet::Partition);
     let button = |Suggestion { kind, label, action }| {
         let (class, data) = look(kind);

@@ -4,12 +4,13 @@ use super::console::Console;
 use super::explorer::Explorer;
 use super::input;
 use super::playback::Playback;
+use super::recording::READ_ONLY;
 use super::run::LabRun;
 use super::sharing::Sharing;
 use super::story::Story;
 use super::view_options::{Panel, Spacing, ViewOptions};
 use crate::catalog::{custom, is_custom};
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
 use crate::protocol::time::Micros;
@@ -151,8 +152,10 @@ impl LabState {
         if self.playback.end_replay(&mut self.run) && action == UiAction::StepBy(1) {
             return;
         }
-        if let Some(action) = input::resolve(self, action) {
-            self.apply_resolved(action);
+        let Some(action) = input::resolve(self, action) else { return };
+        match self.refusal_by_recording(&action) {
+            Some(reason) => self.refusal = reason.to_string(),
+            None => self.apply_resolved(action),
         }
     }
 
@@ -300,7 +303,10 @@ impl LabState {
                 }
             }
             Err(refusal) => {
-                self.refusal = refusal.message;
+                self.refusal = match run.session().is_recording() {
+                    true => lookup(READ_ONLY).to_string(),
+                    false => refusal.message,
+                };
                 if let Some(name) = detour {
                     run.drop_detour(&name);
                 }
@@ -367,6 +373,9 @@ impl LabState {
         self.console.forget_run();
         self.explorer.is_stale = true;
         self.view_options.is_exploring &= !self.run.session().world().has_code();
+        if self.is_recording() {
+            self.view_options.story = None;
+        }
         self.sharing = self.sharing.of_another_history();
         old
     }

@@ -48,7 +48,7 @@ pub fn timeline(
                         <span class="no">{ told }</span>{ says }
                     }
                 </p>
-                if step < last_step && !state.playback.is_playing {
+                if step < last_step && !state.playback.is_playing && !state.is_recording() {
                     <p class="hint" hidden={state.playback.is_replaying()}>{ tr!("Any action at this earlier step starts a new branch. The current branch is kept.") }</p>
                 }
             </div>

@@ -37,12 +37,14 @@ pub fn toolbar(state: &LabState) -> Toolbar {
                     }
                 </h1>
                 { branch(state) }
-                if state.run.session().world().has_code() {
-                    { labeled("btn named", icon::PEN, tr!("Code"), "sheet code") }
-                } else {
-                    { labeled("btn named", icon::BOLT, tr!("Scenarios"), "sheet presets") }
+                if !state.is_recording() {
+                    if state.run.session().world().has_code() {
+                        { labeled("btn named", icon::PEN, tr!("Code"), "sheet code") }
+                    } else {
+                        { labeled("btn named", icon::BOLT, tr!("Scenarios"), "sheet presets") }
+                    }
+                    { labeled("btn named", icon::SLIDERS, tr!("Settings"), "sheet settings") }
                 }
-                { labeled("btn named", icon::SLIDERS, tr!("Settings"), "sheet settings") }
                 { warning(&state.run.shown.scene) }
                 <button type="button" class="btn quiet overflow" aria-haspopup="dialog" data-do="sheet more">
                     { tr!("More") }{ icon(icon::MORE) }
@@ -50,7 +52,12 @@ pub fn toolbar(state: &LabState) -> Toolbar {
             </>
         },
         center: tabs(state.view_options.view),
-        tools: html! { <>{ labeled("btn quiet unnamed", icon::RESET, tr!("Reset and start a new run"), "reset") }{ side_panel_buttons(state) }</> },
+        tools: html! {
+            if !state.is_recording() {
+                { labeled("btn quiet unnamed", icon::RESET, tr!("Reset and start a new run"), "reset") }
+                { side_panel_buttons(state) }
+            }
+        },
         can_present: true,
     }
 }

@@ -33,7 +33,10 @@ pub fn target_panel(state: &LabState) -> Html {
     let place = options.inspected_node;
     let menu = options.selected.and_then(|target| menu(state, target));
     let menu = menu.or_else(|| Some(of_node(state, place, scene.nodes.get(place)?)));
-    let Some(menu) = menu else { return Html::default() };
+    let Some(mut menu) = menu else { return Html::default() };
+    if state.is_recording() {
+        menu.acts.clear();
+    }
     html! {
         <section class="target" aria-label={tr!("Actions")}>
             <h2 class="what">{ menu.head }</h2>
@@ -133,11 +136,13 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
                         }) }
                     </ol>
                 }
-                <label class="rate">
-                    <span>{ tr!("Clock speed") }</span><output class="mono">{ format!("{rate}×") }</output>
-                    <input type="range" min="0.1" max="3" step="0.1" value={rate.to_string()}
-                        data-do={format!("do set clock {name} {{}}")} />
-                </label>
+                if !state.is_recording() {
+                    <label class="rate">
+                        <span>{ tr!("Clock speed") }</span><output class="mono">{ format!("{rate}×") }</output>
+                        <input type="range" min="0.1" max="3" step="0.1" value={rate.to_string()}
+                            data-do={format!("do set clock {name} {{}}")} />
+                    </label>
+                }
                 { memo(variables) }
                 <button type="button" class="btn quiet" data-do={format!("only {}", Target::Node(place))}>
                     { tr!("Show steps for {name}", name) }{ icon(icon::ONWARD) }

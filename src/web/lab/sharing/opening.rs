@@ -6,7 +6,7 @@ use crate::language::tr;
 use crate::link::{Link, Source, TEXT_MAX, quotable};
 use crate::presets;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
-use crate::scenario::section;
+use crate::scenario::section::{self, SectionKind};
 use crate::session::{Session, Written, open};
 use crate::web::crash::{self, Notes};
 
@@ -95,7 +95,7 @@ impl LabState {
     }
 
     /// Opens a scenario at the link's position and shows any problems in the notice. If the scenario cannot be opened, the
-    /// current run is kept. A local file with errors goes into the editor instead.
+    /// current run is kept. A local file with errors goes into the editor instead, unless it is a recording.
     pub fn open_text(&mut self, text: &ScenarioText, link: &Link, mut problems: Vec<String>) {
         self.sharing.is_opening = false;
         let words = text.words();
@@ -120,6 +120,7 @@ impl LabState {
         };
         if let ScenarioText::File(name, _) = text
             && !opened.as_ref().is_ok_and(can_run)
+            && section::kind(words) != Some(SectionKind::Recording)
         {
             return self.edit_bad_file(name, words);
         }
@@ -128,7 +129,7 @@ impl LabState {
             Err(problem) => {
                 let what = match text {
                     ScenarioText::Given(_) => tr!("Couldn't open this scenario: ").to_string(),
-                    ScenarioText::Hosted(name, _) => {
+                    ScenarioText::Hosted(name, _) | ScenarioText::File(name, _) => {
                         tr!("Couldn't open \"{name}\": ", name = quotable(name))
                     }
                     _ => tr!("Couldn't open the scenario in this link: ").to_string(),

@@ -23,8 +23,10 @@ pub fn switcher(state: &LabState) -> Html {
     let can_grow = views.any(|view| view.members.is_some());
     html! {
         <>
-            { size_and_seed(state) }
-            <p class="dim">{ tr!("Changing these settings starts a new run.") }</p>
+            if !state.is_recording() {
+                { size_and_seed(state) }
+                <p class="dim">{ tr!("Changing these settings starts a new run.") }</p>
+            }
             if can_grow { <p class="dim">{ tr!("To add a node to the running cluster, click the leader.") }</p> }
             if !state.run.session().world().has_code() {
                 <p>
