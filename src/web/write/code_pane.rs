@@ -91,8 +91,8 @@ impl Desk {
                 }
                 <span class="grow" />
                 if self.guests.is_empty() { { button("btn quiet resets", Command::Reset, tr!("Reset code")) } }
-                <button type="button" class="btn" data-do={Command::Run}>{ icon(icon::PLAY) }{ tr!("Run") }</button>
-                <button type="button" class="btn pri" aria-keyshortcuts="Control+Enter" data-do={Command::Test}>
+                <button type="button" class="btn" title={tr!("Watch your code in the lab")} data-do={Command::Run}>{ icon(icon::PLAY) }{ tr!("Run") }</button>
+                <button type="button" class="btn pri" title={tr!("Look for a run in which your code fails")} aria-keyshortcuts="Control+Enter" data-do={Command::Test}>
                     { tr!("Test") }<kbd aria-hidden="true">{ "Ctrl+Enter" }</kbd>
                 </button>
             </div>

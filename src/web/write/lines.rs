@@ -24,6 +24,18 @@ pub fn focus(ran: &Ran) -> Option<(u32, u32)> {
     Some((*lines.iter().min()?, *lines.iter().max()?))
 }
 
+/// The first and the last line of the top-level function that contains a line, judging by the indentation.
+pub fn function_around(source: &str, line: u32) -> Option<(u32, u32)> {
+    let outer = || {
+        (1..)
+            .zip(source.lines())
+            .filter(|(_, text)| text.starts_with(|it: char| !it.is_whitespace()))
+    };
+    let (first, opening) = outer().take_while(|(number, _)| *number <= line).last()?;
+    let (last, closing) = outer().find(|(number, _)| *number > line)?;
+    (opening.ends_with('{') && closing.starts_with('}')).then_some((first, last))
+}
+
 /// Every line that was on the stack when `node` was called, in order.
 pub fn called(ran: &Ran) -> Vec<u32> {
     let mut lines: Vec<u32> = ran.calls.iter().flat_map(|call| call.lines.clone()).collect();

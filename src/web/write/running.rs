@@ -39,6 +39,8 @@ pub struct Runs {
     /// The error that stopped a node in the current step.
     pub fault: Annotated<Problem>,
     pub reveal: Option<GoTo>,
+    /// True if the next marks must not scroll the editor, because the learner did not ask for this run.
+    pub keeps_editor_still: bool,
     marked: Option<Position>,
     requests: u32,
 }
@@ -102,7 +104,7 @@ impl Runs {
                 if step == 0 {
                     ran.fault = fault_of(session.world()).and_then(|fault| fault.line);
                 }
-                (step_marks(&ran, step), lines::focus(&ran).map(|(first, _)| first))
+                (step_marks(&ran, step, &opened.code), lines::focus(&ran).map(|(first, _)| first))
             }
         };
         let is_marked =
@@ -111,7 +113,8 @@ impl Runs {
         let text = AttrValue::from(opened.code.clone());
         self.fault = Annotated { text: text.clone(), items: fault.iter().map(problem).collect() };
         self.marks = Annotated { text, items };
-        self.reveal = line.map(|line| self.request(line)).or(self.reveal);
+        let is_still = std::mem::take(&mut self.keeps_editor_still);
+        self.reveal = line.filter(|_| !is_still).map(|line| self.request(line)).or(self.reveal);
     }
 }
 
@@ -133,12 +136,20 @@ fn call_marks(lines: &[u32], labeled: Option<u32>, label: &str) -> Vec<Mark> {
     lines.iter().map(mark).collect()
 }
 
-fn step_marks(ran: &Ran, step: u64) -> Vec<Mark> {
+fn step_marks(ran: &Ran, step: u64, source: &str) -> Vec<Mark> {
     let (label, called) = (tr!("Ran in step {step}", step), lines::called(ran));
     let mut marks = call_marks(&called, lines::focus(ran).map(|(first, _)| first), &label);
     marks.extend(ran.handler.map(|(first, last)| {
         let label = if called.is_empty() { label } else { String::new() };
         Mark { first, last, kind: MarkKind::Handler, label }
+    }));
+    // The conditions that decided the step call nothing, so the whole function around the calls is marked faintly.
+    let around = lines::focus(ran).and_then(|(first, _)| lines::function_around(source, first));
+    marks.extend(around.filter(|it| Some(*it) != ran.handler).map(|(first, last)| Mark {
+        first,
+        last,
+        kind: MarkKind::Handler,
+        label: String::new(),
     }));
     marks.extend(ran.fault.map(|line| {
         let label = tr!("Error in step {step}", step);
@@ -260,7 +271,9 @@ impl Desk {
         };
         let Some(ending) = self.open(state, &code, &schedule) else { return };
         self.runs.outcome = match ending {
-            Ending::Passed | Ending::Impossible(_) if self.has_code_passed() => {
+            Ending::Passed | Ending::Impossible(_)
+                if self.has_code_passed() || self.testing.is_running() =>
+            {
                 tr!("This is the same schedule on the new code, as far as it still applies.")
                     .to_string()
             }

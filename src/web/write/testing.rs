@@ -113,7 +113,13 @@ impl Desk {
     }
 
     pub fn hear_tests(&mut self, state: &mut LabState, number: u32, progress: Option<Progress>) {
-        if !self.testing.hear(number, progress) {
+        let is_last = self.testing.hear(number, progress);
+        // The lab must not go on showing a violation that has been fixed.
+        if self.has_passed_first_layer() && self.failure().is_none() && self.is_lab_outdated() {
+            self.replay(state);
+            self.runs.keeps_editor_still = true;
+        }
+        if !is_last {
             return;
         }
         if let Some((_, failed)) = self.failure() {
@@ -126,10 +132,6 @@ impl Desk {
             self.show_failure(state);
         } else if let Some(solution) = self.solution() {
             self.draft.pass();
-            // The lab must not go on showing a violation that has been fixed.
-            if self.has_code_passed() && self.is_lab_outdated() {
-                self.replay(state);
-            }
             self.screen.scroll = Some(".passed");
             let (lesson, part) = (&self.lesson.id, self.place.part);
             post(&parent::Event::Checkpoint { lesson, part: part + 1 });
@@ -144,6 +146,14 @@ impl Desk {
     /// True if the code in the editor is the code that has passed.
     pub fn has_code_passed(&self) -> bool {
         self.testing.results.as_ref().is_some_and(|it| it.has_passed() && it.source == self.code())
+    }
+
+    /// True if the code in the editor has passed the first layer, which replays the runs that failed before.
+    fn has_passed_first_layer(&self) -> bool {
+        let results = self.testing.results.as_ref().filter(|it| it.source == self.code());
+        results
+            .and_then(|it| it.report.layers.first())
+            .is_some_and(|it| it.verdict == Verdict::Passed)
     }
 
     /// The failure that the results show, and the code that it happened with.

@@ -217,3 +217,12 @@ fn a_stop_is_no_pass_and_a_longer_search_adds_to_one() {
     results.stop("stopped");
     assert!(results.report.has_passed());
 }
+
+#[test]
+fn the_function_around_a_line_is_found_by_its_indentation() {
+    let source =
+        "const a = 1;\nfunction f() {\n  if (a) {\n\n    g();\n  }\n}\nconst g = () => a;\n";
+    assert_eq!(super::lines::function_around(source, 5), Some((2, 7)));
+    assert_eq!(super::lines::function_around(source, 1), None);
+    assert_eq!(super::lines::function_around(source, 8), None);
+}
