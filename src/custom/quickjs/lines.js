@@ -3,7 +3,7 @@
 // QuickJS records a position only for calls and a few other operations, and its versions differ in which. So a failed step is run
 // again on a copy of the source that has extra calls on the same lines. Regular expressions are enough to insert them, because
 // that run decides nothing but a line number, and is ignored unless it fails in the same way.
-/* exported linesOf, currentLines, withPositions, withLoopCounters, loopCounter, lineOfName, lineOfKey */
+/* exported linesOf, currentLines, linesOfCall, withPositions, withLoopCounters, loopCounter, lineOfName, lineOfKey */
 
 /**
  * The learner's lines in a stack trace, innermost first. QuickJS calls evaluated text `<input>`.
@@ -14,6 +14,19 @@ function linesOf(stack) {
 }
 
 const currentLines = () => linesOf(new Error().stack);
+
+/**
+ * The current lines during a call of one of `node`'s methods. If the arguments span several lines, QuickJS names one of those,
+ * so this goes back to the line on which the call begins.
+ * @type {(source: string, method: string) => number[]}
+ */
+function linesOfCall(source, method) {
+  const [line, ...callers] = currentLines();
+  if (!line) return [];
+  const call = new RegExp(`\\b(${method === "note" ? "note|log" : method})\\s*\\(`);
+  const above = source.split("\n").slice(0, line).reverse().slice(0, 20);
+  return [line - Math.max(0, above.findIndex(text => call.test(text))), ...callers];
+}
 
 /**
  * Copies of a source with a call that does nothing before each declaration and most expressions. The first copy also marks the

@@ -1,5 +1,5 @@
 // Part of the harness, which runs inside QuickJS. It defines the methods of `node`, which record the effects of a step.
-/* global isPlain, findProblem, kindOf, show, stringify, isArray, OBJECT, currentLines */
+/* global isPlain, findProblem, kindOf, show, stringify, isArray, OBJECT, currentLines, linesOfCall, source */
 /* exported NODE, note, fail, beginStep, effects, firstFault */
 
 /** Rust enforces the real limit on effects. This one only stops a loop of calls before it uses up the memory. */
@@ -32,7 +32,7 @@ const fail = (message, line = currentLines()[0]) => {
 /** @param {string} fields */
 function record(fields) {
   if (++calls > CALLS_MAX) fail("This step has more than 100 effects, which is the limit. Check for an endless loop.");
-  const lines = isTracing ? `,"lines":[${currentLines()}]` : "";
+  const lines = isTracing ? `,"lines":[${linesOfCall(source, fields.split('"')[1])}]` : "";
   effects += `${calls > 1 ? "," : ""}{"do":${fields}${lines}}`;
 }
 
