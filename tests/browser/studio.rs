@@ -2,6 +2,7 @@
 
 use quorarium::catalog::entries;
 use quorarium::compare::COMPARISONS;
+use quorarium::exercise::catalog::EXERCISE_LESSONS;
 use quorarium::experiment::EXPERIMENTS;
 use quorarium::presets;
 use quorarium::session::fleet;
@@ -118,6 +119,7 @@ fn each_kind_lists_its_own_content_and_options() {
         ("multi-raft", Some(fleet::presets::PRESETS.len()), vec![time, view, timeline]),
         ("speed", Some(EXPERIMENTS.len()), vec![]),
         ("practice", Some(quorarium::practice::families().count()), vec![]),
+        ("write", Some(EXERCISE_LESSONS.iter().map(|it| it.parts.len()).sum()), vec![]),
         ("find/adversary", Some(1), vec![step, timeline]),
         ("find", None, vec![step, view, timeline]),
         ("compare", Some(COMPARISONS.len()), vec![time, view, timeline]),
