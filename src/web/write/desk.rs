@@ -144,6 +144,10 @@ impl Desk {
         if menu == Some(Menu::Files) {
             self.screen.focus = Some(".file-menu>.btn");
         }
+        // These replace the learner's own code, which must not happen out of sight.
+        if matches!(command, Command::Reset | Command::UseStarter | Command::RestorePrevious) {
+            self.show(None);
+        }
         match command {
             Command::Wake => {}
             Command::Start => self.start(state),

@@ -108,13 +108,23 @@ pub struct Draft {
     /// What the storage held when it was last read or written.
     stored: String,
     pub unsaved: Option<Unsaved>,
+    /// The code that last came from a link or a file. Until it is edited, it must not displace the learner's previous code.
+    imported: Option<Rc<str>>,
 }
 
 impl Draft {
     pub fn open(storage: Rc<dyn Storage>, place: &Place, start: Rc<str>) -> Draft {
         let key = key(place);
         let stored = storage.read(&key);
-        Draft { record: Record::parse(&stored), storage, key, start, stored, unsaved: None }
+        Draft {
+            record: Record::parse(&stored),
+            storage,
+            key,
+            start,
+            stored,
+            unsaved: None,
+            imported: None,
+        }
     }
 
     pub fn text(&self) -> &Rc<str> {
@@ -133,6 +143,9 @@ impl Draft {
     pub fn replace(&mut self, text: Rc<str>, ours: &[&str]) {
         let old = self.text().clone();
         let is_own = old != text && old != self.start && !ours.contains(&&*old);
+        let is_own =
+            is_own && (self.imported.as_ref() != Some(&old) || self.record.previous.is_empty());
+        self.imported = Some(text.clone()).filter(|text| **text != self.record.previous);
         self.change(|record| {
             record.code = Some(text);
             if is_own {

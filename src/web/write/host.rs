@@ -64,11 +64,8 @@ fn listeners(mail: &Mail) -> [EventListener; 3] {
                 mail.command(Command::Test);
             }
         }),
-        // The editor inserts what is dropped on it.
         on("drop", |mail, event| {
-            if !event.default_prevented() {
-                dom_events::dropped(event).into_iter().for_each(|file| open_file(mail, file));
-            }
+            dom_events::dropped(event).into_iter().for_each(|file| open_file(mail, file));
         }),
     ]
 }

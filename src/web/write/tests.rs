@@ -75,6 +75,20 @@ fn replaced_code_survives_a_reload_and_further_replacements() {
 }
 
 #[test]
+fn imported_code_does_not_displace_the_previous_code() {
+    let mut draft = open(&Rc::default());
+    draft.edit("mine".into());
+    for text in ["from a link", "from a file", "starter"] {
+        draft.replace(text.into(), &[]);
+        assert_eq!(draft.record().previous, "mine");
+    }
+    draft.replace("mine".into(), &[]);
+    draft.edit("mine, edited".into());
+    draft.replace("from a link".into(), &[]);
+    assert_eq!(draft.record().previous, "mine, edited");
+}
+
+#[test]
 fn an_empty_editor_is_not_taken_for_the_starter() {
     let storage = Rc::default();
     open(&storage).edit("".into());
