@@ -29,7 +29,7 @@ interface ClusterNode {
   note(text: string): void;
 }
 
-/** Runs at the start and after every crash. `saved` is the last value that was saved, or null. */
+/** Runs at the start and after every crash, which erases the state and the state machine. `saved` is the last value that was saved, or null. */
 type Start = (node: ClusterNode, saved: any) => void;
 /** Runs when a timer fires. */
 type OnTimer = (node: ClusterNode, timer: string) => void;
