@@ -134,6 +134,10 @@ fn test(
         }
         reports.push(report);
     }
+    if arguments.keep_going {
+        let passed = reports.iter().filter(|report| report.has_passed()).count();
+        say(format!("Passed {passed} of {} tests.", reports.len()));
+    }
     Ok(reports)
 }
 
