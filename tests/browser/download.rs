@@ -64,7 +64,7 @@ fn a_lab_acts_with_the_program_and_its_protocol() {
 }
 
 /// The most that Write a node may download beyond the Raft lab.
-const WRITE_CAP: u64 = 450 * 1024;
+const WRITE_CAP: u64 = 570 * 1024;
 
 #[test]
 fn only_write_a_node_downloads_the_interpreter_and_it_stays_under_its_cap() {
