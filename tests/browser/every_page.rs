@@ -65,7 +65,7 @@ const PAGES: [Row; 9] = [
     Row {
         address: "#/write/fix-raft/3?k=3",
         figure: ".stage .node",
-        words: "candidate",
+        words: "votedFor",
         plays: true,
     },
 ];

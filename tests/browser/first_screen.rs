@@ -53,7 +53,7 @@ const IS_READY: &str = "!document.querySelector('#boot-status, #app [aria-busy=t
 const RECORD_FETCHES: &str = "{
     const { fetch } = window;
     window.fetched = [];
-    window.fetch = address => (fetched.push(String(address)), fetch(address));
+    window.fetch = address => (fetched.push(new URL(address, location).href), fetch(address));
 }";
 
 /// Addresses of every kind, each with the title of its loading screen.

@@ -62,12 +62,14 @@ fn an_exercise_is_solved_by_keyboard_alone_and_its_solution_is_graded() {
         assert_eq!(page.accessibility_violations().await?, [""; 0]);
         assert_eq!(page.test_code().await?, "failed");
 
-        // Step 4 counts a vote from an earlier term, on the line above the one that makes A the leader.
+        // Step 4 counts a vote from an earlier term, and its line makes A the leader. The check belongs above the vote's
+        // line, which may be wrapped.
         page.keys(",,,").await?;
         page.sees(".step-list .now", "becomes leader").await?;
         page.tab_to_label("Line").await?;
         page.keys(Key::Enter + "").await?;
-        page.keys(Key::Up + Key::Home + "if (reply.term !== s.currentTerm) return; ").await?;
+        page.keys(Key::Up + Key::Up + Key::Up + Key::End).await?;
+        page.keys(" if (reply.term !== s.currentTerm) return;").await?;
         page.sees(".history .strip", "older code").await?;
         assert_eq!(page.test_code().await?, "passed");
         page.sees(".passed", "A candidate needs votes").await?;
