@@ -37,12 +37,15 @@ pub(crate) static INTERPRETER: ProtocolEntry =
 /// The protocol that a piece of code declares, and that code for a setup.
 pub(crate) type Compiled = (&'static dyn AnyProtocol, SharedCode);
 
+/// A compiled recording, and the place where it reports a question that it has no answer for.
+type Replayed = (Compiled, Unanswered);
+
 /// The entry points of the download.
 pub(crate) struct Runtime {
     /// Compiles a source for the protocol with this name.
     pub compile: fn(source: &str, name: &str) -> Result<Compiled, Fault>,
     /// Does the same for the text of a recording.
-    pub replay: fn(text: &str, name: &str) -> Result<(Compiled, Unanswered), Fault>,
+    pub replay: fn(text: &str, name: &str) -> Result<Replayed, Fault>,
     /// The code of a new lab, whose nodes start and then do nothing.
     pub skeleton: &'static str,
     undeclared: fn(name: &str) -> Option<&'static dyn AnyProtocol>,
