@@ -149,6 +149,10 @@ impl Package {
             if ![".html", ".css", ".js"].iter().any(|end| name.ends_with(end)) {
                 continue;
             }
+            // Emscripten's loader has default addresses for its wasm file. They are never used, because the page passes that file in.
+            if name.starts_with("later/quickjs-") {
+                continue;
+            }
             for address in addresses(name, &self.read(name)?) {
                 match file_of(base, name, address) {
                     Some(file) if self.written.contains(&file) => {}
