@@ -112,7 +112,7 @@ impl Node {
         step: &Step,
         traces: bool,
     ) -> Result<Answer, Fault> {
-        let Some(code) = &step.environment.code else {
+        let Some(code) = step.code else {
             return Err(Fault::new("This run has no code for its nodes.", None));
         };
         let answer = code.0.step(&self.question(cause, step, traces))?;

@@ -68,7 +68,7 @@ impl<P: Protocol> NodeBuilder<P> {
             settings.set(option, value).unwrap();
         }
         let environment =
-            Environment { cluster: self.cluster, settings, rules_off: self.rules_off, code: None };
+            Environment { cluster: self.cluster, settings, rules_off: self.rules_off };
         let (mut effects, mut citations) = (Vec::new(), Vec::new());
         let mut out = Outbox::new(
             self.me,

@@ -264,10 +264,8 @@ impl Fleet {
                     ..Persistent::default()
                 };
                 let Options { settings, rules_off, .. } = self.options.clone();
-                self.placements.push((
-                    Environment { cluster, settings, rules_off, code: None },
-                    AnyStable::new(disk),
-                ));
+                self.placements
+                    .push((Environment { cluster, settings, rules_off }, AnyStable::new(disk)));
                 self.placements.len() - 1
             },
         )

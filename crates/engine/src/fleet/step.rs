@@ -181,6 +181,7 @@ impl Fleet {
             time: self.now,
             number: self.counts.steps,
             in_flight: 0,
+            code: None,
             effects: &mut effects,
             citations: &mut citations,
         };

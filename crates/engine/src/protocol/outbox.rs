@@ -2,7 +2,6 @@
 
 use super::clock::Clock;
 use super::cluster::{ClientId, Cluster, NodeId};
-use super::code::SharedCode;
 use super::command::{Command, Operation, Origin, Reply};
 use super::consequence::{LostEntry, Overwrite};
 use super::erased::{AnyMessage, AnyStable};
@@ -114,8 +113,6 @@ pub struct Environment {
     pub settings: Settings,
     /// The rules that are switched off.
     pub rules_off: Vec<&'static Rule>,
-    /// The code that the nodes run, if it is a learner's own.
-    pub code: Option<SharedCode>,
 }
 
 /// The list to which a step adds its effects.

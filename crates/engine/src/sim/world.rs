@@ -181,6 +181,8 @@ pub struct Host {
     /// The status of its process after the last event, or `None` while it is down.
     status: Option<NodeStatus>,
     variables: Tracker,
+    /// The code that the node runs, if it is a learner's own.
+    code: Option<SharedCode>,
 }
 
 /// Counts of messages by kind, in the order of `Message::KINDS` and then `Request` and `Reply`.
@@ -275,14 +277,14 @@ impl World {
         let kinds = protocol.messages().len() + CLIENT_KINDS.len();
         let empty = |node| protocol.empty_disk(node, &cluster);
         let disk = |node: &NodeId| setup.disks.get(node).cloned().unwrap_or_else(|| empty(*node));
-        let hosts = cluster.nodes().map(|node| Host::new(protocol, disk(&node))).collect();
+        let host = |node| Host { code: setup.code.clone(), ..Host::new(protocol, disk(&node)) };
+        let hosts = cluster.nodes().map(host).collect();
         let mut world = World {
             protocol,
             environment: Rc::new(Environment {
                 cluster,
                 settings,
                 rules_off: setup.rules_off.clone(),
-                code: setup.code.clone(),
             }),
             options,
             locals: setup.locals.clone(),
@@ -360,6 +362,7 @@ impl Host {
             queue: VecDeque::new(),
             status: None,
             variables: Tracker::default(),
+            code: None,
         }
     }
 

@@ -3,6 +3,7 @@
 use super::values::{AnyMessage, own};
 use crate::protocol::clock::Clock;
 use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::code::SharedCode;
 use crate::protocol::fact::Citation;
 use crate::protocol::given::GivenState;
 use crate::protocol::inspect::{Inspect, NodeView};
@@ -72,6 +73,8 @@ pub struct Step<'a> {
     pub number: u64,
     /// The number of messages in flight, by which a learner's code is kept from flooding the network.
     pub in_flight: usize,
+    /// The code that the node runs, if it is a learner's own.
+    pub code: Option<&'a SharedCode>,
     /// The node's effects.
     pub effects: &'a mut Vec<Effect>,
     /// The rules that it cites.

@@ -180,7 +180,6 @@ impl Parts {
         let mut parts = Parts {
             world: world.clone(),
             environment: Environment {
-                code: None,
                 cluster: world.cluster().clone(),
                 settings: world.settings().clone(),
                 rules_off: world.rules_off().to_vec(),
@@ -416,6 +415,7 @@ impl Parts {
                 time: Micros::ZERO,
                 number: 0,
                 in_flight: 0,
+                code: None,
                 effects: &mut effects,
                 citations: &mut Vec::new(),
             };

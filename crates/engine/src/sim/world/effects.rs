@@ -17,6 +17,7 @@ impl World {
             time: host.time_at(self.now),
             number: self.steps,
             in_flight: self.in_flight.len(),
+            code: host.code.as_ref(),
             effects: &mut self.scratch.effects,
             citations: &mut self.scratch.citations,
         };
@@ -52,6 +53,7 @@ impl World {
                     time,
                     number: self.steps,
                     in_flight: self.in_flight.len(),
+                    code: host.code.as_ref(),
                     effects: &mut self.scratch.effects,
                     citations: &mut self.scratch.citations,
                 };

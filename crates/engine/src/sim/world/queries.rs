@@ -68,7 +68,7 @@ impl World {
 
     /// True if the nodes run a learner's own code.
     pub fn has_code(&self) -> bool {
-        self.environment.code.is_some()
+        self.hosts.first().is_some_and(|host| host.code.is_some())
     }
 
     /// The time until each of a node's timers fires, by name. A timer that is not running is `none`.
@@ -296,6 +296,7 @@ impl World {
             time: Micros::ZERO,
             number: 0,
             in_flight: 0,
+            code: self.host(node).code.as_ref(),
             effects: &mut effects,
             citations: &mut Vec::new(),
         };
