@@ -113,6 +113,10 @@ async fn embed(page: &Page, row: &Row) -> WebDriverResult<()> {
     let code = page.text(".snippets pre").await?;
     assert!(code.contains(path), "{code}");
     page.find(By::Css(".preview iframe")).await?.enter_frame().await?;
+    if path.starts_with("write/") {
+        // The preview is narrow, so an exercise has its lab on a second tab.
+        page.press_labeled(".panes button", "Lab").await?;
+    }
     page.shows(row, "main").await?;
     assert_eq!(page.count(".top .site").await?, 0, "an embed has no navigation");
     if row.plays {
