@@ -1,6 +1,6 @@
 //! The questions that a program was asked and the answers that it gave, which stand in for its code in a scenario.
 //!
-//! A [`Recorder`] writes them as the section `recording`, and a [`Replayer`] answers from that section without running anything.
+//! A [`Recorder`] writes them as the section `recording`, and a `Replayer` answers from that section without running anything.
 //! `format.rs` describes the text.
 
 mod format;

@@ -1,7 +1,7 @@
 //! The third layer of an exercise's tests: a random search for a run in which the learner's code fails.
 //!
 //! A step of that code costs about forty steps of a built-in protocol, so runs are short and aim at what breaks consensus
-//! ([`untimed`]), and half of them can start from logs that already differ ([`disks`]). A failing run is shrunk, and a few
+//! (`untimed`), and half of them can start from logs that already differ (`disks`). A failing run is shrunk, and a few
 //! more runs then look for a simpler one. All budgets are counted in events, so a search gives the same result on every
 //! machine.
 
