@@ -89,9 +89,9 @@ impl Scene {
         nodes.iter().map(|node| &*self.nodes[node.index()].name).collect::<Vec<_>>().join(" ")
     }
 
-    /// True if the protocol elects a leader.
+    /// True if the protocol is known to elect a leader.
     pub(crate) fn has_leaders(&self) -> bool {
-        self.roles.iter().any(|(glyph, _)| *glyph == Glyph::Hexagon)
+        !self.is_any_protocol && self.roles.iter().any(|(glyph, _)| *glyph == Glyph::Hexagon)
     }
 
     /// The voting groups according to these nodes. In Raft, a node uses the latest configuration in its log, so the node

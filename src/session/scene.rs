@@ -60,6 +60,8 @@ pub struct Scene {
     pub is_fenced: bool,
     /// True if the nodes run a learner's own code.
     pub has_code: bool,
+    /// True if that code may be any protocol, so that nothing is known about its elections or its quorums.
+    pub is_any_protocol: bool,
     /// The current state, in at most eight words.
     pub headline: String,
     /// How fast clients get replies, if there is a load or disk writes take time.
@@ -380,6 +382,7 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
         network_manual: world.network_manual(),
         timers_manual: world.timers_manual(),
         has_code: world.has_code(),
+        is_any_protocol: world.protocol().profile().name == crate::custom::ANY,
         is_fenced: world.cluster().has_programs()
             && world.settings().is_on(&recipe::resource::FENCING),
         headline: fill(says, &claim.facts),

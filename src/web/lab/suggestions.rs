@@ -187,7 +187,7 @@ fn why_no_leader(scene: &Scene) -> &'static str {
     }
 }
 
-/// The nodes that get a Write or Read button: every leader or, in a protocol without leaders, one node on each side. The
+/// The nodes that get a Write or Read button: every leader or, in a protocol that needs no leader, one node on each side. The
 /// selected node gets one too, unless it could only reject a write.
 fn recipients(state: &LabState, is_read: bool) -> NodeSet {
     let scene = &*state.run.shown.scene;
@@ -196,15 +196,15 @@ fn recipients(state: &LabState, is_read: bool) -> NodeSet {
         Some(Target::Node(place)) => running & NodeSet::from(NodeId(place as u8)),
         _ => NodeSet::EMPTY,
     };
+    let leaders = scene.nodes_where(NodeScene::leads);
     if scene.has_leaders() {
-        let leaders = scene.nodes_where(NodeScene::leads);
         return if is_read { leaders | selected } else { leaders };
     }
     let mut sides: Vec<NodeSet> = scene.sides().iter().map(|side| side.nodes).take(2).collect();
     if sides.is_empty() {
         sides.push(running);
     }
-    let one = |side: NodeSet| (side & selected).iter().chain((side & running).iter()).next();
+    let one = |side| [selected, leaders, running].iter().find_map(|it| (*it & side).iter().next());
     sides.into_iter().filter_map(one).collect()
 }
 

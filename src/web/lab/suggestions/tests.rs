@@ -185,3 +185,26 @@ fn play_is_suggested_only_if_it_can_elect_a_leader() {
         assert!(reason.contains(advice), "{faults}: {reason}");
     }
 }
+
+/// A lab whose nodes run code for any protocol, and start with this state.
+#[cfg(not(target_arch = "wasm32"))]
+fn own_protocol(state: &str, lines: &str) -> LabState {
+    let handlers = "function onTimer() {}\nfunction onMessage() {}\nfunction onRequest() {}";
+    let start = format!("function start(node) {{ node.state = {state} }}");
+    lab(&format!("cluster custom 3; {lines}code; const messages = [], timers = []; {start}; {handlers}"))
+}
+
+#[test]
+#[cfg(not(target_arch = "wasm32"))]
+fn a_learners_own_protocol_needs_no_leader_and_no_majority() {
+    let mut without_roles = own_protocol("{}", "");
+    press(&mut without_roles, "Write at A");
+    assert_eq!(without_roles.run.shown.scene.requests, 1);
+
+    let primary = "{ role: node.id === 'C' ? 'primary' : 'backup' }";
+    let split = own_protocol(primary, "partition A | B C; ");
+    let writes = labels(&split).into_iter().filter(|it| it.starts_with("Write"));
+    assert_eq!(writes.collect::<Vec<_>>(), ["Write at A", "Write at C"]);
+    let sides = split.run.shown.scene.sides();
+    assert_eq!(sides.iter().map(|side| side.has_quorum).collect::<Vec<_>>(), [None, None]);
+}
