@@ -34,6 +34,7 @@ pub const KEYS: &[(&str, &str)] = &[
     ("V", msg!("switch between the Cluster, Space-time and Tables views")),
     ("1 … 4", msg!("in a lesson: choose an answer to a question")),
     ("N H R", msg!("in a lesson: go to the next part, show a hint, restart the part")),
+    ("E H Ctrl+Enter", msg!("in Write a node: go to the code, show a hint, run the tests")),
     ("N", msg!("in a lab: add a stop to the story at this step")),
     ("P", msg!("start presenter mode (Esc to exit)")),
     (
