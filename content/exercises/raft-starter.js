@@ -37,7 +37,8 @@ function onRequest(node, command) {
 
 function startElection(node) {
   // Become a candidate in the next term, and vote for yourself.
-  // Count the votes from the start, and reset the election timer.
+  // Start an array of the voters in node.state, with yourself in it.
+  // Reset the election timer.
   // Send { type: "RequestVote", term, candidateId } to every peer.
 }
 

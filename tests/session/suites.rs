@@ -79,6 +79,32 @@ fn a_suite_demands_its_own_part_and_no_later_one() {
 }
 
 #[test]
+fn a_mistake_fails_the_part_in_which_it_is_made() {
+    let [_, (replication, ..), (repair, ..), _] = PARTIAL;
+    for (path, suite, (old, new), property) in [
+        (
+            replication,
+            "replication",
+            ("if (lastIndex > s.log.length) ", ""),
+            "AppendEntries: append only entries",
+        ),
+        (
+            repair,
+            "repair",
+            (r#"if (s.role !== "leader") return;"#, ""),
+            "A leader that has stepped",
+        ),
+    ] {
+        let code = NodeCode::compile(&read(path).replace(old, new)).unwrap();
+        let report = test(&code, &without_search(suite));
+        assert!(
+            report.failure().is_some_and(|it| it.property.starts_with(property)),
+            "{report:#?}"
+        );
+    }
+}
+
+#[test]
 fn the_last_two_solutions_differ_only_in_persistence() {
     let raft = read(RAFT).replace(", ...saved", "").replace(", saved", "");
     let (before, persist) = raft.split_once("function persist").unwrap();
