@@ -155,8 +155,11 @@ impl Runner<'_> {
         if changes_branch {
             self.told = self.session.position();
         }
-        outcome?;
-        self.check_invariants()
+        // If a learner's code has violated an invariant, that explains why the statement failed.
+        if outcome.is_ok() || self.session.world().has_code() {
+            self.check_invariants()?;
+        }
+        outcome
     }
 
     /// A broken invariant fails the run, as long as no rule was off, no disk lost data and the quorums intersect.

@@ -109,6 +109,14 @@ fn mistakes_are_reported_on_the_line_of_the_file() {
 }
 
 #[test]
+fn an_error_in_the_code_is_reported_instead_of_the_wait_that_it_spoils() {
+    let source = include_str!("../../../content/exercises/skeleton.js")
+        .replace("onTimer(node, timer) {}", "onTimer(node, timer) { null.term; }");
+    let found = complaint(&with_code("cluster custom-raft 3\nrun until leader != none", &source));
+    assert!(found.contains("Runs Without Error") && found.contains("TypeError"), "{found}");
+}
+
+#[test]
 fn tell_is_one_step_that_replays_and_conditions_read_later_variables() {
     let lines = "cluster custom A B
         never A.count > 3
