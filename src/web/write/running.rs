@@ -9,6 +9,7 @@ use crate::exercise::script::{self, Ending};
 use crate::language::tr;
 use crate::protocol::code::Fault;
 use crate::render::target::Target;
+use crate::sim::swarm::LINEARIZABILITY;
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::editor::{Annotated, GoTo, Mark, MarkKind, Problem};
@@ -33,7 +34,7 @@ pub struct Runs {
     pub linked: Option<(String, Option<u64>)>,
     /// The failure that the page opened with, and its code.
     pub first_failure: Option<(Rc<str>, Failed)>,
-    /// What a replay has shown.
+    /// What the run has shown, if the lab does not say it.
     pub outcome: String,
     pub marks: Annotated<Mark>,
     /// The error that stopped a node in the current step.
@@ -196,7 +197,16 @@ impl Desk {
         let (code, last_step) =
             (code.source().unwrap_or_default().into(), played.session.last_step());
         self.runs.opened = Some(Opened { code, schedule: schedule.to_string(), last_step });
-        self.runs.outcome.clear();
+        // The lab announces a violated invariant itself, but does not check the clients' history.
+        self.runs.outcome = match &played.ending {
+            Ending::Violated(failed) if failed.property == LINEARIZABILITY => {
+                tr!(
+                    "This run is not linearizable: {why}.",
+                    why = failed.sentence.trim_end_matches('.')
+                )
+            }
+            _ => String::new(),
+        };
         self.runs.reveal_again();
         state.replace(played.session);
         (state.playback.narration, state.view_options.panel) = (state.run.sentence(), None);

@@ -191,7 +191,9 @@ fn play_is_suggested_only_if_it_can_elect_a_leader() {
 fn own_protocol(state: &str, lines: &str) -> LabState {
     let handlers = "function onTimer() {}\nfunction onMessage() {}\nfunction onRequest() {}";
     let start = format!("function start(node) {{ node.state = {state} }}");
-    lab(&format!("cluster custom 3; {lines}code; const messages = [], timers = []; {start}; {handlers}"))
+    lab(&format!(
+        "cluster custom 3; {lines}code; const messages = [], timers = []; {start}; {handlers}"
+    ))
 }
 
 #[test]
