@@ -46,6 +46,7 @@ pub struct Screen {
     /// True if a narrow window shows the lab instead of the code.
     pub shows_lab: bool,
     pub menu: Option<Menu>,
+    pub is_task_expanded: bool,
     pub hints: usize,
     /// The index of the guest that the editor shows, or `None` for the learner's own code.
     pub guest: Option<usize>,
@@ -166,6 +167,7 @@ impl Desk {
             Command::ShowFailure => self.show_failure(state),
             Command::Lines(step) => self.show_lines(state, step),
             Command::GoToProblem => self.go_to(self.problem().map_or(1, |it| it.line)),
+            Command::ExpandTask => self.screen.is_task_expanded ^= true,
             Command::Hint => {
                 self.screen.hints = (self.screen.hints + 1).min(self.exercise.hints.len());
                 self.screen.scroll = Some(".assignment .offer");

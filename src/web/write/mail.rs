@@ -25,6 +25,8 @@ commands! {
         /// Moves the cursor to the error that keeps the code from running.
         GoToProblem = "problem",
         GoToCode = "editor",
+        /// Gives the task's description more room, or takes it back.
+        ExpandTask = "task",
         Hint = "hint",
         ShowSolution = "solution",
         ShowOwn = "own",

@@ -62,9 +62,16 @@ impl Desk {
         let hint = |(number, hint): (usize, &Text)| {
             html! { <p class="clue"><b>{ tr!("Hint {number}:", number) }</b>{ " " }{ self.text(hint) }</p> }
         };
+        let is_long = description.clone().count() + self.screen.hints > 1;
+        let is_expanded = self.screen.is_task_expanded;
         html! {
-            <section class="assignment" aria-label={tr!("Task")}>
+            <section class={classes!("assignment", is_expanded.then_some("expanded"))} aria-label={tr!("Task")}>
                 { self.position() }
+                if is_long {
+                    <button type="button" class="as-link expands" data-do={Command::ExpandTask}>
+                        { if is_expanded { tr!("Show less") } else { tr!("Show more") } }
+                    </button>
+                }
                 <h1>{ authored(&self.lesson.lang, self.title().into()) }</h1>
                 <div class="statement" tabindex="0" role="group" aria-label={tr!("Description")}>
                     { for description }

@@ -100,7 +100,7 @@ impl Desk {
         self.testing.is_own = source == *self.draft.text();
         let tests = Tests { source: source.to_string(), plan, earlier, first_seed: FIRST_SEED };
         self.testing.start(tests, &self.mail);
-        self.screen.scroll = Some(".verdicts");
+        (self.screen.scroll, self.screen.is_task_expanded) = (Some(".verdicts"), false);
     }
 
     pub fn search_longer(&mut self) {
