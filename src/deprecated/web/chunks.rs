@@ -47,7 +47,7 @@ fn fetch<T: 'static>(lazy: Lazy<T>, wrap: fn(T) -> Brings) -> Fetch {
 }
 
 macro_rules! chunks {
-    ($($chunk:ident: $lazy:expr, $wrap:expr, $pattern:pat => $code:ident;)*) => {
+    ($($chunk:ident: $lazy:expr, $wrap:expr, $pattern:pat => $code:expr;)*) => {
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum Chunk { $($chunk,)* }
 
@@ -79,7 +79,8 @@ macro_rules! chunks {
 }
 
 chunks! {
-    Sheets: lab::sheets::CODE, Brings::Sheets, Brings::Sheets(code) => code;
+    Sheets: lab::sheets::CODE, |it| Brings::Sheets(it.sheet),
+        Brings::Sheets(sheet) => lab::sheets::Code { sheet, host_share: lab::sheets::host_share };
     Views: lab::views::CODE, Brings::Views, Brings::Views(code) => code;
     Learn: learn::CODE, Brings::Place, Brings::Place(code) => code;
     Present: lab::presenter::CODE, presents, Brings::Present(Presents { lab, .. }) => lab;
@@ -118,7 +119,7 @@ impl Chunks {
 
     #[deprecated(note = "the lab draws its own sheets")]
     pub fn sheet(&self, state: &LabState) -> Html {
-        self.code(lab::sheets::CODE).map(|draw| draw(state)).unwrap_or_default()
+        self.code(lab::sheets::CODE).map(|code| (code.sheet)(state)).unwrap_or_default()
     }
 
     #[deprecated(note = "the lab draws its own views")]

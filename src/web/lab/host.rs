@@ -30,8 +30,8 @@ pub trait LabHost {
     fn class(&self) -> String;
     /// Lays out the lab's parts together with the host's own content.
     fn view(&self, state: &LabState, parts: &LabParts) -> Html;
-    /// The open sheet, if the host draws it instead of the lab.
-    fn sheet(&self, _state: &LabState) -> Option<Html> {
+    /// What the Share sheet offers, if it is not the lab's own link and files.
+    fn share(&self, _state: &LabState) -> Option<HostShare> {
         None
     }
     /// What a slide shows next to the picture.
@@ -74,6 +74,18 @@ pub trait LabHost {
     }
     /// Highlights the targets that the text refers to, and dims the others.
     fn highlight(&self, _state: &LabState, _shapes: &mut [Shape]) {}
+}
+
+/// A host's part of the Share sheet. The lab adds the pictures, whose code is downloaded only when a sheet opens.
+pub struct HostShare {
+    /// The full URL, or why there is none. It is `None` while the link is being made.
+    pub address: Option<Result<String, &'static str>>,
+    /// What the link opens.
+    pub about: Html,
+    /// The name of the picture's files without an extension, or `None` if there is no run to draw.
+    pub stem: Option<String>,
+    /// The host's own ways to share.
+    pub own: Html,
 }
 
 /// What a host did with an action.

@@ -37,13 +37,18 @@ impl Lab {
             view: Some(state.view_options.view.name()),
             panel: state.view_options.panel.map(Panel::name),
         };
-        // A host's own sheet also waits for this chunk, which brings the styles.
-        let sheet = self.chunks.code(sheets::CODE).filter(|_| state.view_options.sheet.is_some());
-        let own = || self.host(ctx)?.sheet(state);
+        let sheet = self.chunks.code(sheets::CODE).zip(state.view_options.sheet);
+        let sheet = sheet.map(|(code, sheet)| {
+            let host = self.host(ctx).filter(|_| sheet == Sheet::Share);
+            match host.and_then(|host| host.share(state)) {
+                Some(offer) => (code.host_share)(state, offer),
+                None => (code.sheet)(state),
+            }
+        });
         let content = html! {
             <>
                 { inside }
-                if let Some(draw) = sheet { { own().unwrap_or_else(|| draw(state)) } }
+                { sheet }
                 { self.chunks.apology() }
                 <p class="sr" role="status" id="narration">{ state.spoken() }</p>
                 <p class="sr" role="alert" id="alarm">{ state.run.alarm() }</p>

@@ -15,6 +15,7 @@ mod search;
 mod settings;
 mod share;
 
+use super::host::HostShare;
 use super::state::LabState;
 use crate::language::{lookup, tr};
 use crate::web::action::Sheet;
@@ -26,7 +27,19 @@ use crate::web::player::search::search;
 use crate::web::widgets::sheet::{STYLE, frame};
 use yew::prelude::*;
 
-lazy!(CODE: fn(&LabState) -> Html, sheets, STYLE, sheet);
+/// The entry points of this chunk.
+#[derive(Clone, Copy)]
+pub(crate) struct Code {
+    pub sheet: fn(&LabState) -> Html,
+    pub host_share: fn(&LabState, HostShare) -> Html,
+}
+
+lazy!(CODE: Code, sheets, STYLE, Code { sheet, host_share });
+
+/// The Share sheet of a host that has its own link and files.
+pub(crate) fn host_share(state: &LabState, offer: HostShare) -> Html {
+    frame(Sheet::Share, tr!("Share"), share::of_host(state, offer), &state.sharing.outcome)
+}
 
 /// The open sheet.
 fn sheet(state: &LabState) -> Html {

@@ -9,7 +9,7 @@ use crate::web::browser::{self, location};
 use crate::web::dom_events;
 use crate::web::keys::Key;
 use crate::web::lab::LabParts;
-use crate::web::lab::host::{Handled, LabHost};
+use crate::web::lab::host::{Handled, HostShare, LabHost};
 use crate::web::lab::state::LabState;
 use crate::web::lab::toolbar::{branch, tabs};
 use crate::web::player::header::{Toolbar, header};
@@ -119,9 +119,8 @@ impl LabHost for Host {
         }
     }
 
-    fn sheet(&self, state: &LabState) -> Option<Html> {
-        (state.view_options.sheet == Some(Sheet::Share))
-            .then(|| self.desk.borrow().share_sheet(state))
+    fn share(&self, state: &LabState) -> Option<HostShare> {
+        Some(self.desk.borrow().share(state))
     }
 
     fn on_slide(&self) -> Html {

@@ -5,13 +5,10 @@ use super::desk::Desk;
 use super::mail::{Command, Event};
 use crate::language::{msg, tr};
 use crate::link::{LINK_MAX, Link};
-use crate::web::action::Sheet;
 use crate::web::browser::{files, location};
+use crate::web::lab::host::HostShare;
 use crate::web::lab::state::LabState;
 use crate::web::player::address::packed;
-use crate::web::player::share;
-use crate::web::widgets::sheet::frame;
-use crate::web::widgets::still_buttons::Stills;
 use yew::prelude::*;
 
 const TOO_LONG: &str =
@@ -54,15 +51,15 @@ impl Desk {
         files::save(&format!("{}.scenario", self.stem()), &self.shared(state).text());
     }
 
-    pub fn share_sheet(&self, state: &LabState) -> Html {
+    pub fn share(&self, state: &LabState) -> HostShare {
         let has_link = !matches!(self.link, Some(Err(_)));
         let save = html! {
             <button type="button" class={classes!("btn", (!has_link).then_some("pri"))} data-do={Command::SaveShared}>
                 { tr!("Save code and run") }
             </button>
         };
-        let body = share::share(share::Shared {
-            address: self.link.as_ref().map(|link| link.as_deref().map_err(|problem| *problem)),
+        HostShare {
+            address: self.link.clone(),
             about: html! {
                 if has_link {
                     <p class="dim">{ tr!("The link contains the code in the editor and the schedule in the lab. Whoever opens it keeps their own code.") }</p>
@@ -70,8 +67,11 @@ impl Desk {
                     <p>{ save.clone() }</p>
                 }
             },
-            stem: format!("{}-{}", self.stem(), state.run.step()),
-            stills: self.runs.opened.as_ref().map(|_| Stills::of(state.run.session())),
+            stem: self
+                .runs
+                .opened
+                .as_ref()
+                .map(|_| format!("{}-{}", self.stem(), state.run.step())),
             own: html! {
                 <>
                     <h3>{ tr!("As a file") }</h3>
@@ -82,8 +82,6 @@ impl Desk {
                     <p class="dim">{ tr!("To open either file, drop it on this page.") }</p>
                 </>
             },
-            has_file: false,
-        });
-        frame(Sheet::Share, tr!("Share"), body, &state.sharing.outcome)
+        }
     }
 }

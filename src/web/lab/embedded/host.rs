@@ -12,7 +12,7 @@ use crate::web::embed::options::{Options, Panel};
 use crate::web::embed::parent;
 use crate::web::keys::Key;
 use crate::web::lab::LabParts;
-use crate::web::lab::host::{Handled, HostProp, LabHost};
+use crate::web::lab::host::{Handled, HostProp, HostShare, LabHost};
 use crate::web::lab::state::LabState;
 use std::cell::{Cell, RefCell};
 use yew::prelude::*;
@@ -129,8 +129,8 @@ impl LabHost for EmbedHost {
         }
     }
 
-    fn sheet(&self, state: &LabState) -> Option<Html> {
-        self.inner()?.sheet(state)
+    fn share(&self, state: &LabState) -> Option<HostShare> {
+        self.inner()?.share(state)
     }
 
     fn pauses_at_consequences(&self) -> bool {

@@ -1,11 +1,23 @@
-//! What a lab or a lesson adds to the Share sheet.
+//! What a lab or its host adds to the Share sheet.
 
 use crate::language::tr;
+use crate::web::lab::host::HostShare;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
 use crate::web::player::share::{self, Shared};
 use crate::web::widgets::still_buttons::Stills;
 use yew::prelude::*;
+
+pub fn of_host(state: &LabState, HostShare { address, about, stem, own }: HostShare) -> Html {
+    share::share(Shared {
+        address: address.as_ref().map(|made| made.as_deref().map_err(|problem| *problem)),
+        about,
+        stills: stem.is_some().then(|| Stills::of(state.run.session())),
+        stem: stem.unwrap_or_default(),
+        own,
+        has_file: false,
+    })
+}
 
 pub fn share(state: &LabState) -> Html {
     let (address, step) = (&state.sharing.address, state.run.step());
