@@ -3,6 +3,8 @@
 //!
 //! The splitter makes a piece of every set of functions that the same parts share: dozens of some hundred bytes, each
 //! of them a request, and none of them compresses. A piece that several files hold costs less than that.
+//!
+//! A part named `NAME_after_OTHER` is requested only by the code of the part `OTHER`, so its file leaves out that part's pieces.
 
 use anyhow::{Context, Result};
 
@@ -20,12 +22,21 @@ pub fn bundle(
             let piece = parts.later.get_key_value(name);
             piece.with_context(|| format!("the splitter did not produce {name}"))
         };
-        let pieces = needs.iter().map(piece).collect::<Result<Vec<_>>>()?;
+        let loaded = loaded_before(parts, part)?;
+        let missing = needs.iter().filter(|name| !loaded.contains(name));
+        let pieces = missing.map(piece).collect::<Result<Vec<_>>>()?;
         let file = write(part, &packed(&pieces))?;
         loads += &format!("export const __wasm_split_load_{part} = load(\"./{file}\");\n");
     }
     let script = include_str!("later.js").replace("{{shares}}", &parts.shares);
     Ok(script.replace("{{canary}}", &parts.canary).replace("{{loads}}", &loads))
+}
+
+/// The pieces that are certain to be there when a part is requested.
+fn loaded_before<'a>(parts: &'a Parts, part: &str) -> Result<&'a [String]> {
+    let Some((_, earlier)) = part.split_once("_after_") else { return Ok(&[]) };
+    let pieces = parts.needs.get(earlier).map(Vec::as_slice);
+    pieces.with_context(|| format!("{part} is named after a part that does not exist"))
 }
 
 /// Pieces in one file: a line of JSON with the name and the length of each, and the pieces one after the other.
@@ -43,8 +54,12 @@ mod tests {
     #[test]
     fn every_part_lies_in_a_file_behind_the_pieces_that_it_needs() {
         let owned = |name: &str| name.to_owned();
-        let later = [("shared", vec![1, 2]), ("one", vec![3]), ("two", vec![4])];
-        let needs = [("one", ["shared", "one"]), ("two", ["shared", "two"])];
+        let later = [("shared", vec![1, 2]), ("one", vec![3]), ("two", vec![4]), ("more", vec![5])];
+        let needs = [
+            ("one", ["shared", "one"]),
+            ("two", ["shared", "two"]),
+            ("two_after_one", ["shared", "more"]),
+        ];
         let parts = Parts {
             main: Vec::new(),
             later: later.into_iter().map(|(name, bytes)| (owned(name), bytes)).collect(),
@@ -65,5 +80,6 @@ mod tests {
         assert!(script.contains("__wasm_split_load_two = load(\"./two.bin\");"));
         assert_eq!(written[0], b"[[\"shared\",2],[\"one\",1]]\n\x01\x02\x03");
         assert_eq!(written[1], b"[[\"shared\",2],[\"two\",1]]\n\x01\x02\x04");
+        assert_eq!(written[2], b"[[\"more\",1]]\n\x05");
     }
 }

@@ -3,6 +3,9 @@
 //! [`lazy!`] declares a chunk: a value, usually a few functions, together with all the code that only they use. Nothing else
 //! may name those functions, or their code ends up in the main program. Without the feature `split`, the same values are
 //! available at once.
+//!
+//! A chunk's file repeats the code that it shares with other chunks. If only the chunk `OTHER` loads it, name it
+//! `NAME_after_OTHER`, and its file leaves out whatever that chunk has brought.
 
 use super::StyleSheet;
 use crate::catalog::{custom, find_protocol};
