@@ -35,6 +35,7 @@ pub use picture::Picture;
 use crate::scenario::parse::{first_word, parse};
 use exercise::packing;
 use prose::{Prose, Text};
+use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 /// The version of the format that authors write.
@@ -316,16 +317,26 @@ impl Lesson {
 
     /// Decodes a lesson that any release has compiled. Untrusted bytes cause nothing worse than an error.
     pub fn from_bytes(bytes: &[u8]) -> Result<Lesson, DecodeError> {
-        let (mut lesson, rest) = match bytes.strip_prefix(MARK) {
-            Some([COMPILED, data @ ..]) => postcard::take_from_bytes::<Lesson>(data),
-            Some([4, data @ ..]) => postcard::take_from_bytes::<format_4::Lesson>(data)
-                .map(|(lesson, rest)| (lesson.into(), rest)),
-            Some([1, data @ ..]) => postcard::take_from_bytes::<format_1::Lesson>(data)
-                .map(|(lesson, rest)| (lesson.into(), rest)),
-            Some([other, ..]) => return Err(DecodeError::OtherVersion(*other)),
-            _ => return Err(DecodeError::Foreign),
+        match bytes.strip_prefix(MARK) {
+            Some([4, data @ ..]) => Lesson::decode::<format_4::Lesson>(data),
+            Some([1, data @ ..]) => Lesson::decode::<format_1::Lesson>(data),
+            _ => Lesson::from_current_format(bytes),
         }
-        .map_err(|_| DecodeError::Foreign)?;
+    }
+
+    /// The same without the earlier formats, which cannot hold an exercise and so are of no use to Write a node.
+    pub(crate) fn from_current_format(bytes: &[u8]) -> Result<Lesson, DecodeError> {
+        match bytes.strip_prefix(MARK) {
+            Some([COMPILED, data @ ..]) => Lesson::decode::<Lesson>(data),
+            Some([other, ..]) => Err(DecodeError::OtherVersion(*other)),
+            _ => Err(DecodeError::Foreign),
+        }
+    }
+
+    fn decode<Format: DeserializeOwned + Into<Lesson>>(data: &[u8]) -> Result<Lesson, DecodeError> {
+        let (lesson, rest) =
+            postcard::take_from_bytes::<Format>(data).map_err(|_| DecodeError::Foreign)?;
+        let mut lesson = lesson.into();
         packing::unpack(&mut lesson).ok_or(DecodeError::Foreign)?;
         (rest.is_empty() && !lesson.parts.is_empty()).then_some(lesson).ok_or(DecodeError::Foreign)
     }

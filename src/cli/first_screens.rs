@@ -116,6 +116,7 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     for chunk in ["embed", "views", "present", "slides"] {
         screens.add(&format!("with={chunk}"), "", &[chunk], &[]);
     }
+    screens.add("with=embed/write", "", &["embed_after_write"], &[]);
     for service in entries().filter(|entry| entry.on.is_some()) {
         screens.add(&format!("with=console/{}", service.name), "", &["console"], &[]);
     }

@@ -43,6 +43,8 @@ fn base() -> String {
         ] {
             fs::write(folder.join(path), text).unwrap();
         }
+        let old = include_bytes!("../data/frozen/why-agree-format4.lesson");
+        fs::write(folder.join("old.lesson"), old).unwrap();
         site::quorarium(folder, &["compile", "written", "--out", "ours"]);
     };
     BASE.get_or_init(|| site::with_files("authors", put)).clone()
@@ -96,6 +98,44 @@ fn eight_notes_take_eight_presses_and_a_detour_three_more() {
         page.query(By::Css(".address .qr")).first().await?;
         page.screenshot("story-address").await?;
         page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_host_gets_the_code_that_solved_an_exercise_and_hands_it_back() {
+    let Some(browser) = Browser::open_at(base, &[]) else { return };
+    let solution = json!(include_str!("../../content/exercises/primary-backup.js"));
+    browser.run(async |page| {
+        let exercise = "show('./#/embed/write/write-raft/1')";
+        host(page).await?;
+        page.evaluate(exercise).await?;
+        enter(page, ".file-menu").await?;
+        page.press(".file-menu>.btn").await?;
+        for label in ["Show solution", "Use as my code", "Test"] {
+            page.press_button(label).await?;
+        }
+        page.enter_default_frame().await?;
+        page.until("a score", "report()?.score === 1").await?;
+        assert!(page.is_true("heard.some(it => it.type === 'checkpoint' && it.part === 1)").await?);
+
+        page.evaluate(&format!("state = report().state; {exercise}")).await?;
+        page.until("a request", "heard.some(it => it.subject === 'SPLICE.getState')").await?;
+        enter(page, "#code").await?;
+        page.until("the code", &format!("document.querySelector('#code').value === {solution}"))
+            .await
+    });
+}
+
+#[test]
+fn the_exercise_page_hands_a_lesson_of_an_earlier_format_to_the_lesson_page() {
+    let Some(browser) = Browser::open_at(base, &[]) else { return };
+    browser.run(async |page| {
+        page.open("#/write?file=old.lesson").await?;
+        page.until(
+            "the lesson",
+            "location.hash.startsWith('#/learn') && document.querySelector('.stage')",
+        )
+        .await
     });
 }
 

@@ -57,7 +57,7 @@ const RECORD_FETCHES: &str = "{
 }";
 
 /// Addresses of every kind, each with the title of its loading screen.
-const ADDRESSES: [(&str, &str); 20] = [
+const ADDRESSES: [(&str, &str); 21] = [
     ("#/lab/raft", "Raft lab"),
     ("#/lab/multi-paxos?scenario=gaps&k=3&v=tables", "Multi-Paxos lab"),
     ("#/lab/etcd", "etcd lab"),
@@ -75,6 +75,7 @@ const ADDRESSES: [(&str, &str); 20] = [
     ("#/find/zab", "Find a bug"),
     ("#/practice", "Practice"),
     ("#/write/fix-raft/3", "Write a node"),
+    ("#/embed/write/fix-raft/3", "Write a node"),
     ("#/embed/practice/raft-election?seed=7", "Practice"),
     ("#/learn/three-answers/3", "Raft, Multi-Paxos and ZAB compared"),
     ("", "An interactive guide"),

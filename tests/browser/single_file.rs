@@ -53,6 +53,10 @@ fn one_file_is_the_whole_page() {
         page.open("#/find/raft?rule=raft.majority").await?;
         page.query(By::Css(".choice")).first().await?.click().await?;
         page.sees(".status", "No shorter counterexample exists.").await?;
+        page.open("#/write/fix-raft/3").await?;
+        page.press_button("Test").await?;
+        page.sees(".verdicts[data-state=failed]", "Replay").await?;
+        page.is_on_its_own().await?;
         page.open("#/compare/one-command").await?;
         page.query(By::Css(".run")).first().await?;
         page.press_button("Edit script").await?;

@@ -34,7 +34,7 @@
     const hasConsole = !query.has("present") && (!isEmbed || query.get("panels")?.includes("console"));
     const options = [
       root.dataset.lang && [`lang=${root.dataset.lang.split("-")[0]}`, ...path],
-      isLab && isEmbed && ["with=embed"],
+      isEmbed && (isLab || path[0] === "write") && ["with=embed", path[0]],
       isLab && hasConsole && ["with=console", path[1]],
       isLab && query.has("v") && ["with=views"],
       query.has("present") && [isLab || ["learn", "write"].includes(path[0]) ? "with=present" : "with=slides"],

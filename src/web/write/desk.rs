@@ -2,6 +2,7 @@
 
 use super::address::{Place, Shared};
 use super::draft::{self, Draft};
+use super::embedding::Embedded;
 use super::mail::{Command, Event, Mail};
 use super::running::Runs;
 use super::storage::LocalStorage;
@@ -62,6 +63,8 @@ pub struct Desk {
     pub lesson: Rc<Lesson>,
     pub exercise: Rc<Exercise>,
     pub mail: Mail,
+    /// This is `None` unless the page is an embed.
+    pub embedded: Option<Embedded>,
     pub draft: Draft,
     /// The index of the part whose code this one began with, if that code is the learner's.
     pub inherited_from: Option<usize>,
@@ -92,6 +95,7 @@ impl Desk {
             lesson,
             exercise: Rc::new(exercise),
             mail: Mail::default(),
+            embedded: None,
             inherited_from,
             replaced: None,
             guests: Vec::new(),

@@ -7,9 +7,11 @@ use crate::exercise::plan::Plan;
 use crate::exercise::report::Report;
 use crate::exercise::tester::Tester;
 use crate::language::tr;
-use crate::web::browser::lazy::load_protocol;
+use crate::protocols::Missing;
+use crate::web::browser::lazy::{lazy, load_protocol};
 use crate::web::browser::worker::{Job, run_slices};
 use serde::{Deserialize, Serialize};
+use std::pin::Pin;
 
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Tests {
@@ -38,8 +40,32 @@ pub async fn load_runtime(protocol: &str) -> Result<(), String> {
     load_protocol(find_protocol(protocol).ok_or_else(unknown)?).await
 }
 
+type Tell<'a> = &'a dyn Fn(Progress) -> bool;
+type RunLayers = for<'a> fn(Tests, Tell<'a>, bool) -> Pin<Box<dyn Future<Output = ()> + 'a>>;
+
+lazy!(
+    /// The search and the shrinker are large, and are not needed until the learner presses Test.
+    TESTER: RunLayers, tester_after_write, "", |tests, tell, pauses| Box::pin(tests.run_layers(tell, pauses))
+);
+
+impl Job for Tests {
+    const WORKER: &str = "write";
+    type Report = Progress;
+
+    async fn run(self, tell: Tell<'_>, pauses: bool) {
+        match (TESTER.load)().await {
+            Ok(tester) => (tester.code)(self, tell, pauses).await,
+            Err(Missing) => {
+                _ = tell(Progress::Broken(
+                    tr!("the tests could not be downloaded. Try again.").into(),
+                ))
+            }
+        }
+    }
+}
+
 impl Tests {
-    async fn prepare(&self, tell: &dyn Fn(Progress) -> bool) -> Result<Tester, String> {
+    async fn prepare(&self, tell: Tell<'_>) -> Result<Tester, String> {
         load_runtime(&self.plan.search.protocol).await?;
         self.plan.search.load().await?;
         tell(Progress::Started);
@@ -48,13 +74,8 @@ impl Tests {
             code.and_then(|it| Tester::new(&self.plan, &it, &self.earlier, self.first_seed));
         tester.map_err(|fault| fault.to_string())
     }
-}
 
-impl Job for Tests {
-    const WORKER: &str = "write";
-    type Report = Progress;
-
-    async fn run(self, tell: &dyn Fn(Progress) -> bool, pauses: bool) {
+    async fn run_layers(self, tell: Tell<'_>, pauses: bool) {
         let mut tester = match self.prepare(tell).await {
             Ok(tester) => tester,
             Err(reason) => {

@@ -3,23 +3,22 @@
 use super::address::{Place, Shared, read_link};
 use super::desk::Desk;
 use super::draft::{last_opened, remember_opened};
+use super::embedding::{EMBEDDED, Embedded, STILLS};
 use super::host::Host;
 use super::job::{Tests, load_runtime};
-use super::mail::Event;
 use super::storage::LocalStorage;
 use crate::catalog::{find_protocol, is_custom};
 use crate::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
 use crate::language::{in_english, tr};
-use crate::lesson::Lesson;
-use crate::lesson::exercise::{Exercise, solution_file};
+use crate::lesson::exercise::Exercise;
+use crate::lesson::{DecodeError, Lesson};
 use crate::link::{Link, Query, quotable};
-use crate::protocols::ProtocolEntry;
+use crate::protocols::{Missing, ProtocolEntry};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, files, location, worker};
-use crate::web::embed::{mailbox, splice};
+use crate::web::lab::Lab;
 use crate::web::lab::host::HostProp;
 use crate::web::lab::state::{LabState, SEED};
-use crate::web::lab::{Lab, embedded};
 use crate::web::player::address::unpack;
 use crate::web::player::page::{Mode, Page};
 use crate::web::widgets::shell::loading;
@@ -73,20 +72,24 @@ fn default_place() -> Option<Place> {
     last.filter(exists).or_else(first)
 }
 
-async fn fetch_lesson(place: &Place) -> Result<Lesson, String> {
+/// Returns `None` for a lecturer's lesson in another format. The lesson page opens those, or explains why it cannot.
+async fn fetch_lesson(place: &Place) -> Result<Option<Lesson>, String> {
     let built_in = || find_exercise_lesson(&place.lesson).map(|lesson| lesson.file());
     let unknown =
         || tr!("There are no exercises named \"{name}\".", name = quotable(&place.lesson));
     let address = place.file.clone().or_else(built_in).ok_or_else(unknown)?;
     let failed = |why| tr!("Couldn't load {address}: {why}.", address = quotable(&address), why);
-    Lesson::from_bytes(&files::fetch(&address).await.map_err(failed)?).map_err(|it| it.to_string())
+    match Lesson::from_current_format(&files::fetch(&address).await.map_err(failed)?) {
+        Err(DecodeError::OtherVersion(_)) if place.file.is_some() => Ok(None),
+        decoded => decoded.map(Some).map_err(|it| it.to_string()),
+    }
 }
 
 async fn load(name: &str, query: &str) -> Result<Found, String> {
     let mut query = Query::parse(query);
     let place = Place::parse(name, &mut query)?.or_else(default_place);
     let mut place = place.ok_or(tr!("This copy of Quorarium has no exercises."))?;
-    let lesson = fetch_lesson(&place).await?;
+    let Some(lesson) = fetch_lesson(&place).await? else { return Ok(Found::Ordinary(place)) };
     place.lesson.clone_from(&lesson.id);
     let part = lesson.parts.get(place.part);
     if place.file.is_some() && part.is_some_and(|part| part.exercise().is_none()) {
@@ -149,15 +152,6 @@ fn open(
     Ok((desk, state))
 }
 
-/// Asks a learning management system for the solution of an earlier visit.
-fn restore(desk: &Desk) {
-    let (mail, heading) = (desk.mail.clone(), solution_file(&desk.lesson.id, desk.place.part, ""));
-    splice::request(move |state| {
-        let code = state.solutions.iter().find_map(|text| text.strip_prefix(&heading));
-        code.into_iter().for_each(|code| mail.send(Event::Restored(code.to_string())));
-    });
-}
-
 #[derive(PartialEq, Properties)]
 struct Props {
     page: Page,
@@ -168,18 +162,43 @@ struct Props {
 /// The lab or the error, once the download has finished.
 struct Write(Option<Result<Html, String>>);
 
+enum Message {
+    /// The exercise, and the code that an embed needs.
+    Downloaded(Result<Found, String>, Option<Embedded>),
+    TryAgain,
+}
+
 impl Write {
     fn download(ctx: &Context<Write>) -> Write {
         let (name, query) = (ctx.props().name.clone(), ctx.props().query.clone());
-        ctx.link().send_future(async move { Some(load(&name, &query).await) });
+        let is_embed = ctx.props().page.embedding().is_some();
+        ctx.link().send_future(async move {
+            let embedded = if is_embed { Some((EMBEDDED.load)().await) } else { None };
+            match embedded.transpose() {
+                Ok(embedded) => {
+                    Message::Downloaded(load(&name, &query).await, embedded.map(|it| it.code))
+                }
+                Err(Missing) => {
+                    Message::Downloaded(Err(tr!("Couldn't load the simulator.").into()), None)
+                }
+            }
+        });
         Write(None)
     }
 }
 
+/// Draws the first run of an exercise, if it may run without a click.
+async fn stills(loaded: Result<Loaded, String>) -> Option<Stills> {
+    let draw = (STILLS.load)().await.ok()?.code;
+    let (desk, state) = in_english(|| loaded.and_then(open)).ok()?;
+    desk.runs.opened.map(|_| draw(&state))
+}
+
 fn show(Props { page, name, query }: &Props, desk: Desk, state: LabState) -> Html {
     gloo_utils::document().set_title(&format!("{} | Quorarium", desk.title()));
-    if page.embedding().is_some() {
-        restore(&desk);
+    let embedded = desk.embedded;
+    if let Some(embedded) = embedded {
+        (embedded.restore)(&desk);
     } else {
         remember_opened(&LocalStorage, &desk.place);
         if **name != desk.place.name() {
@@ -189,45 +208,48 @@ fn show(Props { page, name, query }: &Props, desk: Desk, state: LabState) -> Htm
         }
     }
     let protocol = desk.exercise.plan.search.protocol.clone();
-    let host = embedded::around(page, HostProp(Rc::new(Host::new(desk, state))));
+    let mut host = HostProp(Rc::new(Host::new(desk, state)));
+    if let Some(embedded) = embedded {
+        host = (embedded.around)(page, host);
+    }
     html! { <Lab {protocol} page={page.clone()} {host} /> }
 }
 
 impl Component for Write {
-    /// The result of the download, or `None` to try again.
-    type Message = Option<Result<Found, String>>;
+    type Message = Message;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         Write::download(ctx)
     }
 
-    fn update(&mut self, ctx: &Context<Self>, loaded: Self::Message) -> bool {
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        let Message::Downloaded(found, embedded) = message else {
+            *self = Write::download(ctx);
+            return true;
+        };
         let page = &ctx.props().page;
-        let loaded = match loaded {
-            None => {
-                *self = Write::download(ctx);
-                return true;
-            }
-            Some(Ok(Found::Ordinary(place))) => {
+        let loaded = match found {
+            Ok(Found::Ordinary(place)) => {
                 match &page.mode {
                     Mode::Still(done) => done.emit(None),
                     _ => location::replace(&page.lesson_address(&place.source(), place.part)),
                 }
                 return false;
             }
-            Some(Ok(Found::Exercise(loaded))) => Ok(*loaded),
-            Some(Err(problem)) => Err(problem),
+            Ok(Found::Exercise(loaded)) => Ok(*loaded),
+            Err(problem) => Err(problem),
         };
-        if let Mode::Still(done) = &page.mode {
-            let opened =
-                || loaded.and_then(open).ok().filter(|(desk, _)| desk.runs.opened.is_some());
-            done.emit(in_english(|| opened().map(|(_, state)| Stills::of(state.run.session()))));
+        if let Mode::Still(done) = page.mode.clone() {
+            yew::platform::spawn_local(async move { done.emit(stills(loaded).await) });
             return false;
         }
-        let shown = loaded.and_then(open).map(|(desk, state)| show(ctx.props(), desk, state));
-        if let (Err(problem), Some(_)) = (&shown, page.embedding()) {
-            mailbox::give_up(problem);
+        let shown = loaded.and_then(open).map(|(mut desk, state)| {
+            desk.embedded = embedded;
+            show(ctx.props(), desk, state)
+        });
+        if let (Err(problem), Some(embedded)) = (&shown, embedded) {
+            (embedded.give_up)(problem);
         }
         self.0 = Some(shown);
         true
@@ -241,7 +263,7 @@ impl Component for Write {
                 <main class="shell">
                     <h1>{ tr!("Couldn't open this exercise") }</h1>
                     <p role="alert">{ problem }</p>
-                    <p><button type="button" class="btn" onclick={ctx.link().callback(|_| None)}>{ tr!("Try again") }</button></p>
+                    <p><button type="button" class="btn" onclick={ctx.link().callback(|_| Message::TryAgain)}>{ tr!("Try again") }</button></p>
                     <p><a href="#/write">{ tr!("Go to the exercises") }</a></p>
                     <p><a href="#/">{ tr!("Go to the start page") }</a></p>
                 </main>

@@ -9,11 +9,8 @@ use crate::exercise::failed::Failed;
 use crate::exercise::report::{Layer, Verdict};
 use crate::language::tr;
 use crate::lesson::exercise::solution_file;
-use crate::lesson::progress::Progress as Completed;
 use crate::web::browser::files;
 use crate::web::browser::worker::{Supervised, Watchdog};
-use crate::web::embed::parent::{self, post};
-use crate::web::embed::splice;
 use crate::web::lab::state::LabState;
 use std::rc::Rc;
 
@@ -133,13 +130,9 @@ impl Desk {
         } else if let Some(solution) = self.solution() {
             self.draft.pass();
             self.screen.scroll = Some(".passed");
-            let (lesson, part) = (&self.lesson.id, self.place.part);
-            post(&parent::Event::Checkpoint { lesson, part: part + 1 });
-            let mut completed = Completed::default();
-            completed.add(lesson, part);
-            let state =
-                splice::State { progress: completed.to_string(), solutions: vec![solution] };
-            splice::report(1.0, state);
+            if let Some(embedded) = self.embedded {
+                (embedded.report_pass)(self, solution);
+            }
         }
     }
 
