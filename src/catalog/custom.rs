@@ -34,18 +34,27 @@ pub(crate) static INTERPRETER: ProtocolEntry =
         })
     });
 
+/// The download that a `recording` section needs. Only after a visit to Write a node is the runtime here without it.
+#[cfg(target_arch = "wasm32")]
+pub(crate) static RECORDINGS: ProtocolEntry =
+    ProtocolEntry::custom("recordings", "the player of recordings", "", || {
+        Box::pin(async {
+            fetch_all().await?;
+            fetch(custom::ANY).await
+        })
+    });
+
 /// The protocol that a piece of code declares, and that code for a setup.
 pub(crate) type Compiled = (&'static dyn AnyProtocol, SharedCode);
 
-/// A compiled recording, and the place where it reports a question that it has no answer for.
-type Replayed = (Compiled, Unanswered);
+/// Compiles the text of a recording for the protocol with this name. The result includes the place where it reports a question that
+/// it has no answer for.
+type Replay = fn(text: &str, name: &str) -> Result<(Compiled, Unanswered), Fault>;
 
-/// The entry points of the download.
+/// The entry points of the download, apart from [`Replay`].
 pub(crate) struct Runtime {
     /// Compiles a source for the protocol with this name.
     pub compile: fn(source: &str, name: &str) -> Result<Compiled, Fault>,
-    /// Does the same for the text of a recording.
-    pub replay: fn(text: &str, name: &str) -> Result<Replayed, Fault>,
     /// The code of a new lab, whose nodes start and then do nothing.
     pub skeleton: &'static str,
     undeclared: fn(name: &str) -> Option<&'static dyn AnyProtocol>,
@@ -60,11 +69,6 @@ static RUNTIME: Runtime = Runtime {
         Err(_) if source == skeleton::SOURCE => compiled(&skeleton::without_interpreter()?, name),
         code => compiled(&code?, name),
     },
-    replay: |text, name| {
-        let replayer = Replayer::read(text)?;
-        let (protocol, unanswered) = (replayer.protocol(name)?, replayer.unanswered.clone());
-        Ok(((protocol, SharedCode(Rc::new(replayer))), unanswered))
-    },
     skeleton: skeleton::SOURCE,
     undeclared: custom::undeclared,
     load_interpreter: || {
@@ -78,17 +82,24 @@ static RUNTIME: Runtime = Runtime {
     },
 };
 
+const REPLAY: Replay = |text, name| {
+    let replayer = Replayer::read(text)?;
+    let (protocol, unanswered) = (replayer.protocol(name)?, replayer.unanswered.clone());
+    Ok(((protocol, SharedCode(Rc::new(replayer))), unanswered))
+};
+
 static FETCHED: OnceLock<&Runtime> = OnceLock::new();
+static FETCHED_REPLAY: OnceLock<Replay> = OnceLock::new();
 
 #[cfg(feature = "split")]
 #[wasm_split_helpers::wasm_split(custom, fallible)]
-fn download() -> Result<&'static Runtime, Missing> {
-    Ok(&RUNTIME)
+fn download() -> Result<(&'static Runtime, Replay), Missing> {
+    Ok((&RUNTIME, REPLAY))
 }
 
 #[cfg(not(feature = "split"))]
-async fn download() -> Result<&'static Runtime, Missing> {
-    Ok(&RUNTIME)
+async fn download() -> Result<(&'static Runtime, Replay), Missing> {
+    Ok((&RUNTIME, REPLAY))
 }
 
 /// Makes the runtime part of the caller's own download. Write a node uses nearly all of it anyway, and would otherwise
@@ -99,10 +110,15 @@ pub(crate) fn include_runtime() {
 }
 
 async fn fetch_runtime() -> Result<&'static Runtime, Missing> {
-    if let Some(runtime) = FETCHED.get() {
-        return Ok(runtime);
+    match FETCHED.get() {
+        Some(runtime) => Ok(runtime),
+        None => fetch_all().await,
     }
-    let runtime = download().await?;
+}
+
+async fn fetch_all() -> Result<&'static Runtime, Missing> {
+    let (runtime, replay) = download().await?;
+    let _ = FETCHED_REPLAY.set(replay);
     Ok(FETCHED.get_or_init(|| runtime))
 }
 
@@ -113,6 +129,11 @@ async fn fetch(name: &'static str) -> Fetched {
 /// The runtime, if it is here. The command line always has it, and the npm package never does.
 pub(crate) fn runtime() -> Option<&'static Runtime> {
     if cfg!(target_arch = "wasm32") { FETCHED.get().copied() } else { Some(&RUNTIME) }
+}
+
+/// The same for the player of recordings.
+pub(crate) fn replay() -> Option<Replay> {
+    if cfg!(target_arch = "wasm32") { FETCHED_REPLAY.get().copied() } else { Some(REPLAY) }
 }
 
 pub(crate) fn compiled(code: &NodeCode, name: &str) -> Result<Compiled, Fault> {

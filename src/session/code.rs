@@ -3,7 +3,7 @@
 use super::recording::Replay;
 use super::setup::{cluster_line, entry};
 use super::{Session, trust};
-use crate::catalog::custom::{compiled, runtime};
+use crate::catalog::custom::{compiled, replay, runtime};
 use crate::catalog::is_custom;
 use crate::custom::NodeCode;
 use crate::protocol::code::Fault;
@@ -62,22 +62,23 @@ pub(super) fn open(
             return Err(Diagnostic::of_line(line, message));
         }
     };
-    let is_code = section.kind == SectionKind::Code;
-    let Some(runtime) = runtime() else {
-        let missing = match is_code {
-            true => "the JavaScript interpreter is not available here",
-            false => "a recording cannot be played here",
-        };
-        let message = format!("{missing}: open the scenario in the lab, or use `quorarium run`");
-        return Err(section.error(None, message));
+    let missing = |what: &str| {
+        section.error(None, format!("{what}: open the scenario in the lab, or use `quorarium run`"))
     };
-    if cfg!(target_arch = "wasm32") && is_code && !trust::is_granted(&section.text) {
-        let message = "this code runs only if you allow it: open the scenario in the lab";
-        return Err(section.error(None, message));
-    }
-    let loaded = match is_code {
-        true => (runtime.compile)(&section.text, name).map(|compiled| (compiled, None)),
-        false => (runtime.replay)(&section.text, name).map(|(compiled, it)| (compiled, Some(it))),
+    let loaded = match section.kind {
+        SectionKind::Code => {
+            let runtime = runtime()
+                .ok_or_else(|| missing("the JavaScript interpreter is not available here"))?;
+            if cfg!(target_arch = "wasm32") && !trust::is_granted(&section.text) {
+                let message = "this code runs only if you allow it: open the scenario in the lab";
+                return Err(section.error(None, message));
+            }
+            (runtime.compile)(&section.text, name).map(|compiled| (compiled, None))
+        }
+        SectionKind::Recording => {
+            let replay = replay().ok_or_else(|| missing("a recording cannot be played here"))?;
+            replay(&section.text, name).map(|(compiled, it)| (compiled, Some(it)))
+        }
     };
     let ((protocol, code), unanswered) =
         loaded.map_err(|fault| section.error(fault.line, clause(&fault)))?;

@@ -44,3 +44,17 @@ fn a_recording_opens_without_the_interpreter_and_can_be_stepped_through() {
         page.assert_no_console_errors().await
     });
 }
+
+#[test]
+fn a_recording_opens_after_a_visit_to_write_a_node() {
+    let Some(browser) = Browser::open() else { return };
+    let address = reference::address(include_str!("../data/frozen/recording-format1.scenario"));
+    browser.run(async |page| {
+        page.open("#/write/fix-raft/1").await?;
+        page.sees(".verdicts", "Failing run").await?;
+        page.goto(format!("{}{address}", page.base())).await?;
+        page.sees(".dock", "This recording is read-only").await?;
+        assert!(page.requests().await?.iter().any(|file| file.contains("later/write-")));
+        page.assert_no_console_errors().await
+    });
+}

@@ -13,6 +13,7 @@ use crate::language::tr;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::stage;
 use crate::scenario::parse::parse;
+use crate::scenario::section::SectionKind;
 use std::any::Any;
 use std::pin::Pin;
 use yew::prelude::*;
@@ -143,12 +144,16 @@ impl Chunks {
     }
 }
 
-/// The protocols that a scenario or a comparison uses and whose code has not been downloaded. The interpreter counts as one.
+/// The protocols that a scenario or a comparison uses and whose code has not been downloaded. The interpreter and the player of
+/// recordings count as protocols.
 pub fn missing_protocols(text: &str) -> Vec<&'static ProtocolEntry> {
     let scenario = parse(text).unwrap_or_default();
     let entries = scenario.protocols().into_iter().filter_map(find_protocol);
-    let interpreter = scenario.code().map(|_| &custom::INTERPRETER);
-    entries.chain(interpreter).filter(|entry| entry.protocol().is_none()).collect()
+    let for_section = scenario.section.as_ref().map(|section| match section.kind {
+        SectionKind::Code => &custom::INTERPRETER,
+        SectionKind::Recording => &custom::RECORDINGS,
+    });
+    entries.chain(for_section).filter(|entry| entry.protocol().is_none()).collect()
 }
 
 /// Downloads the code of a protocol. The error is a message for the reader.
