@@ -12,6 +12,7 @@ const LESSONS: &str = "lessons";
 const LANGUAGES: &str = "content/languages";
 const EXERCISES: &str = "content/exercises";
 const EXPERIMENTS: &str = "content/experiments";
+const HARNESS: &str = "src/custom/quickjs";
 
 /// The ids of the lessons in `content/exercises/`, in the order in which a learner takes them.
 const EXERCISE_LESSONS: &[&str] = &["fix-raft", "write-raft", "own-protocol"];
@@ -85,6 +86,7 @@ fn main() {
     write("experiment_titles.rs", &format!("&{:?}", titles.collect::<Vec<_>>()));
     write("experiments.rs", &format!("&{experiments:?}"));
     write_exercises();
+    write("harness.js", &harness());
     write("languages.rs", &format!("&{:?}", languages()));
 }
 
@@ -158,6 +160,19 @@ fn write_exercises() {
     write("exercise_files.rs", &format!("&{files:?}"));
     let tests = texts(&Path::new(EXERCISES).join("tests"), &["", "rules/", "stories/"]);
     write("exercise_tests.rs", &format!("&{tests:?}"));
+}
+
+/// The scripts that run inside QuickJS, in order. The page downloads them, so their comments and indentation are left out.
+fn harness() -> String {
+    let script = |name| {
+        let path = format!("{HARNESS}/{name}.js");
+        println!("cargo::rerun-if-changed={path}");
+        fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
+    };
+    let text = ["realm", "values", "lines", "node", "harness"].map(script).concat();
+    let is_comment = |line: &str| ["//", "/*", "*"].iter().any(|start| line.starts_with(start));
+    let lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !is_comment(line));
+    lines.flat_map(|line| [line, "\n"]).collect()
 }
 
 /// The path and the text of each file in some folders below a root.

@@ -22,11 +22,7 @@ use std::rc::Rc;
 /// A script whose value is the harness's function `respond`.
 const HARNESS: &str = concat!(
     "(() => { 'use strict';",
-    include_str!("quickjs/realm.js"),
-    include_str!("quickjs/values.js"),
-    include_str!("quickjs/lines.js"),
-    include_str!("quickjs/node.js"),
-    include_str!("quickjs/harness.js"),
+    include_str!(concat!(env!("OUT_DIR"), "/harness.js")),
     "return respond; })()"
 );
 
