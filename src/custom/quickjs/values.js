@@ -1,7 +1,7 @@
 // Part of the harness, which runs inside QuickJS. It finds the values that JSON would silently lose or change.
 /* exported isPlain, findProblem, kindOf, show, watchWrites */
 
-const { getPrototypeOf, keys: keysOf, prototype: OBJECT } = Object;
+const { getPrototypeOf, keys: keysOf, values: valuesOf, prototype: OBJECT } = Object;
 const { isArray, prototype: ARRAY } = Array;
 const { isSafeInteger } = Number;
 const { stringify } = JSON;
@@ -20,17 +20,12 @@ function isPlain(value, depth) {
   if (value === null) return true;
   if (depth > DEPTH_MAX) return false;
   const prototype = getPrototypeOf(value);
-  if (prototype === ARRAY) {
-    const length = value.length;
-    for (let index = 0; index < length; index++) {
-      if (!isPlain(value[index], depth + 1)) return false;
-    }
-    return isArray(value) && keysOf(value).length === length;
-  }
-  if (prototype !== OBJECT && prototype !== null) return false;
-  for (const key in value) {
-    const field = value[key];
-    if (typeof field === "number" ? (field | 0) === field : typeof field === "string") continue;
+  const isList = prototype === ARRAY;
+  if (isList ? !isArray(value) || valuesOf(value).length !== value.length : prototype !== OBJECT && prototype !== null) return false;
+  const fields = isList ? value : valuesOf(value);
+  for (let index = fields.length; index--; ) {
+    const field = fields[index];
+    if (typeof field === "number" ? (field | 0) === field : typeof field === "string" || field === null) continue;
     if (!isPlain(field, depth + 1)) return false;
   }
   return true;
