@@ -1,11 +1,8 @@
 // Runs the harness in QuickJS's wasm build and enforces the limits. The other side of this interface is
 // `src/custom/quickjs/page.rs`. QuickJS gets no function of the host, so a node's code cannot reach the page.
-/// <reference lib="esnext.disposable" />
-import variant from "@jitl/quickjs-ng-wasmfile-release-sync";
-import { newQuickJSWASMModuleFromVariant, newVariant } from "quickjs-emscripten-core";
+import { evaluateFunction } from "./context.js";
 
 const PAGE_BYTES = 65536;
-const STACK_BYTES_MAX = 128 * 1024;
 
 /**
  * A wasm instance that can be replaced synchronously. Emscripten binds its exports once, in asynchronous code, so it gets
@@ -53,15 +50,12 @@ async function start(response, harness, memoryBytes, milliseconds) {
     done(instance);
     return instance.exports;
   };
-  const quickJs = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory: memory, emscriptenModule: { instantiateWasm } }));
-  const runtime = quickJs.newRuntime({ maxStackSizeBytes: STACK_BYTES_MAX });
-  const context = runtime.newContext();
-  const respond = context.unwrapResult(context.evalCode(harness, "harness", { type: "global" }));
+  const respond = await evaluateFunction({ wasmMemory: memory, instantiateWasm }, harness);
 
   let pollsLeft = 0;
   let deadline = 0;
   let stop = "";
-  runtime.setInterruptHandler(() => {
+  respond.interruptIf(() => {
     stop ||= --pollsLeft <= 0 ? "polls" : performance.now() > deadline ? "clock" : "";
     return stop !== "";
   });
@@ -69,14 +63,10 @@ async function start(response, harness, memoryBytes, milliseconds) {
 
   /** @param {string} text */
   function callHarness(text) {
-    const question = context.newString(text);
-    const result = context.callFunction(respond, context.undefined, question);
+    const result = respond.call(text);
     // The harness catches every exception, unless it is interrupted or has no memory left to report one.
-    if (result.error) return `?${stop || "memory"}\n${context.getString(context.getProp(result.error, "stack"))}`;
-    const reply = context.getString(result.value);
-    result.value.dispose();
-    question.dispose();
-    return stop ? `?${stop}\n` : runtime.hasPendingJob() ? "?job\n" : reply || "?memory\n";
+    if ("stack" in result) return `?${stop || "memory"}\n${result.stack}`;
+    return stop ? `?${stop}\n` : respond.hasPendingJob() ? "?job\n" : result.reply || "?memory\n";
   }
 
   return {

@@ -18,13 +18,14 @@ const FOLDER: &str = "tests/types";
 const FILES: [&str; 4] = ["example.ts", "element.ts", "package.json", "tsconfig.json"];
 
 /// The page's scripts that have JSDoc types. The compiler also checks what they import.
-const TYPED_SCRIPTS: [&str; 7] = [
+const TYPED_SCRIPTS: [&str; 8] = [
     "crates/xtask/src/first_screen.js",
     "crates/xtask/src/prefetch.js",
     "codemirror/build.js",
     "codemirror/src/javascript.js",
     "codemirror/src/scenario.js",
     "quickjs/build.js",
+    "quickjs/src/context.js",
     "quickjs/src/interpreter.js",
 ];
 
