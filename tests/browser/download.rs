@@ -3,6 +3,7 @@
 use std::sync::OnceLock;
 
 use quorarium::catalog;
+use quorarium::exercise::catalog::EXERCISE_LESSONS;
 use quorarium::presets;
 use size::{EMBED_CAP, Weight};
 use thirtyfour::prelude::*;
@@ -63,28 +64,30 @@ fn a_lab_acts_with_the_program_and_its_protocol() {
     });
 }
 
-/// The most that Write a node may download beyond the Raft lab.
-const WRITE_CAP: u64 = 570 * 1024;
+/// The most that Write a node may download beyond the Raft lab, until its code runs and can be edited.
+const WRITE_CAP: u64 = 450 * 1024;
 
 #[test]
 fn only_write_a_node_downloads_the_interpreter_and_it_stays_under_its_cap() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        let mut totals = Vec::new();
-        for (address, ready) in
-            [("#/lab/raft", ".stage"), ("#/write/fix-raft/1", ".step-list .now")]
-        {
+        let total = async |address: &str| {
             page.open(address).await?;
-            page.query(By::Css(ready)).first().await?;
+            page.query(By::Css(".stage")).first().await?;
             page.settle().await?;
             let asked = fetched(page, weights()).await?;
             let runs_code = asked.iter().any(|it| it.path.contains("quickjs"));
             assert_eq!(runs_code, address.contains("write"), "{address}");
-            totals.push(asked.iter().filter(|it| !it.is_font()).map(|it| it.brotli).sum::<u64>());
+            WebDriverResult::Ok(
+                asked.iter().filter(|it| !it.is_font()).map(|it| it.brotli).sum::<u64>(),
+            )
+        };
+        let lab = total("#/lab/raft").await?;
+        for lesson in EXERCISE_LESSONS {
+            let added = total(&format!("#/write/{}/1", lesson.id)).await? - lab;
+            println!("{} adds {:.1} KB", lesson.title, added as f64 / 1024.0);
+            assert!(added <= WRITE_CAP, "{} adds {added} bytes", lesson.title);
         }
-        let added = totals[1] - totals[0];
-        println!("Write a node adds {:.1} KB", added as f64 / 1024.0);
-        assert!(added <= WRITE_CAP, "Write a node adds {added} bytes");
         Ok(())
     });
 }

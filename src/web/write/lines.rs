@@ -38,9 +38,12 @@ pub fn function_around(source: &str, line: u32) -> Option<(u32, u32)> {
 
 /// Every line that was on the stack when `node` was called, in order.
 pub fn called(ran: &Ran) -> Vec<u32> {
-    let mut lines: Vec<u32> = ran.calls.iter().flat_map(|call| call.lines.clone()).collect();
-    lines.sort_unstable();
-    lines.dedup();
+    let mut lines = Vec::new();
+    for line in ran.calls.iter().flat_map(|call| &call.lines) {
+        if let Err(at) = lines.binary_search(line) {
+            lines.insert(at, *line);
+        }
+    }
     lines
 }
 

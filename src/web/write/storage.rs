@@ -2,12 +2,12 @@
 
 use super::draft::Storage;
 use crate::web::browser::files;
+use litemap::LiteMap;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
 
 thread_local! {
     /// The entries that could not be stored. They last for this visit, so that moving between exercises loses nothing.
-    static UNSTORED: RefCell<BTreeMap<String, String>> = const { RefCell::new(BTreeMap::new()) };
+    static UNSTORED: RefCell<LiteMap<String, String>> = const { RefCell::new(LiteMap::new()) };
 }
 
 pub struct LocalStorage;
