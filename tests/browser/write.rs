@@ -125,6 +125,79 @@ fn the_text_survives_bad_input_a_reset_and_a_reload() {
     });
 }
 
+/// Lines to type at the end of the code, where a function replaces the earlier one of its name, and the message for each.
+const MISTAKES: [(&str, &str); 12] = [
+    ("onTimer = undefined", "The handler onTimer is missing"),
+    ("function onTimer() { fetch(document) }", "ReferenceError: fetch is not defined"),
+    ("function onTimer() { onTimer() }", "overflowed the stack"),
+    ("function onTimer() { for (const a = []; ; ) a.push(new ArrayBuffer(1e6)) }", "32 MB"),
+    ("function onTimer(n) { n.state.votes = new Set() }", "state.votes is a Set; use an array"),
+    ("function onTimer(n) { n.state.me = n.state }", "contains itself"),
+    ("function onTimer(n) { n.send('Z', { type: 'RequestVote' }) }", "node.peers is ["),
+    ("function onTimer(n) { n.setTimer('election', 0) }", "at least 1 ms"),
+    ("function onTimer(n) { delete n.state.commitIndex }", "state.commitIndex is missing"),
+    ("function onTimer(n) { n.state.big = 'x'.repeat(70000) }", "the limit of 64 KB"),
+    ("function onTimer(n) { for (;;) n.note(1) }", "100 effects"),
+    (
+        "function onMessage(n, to, m) { n.send(to, m); n.send(to, m) }",
+        "1,000 messages are in flight",
+    ),
+];
+
+#[test]
+fn each_kind_of_mistake_gets_its_message_and_keeps_the_text() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open(EXERCISE).await?;
+        let starter = page.code().await?;
+        for (line, message) in MISTAKES {
+            page.press_button("Reset code").await?;
+            page.press("#code").await?;
+            let chord = page.action_chain().key_down(Key::Control).send_keys(Key::End + "");
+            chord.key_up(Key::Control).perform().await?;
+            page.keys(line).await?;
+            page.press_button("Run").await?;
+            page.sees(".write", message).await?;
+            assert_eq!(page.code().await?, format!("{starter}{line}"));
+        }
+        let last = page.code().await?;
+        page.open(EXERCISE).await?;
+        assert_eq!(page.code().await?, last);
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_partition_makes_the_primary_and_the_backup_lose_a_write() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/write/write-raft/1").await?;
+        page.press(".file-menu>.btn").await?;
+        page.press_button("Show solution").await?;
+        page.press_button("Run").await?;
+        page.sees(".history .strip", "This run is not linearizable").await?;
+        page.screenshot("write-split-brain").await?;
+        assert!(!page.text(".stage").await?.contains("quorum"));
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_long_task_can_be_read_without_scrolling() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        let fits =
+            "(it => it.scrollHeight <= it.clientHeight)(document.querySelector('.statement'))";
+        page.viewport(1366, 650).await?;
+        page.open("#/write/write-raft/3").await?;
+        page.press_button("Show more").await?;
+        page.until("the whole task", fits).await?;
+        page.screenshot("write-task").await?;
+        page.press_button("Show less").await?;
+        page.until("the short task", &format!("!{fits}")).await
+    });
+}
+
 #[test]
 fn the_code_in_a_link_waits_for_a_click_and_its_markup_stays_text() {
     let code = include_str!("../../content/exercises/raft.js").replace(
