@@ -288,7 +288,7 @@ impl Columns {
                 node::shortened(&format!("{says} {end}{}", last.unwrap_or_default()), letters);
             parts.push(Shape::text("end", "lab2", at, Anchor::Start, says));
         }
-        if let Some(view) = node.view.as_ref().filter(|_| self.last == 0 && scene.has_code) {
+        if let Some(view) = node.view.as_ref().filter(|_| self.last == 0 && scene.code.is_some()) {
             // Until there are entries, a learner's node shows the variables that explain an election.
             let letters = usize::try_from((self.right - self.left) / LETTER).unwrap_or_default();
             let (at, says) = (Point::new(self.left, height / 2 + 44), view.card.join(", "));

@@ -1,7 +1,7 @@
 //! The sides of a network partition, and whether each side has a quorum.
 
 use super::Session;
-use super::scene::{NodeScene, Scene};
+use super::scene::{CodeKind, NodeScene, Scene};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::inspect::{Glyph, NodeView};
 use crate::protocol::profile::Workload;
@@ -89,9 +89,14 @@ impl Scene {
         nodes.iter().map(|node| &*self.nodes[node.index()].name).collect::<Vec<_>>().join(" ")
     }
 
-    /// True if the protocol is known to elect a leader.
+    /// True if the protocol elects a leader.
     pub(crate) fn has_leaders(&self) -> bool {
-        !self.is_any_protocol && self.roles.iter().any(|(glyph, _)| *glyph == Glyph::Hexagon)
+        self.roles.iter().any(|(glyph, _)| *glyph == Glyph::Hexagon)
+    }
+
+    /// True if the protocol is known to need a leader with a quorum. A learner's own protocol may have a leader without needing one.
+    pub(crate) fn needs_leader(&self) -> bool {
+        self.has_leaders() && self.code != Some(CodeKind::AnyProtocol)
     }
 
     /// The voting groups according to these nodes. In Raft, a node uses the latest configuration in its log, so the node
@@ -116,7 +121,7 @@ impl Scene {
             return Vec::new();
         }
         let groups = groups(self.nodes_where(|node| node.program.is_none()), &self.cuts);
-        let has_quorums = self.has_leaders() || self.workload != Workload::Requests;
+        let has_quorums = self.needs_leader() || self.workload != Workload::Requests;
         let side = |nodes: &NodeSet| {
             let running = *nodes & self.nodes_where(|node| node.up && !node.paused);
             let voters = self.voters_known_to(*nodes);

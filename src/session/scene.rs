@@ -58,10 +58,8 @@ pub struct Scene {
     pub timers_manual: bool,
     /// True if the resource behind a lock checks tokens.
     pub is_fenced: bool,
-    /// True if the nodes run a learner's own code.
-    pub has_code: bool,
-    /// True if that code may be any protocol, so that nothing is known about its elections or its quorums.
-    pub is_any_protocol: bool,
+    /// Set if the nodes run a learner's own code.
+    pub code: Option<CodeKind>,
     /// The current state, in at most eight words.
     pub headline: String,
     /// How fast clients get replies, if there is a load or disk writes take time.
@@ -81,6 +79,15 @@ pub struct Scene {
     pub broken: Vec<&'static str>,
     /// The overwritten entries, stale reads and other consequences since the user last acted.
     pub consequences: Consequences,
+}
+
+/// What is known about the protocol that a learner's code implements.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CodeKind {
+    /// It is meant to be Raft.
+    Raft,
+    /// It may be any protocol, so nothing is known about its elections or its quorums.
+    AnyProtocol,
 }
 
 impl Scene {
@@ -381,8 +388,10 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
         requests: world.clients().iter().map(|(_, client)| client.sequence).sum(),
         network_manual: world.network_manual(),
         timers_manual: world.timers_manual(),
-        has_code: world.has_code(),
-        is_any_protocol: world.protocol().profile().name == crate::custom::ANY,
+        code: world.has_code().then(|| match world.protocol().profile().name {
+            crate::custom::ANY => CodeKind::AnyProtocol,
+            _ => CodeKind::Raft,
+        }),
         is_fenced: world.cluster().has_programs()
             && world.settings().is_on(&recipe::resource::FENCING),
         headline: fill(says, &claim.facts),

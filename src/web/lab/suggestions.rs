@@ -117,10 +117,8 @@ fn retry(state: &LabState) -> Option<Suggestion> {
         let Some(sent) = session.record(client.sent_in) else { return false };
         let me = MessageEnd::Client(id.to_string());
         let is_in_flight = scene.messages.iter().any(|it| it.from == me || it.to == me);
-        let can_retry = match scene.has_leaders() {
-            true => world.leader().is_some(),
-            false => scene.nodes[client.target.index()].up,
-        };
+        let can_retry = (scene.has_leaders() && world.leader().is_some())
+            || (!scene.needs_leader() && scene.nodes[client.target.index()].up);
         // A node forgets its pending requests when it crashes or steps down, and a redirected client sends nothing by itself.
         let is_forgotten = world.status(client.target).is_none_or(|status| {
             let has_waited = scene.now.saturating_sub(sent.time) >= PATIENCE;
@@ -148,7 +146,7 @@ fn requests(state: &LabState) -> Vec<Suggestion> {
     let to = recipients(state, key.is_some());
     if to.is_empty() {
         let what = if key.is_some() { tr!("Read") } else { tr!("Write") };
-        let (label, reason) = match scene.has_leaders() {
+        let (label, reason) = match scene.needs_leader() {
             true => (tr!("{what} (no leader)", what), why_no_leader(scene)),
             false => (what.to_string(), tr!("Every node is down. Restart one first.")),
         };
@@ -187,7 +185,7 @@ fn why_no_leader(scene: &Scene) -> &'static str {
     }
 }
 
-/// The nodes that get a Write or Read button: every leader or, in a protocol that needs no leader, one node on each side. The
+/// The nodes that get a Write or Read button: every leader and, in a protocol that needs none, one node on each side. The
 /// selected node gets one too, unless it could only reject a write.
 fn recipients(state: &LabState, is_read: bool) -> NodeSet {
     let scene = &*state.run.shown.scene;
@@ -197,7 +195,7 @@ fn recipients(state: &LabState, is_read: bool) -> NodeSet {
         _ => NodeSet::EMPTY,
     };
     let leaders = scene.nodes_where(NodeScene::leads);
-    if scene.has_leaders() {
+    if scene.needs_leader() {
         return if is_read { leaders | selected } else { leaders };
     }
     let mut sides: Vec<NodeSet> = scene.sides().iter().map(|side| side.nodes).take(2).collect();
@@ -205,7 +203,7 @@ fn recipients(state: &LabState, is_read: bool) -> NodeSet {
         sides.push(running);
     }
     let one = |side| [selected, leaders, running].iter().find_map(|it| (*it & side).iter().next());
-    sides.into_iter().filter_map(one).collect()
+    leaders | sides.into_iter().filter_map(one).collect()
 }
 
 /// A client that is not waiting, so that earlier requests stay pending. If all are waiting, one that waits for the same

@@ -210,3 +210,14 @@ fn a_learners_own_protocol_needs_no_leader_and_no_majority() {
     let sides = split.run.shown.scene.sides();
     assert_eq!(sides.iter().map(|side| side.has_quorum).collect::<Vec<_>>(), [None, None]);
 }
+
+#[test]
+#[cfg(not(target_arch = "wasm32"))]
+fn every_primary_of_a_learners_protocol_gets_writes_and_retries() {
+    let primaries = "{ role: node.id === 'B' ? 'backup' : 'primary' }";
+    let mut lab = own_protocol(primaries, "");
+    press(&mut lab, "Write at C");
+    press(&mut lab, "Write at A");
+    act(&mut lab, "do crash C");
+    assert!(labels(&lab).contains(&"Retry c1".to_string()), "{:?}", labels(&lab));
+}
