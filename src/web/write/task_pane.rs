@@ -68,7 +68,7 @@ impl Desk {
             <section class={classes!("assignment", is_expanded.then_some("expanded"))} aria-label={tr!("Task")}>
                 { self.position() }
                 if is_long {
-                    <button type="button" class="as-link expands" data-do={Command::ExpandTask}>
+                    <button type="button" class="as-link expands" aria-expanded={is_expanded.to_string()} data-do={Command::ExpandTask}>
                         { if is_expanded { tr!("Show less") } else { tr!("Show more") } }
                     </button>
                 }

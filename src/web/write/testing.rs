@@ -119,6 +119,8 @@ impl Desk {
         if !is_last {
             return;
         }
+        // An expanded task takes the place of the results.
+        self.screen.is_task_expanded = false;
         if let Some((_, failed)) = self.failure() {
             let first = self.testing.results.as_ref().and_then(|it| it.report.layers.first());
             // A schedule that failed in the replay is already on the list.
