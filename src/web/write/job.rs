@@ -57,7 +57,7 @@ impl Job for Tests {
             Ok(tester) => (tester.code)(self, tell, pauses).await,
             Err(Missing) => {
                 _ = tell(Progress::Broken(
-                    tr!("the tests could not be downloaded. Try again.").into(),
+                    tr!("the tests could not be downloaded. Try again, or reload the page.").into(),
                 ))
             }
         }
