@@ -170,7 +170,11 @@ fn harness() -> String {
         fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
     };
     let text = ["realm", "values", "lines", "node", "harness"].map(script).concat();
-    let is_comment = |line: &str| ["//", "/*", "*"].iter().any(|start| line.starts_with(start));
+    let is_comment = |line: &str| {
+        let has_code = line.split_once("*/").is_some_and(|(_, after)| !after.is_empty());
+        line.starts_with("//")
+            || (["/*", "* ", "*/"].iter().any(|it| line.starts_with(it)) && !has_code)
+    };
     let lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !is_comment(line));
     lines.flat_map(|line| [line, "\n"]).collect()
 }
