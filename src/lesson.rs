@@ -324,7 +324,7 @@ impl Lesson {
         }
     }
 
-    /// The same without the earlier formats, which cannot hold an exercise and so are of no use to Write a node.
+    /// Decodes only the current format. Write a node needs no other, because the earlier formats cannot hold an exercise.
     pub(crate) fn from_current_format(bytes: &[u8]) -> Result<Lesson, DecodeError> {
         match bytes.strip_prefix(MARK) {
             Some([COMPILED, data @ ..]) => Lesson::decode::<Lesson>(data),

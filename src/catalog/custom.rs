@@ -34,7 +34,7 @@ pub(crate) static INTERPRETER: ProtocolEntry =
         })
     });
 
-/// The download that a `recording` section needs. Only after a visit to Write a node is the runtime here without it.
+/// The download that a `recording` section needs. Write a node includes the runtime, but not the player of recordings.
 #[cfg(target_arch = "wasm32")]
 pub(crate) static RECORDINGS: ProtocolEntry =
     ProtocolEntry::custom("recordings", "the player of recordings", "", || {
@@ -131,7 +131,7 @@ pub(crate) fn runtime() -> Option<&'static Runtime> {
     if cfg!(target_arch = "wasm32") { FETCHED.get().copied() } else { Some(&RUNTIME) }
 }
 
-/// The same for the player of recordings.
+/// The player of recordings, if it is here.
 pub(crate) fn replay() -> Option<Replay> {
     if cfg!(target_arch = "wasm32") { FETCHED_REPLAY.get().copied() } else { Some(REPLAY) }
 }
