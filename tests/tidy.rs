@@ -63,6 +63,9 @@ const SINGLE_COPIES: &[(&str, &str)] = &[
 const FUNCTION_LINES_MAX: usize = 90;
 const FIELDS_MAX: usize = 25;
 
+/// The only way to allow a lint. It hides no dead code, because Clippy also checks the wasm build.
+const UNUSED_NATIVELY: &str = "[cfg_attr(not(target_arch = \"wasm32\"), allow(dead_code))]";
+
 /// The index of a file's layer, and the entry of that layer that contains the file.
 fn layer(layers: Layers, path: &str) -> (usize, &'static str) {
     let contains = |module: &&&str| {
@@ -117,6 +120,15 @@ fn forbidden_imports_are_found_in_every_spelling() {
         ["web/speed.rs"]
     );
     assert!(found("web/find.rs", "use crate::web::{keys, player::header};").is_empty());
+}
+
+#[test]
+fn code_after_an_item_for_tests_is_still_read() {
+    let text = "#[cfg(test)]\nmod tests;\nuse a;\n#[cfg(test)]\nfn helper() {\n    b();\n}\n\
+        pub(crate) fn f() {\n    c(); // d\n}\n#[cfg(test)]\nmod more {\n    fn e() {}\n}\n";
+    let source = Source { path: "a.rs".into(), text: text.into() };
+    assert_eq!(Vec::from_iter(source.code()), ["use a;", "pub(crate) fn f() {", "    c();", "}"]);
+    assert_eq!(source.blocks("fn "), [("f".to_string(), 1)]);
 }
 
 #[test]
@@ -232,8 +244,8 @@ fn every_file_says_what_belongs_in_it_and_keeps_to_one_subject() {
                 wrong.push(format!("src/{}: {name} has {fields} fields", source.path));
             }
         }
-        for banned in ["todo!(", "unimplemented!(", "#[allow", "dbg!("] {
-            if source.code().any(|line| line.contains(banned)) {
+        for banned in ["todo!(", "unimplemented!(", "[allow(", " allow(", "dbg!("] {
+            if source.code().any(|line| line.contains(banned) && !line.contains(UNUSED_NATIVELY)) {
                 wrong.push(format!("src/{} has {banned}", source.path));
             }
         }

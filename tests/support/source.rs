@@ -14,12 +14,16 @@ pub struct Source {
 }
 
 impl Source {
-    /// The lines of code, without comments and without the test module at the end.
+    /// The lines of code, without comments and without the top-level items that only tests compile.
     pub fn code(&self) -> impl Iterator<Item = &str> {
-        let lines = self.text.lines().take_while(|line| !line.starts_with("#[cfg(test)]"));
-        lines
-            .map(|line| line.split("//").next().unwrap_or_default())
-            .filter(|line| !line.trim().is_empty())
+        let lines = self.text.lines().map(|line| line.split("//").next().unwrap_or_default());
+        let mut is_in_test_item = false;
+        lines.map(str::trim_end).filter(move |line| {
+            is_in_test_item |= *line == "#[cfg(test)]";
+            let is_code = !is_in_test_item && !line.is_empty();
+            is_in_test_item &= !ends_top_level_item(line);
+            is_code
+        })
     }
 
     /// The items that start with a keyword such as `fn `, each with its name and the number of lines in its body.
@@ -27,8 +31,8 @@ impl Source {
         let indent = |line: &str| line.len() - line.trim_start().len();
         let lines: Vec<&str> = self.code().collect();
         let begins = |line: &str| {
-            let rest = line.trim_start().trim_start_matches("pub").trim_start_matches("(super)");
-            let rest = rest.trim_start().trim_start_matches("const ").trim_start_matches("async ");
+            let rest = without_visibility(line.trim_start());
+            let rest = rest.trim_start_matches("const ").trim_start_matches("async ");
             rest.strip_prefix(word)
                 .map(|name| name.split(['(', '<', ' ', ';']).next().unwrap().to_string())
         };
@@ -66,6 +70,16 @@ impl Source {
         // An item of the crate's root, such as an exported macro, has no module of its own.
         files.find(exists).unwrap_or_else(|| self.path.clone())
     }
+}
+
+/// True for the last line of an item that is not indented, such as `mod tests;` or a closing brace.
+fn ends_top_level_item(line: &str) -> bool {
+    !line.starts_with(' ') && line.ends_with([';', '}'])
+}
+
+fn without_visibility(item: &str) -> &str {
+    let restricted = item.strip_prefix("pub(").and_then(|rest| rest.split_once(") "));
+    restricted.map(|(_, rest)| rest).or(item.strip_prefix("pub ")).unwrap_or(item)
 }
 
 /// The paths that some text starts with: one, or one for each member of a group such as `a::{b, c::d}`.

@@ -1,6 +1,6 @@
 //! The interpreter on the command line: QuickJS, compiled into the program by `rquickjs`.
 // The wall clock only ends a step with a fault that is marked as not repeatable.
-#![allow(clippy::disallowed_types)]
+#![expect(clippy::disallowed_types)]
 
 use super::{HARNESS, MEMORY_BYTES_MAX, MILLISECONDS_MAX, Stop, Stopped, line_in};
 use rquickjs::context::EvalOptions;
