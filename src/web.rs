@@ -1,18 +1,30 @@
 //! The web app, written with Yew. No other module uses the DOM.
 //!
-//! A page is drawn from its state, and its buttons name their [`action`] in a `data-do` attribute. Code that needs no DOM is
+//! A page is drawn from its state, and its buttons name their action in a `data-do` attribute. Code that needs no DOM is
 //! also compiled and tested natively. `docs/architecture.md` describes the layers.
+//!
+//! `start` is the only entry point. The modules are hidden, so that their new items do not become part of the public API.
 
+#[doc(hidden)]
 pub mod action;
+#[doc(hidden)]
 pub mod crash;
+#[doc(hidden)]
 pub mod embed;
+#[doc(hidden)]
 pub mod hero;
+#[doc(hidden)]
 pub mod keys;
+#[doc(hidden)]
 pub mod lab;
+#[doc(hidden)]
 pub mod pace;
+#[doc(hidden)]
 pub mod present;
+#[doc(hidden)]
 pub mod studio;
 
+#[doc(hidden)]
 pub use crate::deprecated::web::root::*;
 
 #[cfg(target_arch = "wasm32")]
@@ -20,6 +32,7 @@ mod app;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod browser;
 #[cfg(target_arch = "wasm32")]
+#[doc(hidden)]
 pub mod compare;
 #[cfg(target_arch = "wasm32")]
 mod dom_events;

@@ -1,7 +1,8 @@
-//! Uses every public item of the last release, with its signature. Nothing here runs: compiling is the test.
+//! Uses every documented item of each release, with its signature. Nothing here runs: compiling is the test.
 //!
-//! `cargo xtask freeze-api` generates `frozen.rs`. An error in that file means that code written against the release no
-//! longer compiles, so fix the library, not the file. See "The public Rust API" in `docs/changing.md`.
+//! `cargo xtask freeze-api` generates one file for each version, and `frozen.rs` is that of 0.1.0. An error in such a file
+//! means that code written against the release no longer compiles, so fix the library, not the file.
+//! See "The public Rust API" in `docs/changing.md`.
 
 // Deprecated aliases count as kept, and generated code is not held to our style.
 #![allow(warnings, clippy::all)]

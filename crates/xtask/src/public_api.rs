@@ -1,6 +1,6 @@
 //! The stage `api`, and the command `freeze-api` that generates its input.
 //!
-//! The package in `tests/public_api/` uses every public item of the last release, so it compiles only while the
+//! The package in `tests/public_api/` uses every documented item of each release, so it compiles only while the
 //! libraries still offer those items. Checking it needs neither git history nor unstable features.
 
 mod checks;
@@ -16,10 +16,11 @@ use anyhow::{Context, Result, anyhow};
 use self::checks::Checks;
 use self::libraries::Libraries;
 use self::names::Names;
+use crate::build;
 use crate::install;
 use crate::project::{Project, WASM, output_of, run};
 
-const FROZEN: &str = "tests/public_api/frozen.rs";
+const PACKAGE: &str = "tests/public_api";
 
 /// Fails if code written against the frozen release no longer compiles, natively or for the browser.
 pub fn check(project: &Project) -> Result<()> {
@@ -33,9 +34,9 @@ pub fn check(project: &Project) -> Result<()> {
     Ok(())
 }
 
-/// Replaces the frozen API with the current one.
+/// Records the documented API of the current version. The files of earlier versions stay, because they also cover items
+/// that have been hidden since.
 pub fn freeze(project: &Project) -> Result<()> {
-    // One file is enough for all releases, because each release must contain the previous one.
     check(project)?;
     let native = ["quorarium-engine", "quorarium", "mdbook-quorarium"];
     let native = Libraries::document(project, &native, None)?;
@@ -48,12 +49,25 @@ pub fn freeze(project: &Project) -> Result<()> {
     let root = project.root.to_string_lossy();
     let commit = output_of("git", &["-C", &root, "rev-parse", "--short", "HEAD"])
         .context("could not get the current commit: run freeze-api in a git clone")?;
-    fs::write(project.root.join(FROZEN), file(commit.trim(), &native.lines, &wasm.lines))
-        .with_context(|| format!("could not write {FROZEN}"))?;
-    println!("wrote {FROZEN}");
+    let version = project.manifest()?["version"].as_str().unwrap_or_default().to_owned();
+    let module = format!("v{}", version.replace(|it: char| !it.is_ascii_alphanumeric(), "_"));
+    let package = project.root.join(PACKAGE);
+    let checks = file(commit.trim(), &native.lines, &wasm.lines);
+    let path = build::write_into(&package, &format!("{module}.rs"), checks.as_bytes())?;
+    let library = fs::read_to_string(package.join("lib.rs"))?;
+    build::write_into(&package, "lib.rs", with_release(&library, &module).as_bytes())?;
+    println!("wrote {}", path.display());
     check(project).map_err(|_| {
-        anyhow!("the generated file does not compile: restore {FROZEN} with git, and fix the generator in crates/xtask/src/public_api/")
+        anyhow!(
+            "the generated file does not compile: fix `freeze-api`, and restore {PACKAGE} with git"
+        )
     })
+}
+
+/// The package's `lib.rs` with a module for one more release.
+fn with_release(library: &str, module: &str) -> String {
+    let item = format!("\nmod {module} {{\n    include!(\"{module}.rs\");\n}}\n");
+    if library.contains(&item) { library.to_owned() } else { format!("{library}{item}") }
 }
 
 /// The generated file: first the checks for both targets, then those for only one.
@@ -75,6 +89,13 @@ fn file(commit: &str, native: &BTreeSet<String>, wasm: &BTreeSet<String>) -> Str
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_release_is_added_once_and_earlier_ones_stay() {
+        let library = with_release(&with_release("include!(\"frozen.rs\");\n", "v1"), "v2");
+        assert_eq!(library.matches("include!").count(), 3);
+        assert_eq!(with_release(&library, "v1"), library);
+    }
 
     #[test]
     fn a_check_for_one_target_is_compiled_only_there() {
