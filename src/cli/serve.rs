@@ -2,6 +2,7 @@
 
 mod http;
 mod live;
+mod offline;
 mod page;
 
 use super::input::{Input, Limits};
@@ -177,8 +178,9 @@ fn respond(request: Request, page: &Files, preview: &RwLock<Preview>) {
         let index = || String::from_utf8(page.get("index.html")?.clone()).ok();
         let live = live::live_file(&path, preview.version, index)
             .map(|(name, text)| (name, text.into_bytes()));
-        live.or_else(|| Some((name, preview.files.get(name).or(page.get(name))?.clone())))
+        live.or_else(|| Some((name, preview.files.get(name)?.clone())))
     };
+    let found = found.or_else(|| Some((name, page::file(page, name)?)));
     let (status, (name, bytes)) = match found {
         Some(file) => ("200 OK", file),
         None => {

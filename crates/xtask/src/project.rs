@@ -54,6 +54,11 @@ impl Project {
             .context("cargo could not find the quorarium crate")
     }
 
+    /// The version of the published packages.
+    pub fn version(&self) -> Result<String> {
+        Ok(self.manifest()?["version"].as_str().context("the crate has no version")?.to_owned())
+    }
+
     /// A command that runs the `quorarium` binary.
     pub fn quorarium(&self) -> Command {
         let mut command = self.cargo();

@@ -49,7 +49,7 @@ pub fn freeze(project: &Project) -> Result<()> {
     let root = project.root.to_string_lossy();
     let commit = output_of("git", &["-C", &root, "rev-parse", "--short", "HEAD"])
         .context("could not get the current commit: run freeze-api in a git clone")?;
-    let version = project.manifest()?["version"].as_str().unwrap_or_default().to_owned();
+    let version = project.version()?;
     let module = format!("v{}", version.replace(|it: char| !it.is_ascii_alphanumeric(), "_"));
     let package = project.root.join(PACKAGE);
     let checks = file(commit.trim(), &native.lines, &wasm.lines);

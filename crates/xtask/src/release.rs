@@ -25,7 +25,7 @@ const SUMS: &str = "SHA256SUMS";
 /// Writes a release into a folder. Only the binaries differ between platforms, so they can be built on their own.
 pub fn release(project: &Project, out: &Path, only_programs: bool) -> Result<()> {
     let url = public_url()?;
-    let version = project.manifest()?["version"].as_str().unwrap_or_default().to_string();
+    let version = project.version()?;
     if fs::read_dir(out).is_ok_and(|mut it| it.next().is_some()) && !out.join(SUMS).exists() {
         bail!(
             "{} is not empty and does not contain an earlier release: choose another folder with --out",

@@ -3,13 +3,16 @@
 //! It is made of the finished `dist/`. Its scripts are joined into one, and the files that they fetch lie in the page,
 //! packed: `single.js` stands before them with a `fetch` that looks there. The page itself does not know.
 
+#[path = "../../../src/cli/serve/offline.rs"]
+pub mod offline;
+
 use std::fs;
 use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use flate2::Compression;
-use flate2::write::{DeflateEncoder, GzEncoder};
+use flate2::write::GzEncoder;
 use serde_json::json;
 use size::{LATER, OFFLINE};
 
@@ -41,6 +44,12 @@ pub fn single_file(project: &Project, out: &Path) -> Result<()> {
 
 /// The page of a folder, with everything that it loads.
 pub fn of_folder(dist: &Path) -> Result<String> {
+    let page = offline::filled(&template(dist)?, |name| fs::read(dist.join(name)));
+    page.context("could not pack the files of the single-file version")
+}
+
+/// The same with only the names of the files that its scripts fetch.
+pub fn template(dist: &Path) -> Result<String> {
     let html = static_pages::unlinked(&read_text(dist, "index.html")?);
     let mut inlined = Inlined { page: String::new(), policy: Vec::new(), scripts: Vec::new() };
     let mut at = 0;
@@ -88,9 +97,8 @@ impl Inlined {
             }
             ("script", ..) => self.script(dist, href)?,
             ("/body", ..) => {
-                let packed = base64(&packed(dist)?);
-                let kind = "type=\"application/octet-stream\"";
-                self.page += &format!("<script {kind} id=\"files\">{packed}</script>\n{text}");
+                let names = json!(fetched_files(dist)?);
+                self.page += &format!("{}{names}</script>\n{text}", offline::FILES_TAG);
             }
             _ => self.page += text,
         }
@@ -143,42 +151,35 @@ fn data_url(dist: &Path, name: &str) -> Result<String> {
     Ok(format!("data:{};base64,{}", files::mime(&path), base64(&bytes)))
 }
 
-/// The files that the scripts fetch, in one piece: the program, the fonts for PNGs, and everything that comes later.
-fn packed(dist: &Path) -> Result<Vec<u8>> {
+/// The files that the scripts fetch: the program, the fonts for PNGs, and everything that comes later.
+fn fetched_files(dist: &Path) -> Result<Vec<String>> {
     let mut found = Vec::new();
     for folder in ["", "fonts/"].into_iter().chain(LATER) {
         let entries = fs::read_dir(dist.join(folder));
         for entry in entries.with_context(|| format!("could not list dist/{folder}"))? {
             let path = entry?.path();
             if !folder.is_empty() || path.extension().is_some_and(|it| it == "wasm") {
-                found.push((format!("{folder}{}", build::file_name(&path)), read(&path)?));
+                found.push(format!("{folder}{}", build::file_name(&path)));
             }
         }
     }
     // The order of a folder is that of the machine, and the file is to be the same on all.
     found.sort();
-    // A line gives the name and the length of each.
-    let list = found.iter().map(|(name, bytes)| json!([name, bytes.len()])).collect::<Vec<_>>();
-    let mut whole = format!("{}\n", json!(list)).into_bytes();
-    found.iter().for_each(|(_, bytes)| whole.extend_from_slice(bytes));
-    let mut deflate = DeflateEncoder::new(Vec::new(), Compression::best());
-    deflate.write_all(&whole)?;
-    Ok(deflate.finish()?)
+    Ok(found)
 }
 
 fn read_text(dist: &Path, name: &str) -> Result<String> {
     let path = dist.join(name);
-    String::from_utf8(read(&path)?).with_context(|| format!("{} is not UTF-8", path.display()))
-}
-
-fn read(path: &PathBuf) -> Result<Vec<u8>> {
-    fs::read(path).with_context(|| format!("could not read {}", path.display()))
+    String::from_utf8(build::read(&path)?)
+        .with_context(|| format!("{} is not UTF-8", path.display()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::{env, process};
+    use base64::prelude::{BASE64_STANDARD, Engine};
+    use flate2::read::DeflateDecoder;
+    use std::{env, io, process};
 
     /// The text between two texts.
     fn between<'a>(text: &'a str, start: &str, end: &str) -> &'a str {
@@ -219,9 +220,8 @@ mod tests {
             fs::write(path, text).unwrap();
         }
         let whole = of_folder(&dist);
-        let packed = packed(&dist);
         fs::remove_dir_all(&dist).unwrap();
-        let (whole, packed) = (whole.unwrap(), packed.unwrap());
+        let whole = whole.unwrap();
         let policy = between(&whole, "content=\"", "\"");
         let script = between(&whole, "<script type=\"module\">", "</script>");
         let style = between(&whole, "<style>", "</style>");
@@ -233,7 +233,12 @@ mod tests {
         assert!(whole.contains("content=\"later/c.js\" data-packed>"));
         assert!(policy.starts_with("default-src 'none'") && !policy.contains("unsafe-inline"));
         assert_eq!(whole.matches("Content-Security-Policy").count(), 1);
-        assert_eq!(between(&whole, "id=\"files\">", "</script>"), base64(&packed));
+        let packed =
+            BASE64_STANDARD.decode(between(&whole, offline::FILES_TAG, "</script>")).unwrap();
+        let files = io::read_to_string(DeflateDecoder::new(&packed[..])).unwrap();
+        let (list, contents) = files.split_once('\n').unwrap();
+        assert!(list.contains(r#"["later/c.js",6],["lessons/l.lesson",6]"#), "{list}");
+        assert!(contents.contains("editorlesson"), "{contents}");
         assert!(!whole.contains("=\"./"), "an address is left: {whole}");
     }
 

@@ -247,7 +247,7 @@ fn browser(project: &Project, remarks: &mut Remarks) -> Result<()> {
 fn page(project: &Project) -> Result<()> {
     install::tools(&[install::Tool::Node, install::Tool::Npm])?;
     build::build(project, Profile::Release)?;
-    pack_page::packed(project).map(drop)
+    pack_page::check_crate(project)
 }
 
 fn sites(project: &Project, remarks: &mut Remarks) -> Result<()> {

@@ -1,6 +1,7 @@
 //! Finds the built web app. A release and a packaged crate have it compiled in. Any other build of this program makes it from
 //! the sources that it was compiled from.
 
+use super::offline;
 use crate::cli::output::warn;
 use crate::cli::{Failure, folder};
 use brotli_decompressor::BrotliDecompress;
@@ -35,6 +36,18 @@ pub fn load(chosen: Option<&Path>) -> Result<Files, Failure> {
             "could not build the web app: {error}\nAlternatively, unpack the site zip of a release, and name its folder with --page"
         ))
     })
+}
+
+/// The contents of one file of the web app. The single-file version is made from its template on request.
+pub fn file(files: &Files, name: &str) -> Option<Vec<u8>> {
+    let read = |name: &str| files.get(name).cloned().ok_or(io::ErrorKind::NotFound.into());
+    match files.get(offline::TEMPLATE).filter(|_| name == "quorarium.html") {
+        Some(template) => offline::filled(&String::from_utf8_lossy(template), read)
+            .map_err(|error| warn(format!("could not assemble {name}: {error}")))
+            .map(String::into_bytes)
+            .ok(),
+        None => read(name).ok(),
+    }
 }
 
 fn read_folder(root: &Path) -> Result<Files, Box<dyn Error>> {

@@ -3,6 +3,8 @@
 use super::CASES;
 use crate::program::{file, folder, quorarium, written};
 use crate::serving::Serving;
+use base64::prelude::{BASE64_STANDARD, Engine};
+use flate2::read::DeflateDecoder;
 
 fn start(arguments: &[&str], name: &str) -> Serving {
     let page = folder(name);
@@ -47,6 +49,21 @@ fn a_folder_is_served_by_its_index_with_or_without_the_final_slash() {
         assert_eq!(get(&serving, path), Some(b"a lesson".to_vec()), "{path}");
     }
     assert_eq!(get(&serving, "learn/"), None);
+}
+
+#[test]
+fn the_single_file_is_assembled_from_its_template() {
+    let page = folder("page-with-template");
+    let (head, tail) = ("<script type=\"application/octet-stream\" id=\"files\">", "</script>");
+    written(&page, "index.html", "<head></head>");
+    written(&page, "a.wasm", "program");
+    written(&page, "quorarium.template", format!("{head}[\"a.wasm\"]{tail}"));
+    let serving = Serving::start(&["serve"], &page.to_string_lossy());
+    let file = String::from_utf8(get(&serving, "quorarium.html").unwrap()).unwrap();
+    let packed = file.strip_prefix(head).and_then(|it| it.strip_suffix(tail)).unwrap();
+    let packed = BASE64_STANDARD.decode(packed).unwrap();
+    let files = std::io::read_to_string(DeflateDecoder::new(&packed[..])).unwrap();
+    assert_eq!(files, "[[\"a.wasm\",7]]\nprogram");
 }
 
 #[test]
