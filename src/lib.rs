@@ -31,6 +31,7 @@ pub mod handout;
 pub mod language;
 pub mod lesson;
 pub mod link;
+mod live;
 #[doc(hidden)]
 pub mod practice;
 pub mod presets;

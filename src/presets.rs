@@ -3,6 +3,7 @@
 //! What a lab starts with knows only their [`names`], and fetches the [`file()`] of the one that it opens: the texts of all would
 //! be a twenty-fifth of its download.
 
+use crate::live::current_text;
 use crate::scenario::parse::parse_statement;
 use crate::scenario::statement::AnnotationKind;
 
@@ -85,8 +86,15 @@ impl Preset {
         self.first(AnnotationKind::Note)
     }
 
+    /// The text, with any edits that the development server has seen.
+    pub(crate) fn current_text(&self) -> &'static str {
+        let Preset { protocol, name, text } = self;
+        current_text(text, || format!("content/scenarios/{protocol}/{name}.scenario"))
+    }
+
     fn first(&self, kind: AnnotationKind) -> String {
-        let mut statements = self.text.lines().filter_map(|line| parse_statement(line).ok());
+        let mut statements =
+            self.current_text().lines().filter_map(|line| parse_statement(line).ok());
         statements.find_map(|it| it.annotation(kind).map(str::to_string)).unwrap_or_default()
     }
 }

@@ -23,7 +23,7 @@ const LAYERS: Layers = &[
     &["machine", "protocols/"],
     &["protocols.rs"],
     &["sim"],
-    &["fleet", "text", "bundle.rs"],
+    &["fleet", "text", "bundle.rs", "live.rs"],
     &["scenario", "presets.rs"],
     &["services", "custom", "console", "language"],
     &["catalog"],
@@ -170,7 +170,9 @@ fn the_simulation_touches_nothing_that_differs_between_machines() {
             && word.starts_with('f')
     };
     // These files download and host the interpreter of a learner's code. A step that the wall clock ends is marked as not repeatable.
-    const HOSTS: &[&str] = &["bundle.rs", "custom/quickjs/native.rs", "custom/quickjs/page.rs"];
+    // `live.rs` reads files only under the development server.
+    const HOSTS: &[&str] =
+        &["bundle.rs", "live.rs", "custom/quickjs/native.rs", "custom/quickjs/page.rs"];
     let is_checked =
         |source: &Source| layer(LAYERS, &source.path).0 < top && !HOSTS.contains(&&*source.path);
     for source in sources().into_iter().filter(is_checked) {

@@ -1,5 +1,7 @@
 //! The built-in comparisons.
 
+use crate::live::current_text;
+
 /// A built-in comparison that a link can open by name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ComparisonPreset {
@@ -29,9 +31,15 @@ pub fn find_comparison(name: &str) -> Option<&'static ComparisonPreset> {
 }
 
 impl ComparisonPreset {
+    /// The text, with any edits that the development server has seen.
+    pub(crate) fn current_text(&self) -> &'static str {
+        current_text(self.text, || format!("content/scenarios/compare/{}.scenario", self.name))
+    }
+
     /// Its question, and its description.
     pub fn asks(&self) -> (&'static str, &'static str) {
-        let first = |word: &str| self.text.lines().find_map(|line| line.strip_prefix(word));
+        let first =
+            |word: &str| self.current_text().lines().find_map(|line| line.strip_prefix(word));
         (first("title ").unwrap_or_default(), first("note ").unwrap_or_default())
     }
 }

@@ -3,6 +3,7 @@
 use super::report::{milliseconds, status};
 use super::{Comparison, Run, picture, timeline};
 use crate::language::{lookup, tr};
+use crate::live::style_sheets;
 use crate::protocol::time::Micros;
 use crate::render::Frame;
 use crate::render::flow::{BODY, Flow, MARGIN, MUTED, SMALL, STRONG, TITLE};
@@ -10,7 +11,7 @@ use crate::render::layout::Beside;
 use crate::render::stage::StageParams;
 use crate::render::stylesheet::timeline_rules;
 
-const STYLE: &str = include_str!("../../static/compare-pictures.css");
+const STYLE: &str = style_sheets!("compare-pictures.css");
 
 /// The smallest width at which a cluster is legible, and its height, in pixels.
 const CLUSTER: (i32, u32) = (360, 320);

@@ -2,6 +2,7 @@
 
 use super::plan::Plan;
 use super::search::SearchPlan;
+use crate::live::current_text;
 use crate::scenario::word::unknown;
 use serde::Deserialize;
 
@@ -36,7 +37,8 @@ impl Suites {
     pub fn built_in() -> Result<Suites, String> {
         Suites::read(&|path| {
             let file = BUILT_IN.iter().find(|(known, _)| *known == path);
-            file.map(|(_, text)| text.to_string()).ok_or_else(|| format!("{path} does not exist"))
+            let (_, text) = file.ok_or_else(|| format!("{path} does not exist"))?;
+            Ok(current_text(text, || format!("content/exercises/tests/{path}")).to_string())
         })
     }
 

@@ -3,10 +3,11 @@
 use super::measurement::Results;
 use super::{Experiment, figure};
 use crate::language::{lookup, tr};
+use crate::live::style_sheets;
 use crate::render::Frame;
 use crate::render::flow::{Flow, MARGIN, MUTED, SMALL};
 
-const STYLE: &str = include_str!("../../static/speed-pictures.css");
+const STYLE: &str = style_sheets!("speed-pictures.css");
 
 /// Draws the results so far under a title. `style` is a sheet from
 /// [`stylesheet`](crate::render::stylesheet::stylesheet).

@@ -6,11 +6,12 @@ use super::Case;
 use super::counterexample::Counterexample;
 use super::undecided::Undecided;
 use crate::language::{lookup, tr};
+use crate::live::style_sheets;
 use crate::render::flow::{BODY, Flow, MUTED, STRONG, TITLE};
 use crate::render::{Frame, undecided};
 use crate::sim::explore::VALUES;
 
-const STYLE: &str = include_str!("../../static/find-pictures.css");
+const STYLE: &str = style_sheets!("find-pictures.css");
 
 /// The styles of what the page draws in HTML.
 const DIAGRAM_STYLE: &str = ".way{fill:none;stroke:var(--ink-2);stroke-width:3}.way.off{stroke:var(--bad)}\

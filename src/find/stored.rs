@@ -1,5 +1,7 @@
 //! Counterexamples that random runs take too long to find, or find only in a longer form.
 
+use crate::live::current_text;
+
 macro_rules! stored {
     ($($protocol:literal: $($rule:literal)*;)*) => {
         /// The protocol, the rule that is off, and the scenario.
@@ -28,5 +30,6 @@ stored! {
 }
 
 pub fn counterexample(protocol: &str, rule: &str) -> Option<&'static str> {
-    STORED.iter().find(|row| (row.0, row.1) == (protocol, rule)).map(|row| row.2.trim_end())
+    let (.., text) = STORED.iter().find(|row| (row.0, row.1) == (protocol, rule))?;
+    Some(current_text(text, || format!("content/find/{protocol}/{rule}.scenario")).trim_end())
 }

@@ -136,7 +136,9 @@ impl<'a> Runs<'a> {
         let preset =
             name.split_once('/').and_then(|(protocol, name)| presets::named(protocol, name));
         let run = match (preset, self.files.iter().find(|file| file.path == name)) {
-            (Some(it), _) => Run::play(name, it.text, Some(Source::Named(it.name.to_string()))),
+            (Some(it), _) => {
+                Run::play(name, it.current_text(), Some(Source::Named(it.name.to_string())))
+            }
             (_, Some(it)) => Run::play(name, &it.text, Link::packed(&it.text).source),
             _ => Err(format!("there is no scenario \"{name}\"")),
         };

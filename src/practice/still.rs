@@ -2,9 +2,10 @@
 
 use super::drawing::{describe, draw};
 use super::problem::{Message, Part, Problem};
+use crate::live::style_sheets;
 use crate::render::flow::{BODY, Flow, STRONG};
 
-const STYLE: &str = include_str!("../../static/practice-pictures.css");
+const STYLE: &str = style_sheets!("practice-pictures.css");
 
 /// Draws the question, the figure and the choices. `style` is a sheet from
 /// [`stylesheet`](crate::render::stylesheet::stylesheet).

@@ -10,6 +10,7 @@ use crate::fleet::options::Keepalive;
 use crate::fleet::rules::*;
 use crate::fleet::{SECOND, STORES_MAX, StoreId, StoreSet, store_name};
 use crate::language::{lookup, msg, tr};
+use crate::live::style_sheets;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::{capitalised, in_words};
 use crate::protocol::time::Micros;
@@ -20,7 +21,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 /// The styles of the pictures, which are embedded in a still.
-pub const STYLE: &str = include_str!("../../static/fleet-pictures.css");
+pub const STYLE: &str = style_sheets!("fleet-pictures.css");
 
 /// What a replica is drawn as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

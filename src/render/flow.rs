@@ -3,6 +3,7 @@
 use super::count::wrapped;
 use super::pen::Pen;
 use super::{Form, Frame, Shape, still, svg};
+use crate::live::current_styles;
 
 /// The blank border around a still, in pixels.
 pub const MARGIN: i32 = 20;
@@ -115,7 +116,12 @@ impl Flow {
         paper.rect("paper", (0, 0), (width, height), 0);
         paper.add(class, MARGIN, MARGIN, Form::Group { parts: self.pen.0 });
         let frame = Frame { width: width as u32, height: height as u32 };
-        svg::styled(&paper.0, frame, label, &[style, still::STYLE, own_style].concat())
+        svg::styled(
+            &paper.0,
+            frame,
+            label,
+            &[style, still::STYLE, current_styles(own_style)].concat(),
+        )
     }
 }
 

@@ -1,12 +1,13 @@
 //! The style sheet of a still, which consists of the relevant parts of the page's style sheets.
 
 use super::css::{DARK_QUERY, compact};
+use crate::live::{current_styles, style_sheets};
 
-const TOKENS: &str = include_str!("../../static/tokens.css");
-const SHARED: &str = include_str!("../../static/ui.css");
-const LAB: &str = include_str!("../../static/lab.css");
-const CONSEQUENCES: &str = include_str!("../../static/consequences.css");
-const TIMELINE: &str = include_str!("../../static/timeline.css");
+const TOKENS: &str = style_sheets!("tokens.css");
+const SHARED: &str = style_sheets!("ui.css");
+const LAB: &str = style_sheets!("lab.css");
+const CONSEQUENCES: &str = style_sheets!("consequences.css");
+const TIMELINE: &str = style_sheets!("timeline.css");
 
 /// The colors of a still.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,7 +37,7 @@ pub fn stylesheet(theme: Theme) -> String {
         between(SHARED, "svg text{", "/* ---- panel"),
         between(LAB, "/* ---- stage ----", "/* ---- panel"),
         between(CONSEQUENCES, "/* ---- marks", "/* ---- words"),
-        between(include_str!("../../static/partition.css"), "/* ---- sides", "/* ---- page"),
+        between(style_sheets!("partition.css"), "/* ---- sides", "/* ---- page"),
     ];
     compact(&parts.concat())
 }
@@ -49,12 +50,12 @@ pub(crate) fn of_document(own: &str) -> String {
         &stylesheet(Theme::Auto),
         between(TOKENS, "/* focus", "@media (prefers-reduced-motion"),
         between(SHARED, "*{", "svg text{"),
-        between(include_str!("../../static/header.css"), ".brand{", ".site nav{"),
-        between(include_str!("../../static/learn.css"), "/* What has not been", "@media"),
-        include_str!("../../static/speed-pictures.css"),
+        between(style_sheets!("header.css"), ".brand{", ".site nav{"),
+        between(style_sheets!("learn.css"), "/* What has not been", "@media"),
+        style_sheets!("speed-pictures.css"),
         own,
     ];
-    compact(&parts.concat())
+    compact(current_styles(&parts.concat()))
 }
 
 /// The rules for the leader bands and the playhead, which only some stills have.
@@ -71,6 +72,7 @@ pub(crate) fn with_fixed_theme(still: &str, is_dark: bool) -> String {
 
 /// The part of a style sheet between two markers. A test checks that the markers exist.
 fn between<'s>(sheet: &'s str, from: &str, to: &str) -> &'s str {
+    let sheet = current_styles(sheet);
     let start = sheet.find(from).unwrap_or(sheet.len());
     let length = sheet[start..].find(to).unwrap_or_default();
     &sheet[start..start + length]

@@ -3,12 +3,13 @@
 use super::File;
 use super::prose::escaped;
 use crate::language::{ENGLISH, tr};
+use crate::live::{current_styles, style_sheets};
 use crate::render::stylesheet;
 
 pub const STYLE: &str = "style.css";
 pub const HANDOUT_STYLE: &str = "reference.css";
 
-const OWN: &str = include_str!("../../static/static-pages.css");
+const OWN: &str = style_sheets!("static-pages.css");
 
 /// The style sheet of the lessons. It is not inline, because a host's content security policy may forbid inline styles.
 pub fn style() -> File {
@@ -17,8 +18,8 @@ pub fn style() -> File {
 
 /// The style sheet of the reference pages: that of the header, and the one that they have in the web app.
 pub fn handout_style() -> File {
-    let header = OWN.split("/* ---- text").next().unwrap_or_default();
-    sheet(HANDOUT_STYLE, &[header, include_str!("../../static/handout.css")].concat())
+    let header = current_styles(OWN).split("/* ---- text").next().unwrap_or_default();
+    sheet(HANDOUT_STYLE, &[header, style_sheets!("handout.css")].concat())
 }
 
 fn sheet(name: &str, own: &str) -> File {

@@ -131,7 +131,7 @@ impl Picture {
 
     /// Runs a built-in comparison, and draws its end.
     pub fn comparison(name: &str) -> Result<Picture, Diagnostic> {
-        let text = find_comparison(name).map_or("", |preset| preset.text);
+        let text = find_comparison(name).map_or("", |preset| preset.current_text());
         let opened = Comparison::open(text).map_err(|mut errors| errors.remove(0))?;
         let draw =
             |width, style: &str| compare::still::picture(&opened, opened.end, false, width, style);

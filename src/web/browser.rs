@@ -7,6 +7,7 @@ pub mod png;
 pub mod worker;
 
 use super::crash;
+use crate::live::current_styles;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::{document, window};
@@ -25,7 +26,8 @@ pub struct StyleSheet(Option<CssStyleSheet>);
 impl StyleSheet {
     /// Adds a style sheet, given as text, to the page.
     pub fn new(style: &str) -> StyleSheet {
-        let sheet = CssStyleSheet::new().ok().filter(|it| it.replace_sync(style).is_ok());
+        let sheet =
+            CssStyleSheet::new().ok().filter(|it| it.replace_sync(current_styles(style)).is_ok());
         if let Some(sheet) = &sheet {
             document().adopted_style_sheets().push(sheet);
         }

@@ -12,18 +12,15 @@ mod playback;
 use super::browser::lazy::lazy;
 use super::player::page::Page;
 use super::player::player;
+use crate::live::style_sheets;
 use page::ComparePage;
 use yew::prelude::*;
 
 pub use crate::deprecated::web::compare::*;
 
 /// The styles.
-pub const STYLE: &str = concat!(
-    include_str!("../../static/compare-pictures.css"),
-    include_str!("../../static/compare.css"),
-    include_str!("../../static/cards.css"),
-    include_str!("../../static/editor.css")
-);
+pub const STYLE: &str =
+    style_sheets!("compare-pictures.css", "compare.css", "cards.css", "editor.css");
 
 lazy!(CODE: fn(&Page, &str, &str) -> Html, compare, STYLE, page);
 

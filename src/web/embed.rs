@@ -21,4 +21,4 @@ pub use crate::deprecated::web::embed::*;
 
 /// The styles.
 #[cfg(target_arch = "wasm32")]
-pub const STYLE: &str = include_str!("../../static/embed.css");
+pub const STYLE: &str = crate::live::style_sheets!("embed.css");

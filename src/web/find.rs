@@ -18,14 +18,11 @@ use crate::find::{ADVERSARY, Case, undecided};
 use crate::language::tr;
 use crate::link::route::no_protocol;
 use crate::link::{Link, Query, quotable};
+use crate::live::style_sheets;
 use crate::protocols::{ProtocolEntry, theory};
 use yew::prelude::*;
 
-const STYLE: &str = concat!(
-    include_str!("../../static/cards.css"),
-    include_str!("../../static/find-pictures.css"),
-    include_str!("../../static/find.css")
-);
+const STYLE: &str = style_sheets!("cards.css", "find-pictures.css", "find.css");
 
 /// The functions of the chunk.
 #[derive(Clone, Copy)]

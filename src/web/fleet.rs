@@ -21,14 +21,11 @@ pub use guide::{Enter, Guide};
 use super::browser::lazy::lazy;
 use super::player::page::Page;
 use super::player::player;
+use crate::live::style_sheets;
 use page::FleetPage;
 use yew::prelude::*;
 
-pub const STYLE: &str = concat!(
-    include_str!("../../static/fleet.css"),
-    include_str!("../../static/fleet-pictures.css"),
-    include_str!("../../static/editor.css")
-);
+pub const STYLE: &str = style_sheets!("fleet.css", "fleet-pictures.css", "editor.css");
 
 lazy!(CODE: fn(&Page, &str, &str) -> Html, fleet, STYLE, alone);
 

@@ -8,10 +8,11 @@ use super::player::page::Page;
 use super::widgets::shell::loading;
 use crate::handout::{Handout, OPENING, glossary};
 use crate::language::{lookup, tr};
+use crate::live::style_sheets;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const STYLE: &str = include_str!("../../static/handout.css");
+const STYLE: &str = style_sheets!("handout.css");
 
 lazy!(CODE: Draw, handout, STYLE, page);
 

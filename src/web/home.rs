@@ -16,6 +16,7 @@ use super::site;
 use super::widgets::icon::{self, icon};
 use crate::language::tr;
 use crate::lesson::course::lessons;
+use crate::live::style_sheets;
 use crate::render::layout::Beside;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -23,8 +24,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The start page's styles, in addition to those in index.html.
-const STYLE: &str =
-    concat!(include_str!("../../static/start.css"), include_str!("../../static/paths.css"));
+const STYLE: &str = style_sheets!("start.css", "paths.css");
 
 lazy!(CODE: Draw, home, STYLE, |it, _, _| page(it));
 

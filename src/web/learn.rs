@@ -35,6 +35,7 @@ use crate::lesson::{Block, Lesson};
 use crate::link::lesson_source::LessonSource;
 use crate::link::route::no_protocol;
 use crate::link::{Query, quotable};
+use crate::live::style_sheets;
 use crate::protocols::ProtocolEntry;
 use crate::render::stage;
 use crate::scenario::diagnostic::Diagnostic;
@@ -47,11 +48,7 @@ use lesson::LabLesson;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub const STYLE: &str = concat!(
-    include_str!("../../static/learn.css"),
-    include_str!("../../static/course.css"),
-    include_str!("../../static/paths.css")
-);
+pub const STYLE: &str = style_sheets!("learn.css", "course.css", "paths.css");
 
 /// The CSS class of a list of lessons.
 const LIST: &str = "course-page";

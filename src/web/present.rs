@@ -25,7 +25,7 @@ pub(crate) mod slide;
 pub use crate::deprecated::web::present::*;
 
 /// The styles.
-pub const STYLE: &str = include_str!("../../static/present.css");
+pub const STYLE: &str = crate::live::style_sheets!("present.css");
 
 /// Goes to another address and keeps presenting there, unless that address is a list of lessons.
 #[cfg(target_arch = "wasm32")]

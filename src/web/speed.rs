@@ -10,16 +10,12 @@ use super::browser::lazy::lazy;
 use super::browser::worker;
 use super::player::page::Page;
 use super::player::player;
+use crate::live::style_sheets;
 use crate::session::Session;
 use figure::{Figure, Room};
 use yew::prelude::*;
 
-const STYLE: &str = concat!(
-    include_str!("../../static/cards.css"),
-    include_str!("../../static/speed-pictures.css"),
-    include_str!("../../static/speed.css"),
-    include_str!("../../static/editor.css")
-);
+const STYLE: &str = style_sheets!("cards.css", "speed-pictures.css", "speed.css", "editor.css");
 
 /// The functions of the chunk.
 #[derive(Clone, Copy)]

@@ -81,7 +81,7 @@ impl ComparePage {
     fn load_address(&mut self) {
         match (self.link.source.clone(), find_comparison(&self.name)) {
             (Some(source), _) => self.load(address::text_of(source, |_| None)),
-            (None, Some(preset)) => self.load(async { Ok(preset.text.to_string()) }),
+            (None, Some(preset)) => self.load(async { Ok(preset.current_text().to_string()) }),
             (None, None) if self.name.is_empty() => {}
             (None, None) => {
                 let names: Vec<&str> = COMPARISONS.iter().map(|known| known.name).collect();
@@ -291,8 +291,8 @@ impl Playable for ComparePage {
 
     fn snapshot(&self) -> Option<Snapshot> {
         self.comparison.as_ref()?;
-        let is_named =
-            find_comparison(&self.name).is_some_and(|known| known.text.trim() == self.text.trim());
+        let is_named = find_comparison(&self.name)
+            .is_some_and(|known| known.current_text().trim() == self.text.trim());
         Some(Snapshot {
             path: format!("#/compare/{}", self.name),
             text: (!is_named).then(|| self.text.clone()),

@@ -27,7 +27,7 @@ pub struct Wanted {
 
 /// The text of a built-in scenario.
 pub fn preset(name: &str) -> Option<&'static str> {
-    PRESETS.iter().find(|it| it.name == name).map(|it| it.text)
+    PRESETS.iter().find(|it| it.name == name).map(|it| it.current_text())
 }
 
 /// Reads an address. What is wrong with it is left out, and listed.
@@ -44,9 +44,9 @@ pub async fn read(mut query: Query) -> (Wanted, Vec<String>) {
         }
         None => None,
     };
-    let text = text.unwrap_or_else(|| PRESETS[0].text.to_string());
+    let text = text.unwrap_or_else(|| PRESETS[0].current_text().to_string());
     let wanted = Wanted {
-        preset: PRESETS.iter().find(|it| it.text == text).map(|it| it.name.to_string()),
+        preset: PRESETS.iter().find(|it| it.current_text() == text).map(|it| it.name.to_string()),
         text,
         at: link.step.map(Micros),
         range,

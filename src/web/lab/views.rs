@@ -10,6 +10,7 @@ use super::state::LabState;
 use super::view_options::Spacing;
 use crate::language::tr;
 use crate::link::View;
+use crate::live::style_sheets;
 use crate::render::layout::Beside;
 use crate::render::timeline::{self, Timeline, stops};
 use crate::render::{Frame, Shape, quorum, space_time as diagram};
@@ -38,7 +39,7 @@ pub struct Look {
     pub panel: fn(&LabState, &ViewCache, &Sources, &NodeRef) -> Html,
 }
 
-pub const STYLE: &str = include_str!("../../../static/views.css");
+pub const STYLE: &str = style_sheets!("views.css");
 
 lazy!(CODE: Look, views, STYLE, Look { prepare, view, panel: panels::panel });
 

@@ -7,6 +7,7 @@ use super::{parts, result, topics};
 use crate::catalog::find_protocol;
 use crate::language::{lookup, tr};
 use crate::link::{Link, Query};
+use crate::live::style_sheets;
 use crate::practice::problem::Problem;
 use crate::practice::{Group, still};
 use crate::render::still::COLUMN;
@@ -26,10 +27,7 @@ use crate::web::widgets::still_buttons::Stills;
 use std::cell::{Cell, RefCell};
 use yew::prelude::*;
 
-const STYLE: &str = concat!(
-    include_str!("../../../static/practice-pictures.css"),
-    include_str!("../../../static/practice.css")
-);
+const STYLE: &str = style_sheets!("practice-pictures.css", "practice.css");
 
 lazy!(CODE: fn(&Page, &str, &str) -> Html, practice, STYLE, page);
 

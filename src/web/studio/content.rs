@@ -102,7 +102,11 @@ pub fn items(section: &str) -> Vec<Item> {
 }
 
 fn title(preset: &Preset) -> &'static str {
-    preset.text.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or(preset.name)
+    preset
+        .current_text()
+        .lines()
+        .find_map(|line| line.strip_prefix("title "))
+        .unwrap_or(preset.name)
 }
 
 impl Item {

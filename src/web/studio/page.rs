@@ -5,6 +5,7 @@ use super::snippets::{Tool, snippet};
 use super::spec::{HEIGHTS, Spec, language};
 use super::stills::stills;
 use crate::language::{ENGLISH, tr};
+use crate::live::style_sheets;
 use crate::render::stylesheet::with_fixed_theme;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{files, is_dark, is_from, location, on, png};
@@ -20,7 +21,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlIFrameElement, MessageEvent};
 use yew::prelude::*;
 
-pub const STYLE: &str = include_str!("../../../static/studio.css");
+pub const STYLE: &str = style_sheets!("studio.css");
 
 lazy!(CODE: fn(&Page, &str, &str) -> Html, studio, STYLE, page);
 

@@ -2,15 +2,13 @@
 
 use super::icon::{self, icon};
 use crate::language::tr;
+use crate::live::style_sheets;
 use crate::web::action::Sheet;
 use crate::web::browser;
 use yew::prelude::*;
 
 /// The styles of all sheets.
-pub const STYLE: &str = concat!(
-    include_str!("../../../static/sheets.css"),
-    include_str!("../../../static/code-sheet.css")
-);
+pub const STYLE: &str = style_sheets!("sheets.css", "code-sheet.css");
 
 /// The elements that can take the focus when a sheet opens, in order of preference.
 const FIRST_IN_SHEET: &[&str] = &[

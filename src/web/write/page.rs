@@ -13,6 +13,7 @@ use crate::language::{in_english, tr};
 use crate::lesson::exercise::Exercise;
 use crate::lesson::{DecodeError, Lesson};
 use crate::link::{Link, Query, quotable};
+use crate::live::style_sheets;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, files, location, worker};
@@ -26,8 +27,7 @@ use crate::web::widgets::still_buttons::Stills;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const STYLE: &str =
-    concat!(include_str!("../../../static/editor.css"), include_str!("../../../static/write.css"));
+const STYLE: &str = style_sheets!("editor.css", "write.css");
 
 /// The entry points of this chunk.
 #[derive(Clone, Copy)]

@@ -3,6 +3,7 @@
 use super::commands::{self, ConsoleCommand};
 use crate::console::{Line, LineKind, Rejection, Terminal};
 use crate::language::tr;
+use crate::live::style_sheets;
 use crate::web::browser;
 use crate::web::browser::lazy::{Arrival, Chunks, Loading, lazy};
 use crate::web::dom_events;
@@ -14,7 +15,7 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-const STYLE: &str = include_str!("../../../../static/console.css");
+const STYLE: &str = style_sheets!("console.css");
 
 /// The id of the text field.
 const PROMPT: &str = "prompt";

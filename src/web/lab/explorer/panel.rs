@@ -6,6 +6,7 @@ use super::common::{Common, SAFE_TO_APPLY};
 use super::{answer, job};
 use crate::find::reach::Query;
 use crate::language::tr;
+use crate::live::style_sheets;
 use crate::protocol::profile::Workload;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::worker;
@@ -26,10 +27,7 @@ pub struct Code {
     pub work: fn(),
 }
 
-const STYLE: &str = concat!(
-    include_str!("../../../../static/side-panel.css"),
-    include_str!("../../../../static/explorer.css")
-);
+const STYLE: &str = style_sheets!("side-panel.css", "explorer.css");
 
 lazy!(CODE: Code, explorer, STYLE, Code { update: job::update, view, work: worker::work::<Query> });
 

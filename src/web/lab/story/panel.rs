@@ -7,6 +7,7 @@ use crate::assist::check::{self, Check};
 use crate::assist::values::Values;
 use crate::language::{lookup, tr};
 use crate::link::quotable;
+use crate::live::style_sheets;
 use crate::session::stops::Stop;
 use crate::web::action::{CommonTask, UiAction};
 use crate::web::browser::lazy::lazy;
@@ -26,11 +27,7 @@ pub struct Code {
     pub view: fn(&LabState, StoryTab, &Scope<Lab>) -> Html,
 }
 
-const STYLE: &str = concat!(
-    include_str!("../../../../static/editor.css"),
-    include_str!("../../../../static/side-panel.css"),
-    include_str!("../../../../static/story.css")
-);
+const STYLE: &str = style_sheets!("editor.css", "side-panel.css", "story.css");
 
 lazy!(CODE: Code, story, STYLE, Code { update: edits::update, view });
 

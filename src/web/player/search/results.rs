@@ -2,6 +2,7 @@
 
 use crate::language::{ENGLISH, is_translating, lookup, tr};
 use crate::lesson::course::headword;
+use crate::live::style_sheets;
 use crate::web::browser::lazy::lazy;
 use crate::web::language;
 use crate::web::search::documents::{Document, EXAMPLES, Kind};
@@ -11,7 +12,7 @@ use yew::prelude::*;
 /// Draws the results for a query.
 pub type Draw = Box<dyn Fn(&str) -> Html>;
 
-lazy!(CODE: fn() -> Draw, search, include_str!("../../../../static/search.css"), prepare);
+lazy!(CODE: fn() -> Draw, search, style_sheets!("search.css"), prepare);
 
 fn prepare() -> Draw {
     let index = Index::new(&language::present());
