@@ -12,6 +12,7 @@ mod languages;
 mod lessons;
 mod measure;
 mod output;
+#[cfg(feature = "png")]
 mod png;
 mod practice;
 mod render;
@@ -20,6 +21,13 @@ mod serve;
 mod swarm;
 mod test;
 mod watch;
+
+#[cfg(not(feature = "png"))]
+mod png {
+    pub fn encode(_svg: &str, _scale: u8) -> Result<Vec<u8>, String> {
+        Err("this build cannot draw PNG pictures: install it with the feature `png`, or use --format svg".into())
+    }
+}
 
 use clap::{CommandFactory, Parser, Subcommand};
 use input::Limits;

@@ -22,12 +22,17 @@ pub struct Arguments {
     /// The folder from which the reference pages are built.
     #[arg(long, default_value = "content/handouts")]
     handouts: PathBuf,
+    /// Write only what the page in this folder of the output needs, such as `quorums` or `reference`.
+    #[arg(long, value_name = "NAME")]
+    only: Option<String>,
 }
 
 /// Writes all pages and their pictures.
 pub fn write(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     let course = Lessons::read_valid(std::slice::from_ref(&arguments.lessons), limits)?.collection;
-    let handouts = handouts::all(&arguments.handouts)?;
+    let is_wanted = |folder: &str| arguments.only.as_ref().is_none_or(|only| only == folder);
+    let has_handouts = is_wanted("reference") || is_wanted("glossary");
+    let handouts = if has_handouts { handouts::all(&arguments.handouts)? } else { Vec::new() };
     let handouts = handouts.iter().map(|(page, html)| static_pages::handout(page, html));
     let shared = [static_pages::style(), static_pages::handout_style(), static_pages::index()];
     for (name, text) in shared.into_iter().chain(handouts) {
@@ -36,7 +41,7 @@ pub fn write(arguments: &Arguments, limits: Limits) -> Result<u8, Failure> {
     // A thread keeps the language that was installed in it, so every lesson gets a thread of its own.
     thread::scope(|scope| {
         let mut threads = Vec::new();
-        for (_, original) in &course.lessons {
+        for (_, original) in course.lessons.iter().filter(|(_, it)| is_wanted(&it.lesson.id)) {
             let translations = &original.lesson.translations;
             for file in course.all().filter(|(_, it)| it.lesson.id == original.lesson.id) {
                 threads.push(scope.spawn(move || lesson(arguments, file, translations, limits)));
@@ -60,11 +65,11 @@ fn lesson(
         message: format!("{path}: part {}: {}", wrong.part + 1, wrong.error.message),
     };
     let lang = &source.lesson.lang;
-    if lang == ENGLISH {
+    if lang == ENGLISH && cfg!(feature = "png") {
         for (name, svg) in static_pages::previews(&source.lesson).map_err(failure)? {
             save(&arguments.out.join(name), &png::encode(&svg, 1).map_err(Failure::invalid)?)?;
         }
-    } else if LANGUAGES.iter().any(|(tag, _)| tag == lang) {
+    } else if lang != ENGLISH && LANGUAGES.iter().any(|(tag, _)| tag == lang) {
         let file = arguments.languages.join(format!("{lang}.toml"));
         install(&languages::read(&file, limits)?.compiled());
         translate_if_covered(&[]);
