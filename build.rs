@@ -1,6 +1,9 @@
 //! Writes down the course and the languages in `OUT_DIR`, so that the page knows them without fetching a list. For the command
 //! line, it adds the experiments and the built page.
 //!
+//! The files in `lists/` are the only ones that the page compiles in from the content. The development server compares them to
+//! decide whether an edit needs a Rust build.
+//!
 //! Only what stands in front matter is read here, and what is wrong there is left to `quorarium check` to say well.
 
 use std::env;
@@ -69,12 +72,10 @@ fn main() {
          /// For each term, the positions of the lessons that link to it, starting with the one that defines it.\n\
          pub(crate) static TAUGHT: &[&[u8]] = &[{taught}];\n\
          /// The id, the title, the description and the lessons of each path.\n\
-         pub(crate) static PATHS: &[(&str, &str, &str, &[&str])] = &[{paths}];\n\
-         /// The name and the text of each lesson's file, for a command line that has no folder of them.\n\
-         #[cfg(not(target_arch = \"wasm32\"))]\n\
-         pub static FILES: &[(&str, &str)] = &{files:?};\n"
+         pub(crate) static PATHS: &[(&str, &str, &str, &[&str])] = &[{paths}];\n"
     );
-    write("course.rs", &made);
+    write("lists/course.rs", &made);
+    write("course_files.rs", &format!("&{files:?}"));
     write(
         "page.rs",
         &page().map_or("None".to_string(), |zip| format!("Some(include_bytes!({zip:?}))")),
@@ -83,11 +84,11 @@ fn main() {
     let titles = experiments.iter().map(|(name, text)| {
         (name, text.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or(name))
     });
-    write("experiment_titles.rs", &format!("&{:?}", titles.collect::<Vec<_>>()));
+    write("lists/experiment_titles.rs", &format!("&{:?}", titles.collect::<Vec<_>>()));
     write("experiments.rs", &format!("&{experiments:?}"));
     write_exercises();
     write("harness.js", &harness());
-    write("languages.rs", &format!("&{:?}", languages()));
+    write("lists/languages.rs", &format!("&{:?}", languages()));
 }
 
 fn slices(lists: impl Iterator<Item = Vec<usize>>) -> String {
@@ -114,7 +115,9 @@ fn paths(course: &toml::Table) -> String {
 
 fn write(name: &str, text: &str) {
     let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default()).join(name);
-    fs::write(&out, text).unwrap_or_else(|error| panic!("{}: {error}", out.display()));
+    let made = out.parent().map_or(Ok(()), fs::create_dir_all);
+    made.and_then(|()| fs::write(&out, text))
+        .unwrap_or_else(|error| panic!("{}: {error}", out.display()));
 }
 
 /// The tag and the name of each language that has a table, after English.
@@ -156,7 +159,7 @@ fn write_exercises() {
         ))
     };
     let entries: String = EXERCISE_LESSONS.iter().filter_map(entry).collect();
-    write("exercise_lessons.rs", &format!("&[{entries}]"));
+    write("lists/exercise_lessons.rs", &format!("&[{entries}]"));
     write("exercise_files.rs", &format!("&{files:?}"));
     let tests = texts(&Path::new(EXERCISES).join("tests"), &["", "rules/", "stories/"]);
     write("exercise_tests.rs", &format!("&{tests:?}"));

@@ -39,7 +39,7 @@ pub const EXPERIMENTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/exp
 /// The name and the title of each built-in experiment.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) const TITLES: &[(&str, &str)] =
-    include!(concat!(env!("OUT_DIR"), "/experiment_titles.rs"));
+    include!(concat!(env!("OUT_DIR"), "/lists/experiment_titles.rs"));
 
 /// A parsed experiment, whose setup is valid for every value.
 #[derive(Clone, Debug)]

@@ -22,7 +22,7 @@ use std::cell::Cell;
 pub const ENGLISH: &str = "en";
 
 /// The tag and the name of each language of the page: English, and the files of `content/languages/`.
-pub const LANGUAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
+pub const LANGUAGES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lists/languages.rs"));
 
 /// The key under which a compiled language lists the subjects that it covers, separated by spaces.
 const COVERED: &str = "[covered]";

@@ -21,7 +21,7 @@ impl ExerciseLesson {
 
 /// The lessons, in the order in which a learner takes them.
 pub static EXERCISE_LESSONS: &[ExerciseLesson] =
-    include!(concat!(env!("OUT_DIR"), "/exercise_lessons.rs"));
+    include!(concat!(env!("OUT_DIR"), "/lists/exercise_lessons.rs"));
 
 /// The name and the text of each lesson and each script in `content/exercises/`, for a command line that has no such folder.
 #[cfg(not(target_arch = "wasm32"))]

@@ -41,7 +41,11 @@ impl Entry {
     }
 }
 
-include!(concat!(env!("OUT_DIR"), "/course.rs"));
+include!(concat!(env!("OUT_DIR"), "/lists/course.rs"));
+
+/// The name and the text of each lesson's file, for a command line that has no folder of them.
+#[cfg(not(target_arch = "wasm32"))]
+pub static FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/course_files.rs"));
 
 /// All lessons, in order.
 pub fn lessons() -> impl Iterator<Item = &'static Entry> {
