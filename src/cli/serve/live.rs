@@ -35,11 +35,16 @@ pub fn live_file(
     version: u64,
     index: impl FnOnce() -> Option<String>,
 ) -> Option<(&'static str, String)> {
-    const SCRIPT: &str = "<script type=\"module\" src=\"./__reload.js\"></script>\n</head>";
     match path {
-        "/" | "/index.html" => Some(("index.html", index()?.replacen("</head>", SCRIPT, 1))),
+        "/" | "/index.html" => Some(("index.html", reloading(&index()?, version))),
         "/__reload.js" => Some(("reload.js", include_str!("reload.js").to_string())),
         "/__build" => Some(("build.txt", version.to_string())),
         _ => None,
     }
+}
+
+/// A page with the script that reloads it once the server has another version.
+pub fn reloading(page: &str, version: u64) -> String {
+    let script = format!("<script type=\"module\" src=\"/__reload.js?{version}\"></script>");
+    page.replacen("</head>", &format!("{script}\n</head>"), 1)
 }

@@ -25,7 +25,7 @@ fn a_preview_has_the_compiled_lessons_and_no_other_file() {
         serving.address.starts_with("http://127.0.0.1:")
             && serving.address.ends_with("/#/learn?course=preview")
     );
-    assert!(String::from_utf8(get(&serving, "").unwrap()).unwrap().contains("__reload.js"));
+    assert!(String::from_utf8(get(&serving, "").unwrap()).unwrap().contains("__reload.js?0"));
     let is_served = |path| get(&serving, path).is_some();
     assert_eq!(["preview/course.list", "preview/mine.lesson"].map(is_served), [true; 2]);
     assert_eq!(["preview/README.md", "Cargo.toml", "%2e%2e/Cargo.toml"].map(is_served), [false; 3]);
