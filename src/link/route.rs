@@ -184,9 +184,7 @@ pub fn no_protocol(protocol: &str) -> Option<String> {
 mod tests {
     use super::*;
 
-    // Compiled for wasm these tests run in a browser, natively they are ordinary ones.
-    #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
-    #[cfg_attr(not(target_arch = "wasm32"), test)]
+    #[test]
     fn a_fragment_names_a_page() {
         let lab = |query: &str| Route::Lab { protocol: "raft".into(), query: query.into() };
         let compare = |script: &str, query: &str| Route::Compare {

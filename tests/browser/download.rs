@@ -14,7 +14,10 @@ use crate::site;
 
 fn weights() -> &'static [Weight] {
     static WEIGHTS: OnceLock<Vec<Weight>> = OnceLock::new();
-    WEIGHTS.get_or_init(|| size::weigh(&site::built_page()).expect("dist/ can be read"))
+    WEIGHTS.get_or_init(|| {
+        size::weigh(&site::built_page(), &site::root().join(size::CACHE))
+            .expect("dist/ can be read")
+    })
 }
 
 #[test]

@@ -2,16 +2,14 @@
 
 mod baseline;
 
-use std::env;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use anyhow::{Context, Result, bail};
 use clap::{Args, ValueEnum};
 
-use crate::build::{self, Profile};
-use crate::install;
 use crate::project::{Project, WASM, describe, printed, run};
+use crate::{dist, install};
 
 /// The most seconds that the benchmarks may take in Chromium.
 const PATIENCE: &str = "600";
@@ -57,7 +55,7 @@ pub fn bench(project: &Project, options: &Options) -> Result<()> {
             }
             Group::Baseline => baseline::compare(project, &options.baseline)?,
             Group::Page => {
-                build::build(project, Profile::Release)?;
+                run(dist::command(project)?.arg("build"))?;
                 let mut page = project.cargo();
                 page.args(["test", "-p", "quorarium", "--test", "bench_page", "--", "--nocapture"]);
                 // Measurements that run at the same time would slow each other down.
@@ -89,7 +87,7 @@ fn build_for_chromium(checkout: &Project) -> Result<PathBuf> {
 
 /// A command that runs such a program.
 fn in_chromium(project: &Project, program: &Path) -> Result<Command> {
-    let mut command = Command::new(env::current_exe().context("could not find xtask itself")?);
+    let mut command = dist::command(project)?;
     command.current_dir(&project.root).env("WASM_BINDGEN_TEST_TIMEOUT", PATIENCE);
     command.arg("test-runner").arg(program).arg("--nocapture");
     Ok(command)

@@ -1,4 +1,4 @@
-//! Runs the compiler for the web app, the npm package and the released programs.
+//! Runs the compiler, and finds the files that it wrote.
 
 use std::env;
 use std::fs;
@@ -8,10 +8,10 @@ use std::process::{Child, Command, Stdio};
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use crate::build::Profile;
+use crate::progress;
 use crate::project::{Project, WASM, describe, printed};
 
-/// A binary that is compiled to wasm.
+/// A binary that is compiled to wasm for a release.
 pub struct WasmProgram<'a> {
     pub bin: &'a str,
     pub feature: &'a str,
@@ -25,31 +25,34 @@ pub const WEB_APP: WasmProgram =
 
 impl WasmProgram<'_> {
     /// Compiles the binary, and returns its path.
-    pub fn compile(&self, project: &Project, profile: Profile) -> Result<PathBuf> {
-        executable(self.cargo(project, profile), self.bin, self.flags)
+    pub fn compile(&self, project: &Project) -> Result<PathBuf> {
+        artifacts("the release build", self.cargo(project), self.flags)?.executable(self.bin)
     }
 
-    /// Starts a release build that prints nothing. A later `compile` waits for it, reuses its result, and reports any errors.
+    /// Starts a build that prints nothing. A later `compile` waits for it, reuses its result, and reports any errors.
     pub fn compile_in_background(&self, project: &Project) -> Result<Background> {
-        let mut cargo = self.cargo(project, Profile::Release);
-        cargo.arg("--").args(self.flags).stdout(Stdio::null()).stderr(Stdio::null());
-        Ok(Background(cargo.spawn().context("could not start cargo")?))
+        let mut cargo = self.cargo(project);
+        Background::start(cargo.arg("--").args(self.flags))
     }
 
-    fn cargo(&self, project: &Project, profile: Profile) -> Command {
+    fn cargo(&self, project: &Project) -> Command {
         let mut cargo = project.cargo();
         cargo.args(["rustc", "-p", "quorarium", "--target", WASM, "--bin", self.bin]);
-        cargo.args(["--features", self.feature]);
-        if profile == Profile::Release {
-            cargo.args(["--profile", "page"]);
-            cargo.args(["--config", &format!("target.{WASM}.rustflags={:?}", short_paths())]);
-        }
+        cargo.args(["--features", self.feature, "--profile", "page"]);
+        cargo.args(["--config", &format!("target.{WASM}.rustflags={:?}", short_paths())]);
         cargo
     }
 }
 
-/// A build that is stopped when this is dropped.
+/// A build that prints nothing, and is stopped when this is dropped.
 pub struct Background(Child);
+
+impl Background {
+    pub fn start(cargo: &mut Command) -> Result<Background> {
+        let process = cargo.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
+        Ok(Background(process.context("could not start cargo")?))
+    }
+}
 
 impl Drop for Background {
     fn drop(&mut self) {
@@ -58,17 +61,40 @@ impl Drop for Background {
     }
 }
 
-/// Runs a build with these compiler flags, and returns the executable's path. It asks cargo for the path, because the
-/// target folder can be anywhere.
-pub fn executable(mut cargo: Command, bin: &str, flags: &[&str]) -> Result<PathBuf> {
-    cargo.args(["--message-format", "json-render-diagnostics", "--"]).args(flags);
-    println!("> {}", describe(&cargo));
-    let messages =
-        printed(&mut cargo).with_context(|| format!("{bin} does not compile: see above"))?;
-    let messages = messages.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
-    let mut own = messages.filter(|message| message["target"]["name"] == bin);
-    let found = own.find_map(|message| message["executable"].as_str().map(PathBuf::from));
-    found.with_context(|| format!("cargo produced no file for the binary `{bin}`"))
+/// Cargo's messages about a build. They give the paths of its files, because the target folder can be anywhere.
+pub struct Artifacts(Vec<Value>);
+
+/// Runs a build. `what` names it for people, and `flags` go to the compiler.
+pub fn artifacts(what: &str, mut cargo: Command, flags: &[&str]) -> Result<Artifacts> {
+    eprintln!("> {}", describe(&cargo));
+    cargo.args(["--message-format", "json-render-diagnostics"]);
+    if !flags.is_empty() {
+        cargo.arg("--").args(flags);
+    }
+    // The progress bars of builds that run side by side would overwrite each other.
+    cargo.env("CARGO_TERM_PROGRESS_WHEN", "never");
+    let messages = progress::step(&format!("compiling {what}"), || printed(&mut cargo))
+        .with_context(|| format!("{what} does not compile: see above"))?;
+    Ok(Artifacts(messages.lines().filter_map(|line| serde_json::from_str(line).ok()).collect()))
+}
+
+impl Artifacts {
+    /// The path of a binary or an example, and not of its unit tests.
+    pub fn executable(&self, name: &str) -> Result<PathBuf> {
+        let own = self.0.iter().filter(|it| it["target"]["name"] == name);
+        let mut own = own.filter(|it| it["profile"]["test"] == false);
+        let found = own.find_map(|it| it["executable"].as_str().map(PathBuf::from));
+        found.with_context(|| format!("cargo produced no file for the binary `{name}`"))
+    }
+
+    /// The build script of the package `quorarium`, and the folder that it wrote.
+    pub fn build_script(&self) -> Option<(PathBuf, PathBuf)> {
+        let library = self.0.iter().find(|it| it["target"]["name"] == "quorarium")?;
+        let own = || self.0.iter().filter(|it| it["package_id"] == library["package_id"]);
+        let script = own().find(|it| it["target"]["kind"][0] == "custom-build")?;
+        let folder = own().find_map(|it| it["out_dir"].as_str())?;
+        Some((script["filenames"][0].as_str()?.into(), folder.into()))
+    }
 }
 
 /// Flags that remove this machine's folders from the library paths in panic messages, which makes them shorter and

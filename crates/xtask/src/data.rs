@@ -7,37 +7,95 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result};
 use serde_json::{Map, Value, json};
 
-use crate::build::write_into;
+use crate::generator::Generator;
+use crate::output::{replace_folder, write_into};
 use crate::project::{Project, printed, run};
-use crate::rule_source;
+use crate::{progress, rule_source};
+
+/// A part of the data that can be written on its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Data {
+    Lessons,
+    Exercises,
+    Scenarios,
+    Experiments,
+    Languages,
+    Handouts,
+    Reference,
+    Sources,
+}
+
+impl Data {
+    pub const ALL: [Data; 8] = [
+        Data::Lessons,
+        Data::Exercises,
+        Data::Scenarios,
+        Data::Experiments,
+        Data::Languages,
+        Data::Handouts,
+        Data::Reference,
+        Data::Sources,
+    ];
+
+    /// Writes this part into the page's folder, and returns the paths that were written.
+    pub fn write(
+        self,
+        project: &Project,
+        generator: &Generator,
+        page: &Path,
+    ) -> Result<Vec<PathBuf>> {
+        let generate =
+            |arguments: &[&str], out: &Path| run(generator.command().args(arguments).arg(out));
+        match self {
+            Data::Lessons => {
+                filled(page, "lessons", |out| generate(&["compile", "lessons", "--out"], out))
+            }
+            Data::Exercises => filled(page, "exercises", |out| {
+                generate(&["compile", "content/exercises", "--out"], out)
+            }),
+            Data::Scenarios => filled(page, "scenarios", |out| write_scenarios(project, out)),
+            Data::Experiments => filled(page, "experiments", |out| {
+                generate(&["list-experiments", "content/experiments"], &out.join("list.bin"))
+            }),
+            Data::Languages => filled(page, "languages", |out| {
+                generate(&["compile-languages", "content/languages"], out)
+            }),
+            Data::Handouts => filled(page, "handouts", |out| {
+                generate(&["compile-handouts", "content/handouts"], out)
+            }),
+            Data::Reference => write_reference(generator, page),
+            Data::Sources => filled(page, "sources", |out| write_sources(project, out)),
+        }
+    }
+}
 
 /// Writes all the data into the page's folder, and returns the paths that were written.
-pub fn write(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut written = write_sources(project, folder)?;
-    written.extend(compiled(project, ["compile", "lessons", "--out"], &folder.join("lessons"))?);
-    let exercises = ["compile", "content/exercises", "--out"];
-    written.extend(compiled(project, exercises, &folder.join("exercises"))?);
-    written.extend(write_scenarios(project, folder)?);
-    let experiments = write_into(folder, "experiments/list.bin", &[])?;
-    run(project.quorarium().args(["list-experiments", "content/experiments"]).arg(&experiments))?;
-    written.push(experiments);
-    written.extend(compiled(
-        project,
-        ["compile-languages", "content/languages"],
-        &folder.join("languages"),
-    )?);
-    let handouts = ["compile-handouts", "content/handouts"];
-    written.extend(compiled(project, handouts, &folder.join("handouts"))?);
-    for (format, name) in [("html", "reference.html"), ("llms", "llms.txt")] {
-        let text = printed(project.quorarium().args(["reference", "--format", format]))?;
-        written.push(write_into(folder, name, text.as_bytes())?);
-    }
-    Ok(written)
+pub fn write(project: &Project, generator: &Generator, page: &Path) -> Result<Vec<PathBuf>> {
+    progress::step("compiling the content", || {
+        let parts = Data::ALL.iter().map(|part| part.write(project, generator, page));
+        Ok(parts.collect::<Result<Vec<_>>>()?.concat())
+    })
+}
+
+/// Replaces a folder of the page, and returns the paths of its files.
+fn filled(page: &Path, name: &str, fill: impl FnOnce(&Path) -> Result<()>) -> Result<Vec<PathBuf>> {
+    let folder = page.join(name);
+    replace_folder(&folder, fill)?;
+    let entries =
+        fs::read_dir(&folder).with_context(|| format!("could not list {}", folder.display()))?;
+    Ok(entries.map(|entry| Ok(entry?.path())).collect::<std::io::Result<_>>()?)
+}
+
+fn write_reference(generator: &Generator, page: &Path) -> Result<Vec<PathBuf>> {
+    let write = |(format, name)| {
+        let text = printed(generator.command().args(["reference", "--format", format]))?;
+        write_into(page, name, text.as_bytes())
+    };
+    [("html", "reference.html"), ("llms", "llms.txt")].into_iter().map(write).collect()
 }
 
 /// Writes the rules' source code as one file per protocol, which the page loads on demand.
-fn write_sources(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut written = Vec::new();
+fn write_sources(project: &Project, folder: &Path) -> Result<()> {
     for module in rule_source::protocols(&project.root).context("could not list the protocols")? {
         let found = rule_source::of_protocol(&project.root, &module)
             .with_context(|| format!("could not read the sources of {module}"))?;
@@ -45,43 +103,22 @@ fn write_sources(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
             (id, json!({ "file": it.file, "first": it.first, "cites": it.cites, "text": it.text }))
         });
         let json = Value::Object(rules.collect::<Map<String, Value>>()).to_string();
-        let name = format!("sources/{}.json", module.replace('_', "-"));
-        written.push(write_into(folder, &name, json.as_bytes())?);
+        let name = format!("{}.json", module.replace('_', "-"));
+        write_into(folder, &name, json.as_bytes())?;
     }
-    Ok(written)
+    Ok(())
 }
 
 /// Copies the built-in scenarios of every lab unchanged.
-fn write_scenarios(project: &Project, folder: &Path) -> Result<Vec<PathBuf>> {
-    let mut written = Vec::new();
+fn write_scenarios(project: &Project, folder: &Path) -> Result<()> {
     for module in rule_source::protocols(&project.root).context("could not list the protocols")? {
-        let inside = format!("scenarios/{}", module.replace('_', "-"));
-        for entry in fs::read_dir(project.root.join("content").join(&inside))
-            .with_context(|| format!("could not list content/{inside}"))?
-        {
+        let lab = module.replace('_', "-");
+        let entries = fs::read_dir(project.root.join("content/scenarios").join(&lab));
+        for entry in entries.with_context(|| format!("could not list content/scenarios/{lab}"))? {
             let entry = entry?;
-            written.push(write_into(
-                folder,
-                &format!("{inside}.{}", entry.file_name().display()),
-                &fs::read(entry.path())?,
-            )?);
+            let name = format!("{lab}.{}", entry.file_name().display());
+            write_into(folder, &name, &fs::read(entry.path())?)?;
         }
     }
-    Ok(written)
-}
-
-/// Fills a folder by running a `quorarium` command.
-fn compiled<const N: usize>(
-    project: &Project,
-    command: [&str; N],
-    folder: &Path,
-) -> Result<Vec<PathBuf>> {
-    if folder.exists() {
-        fs::remove_dir_all(folder)
-            .with_context(|| format!("could not empty {}", folder.display()))?;
-    }
-    run(project.quorarium().args(command).arg(folder))?;
-    let entries =
-        fs::read_dir(folder).with_context(|| format!("could not list {}", folder.display()))?;
-    Ok(entries.map(|entry| Ok(entry?.path())).collect::<std::io::Result<_>>()?)
+    Ok(())
 }

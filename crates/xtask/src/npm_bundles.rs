@@ -7,10 +7,10 @@ use std::process::Command;
 use std::sync::OnceLock;
 
 use anyhow::{Context, Result};
+use serde_json::Value;
 
-use crate::build;
 use crate::install::{self, Tool};
-use crate::licenses;
+use crate::output::{self, Output};
 use crate::project::{Project, on_path, printed};
 
 /// A script that is bundled from npm packages.
@@ -51,11 +51,38 @@ pub const PACKAGES: [Package; 3] = [
 /// Why npm failed. It can take a minute to give up, so it is not asked again for the next package, or by `serve` after every change.
 static NPM_FAILURE: OnceLock<String> = OnceLock::new();
 
-pub struct Bundle {
+struct Bundle {
     /// The script begins with the licenses, so that the single-file page has them too.
-    pub script: String,
-    pub wasm: Option<Vec<u8>>,
-    pub licenses: String,
+    script: String,
+    wasm: Option<Vec<u8>>,
+    licenses: String,
+}
+
+/// How the program finds the bundles that could be built.
+#[derive(Default)]
+pub struct Addresses {
+    /// The `meta` tags for the page.
+    pub tags: String,
+    /// The statements for the end of a worker's script.
+    pub imports: String,
+}
+
+/// Writes the bundles and their licenses.
+pub fn write(project: &Project, output: &mut Output) -> Result<Addresses> {
+    let mut addresses = Addresses::default();
+    for package in &PACKAGES {
+        let Some(mut bundle) = package.bundle(project)? else { continue };
+        output.write(&package.license_file(), bundle.licenses.as_bytes())?;
+        let (name, stem) = (package.name, format!("later/{}", package.name));
+        if let Some(wasm) = &bundle.wasm {
+            let wasm = output.write_hashed(&stem, "wasm", wasm)?;
+            bundle.script = bundle.script.replace("{{wasm}}", &format!("./{wasm}"));
+        }
+        let file = output.write_hashed(&stem, "js", bundle.script.as_bytes())?;
+        addresses.tags += &format!("<meta name=\"{name}\" content=\"./{file}\">\n");
+        addresses.imports += &format!("self.bundles[\"{name}\"] = () => import(\"./{file}\");\n");
+    }
+    Ok(addresses)
 }
 
 /// Installs Node and npm if they are missing and the system allows it.
@@ -67,13 +94,13 @@ pub fn install_node() {
 
 impl Package {
     /// The file in `dist/` with the licenses of the bundled packages.
-    pub fn license_file(&self) -> String {
+    fn license_file(&self) -> String {
         format!("{}-LICENSE.txt", self.folder)
     }
 
     /// Builds the bundle, or warns and returns `None` if its tools are not available. With `CI=true` that is an error, so that no
     /// release or deployment lacks a bundle.
-    pub fn bundle(&self, project: &Project) -> Result<Option<Bundle>> {
+    fn bundle(&self, project: &Project) -> Result<Option<Bundle>> {
         let Package { name, folder: source, without, wasm } = self;
         let folder = project.root.join(source);
         let node = on_path("node").context("Node.js is not on the PATH");
@@ -91,8 +118,8 @@ impl Package {
         };
         let code = printed(Command::new(node).args(["build.js", name]).current_dir(&folder))
             .with_context(|| format!("could not bundle {source}/src: see above"))?;
-        let licenses = licenses::of_npm_packages(&folder)?;
-        let wasm = wasm.map(|path| build::read(&folder.join(path))).transpose()?;
+        let licenses = licenses(&folder)?;
+        let wasm = wasm.map(|path| output::read(&folder.join(path))).transpose()?;
         Ok(Some(Bundle { script: format!("/*!\n{licenses}*/\n{code}"), wasm, licenses }))
     }
 }
@@ -109,4 +136,37 @@ fn install_packages(folder: &Path) -> Result<()> {
 /// True if the page in `dist/` was built with all bundles.
 pub fn are_in_page(project: &Project) -> bool {
     PACKAGES.iter().all(|package| project.dist().join(package.license_file()).is_file())
+}
+
+/// The licenses of the npm packages that a folder's lock file lists, except for its build tools, as one text.
+fn licenses(folder: &Path) -> Result<String> {
+    let lock: Value = serde_json::from_slice(&output::read(&folder.join("package-lock.json"))?)?;
+    let packages = lock["packages"].as_object().context("the lock file lists no packages")?;
+    let mut text = String::new();
+    for (path, package) in packages.iter().filter(|(_, package)| package["dev"] != true) {
+        // The entry without a path is the folder's own package.
+        let Some((_, name)) = path.rsplit_once("node_modules/") else { continue };
+        let license = String::from_utf8(output::read(&folder.join(path).join("LICENSE"))?)?;
+        let version = package["version"].as_str().unwrap_or_default();
+        text += &format!("{name} {version}\n\n{}\n\n", license.trim().replace('\r', ""));
+    }
+    Ok(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_bundled_npm_package_needs_its_license() {
+        let folder = std::env::temp_dir().join(format!("quorarium-npm-{}", std::process::id()));
+        let lock = r#"{"packages": {"": {}, "node_modules/@a/b": {"version": "1.2.3"}, "node_modules/tool": {"dev": true}}}"#;
+        output::write_into(&folder, "package-lock.json", lock.as_bytes()).unwrap();
+        let without = licenses(&folder);
+        output::write_into(&folder, "node_modules/@a/b/LICENSE", b"MIT\r\n").unwrap();
+        let with = licenses(&folder);
+        std::fs::remove_dir_all(&folder).unwrap();
+        assert!(without.is_err());
+        assert_eq!(with.unwrap(), "@a/b 1.2.3\n\nMIT\n\n");
+    }
 }

@@ -2,7 +2,6 @@
 
 use std::env;
 use std::ffi::OsStr;
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -17,16 +16,16 @@ pub struct Project {
 }
 
 impl Project {
-    /// Finds the workspace: the folder that holds `crates/xtask`.
+    /// Finds the workspace: the folder that holds `index.html`.
     pub fn find() -> Result<Project> {
         // Cargo sets the variable when it runs xtask. The compiled-in value is for a binary that is run directly.
         let own = env::var_os("CARGO_MANIFEST_DIR")
             .map_or_else(|| PathBuf::from(env!("CARGO_MANIFEST_DIR")), PathBuf::from);
-        let root = own.ancestors().nth(2).map(Path::to_owned).unwrap_or_default();
-        if !root.join("index.html").is_file() {
-            bail!("no index.html in {}: run `cargo xtask` inside the project", root.display());
-        }
-        Ok(Project { root })
+        let root = own.ancestors().find(|folder| folder.join("index.html").is_file());
+        let root = root.with_context(|| {
+            format!("no index.html above {}: run `cargo xtask` inside the project", own.display())
+        })?;
+        Ok(Project { root: root.to_owned() })
     }
 
     /// The folder of the finished page.
@@ -58,13 +57,6 @@ impl Project {
     pub fn version(&self) -> Result<String> {
         Ok(self.manifest()?["version"].as_str().context("the crate has no version")?.to_owned())
     }
-
-    /// A command that runs the `quorarium` binary.
-    pub fn quorarium(&self) -> Command {
-        let mut command = self.cargo();
-        command.args(["run", "--quiet", "--bin", "quorarium", "--"]);
-        command
-    }
 }
 
 /// Prints a command, runs it with its output streamed, and fails when it does.
@@ -72,25 +64,6 @@ pub fn run(command: &mut Command) -> Result<()> {
     let line = describe(command);
     println!("> {line}");
     let status = command.status().with_context(|| format!("could not start `{line}`"))?;
-    if !status.success() {
-        bail!("`{line}` failed ({status})");
-    }
-    Ok(())
-}
-
-/// Like [`run`], but also passes each line of standard output to a closure as it arrives.
-pub fn run_watched(command: &mut Command, mut see: impl FnMut(&str)) -> Result<()> {
-    let line = describe(command);
-    println!("> {line}");
-    let start = command.stdout(Stdio::piped()).spawn();
-    let mut process = start.with_context(|| format!("could not start `{line}`"))?;
-    let output = process.stdout.take().context("could not capture the command's output")?;
-    for said in BufReader::new(output).lines() {
-        let said = said?;
-        println!("{said}");
-        see(&said);
-    }
-    let status = process.wait()?;
     if !status.success() {
         bail!("`{line}` failed ({status})");
     }

@@ -1,77 +1,171 @@
-//! Serves the page on localhost, and rebuilds it whenever a source changes.
+//! `cargo xtask serve`: serves the page on localhost, and brings it up to date whenever a source changes.
 
+mod dev_page;
+mod jobs;
 #[path = "../../../src/cli/serve/live.rs"]
 mod live;
+mod watch;
 
-use std::fs;
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::thread;
-use std::time::Duration;
+use std::sync::mpsc::{self, Receiver};
+use std::time::Instant;
+use std::{fs, io, iter, thread};
 
 use anyhow::{Error, Result};
 use tiny_http::Request;
 
-use crate::build::{self, Profile};
-use crate::files;
-use crate::npm_bundles;
-use crate::project::Project;
-use crate::sources;
+use self::dev_page::DevPage;
+use self::jobs::{Job, Rust};
+use self::watch::Watcher;
+use crate::output::{read_text, write_into};
+use crate::page::{STATIC_PAGES, unlinked};
+use crate::project::{Project, run};
+use crate::{dist, files, npm_bundles, sources};
 
-/// The interval at which the sources are polled.
-const LOOK: Duration = Duration::from_millis(400);
+/// Counts updates, so that an open page can tell that there is a new one.
+static VERSION: AtomicU64 = AtomicU64::new(1);
 
-/// Counts builds, so that an open page can tell that there is a new one.
-static BUILD: AtomicU64 = AtomicU64::new(1);
+/// Writes a development build into `dist/`.
+pub fn build_for_debugging(project: &Project) -> Result<()> {
+    DevPage::build(project, project.dist())?;
+    let page = unlinked(&read_text(&project.dist().join("index.html"))?) + sources::DEBUG_MARK;
+    write_into(&project.dist(), "index.html", page.as_bytes())?;
+    println!("built dist/ for debugging; sizes are reported only for release builds");
+    Ok(())
+}
 
-/// Builds and serves the page until the process is ended.
-pub fn serve(project: &Project, profile: Profile, port: u16) -> Result<()> {
+/// Serves the release build, and repeats all of it after every change.
+pub fn release(project: &Project, port: u16) -> Result<()> {
     npm_bundles::install_node();
-    let before = sources::stamp(&project.root);
-    build::build(project, profile)?;
+    let mut watcher = Watcher::new(project);
+    let build = || run(dist::command(project)?.arg("build"));
+    build()?;
+    let watch = || {
+        loop {
+            watcher.wait();
+            update(build);
+        }
+    };
+    listen(port, watch, |request, path| respond(request, path, &project.dist()))
+}
+
+/// Serves the development build, and after a change repeats only the work that depends on it.
+pub fn development(project: &Project, port: u16) -> Result<()> {
+    npm_bundles::install_node();
+    let watcher = Watcher::new(project);
+    let folder = &project.root.join("target/serve/page");
+    let page = &DevPage::build(project, folder.clone())?;
+    let answer = |request, path: &str| {
+        if path == "/quorarium.html" {
+            eprintln!(
+                "warning: the offline copy needs a release build: run `cargo xtask single-file`"
+            );
+        }
+        match path.strip_prefix(&format!("/{STATIC_PAGES}")).filter(|_| path.ends_with('/')) {
+            Some(address) => respond_with_static_page(request, page, address),
+            None => respond(request, path, folder),
+        }
+    };
+    listen(port, || follow_edits(watcher, page), answer)
+}
+
+/// The compiler has a thread of its own, so that an edit to the content never waits for it.
+fn follow_edits(mut watcher: Watcher, page: &DevPage) {
+    let (compiler, requests) = mpsc::channel();
+    thread::scope(|scope| {
+        scope.spawn(|| compile_on_request(page, requests));
+        loop {
+            let (mut jobs, mut rust) = (BTreeSet::new(), BTreeSet::new());
+            for path in watcher.wait() {
+                let work = jobs::after_edit(&path);
+                jobs.extend(work.jobs);
+                rust.extend(work.rust);
+            }
+            let _ = compiler.send(rust);
+            if !jobs.is_empty() {
+                update(|| page.update(&jobs));
+            }
+            if jobs.iter().any(Job::may_change_lists) && page.has_stale_lists() {
+                println!(
+                    "a title or a term changed, and the web app's lists of them are compiled in"
+                );
+                let _ = compiler.send(Rust::ALL.into());
+            }
+        }
+    })
+}
+
+/// Whatever fails to compile is tried again with the next request, which may be about the file that had the error.
+fn compile_on_request(page: &DevPage, requests: Receiver<BTreeSet<Rust>>) {
+    let mut pending = BTreeSet::new();
+    for first in requests.iter().filter(|programs| !programs.is_empty()) {
+        pending.extend(iter::once(first).chain(requests.try_iter()).flatten());
+        if update(|| page.recompile(&pending)) {
+            pending.clear();
+        }
+    }
+}
+
+/// Does some work on the page, and reloads the browser if it succeeds.
+fn update(work: impl FnOnce() -> Result<()>) -> bool {
+    let start = Instant::now();
+    let result = work();
+    match &result {
+        Ok(()) => {
+            let version = VERSION.fetch_add(1, Ordering::Relaxed) + 1;
+            println!("serving build {version} after {:.1} s", start.elapsed().as_secs_f64());
+        }
+        Err(error) => eprintln!("error: {error:#}\nstill serving the last successful build"),
+    }
+    result.is_ok()
+}
+
+/// Answers requests until the process is ended. `watch` runs meanwhile.
+fn listen(
+    port: u16,
+    watch: impl FnOnce() + Send,
+    answer: impl Fn(Request, &str) -> io::Result<()> + Sync,
+) -> Result<()> {
     let (server, port) = live::listen(port).map_err(Error::msg)?;
     println!("\nQuorarium is running at http://127.0.0.1:{port}/ (press Ctrl+C to stop)");
     thread::scope(|scope| {
-        scope.spawn(|| watch(project, profile, before));
+        scope.spawn(watch);
         for request in server.incoming_requests() {
-            // Each request gets its own thread, because a browser may hold one response back until it has another.
+            let (answer, url) = (&answer, request.url().to_owned());
+            // Each request gets its own thread, because a browser may hold one response back until it has another. An error
+            // means that the browser closed the connection early.
             scope.spawn(move || {
-                // Ignore the error if the browser closes the connection early.
-                let _ = answer(project, request);
+                drop(answer(request, url.split(['?', '#']).next().unwrap_or_default()))
             });
         }
     });
     Ok(())
 }
 
-/// Builds again after each change; a build that fails leaves the last good page in place.
-fn watch(project: &Project, profile: Profile, mut seen: sources::Stamp) {
-    loop {
-        thread::sleep(LOOK);
-        let now = sources::stamp(&project.root);
-        if now == seen {
-            continue;
+fn respond(request: Request, path: &str, folder: &Path) -> io::Result<()> {
+    let index = || fs::read_to_string(folder.join("index.html")).ok();
+    match live::live_file(path, VERSION.load(Ordering::Relaxed), index) {
+        Some((name, text)) => respond_with_text(request, "200 OK", name, &text),
+        None => files::respond(request, folder, path, ""),
+    }
+}
+
+/// Playing every lesson would delay the start, so a static page is written when someone asks for it.
+fn respond_with_static_page(request: Request, page: &DevPage, address: &str) -> io::Result<()> {
+    let version = VERSION.load(Ordering::Relaxed);
+    match page.static_page(address) {
+        Ok(html) => {
+            respond_with_text(request, "200 OK", "index.html", &live::reloading(&html, version))
         }
-        seen = now;
-        println!("\na source file changed: rebuilding");
-        match build::build(project, profile) {
-            Ok(()) => {
-                let build = BUILD.fetch_add(1, Ordering::Relaxed) + 1;
-                println!("serving build {build}");
-            }
-            Err(error) => eprintln!("error: {error:#}\nstill serving the last successful build"),
+        Err(error) => {
+            respond_with_text(request, "404 Not Found", "error.txt", &format!("{error:#}\n"))
         }
     }
 }
 
-fn answer(project: &Project, request: Request) -> std::io::Result<()> {
-    let path = request.url().split(['?', '#']).next().unwrap_or_default().to_owned();
-    let index = || fs::read_to_string(project.dist().join("index.html")).ok();
-    match live::live_file(&path, BUILD.load(Ordering::Relaxed), index) {
-        Some((name, text)) => {
-            let mime = files::mime(Path::new(name));
-            files::answer(request, "200 OK", mime, "", text.len() as u64, &mut text.as_bytes())
-        }
-        None => files::respond(request, &project.dist(), &path, ""),
-    }
+fn respond_with_text(request: Request, status: &str, name: &str, text: &str) -> io::Result<()> {
+    let mime = files::mime(Path::new(name));
+    files::answer(request, status, mime, "", text.len() as u64, &mut text.as_bytes())
 }

@@ -1,13 +1,14 @@
-//! The page's source files, and the time of the most recent change to them.
+//! The page's source files, and the times at which they changed.
 //!
 //! The browser tests include this file too, to tell whether `dist/` is older than what it was built from.
 
-use std::fs;
-use std::path::Path;
+use std::collections::BTreeMap;
+use std::fs::{self, Metadata};
+use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 /// The files and folders of the workspace that affect the page.
-const SOURCES: [&str; 15] = [
+const SOURCES: [&str; 16] = [
     "codemirror/src",
     "codemirror/build.js",
     "codemirror/package-lock.json",
@@ -21,6 +22,7 @@ const SOURCES: [&str; 15] = [
     "content",
     "lessons",
     "index.html",
+    "build.rs",
     "Cargo.toml",
     "Cargo.lock",
 ];
@@ -28,16 +30,18 @@ const SOURCES: [&str; 15] = [
 /// The marker at the end of a debug build of the page, which must be neither distributed nor tested.
 pub const DEBUG_MARK: &str = "<!-- built for debugging -->\n";
 
-/// The newest modification time and the number of sources. It changes whenever a source is written, added or removed.
-pub type Stamp = (Option<SystemTime>, usize);
+/// The time at which each source file was last written, by its path below the root.
+pub type Times = BTreeMap<PathBuf, SystemTime>;
 
 /// Reads the times of all sources under `root`.
-pub fn stamp(root: &Path) -> Stamp {
-    let mut stamp = (None, 0);
-    for source in SOURCES {
-        visit(&root.join(source), &mut stamp);
-    }
-    stamp
+pub fn times(root: &Path) -> Times {
+    let mut times = Times::new();
+    visit_all(root, |path, metadata| {
+        if let (true, Ok(time)) = (metadata.is_file(), metadata.modified()) {
+            times.insert(path.to_owned(), time);
+        }
+    });
+    times
 }
 
 /// True if `dist/` holds a release build that is newer than all its sources.
@@ -45,17 +49,21 @@ pub fn is_built(root: &Path) -> bool {
     let page = root.join("dist/index.html");
     let built = fs::metadata(&page).and_then(|page| page.modified()).ok();
     let is_whole = fs::read_to_string(&page).is_ok_and(|page| !page.contains(DEBUG_MARK));
-    is_whole && built >= stamp(root).0
+    // Folders count too, because removing a file changes the time of its folder.
+    let mut newest = None;
+    visit_all(root, |_, metadata| newest = newest.max(metadata.modified().ok()));
+    is_whole && built >= newest
 }
 
 /// A file that is deleted during the scan counts as absent, and the next scan sees the final state.
-fn visit(path: &Path, stamp: &mut Stamp) {
-    let Ok(metadata) = fs::metadata(path) else { return };
-    stamp.0 = stamp.0.max(metadata.modified().ok());
-    stamp.1 += 1;
-    if metadata.is_dir() {
-        for entry in fs::read_dir(path).into_iter().flatten().flatten() {
-            visit(&entry.path(), stamp);
+fn visit_all(root: &Path, mut visit: impl FnMut(&Path, &Metadata)) {
+    let mut paths = Vec::from(SOURCES.map(PathBuf::from));
+    while let Some(path) = paths.pop() {
+        let Ok(metadata) = fs::metadata(root.join(&path)) else { continue };
+        visit(&path, &metadata);
+        if metadata.is_dir() {
+            let entries = fs::read_dir(root.join(&path)).into_iter().flatten().flatten();
+            paths.extend(entries.map(|entry| path.join(entry.file_name())));
         }
     }
 }

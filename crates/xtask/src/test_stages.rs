@@ -1,56 +1,67 @@
-//! The stages of `cargo xtask test`: their commands, their order, and the final table of timings.
+//! The stages of `cargo xtask test` and `cargo xtask check`: their commands, their order, and the final table of timings.
 
 use std::env;
 use std::ffi::OsStr;
-use std::process::Command;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context, Result, anyhow, bail};
+use anyhow::{Result, anyhow, bail};
 
-use crate::build::{self, Profile};
-use crate::compile::{Background, WEB_APP};
-use crate::install;
-use crate::npm;
-use crate::pack_page;
-use crate::project::{Project, WASM, run, run_watched};
-use crate::public_api;
-use crate::python;
-use crate::types;
+use crate::compile::WEB_APP;
+use crate::install::{self, Tool};
+use crate::project::{Project, run};
+use crate::test_build::{self, TOOLS, native_tests, packages};
+use crate::{dist, lint, python, types};
 
-struct Stage {
-    name: &'static str,
-    work: fn(&Project, &mut Remarks) -> Result<()>,
+/// A stage's name and its work.
+type Stage = (&'static str, fn(&mut Run) -> Result<()>);
+
+/// What a stage works with.
+struct Run<'a> {
+    project: &'a Project,
+    /// True under `--full`.
+    is_full: bool,
+    /// Notes that the final table prints below the stage.
+    remarks: Vec<String>,
 }
 
-/// Notes that the final table prints below a stage.
-type Remarks = Vec<String>;
+const FORMAT: Stage = ("format", |run| lint::format(run.project));
+const CLIPPY: Stage = ("clippy", |run| lint::clippy(run.project));
+const BUILD_TOOLS: Stage = ("tools", build_tools);
 
 /// The cheapest and most informative stages come first, because a run stops at the first failure.
 const STAGES: &[Stage] = &[
-    Stage { name: "format", work: |project, _| format(project) },
-    Stage { name: "workflows", work: |project, _| workflows(project) },
-    Stage { name: "python", work: |project, _| python::check(project) },
-    Stage { name: "clippy", work: |project, _| clippy(project) },
-    Stage { name: "api", work: |project, _| public_api::check(project) },
-    Stage { name: "native", work: |project, _| native(project) },
-    Stage { name: "real", work: real },
-    Stage { name: "page", work: |project, _| page(project) },
-    Stage { name: "types", work: |project, _| types::check(project) },
-    Stage { name: "wasm", work: |project, _| wasm(project) },
-    Stage { name: "browser", work: browser },
-    Stage { name: "docs", work: |project, _| docs(project) },
+    ("install", install_everything),
+    FORMAT,
+    ("workflows", |run| lint::workflows(run.project)),
+    ("python", |run| python::check(run.project)),
+    CLIPPY,
+    ("api", |run| lint::public_api(run.project)),
+    ("docs", |run| lint::docs(run.project, run.is_full)),
+    ("native", native),
+    ("real", real),
+    BUILD_TOOLS,
+    ("wasm", wasm),
+    ("types", types),
+    ("page", page),
+    ("browser", |run| in_chromium(run, &[])),
 ];
+
+/// The stages that `--full` adds.
+const FULL: &[Stage] = &[("serve", |run| in_chromium(run, &["--ignored", "dev_server::"]))];
 
 /// Stages that run only when they are named, because they are slow or need downloads: the model checker's long searches,
 /// the whole course with each kind of input, the shorter half of the browser tests in other browsers, and embedding a figure in sites built with five tools.
 const ON_DEMAND: &[Stage] = &[
-    Stage { name: "find", work: |project, _| find(project) },
-    Stage { name: "course", work: course },
-    Stage { name: "firefox", work: firefox },
-    Stage { name: "webkit", work: webkit },
-    Stage { name: "sites", work: sites },
+    ("find", |run| find(run.project)),
+    ("course", |run| in_chromium(run, &["--ignored", "course::"])),
+    ("firefox", firefox),
+    ("webkit", webkit),
+    ("sites", |run| in_chromium(run, &["--ignored", "--nocapture", "sites::"])),
 ];
+
+/// The stages of `cargo xtask check`.
+const CHECK: &[Stage] = &[FORMAT, CLIPPY, ("unit", unit), BUILD_TOOLS];
 
 /// The shorter half of the browser tests, which covers using and drawing the labs and the course.
 const SHORTER_HALF: [&str; 10] = [
@@ -69,41 +80,55 @@ const SHORTER_HALF: [&str; 10] = [
 /// The number of browser tests that run concurrently per core. A single test spends half its time waiting for frames.
 const BROWSERS_PER_CORE: usize = 2;
 
-/// The packages that are tested and documented.
-const PACKAGES: [&str; 4] = ["quorarium", "quorarium-engine", "mdbook-quorarium", "xtask"];
+/// The real programs that ours are compared with, each with the tools that its tests need.
+const REAL: [(&str, &[Tool]); 2] =
+    [("etcd", &[Tool::Etcd, Tool::Etcdctl]), ("zookeeper", &[Tool::ZooKeeper, Tool::Kazoo])];
 
 /// Runs the named stages in order, or by default all stages that are not on demand.
-pub fn test(project: &Project, only: &[String]) -> Result<()> {
-    let mut stages: Vec<&Stage> = STAGES.iter().collect();
-    if !only.is_empty() {
-        stages.extend(ON_DEMAND);
-        if let Some(name) = only.iter().find(|name| stages.iter().all(|it| it.name != **name)) {
-            let names: Vec<&str> = stages.iter().map(|stage| stage.name).collect();
-            bail!("`{name}` is not a stage. The stages are {}", names.join(", "));
-        }
-        stages.retain(|stage| only.iter().any(|name| name == stage.name));
-    }
-    let _release_builds = if only.is_empty() { start_release_builds(project)? } else { Vec::new() };
-    let mut rows = Vec::new();
-    let mut outcome = Ok(());
-    for stage in stages {
-        println!("\n==== {} ====", stage.name);
-        let (start, mut remarks) = (Instant::now(), Remarks::new());
-        let result = (stage.work)(project, &mut remarks);
-        rows.push(Row { name: stage.name, time: start.elapsed(), passed: result.is_ok(), remarks });
-        if let Err(error) = result {
-            outcome = Err(anyhow!("stage {}: {error:#}", stage.name));
-            break;
-        }
-    }
-    print!("\n{}", table(&rows));
-    outcome
+pub fn test(project: &Project, is_full: bool, only: &[String]) -> Result<()> {
+    let stages = chosen(is_full, only)?;
+    // Link-time optimization keeps one core busy for minutes, so the release build runs beside the earlier stages.
+    let _release_build = match only {
+        [] => Some(install::wasm_target().and_then(|()| WEB_APP.compile_in_background(project))?),
+        _ => None,
+    };
+    run_stages(project, is_full, &stages)
 }
 
-/// Link-time optimization keeps one core busy for minutes, and so does Clippy, so the two run side by side.
-fn start_release_builds(project: &Project) -> Result<Vec<Background>> {
-    install::wasm_target()?;
-    [WEB_APP, npm::PROGRAM].iter().map(|it| it.compile_in_background(project)).collect()
+/// Runs the quick checks.
+pub fn check(project: &Project) -> Result<()> {
+    run_stages(project, false, CHECK)
+}
+
+fn chosen(is_full: bool, only: &[String]) -> Result<Vec<Stage>> {
+    if only.is_empty() {
+        return Ok([STAGES, if is_full { FULL } else { &[] }].concat());
+    }
+    let mut stages = [STAGES, FULL, ON_DEMAND].concat();
+    let names: Vec<&str> = stages.iter().map(|(name, _)| *name).collect();
+    if let Some(name) = only.iter().find(|name| !names.contains(&name.as_str())) {
+        bail!("`{name}` is not a stage. The stages are {}", names.join(", "));
+    }
+    stages.retain(|(name, _)| only.iter().any(|it| it == name));
+    Ok(stages)
+}
+
+fn run_stages(project: &Project, is_full: bool, stages: &[Stage]) -> Result<()> {
+    let mut rows = Vec::new();
+    let outcome = stages.iter().try_for_each(|(name, work)| {
+        println!("\n==== {name} ====");
+        let (start, mut run) = (Instant::now(), Run { project, is_full, remarks: Vec::new() });
+        let result = work(&mut run);
+        rows.push(Row {
+            name,
+            time: start.elapsed(),
+            passed: result.is_ok(),
+            remarks: run.remarks,
+        });
+        result.map_err(|error| anyhow!("stage {name}: {error:#}"))
+    });
+    print!("\n{}", table(&rows));
+    outcome
 }
 
 /// The result of a stage.
@@ -111,7 +136,7 @@ struct Row {
     name: &'static str,
     time: Duration,
     passed: bool,
-    remarks: Remarks,
+    remarks: Vec<String>,
 }
 
 fn table(rows: &[Row]) -> String {
@@ -125,80 +150,44 @@ fn table(rows: &[Row]) -> String {
     text + &format!("{:<10} {:>8.1}\n", "all", minutes(rows.iter().map(|row| row.time).sum()))
 }
 
-fn format(project: &Project) -> Result<()> {
-    install::component(project, "rustfmt", "fmt")?;
-    run(project.cargo().args(["fmt", "--all", "--check"]))
-        .context("run `cargo fmt --all` to fix the formatting")
-}
-
-/// The npm package of actionlint is a library, so a script calls it.
-fn workflows(project: &Project) -> Result<()> {
-    install::tools(&[install::Tool::Node, install::Tool::Npm])?;
-    let folder = project.root.join("tests/workflows");
-    install::packages(&folder)?;
-    run(Command::new("node").arg("lint.js").current_dir(folder))
-}
-
-fn clippy(project: &Project) -> Result<()> {
-    install::component(project, "clippy", "clippy")?;
-    install::wasm_target()?;
-    // Packages are linted separately, as they are tested. See `native`.
-    lint(project, &["-p", "xtask", "-p", "size", "--all-targets"])?;
-    lint(project, &["-p", "quorarium", "--all-targets"])?;
-    lint(project, &["-p", "quorarium-engine", "--all-targets"])?;
-    lint(project, &["-p", "mdbook-quorarium", "--all-targets"])?;
-    // `--all-targets` leaves out the tests that run only by name.
-    let by_name = ["browser", "real", "wasm", "bench_page"].map(|name| ["--test", name]).concat();
-    lint(project, &[&["-p", "quorarium"], &by_name[..]].concat())?;
-    let wasm = ["-p", "quorarium", "--target", WASM];
-    // This feature adds the binary of the npm package, and changes nothing else.
-    let with_package = ["--lib", "--bins", "--test", "wasm", "--features", "api"];
-    lint(project, &[&wasm[..], &with_package].concat())?;
-    // The page is built with lazily loaded views, and everything else is built without them.
-    lint(project, &[&wasm[..], &["--lib", "--bins", "--features", "split"]].concat())?;
-    // Once more with the unit tests inside the library.
-    lint(project, &[&wasm[..], &["--lib", "--profile", "test"]].concat())
-}
-
-fn lint(project: &Project, what: &[&str]) -> Result<()> {
-    run(project.cargo().arg("clippy").args(what).args(["--", "-D", "warnings"]))
-}
-
-/// The command that runs a package's native tests.
-fn tests_of(project: &Project, package: &str) -> Command {
-    let mut cargo = project.cargo();
-    cargo.args(["test", "-p", package]);
-    // Each package rebuilds the engine, and only this one runs simulations long enough to benefit from optimizing it.
-    if package == "quorarium" {
-        cargo.args(["--config", "profile.test.package.quorarium-engine.opt-level=1"]);
-    }
-    cargo
-}
-
-/// Tests each package separately. Otherwise cargo would unify the features of shared dependencies, and rebuild those of
-/// xtask.
-fn native(project: &Project) -> Result<()> {
-    // The tests of the line protocol run nodes that are written in Python.
-    install::tools(&[install::Tool::Python])?;
-    for package in PACKAGES {
-        run(&mut tests_of(project, package))?;
-    }
+/// Installs the system's packages first, so that a missing one is reported at once and not after the builds.
+fn install_everything(_: &mut Run) -> Result<()> {
+    install::tools(&[install::FOR_CHROMIUM, &[Tool::Python, Tool::PythonVenv]].concat())?;
+    // The stage `real` decides whether a failure matters.
+    let _ = install::tools(&REAL.map(|(_, tools)| tools).concat());
     Ok(())
 }
 
+fn native(Run { project, .. }: &mut Run) -> Result<()> {
+    // The tests of the line protocol run nodes that are written in Python.
+    install::tools(&[Tool::Python])?;
+    run(&mut native_tests(project))
+}
+
+/// The unit tests, the architecture rules and the content.
+fn unit(Run { project, .. }: &mut Run) -> Result<()> {
+    run(native_tests(project).args(["--lib", "--bins", "--test", "tidy", "--test", "content"]))
+}
+
+/// Lints and tests the build tools in one compilation. `cargo clippy` cannot use compiled libraries, so it would spend minutes
+/// on checking those of `dist` again.
+fn build_tools(Run { project, .. }: &mut Run) -> Result<()> {
+    install::component(project, "clippy", "clippy")?;
+    let mut cargo = project.cargo();
+    cargo.arg("test").args(packages(&TOOLS)).args(["--lib", "--bins"]);
+    run(cargo
+        .env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver")
+        .envs([test_build::generator(project)?]))
+}
+
 /// Compares our etcd and ZooKeeper with the real programs, which not every system has packages for.
-fn real(project: &Project, remarks: &mut Remarks) -> Result<()> {
-    use install::Tool::{Etcd, Etcdctl, Kazoo, ZooKeeper};
+fn real(Run { project, remarks, .. }: &mut Run) -> Result<()> {
     let is_ci = env::var("CI").is_ok_and(|ci| ci == "true");
-    for (name, tools) in [("etcd", &[Etcd, Etcdctl][..]), ("zookeeper", &[ZooKeeper, Kazoo])] {
+    for (name, tools) in REAL {
         match install::tools(tools) {
-            Ok(()) => run(tests_of(project, "quorarium").args([
-                "--test",
-                "real",
-                "--",
-                "--nocapture",
-                name,
-            ]))?,
+            Ok(()) => {
+                run(native_tests(project).args(["--test", "real", "--", "--nocapture", name]))?
+            }
             Err(error) if is_ci => {
                 return Err(error.context(format!("CI must compare with the real {name}")));
             }
@@ -228,58 +217,46 @@ fn find(project: &Project) -> Result<()> {
     ]))
 }
 
-fn wasm(project: &Project) -> Result<()> {
+fn wasm(Run { project, .. }: &mut Run) -> Result<()> {
     install::wasm_target()?;
     install::tools(install::FOR_CHROMIUM)?;
-    run(project
-        .cargo()
-        .args(["test", "-p", "quorarium", "--target", WASM])
-        .args(["--lib", "--test", "wasm"])
-        // The default of 20 seconds is too short for a browser on a busy machine.
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
+    // The default of 20 seconds is too short for a browser on a busy machine.
+    run(test_build::wasm_tests(project).env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
 }
 
-fn browser(project: &Project, remarks: &mut Remarks) -> Result<()> {
+/// Only a full run optimizes the npm package, which takes minutes.
+fn types(Run { project, is_full, .. }: &mut Run) -> Result<()> {
+    install::wasm_target()?;
+    let program = (!*is_full).then(|| test_build::npm_program(project)).transpose()?;
+    types::check(project, program.as_deref())
+}
+
+fn page(Run { project, .. }: &mut Run) -> Result<()> {
+    install::tools(&[Tool::Node, Tool::Npm])?;
+    run(dist::command(project)?.arg("build").envs([test_build::generator(project)?]))?;
+    run(dist::command(project)?.arg("check-crate"))
+}
+
+fn in_chromium(run: &mut Run, which: &[&str]) -> Result<()> {
     install::tools(install::FOR_CHROMIUM)?;
-    test_in(project, remarks, &[], &[])
+    in_browser(run, which, &[])
 }
 
-fn page(project: &Project) -> Result<()> {
-    install::tools(&[install::Tool::Node, install::Tool::Npm])?;
-    build::build(project, Profile::Release)?;
-    pack_page::check_crate(project)
-}
-
-fn sites(project: &Project, remarks: &mut Remarks) -> Result<()> {
-    install::tools(install::FOR_CHROMIUM)?;
-    build::build_unless_fresh(project)?;
-    test_in(project, remarks, &["--ignored", "--nocapture", "sites::"], &[])
-}
-
-fn course(project: &Project, remarks: &mut Remarks) -> Result<()> {
-    install::tools(install::FOR_CHROMIUM)?;
-    build::build_unless_fresh(project)?;
-    test_in(project, remarks, &["--ignored", "course::"], &[])
-}
-
-fn firefox(project: &Project, remarks: &mut Remarks) -> Result<()> {
+fn firefox(run: &mut Run) -> Result<()> {
     install::tools(install::FOR_FIREFOX)?;
-    let driver = install::geckodriver(project)?;
+    let driver = install::geckodriver(run.project)?;
     let variables = [("TEST_BROWSER", "firefox".as_ref()), ("GECKODRIVER", driver.as_os_str())];
-    test_in(project, remarks, &SHORTER_HALF, &variables)
+    in_browser(run, &SHORTER_HALF, &variables)
 }
 
-fn webkit(project: &Project, remarks: &mut Remarks) -> Result<()> {
+fn webkit(run: &mut Run) -> Result<()> {
     install::tools(install::FOR_WEBKIT)?;
-    test_in(project, remarks, &SHORTER_HALF, &[("TEST_BROWSER", "webkit".as_ref())])
+    in_browser(run, &SHORTER_HALF, &[("TEST_BROWSER", "webkit".as_ref())])
 }
 
-/// Runs the browser tests that match the filters, or all of them. A test that fails in the parallel run is rerun alone,
-/// because a browser or its driver can fail on a busy machine. If it passes then, the final table names it, since the
-/// cause may be a race in the page.
-fn test_in(
-    project: &Project,
-    remarks: &mut Remarks,
+/// Runs the browser tests that match the filters, or all of them. They build the page if it is out of date.
+fn in_browser(
+    Run { project, is_full, .. }: &Run,
     which: &[&str],
     variables: &[(&str, &OsStr)],
 ) -> Result<()> {
@@ -287,44 +264,12 @@ fn test_in(
     install::packages(&project.root.join("tests/browser"))?;
     let cores = thread::available_parallelism().map_or(1, usize::from);
     let threads = env::var("RUST_TEST_THREADS").unwrap_or((cores * BROWSERS_PER_CORE).to_string());
-    let tests = || {
-        let mut cargo = tests_of(project, "quorarium");
-        cargo.args(["--test", "browser", "--"]);
-        cargo.env("RUST_TEST_THREADS", &threads);
-        // Without a driver these tests would be skipped. Setting CI makes that a failure.
-        cargo.env("CI", "true").envs(variables.iter().copied());
-        cargo
-    };
-    let (mut failed, mut is_whole) = (Vec::new(), false);
-    let outcome = run_watched(tests().args(which), |line| {
-        failed.extend(failed_test(line));
-        is_whole |= line.starts_with("test result:");
-    });
-    // If the run was aborted, the results of the remaining tests are unknown.
-    if failed.is_empty() || !is_whole {
-        return outcome;
-    }
-    for name in &failed {
-        run(tests().args(["--include-ignored", "--exact", name])).with_context(|| {
-            format!("{name} failed both in the parallel run and when rerun alone")
-        })?;
-        remarks.push(format!("passed only on its rerun: {name}"));
-    }
-    Ok(())
-}
-
-/// The name of the test that failed, if a line of the test harness says so.
-fn failed_test(line: &str) -> Option<String> {
-    line.strip_prefix("test ")?.strip_suffix(" ... FAILED").map(str::to_owned)
-}
-
-fn docs(project: &Project) -> Result<()> {
-    let flags = format!("{} -D warnings", env::var("RUSTDOCFLAGS").unwrap_or_default());
-    for package in PACKAGES {
-        let mut cargo = project.cargo();
-        run(cargo.args(["doc", "-p", package, "--no-deps"]).env("RUSTDOCFLAGS", flags.trim()))?;
-    }
-    Ok(())
+    let mut cargo = native_tests(project);
+    cargo.args(["--test", "browser", "--"]).args(which).env("RUST_TEST_THREADS", threads);
+    cargo.envs([test_build::generator(project)?, test_build::book_builder(project)?]);
+    cargo.envs(is_full.then_some(("TEST_FULL", "1")));
+    // Without a driver these tests would be skipped. Setting CI makes that a failure.
+    run(cargo.env("CI", "true").envs(variables.iter().copied()))
 }
 
 #[cfg(test)]
@@ -332,25 +277,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_table_names_a_test_that_passed_only_on_its_rerun() {
-        let remarks = vec!["passed only on its rerun: lab::it_plays".to_string()];
-        let row = Row { name: "browser", time: Duration::from_secs(90), passed: true, remarks };
+    fn the_table_has_each_stage_with_its_remarks_and_the_total() {
+        let remarks = vec!["skipped the comparison".to_string()];
+        let row = Row { name: "real", time: Duration::from_secs(90), passed: true, remarks };
         let table = table(&[row]);
         let lines: Vec<&str> = table.lines().skip(1).collect();
-        let expected = [
-            "browser         1.5",
-            "  passed only on its rerun: lab::it_plays",
-            "all             1.5",
-        ];
-        assert_eq!(lines, expected);
+        assert_eq!(
+            lines,
+            ["real            1.5", "  skipped the comparison", "all             1.5"]
+        );
     }
 
     #[test]
-    fn a_failed_test_is_known_by_its_line() {
-        let line = "test lab::it_plays_and_stops ... FAILED";
-        assert_eq!(failed_test(line).as_deref(), Some("lab::it_plays_and_stops"));
-        for other in ["test lab::it_plays_and_stops ... ok", "test result: FAILED. 1 passed"] {
-            assert_eq!(failed_test(other), None);
-        }
+    fn a_full_run_adds_stages_and_named_stages_keep_their_order() {
+        let names = |is_full, only: &[&str]| -> Result<Vec<&str>> {
+            let only: Vec<String> = only.iter().map(|it| it.to_string()).collect();
+            Ok(chosen(is_full, &only)?.into_iter().map(|(name, _)| name).collect())
+        };
+        assert_eq!(names(true, &[]).unwrap(), [names(false, &[]).unwrap(), vec!["serve"]].concat());
+        assert_eq!(names(false, &["firefox", "page"]).unwrap(), ["page", "firefox"]);
+        assert!(
+            names(false, &["pages"]).unwrap_err().to_string().contains("`pages` is not a stage")
+        );
     }
 }

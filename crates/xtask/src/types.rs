@@ -7,11 +7,10 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 
-use crate::build;
-use crate::install;
-use crate::npm;
 use crate::npm_bundles::PACKAGES;
+use crate::output::{self, read_text};
 use crate::project::{Project, on_path, run};
+use crate::{dist, install};
 
 /// The files of the project; its compiler is installed beside them.
 const FOLDER: &str = "tests/types";
@@ -20,7 +19,7 @@ const FILES: [&str; 4] = ["example.ts", "element.ts", "package.json", "tsconfig.
 /// The page's scripts that have JSDoc types. The compiler also checks what they import.
 const TYPED_SCRIPTS: [&str; 8] = [
     "crates/xtask/src/first_screen.js",
-    "crates/xtask/src/prefetch.js",
+    "crates/xtask/dist/src/prefetch.js",
     "codemirror/build.js",
     "codemirror/src/javascript.js",
     "codemirror/src/scenario.js",
@@ -36,8 +35,9 @@ const NODE_TYPES: &str = "content/exercises/node.d.ts";
 /// The scripts that run inside QuickJS. They share one scope and see no browser, so they have their own `tsconfig.json`.
 const HARNESS: &str = "src/custom/quickjs";
 
-/// Puts the project together as somebody would who has installed the package, compiles it and runs it.
-pub fn check(project: &Project) -> Result<()> {
+/// Puts the project together as somebody would who has installed the package, compiles it and runs it. The package
+/// has the given `program`, or else a release build.
+pub fn check(project: &Project, program: Option<&Path>) -> Result<()> {
     let node = on_path("node").context("node is not on the PATH: install Node.js and npm")?;
     let from = project.root.join(FOLDER);
     install::packages(&from)?;
@@ -46,10 +46,12 @@ pub fn check(project: &Project) -> Result<()> {
     }
     let here = project.root.join("target/types");
     let package = here.join("node_modules/quorarium");
-    npm::build(project, &package)?;
+    let mut npm = dist::command(project)?;
+    npm.args(["npm", "--out"]).arg(&package);
+    run(npm.args(program.iter().flat_map(|path| [Path::new("--program"), path])))?;
     for file in FILES {
         let path = here.join(file);
-        fs::write(&path, build::read(&from.join(file))?)
+        fs::write(&path, output::read(&from.join(file))?)
             .with_context(|| format!("could not write {}", path.display()))?;
     }
     uses_every_call(&package, &from)?;
@@ -99,7 +101,7 @@ fn check_nodes(project: &Project, node: &Path, compiler: &Path) -> Result<()> {
 /// Checks that every class, function, method and property of the types stands in the example, and in the package's
 /// README.
 fn uses_every_call(package: &Path, from: &Path) -> Result<()> {
-    let types = text(&package.join("quorarium.d.ts"))?;
+    let types = read_text(&package.join("quorarium.d.ts"))?;
     let names = declared(&types);
     if names.len() < 20 {
         bail!(
@@ -108,7 +110,7 @@ fn uses_every_call(package: &Path, from: &Path) -> Result<()> {
         );
     }
     for path in [from.join("example.ts"), package.join("README.md")] {
-        let text = text(&path)?;
+        let text = read_text(&path)?;
         let mut words: Vec<&str> = text.split(|letter: char| !letter.is_alphanumeric()).collect();
         words.sort_unstable();
         let missing: Vec<&&str> =
@@ -118,10 +120,6 @@ fn uses_every_call(package: &Path, from: &Path) -> Result<()> {
         }
     }
     Ok(())
-}
-
-fn text(path: &Path) -> Result<String> {
-    String::from_utf8(build::read(path)?).with_context(|| format!("{} is not text", path.display()))
 }
 
 /// The names of functions and classes, and of the members of classes, in a file of types as wasm-bindgen writes it.

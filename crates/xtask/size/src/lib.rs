@@ -5,6 +5,7 @@
 //! be optimised where its callers are not.
 
 use std::fs;
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io::{self, Write};
 use std::path::Path;
 
@@ -81,10 +82,14 @@ impl Weight {
     }
 }
 
-/// Weighs all files under `dist`, in the order of their paths.
-pub fn weigh(dist: &Path) -> io::Result<Vec<Weight>> {
+/// The folder of the repository in which [`weigh`] remembers its results.
+pub const CACHE: &str = "target/weights";
+
+/// Weighs all files under `dist`, in the order of their paths. Compressing is slow, so the results are kept in the folder `cache`.
+pub fn weigh(dist: &Path, cache: &Path) -> io::Result<Vec<Weight>> {
+    fs::create_dir_all(cache)?;
     let mut weights = Vec::new();
-    visit(dist, "", &mut weights)?;
+    visit(dist, "", cache, &mut weights)?;
     weights.sort_by(|a, b| a.path.cmp(&b.path));
     Ok(weights)
 }
@@ -194,23 +199,35 @@ fn total_line(name: &str, bytes: u64, cap: Option<u64>) -> String {
     format!("{name:<48} {kb:>18.1} KB{verdict}\n")
 }
 
-fn visit(folder: &Path, inside: &str, weights: &mut Vec<Weight>) -> io::Result<()> {
+fn visit(folder: &Path, inside: &str, cache: &Path, weights: &mut Vec<Weight>) -> io::Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let path = format!("{inside}{}", entry.file_name().to_string_lossy());
         if entry.file_type()?.is_dir() {
             let inside = format!("{path}/");
             if inside != STATIC_PAGES {
-                visit(&entry.path(), &inside, weights)?;
+                visit(&entry.path(), &inside, cache, weights)?;
             }
         } else if path != OFFLINE {
             let bytes = fs::read(entry.path())?;
-            let brotli = brotli(&bytes)?.len() as u64;
+            let brotli = brotli_size(&bytes, cache)?;
             let gzip = if path == EMBED { Some(gzipped(&bytes)?) } else { None };
             weights.push(Weight { path, raw: bytes.len() as u64, brotli, gzip });
         }
     }
     Ok(())
+}
+
+fn brotli_size(bytes: &[u8], cache: &Path) -> io::Result<u64> {
+    let mut hasher = DefaultHasher::new();
+    bytes.hash(&mut hasher);
+    let entry = cache.join(format!("{:016x}", hasher.finish()));
+    if let Some(size) = fs::read_to_string(&entry).ok().and_then(|text| text.parse().ok()) {
+        return Ok(size);
+    }
+    let size = brotli(bytes)?.len() as u64;
+    fs::write(entry, size.to_string())?;
+    Ok(size)
 }
 
 /// Compresses a file as a host would, with brotli at its best.

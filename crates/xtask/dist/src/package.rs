@@ -11,15 +11,17 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, bail};
 use serde_json::json;
 use size::STATIC_PAGES;
+use xtask::base::{Base, addresses, file_of};
+use xtask::output;
+use xtask::page;
+use xtask::project::Project;
+use xtask::tags::tags;
 
 use crate::archive::{self, Entry};
-use crate::base::{Base, addresses, file_of};
 use crate::build;
 use crate::digest::sha384;
 use crate::licenses;
-use crate::project::Project;
 use crate::public_links::{is_listed, sitemap, with_public_urls};
-use crate::tags::tags;
 
 /// The script for pages that embed this one. It keeps its name, since other people's pages name it.
 const EMBED: &str = "embed.js";
@@ -33,7 +35,7 @@ pub fn package(
     out: &Path,
 ) -> Result<()> {
     build::build_unless_fresh(project)?;
-    let weights = size::weigh(&project.dist()).context("could not measure the size of dist/")?;
+    let weights = build::weigh(project, &project.dist())?;
     print!("{}", size::report(&weights));
     if size::is_over(&weights) {
         bail!("the web app exceeds its size limit, so it was not packaged: see above");
@@ -93,7 +95,7 @@ struct Package {
 
 impl Package {
     fn write(&mut self, name: &str, bytes: &[u8]) -> Result<()> {
-        build::write_into(&self.folder, name, bytes)?;
+        output::write_into(&self.folder, name, bytes)?;
         self.written.insert(name.to_owned());
         Ok(())
     }
@@ -123,8 +125,7 @@ impl Package {
         let lost = include_str!("lost.html")
             .replace("{{base}}", &base.to_string())
             .replace("{{style}}", style.trim_start_matches("./"));
-        let lost =
-            build::with_policy(&lost, &format!("{}; {}", build::NOTHING_ELSE, build::STYLED))?;
+        let lost = page::with_policy(&lost, &format!("{}; {}", page::NOTHING_ELSE, page::STYLED))?;
         self.write("404.html", lost.as_bytes())
     }
 

@@ -5,8 +5,7 @@
 use std::env;
 
 use anyhow::Result;
-
-use crate::project::public_url;
+use xtask::project::public_url;
 
 #[derive(Default)]
 pub struct ProjectUrls {

@@ -2,9 +2,8 @@
 
 use anyhow::{Context, Result};
 use size::STATIC_PAGES;
-
-use crate::base::file_of;
-use crate::tags::tags;
+use xtask::base::file_of;
+use xtask::tags::tags;
 
 /// True for the pages that search engines should list.
 pub fn is_listed(name: &str) -> bool {

@@ -3,7 +3,7 @@
 //! It is made of the finished `dist/`. Its scripts are joined into one, and the files that they fetch lie in the page,
 //! packed: `single.js` stands before them with a `fetch` that looks there. The page itself does not know.
 
-#[path = "../../../src/cli/serve/offline.rs"]
+#[path = "../../../../src/cli/serve/offline.rs"]
 pub mod offline;
 
 use std::fs;
@@ -15,15 +15,16 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::json;
 use size::{LATER, OFFLINE};
+use xtask::files;
+use xtask::npm_bundles::PACKAGES;
+use xtask::output;
+use xtask::page;
+use xtask::project::Project;
+use xtask::tags::{Tag, tags};
 
 use crate::build;
 use crate::digest::{base64, sha256};
-use crate::files;
 use crate::join_scripts;
-use crate::npm_bundles::PACKAGES;
-use crate::project::Project;
-use crate::static_pages;
-use crate::tags::{Tag, tags};
 
 /// Builds the page unless it is there, and writes it as one file.
 pub fn single_file(project: &Project, out: &Path) -> Result<()> {
@@ -50,7 +51,7 @@ pub fn of_folder(dist: &Path) -> Result<String> {
 
 /// The same with only the names of the files that its scripts fetch.
 pub fn template(dist: &Path) -> Result<String> {
-    let html = static_pages::unlinked(&read_text(dist, "index.html")?);
+    let html = page::unlinked(&read_text(dist, "index.html")?);
     let mut inlined = Inlined { page: String::new(), policy: Vec::new(), scripts: Vec::new() };
     let mut at = 0;
     for tag in tags(&html)? {
@@ -61,7 +62,7 @@ pub fn template(dist: &Path) -> Result<String> {
     inlined.page += &html[at..];
     inlined.policy.push(format!("script-src '{}' 'wasm-unsafe-eval'", inlined.scripts.join("' '")));
     let policy = inlined.policy.join("; ");
-    build::with_policy(&inlined.page, &format!("{}; {policy}", build::NOTHING_ELSE))
+    page::with_policy(&inlined.page, &format!("{}; {policy}", page::NOTHING_ELSE))
 }
 
 /// The page as far as it is written, and the needs of its policy.
@@ -115,7 +116,7 @@ impl Inlined {
 
     fn script(&mut self, dist: &Path, name: &str) -> Result<()> {
         let scripts = join_scripts::joined(name, |path| read_text(dist, path))?;
-        let script = build::slim(&format!("{}{scripts}", include_str!("single.js")));
+        let script = output::slim(&format!("{}{scripts}", include_str!("single.js")));
         let script = contained(&script, name)?;
         self.scripts.push(sha256(script));
         // The tag that ends it stands in the page already.
@@ -159,7 +160,7 @@ fn fetched_files(dist: &Path) -> Result<Vec<String>> {
         for entry in entries.with_context(|| format!("could not list dist/{folder}"))? {
             let path = entry?.path();
             if !folder.is_empty() || path.extension().is_some_and(|it| it == "wasm") {
-                found.push(format!("{folder}{}", build::file_name(&path)));
+                found.push(format!("{folder}{}", output::file_name(&path)));
             }
         }
     }
@@ -170,7 +171,7 @@ fn fetched_files(dist: &Path) -> Result<Vec<String>> {
 
 fn read_text(dist: &Path, name: &str) -> Result<String> {
     let path = dist.join(name);
-    String::from_utf8(build::read(&path)?)
+    String::from_utf8(output::read(&path)?)
         .with_context(|| format!("{} is not UTF-8", path.display()))
 }
 

@@ -1,4 +1,4 @@
-//! The stage `api`, and the command `freeze-api` that generates its input.
+//! `cargo xtask freeze-api`: generates the input of the test stage `api`.
 //!
 //! The package in `tests/public_api/` uses every documented item of each release, so it compiles only while the
 //! libraries still offer those items. Checking it needs neither git history nor unstable features.
@@ -12,27 +12,15 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use anyhow::{Context, Result, anyhow};
+use xtask::lint::public_api as check;
+use xtask::output;
+use xtask::project::{Project, WASM, output_of};
 
 use self::checks::Checks;
 use self::libraries::Libraries;
 use self::names::Names;
-use crate::build;
-use crate::install;
-use crate::project::{Project, WASM, output_of, run};
 
 const PACKAGE: &str = "tests/public_api";
-
-/// Fails if code written against the frozen release no longer compiles, natively or for the browser.
-pub fn check(project: &Project) -> Result<()> {
-    install::wasm_target()?;
-    for target in [&[][..], &["--target", WASM]] {
-        run(project.cargo().args(["check", "-p", "public-api"]).args(target)).context(
-            "a public item of the last release was removed or changed. \
-             Restore it, or leave a deprecated alias at its old path (see docs/changing.md)",
-        )?;
-    }
-    Ok(())
-}
 
 /// Records the documented API of the current version. The files of earlier versions stay, because they also cover items
 /// that have been hidden since.
@@ -53,9 +41,9 @@ pub fn freeze(project: &Project) -> Result<()> {
     let module = format!("v{}", version.replace(|it: char| !it.is_ascii_alphanumeric(), "_"));
     let package = project.root.join(PACKAGE);
     let checks = file(commit.trim(), &native.lines, &wasm.lines);
-    let path = build::write_into(&package, &format!("{module}.rs"), checks.as_bytes())?;
+    let path = output::write_into(&package, &format!("{module}.rs"), checks.as_bytes())?;
     let library = fs::read_to_string(package.join("lib.rs"))?;
-    build::write_into(&package, "lib.rs", with_release(&library, &module).as_bytes())?;
+    output::write_into(&package, "lib.rs", with_release(&library, &module).as_bytes())?;
     println!("wrote {}", path.display());
     check(project).map_err(|_| {
         anyhow!(

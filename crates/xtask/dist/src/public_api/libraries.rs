@@ -4,9 +4,8 @@ use std::collections::HashMap;
 
 use anyhow::{Context, Result, ensure};
 use rustdoc_types::{Crate, FORMAT_VERSION, Id, Item, ItemEnum, ItemKind};
-
-use crate::build;
-use crate::project::{Project, run};
+use xtask::output;
+use xtask::project::{Project, run};
 
 /// An item of one of our crates: the crate's index, and rustdoc's id within that crate.
 type Key = (usize, Id);
@@ -44,11 +43,10 @@ impl Libraries {
         run(cargo.env("RUSTC_BOOTSTRAP", "1"))?;
 
         let docs = folder.join(target.unwrap_or_default()).join("doc");
-        let advice =
-            "update rustdoc-types in crates/xtask/Cargo.toml to the format that rustdoc writes";
+        let advice = "update rustdoc-types in crates/xtask/dist/Cargo.toml to the format that rustdoc writes";
         let mut crates = Vec::new();
         for package in packages {
-            let json = build::read(&docs.join(format!("{}.json", package.replace('-', "_"))))?;
+            let json = output::read(&docs.join(format!("{}.json", package.replace('-', "_"))))?;
             let krate: Crate = serde_json::from_slice(&json).context(advice)?;
             ensure!(krate.format_version == FORMAT_VERSION, advice);
             crates.push(krate);

@@ -5,9 +5,9 @@
 use std::fs;
 
 use anyhow::{Context, Result, ensure};
+use xtask::output;
+use xtask::project::Project;
 
-use crate::build;
-use crate::project::Project;
 use crate::project_urls::ProjectUrls;
 
 const MANIFESTS: [&str; 3] =
@@ -23,7 +23,7 @@ pub fn link_crates(project: &Project) -> Result<()> {
     for name in MANIFESTS {
         let manifest = fs::read_to_string(project.root.join(name))
             .with_context(|| format!("could not read {name}"))?;
-        build::write_into(&project.root, name, with_urls(&manifest, &urls).as_bytes())?;
+        output::write_into(&project.root, name, with_urls(&manifest, &urls).as_bytes())?;
         println!("{name}: links written");
     }
     Ok(())

@@ -4,9 +4,10 @@ use std::fs;
 use std::path::PathBuf;
 
 use anyhow::{Context, Result, ensure};
+use xtask::output;
+use xtask::project::{Project, run};
 
 use crate::archive::Entry;
-use crate::project::{Project, run};
 use crate::{archive, build, licenses, single};
 
 /// The largest crate that crates.io accepts, in bytes.
@@ -21,7 +22,7 @@ pub fn pack_page(project: &Project) -> Result<PathBuf> {
     files.retain(|file| file.name != size::OFFLINE);
     files.push(Entry::new(single::offline::TEMPLATE, single::template(&project.dist())?));
     files.extend(licenses::entries(project, "")?);
-    build::write_into(&project.root, "page.zip.br", &archive::zip_br(&files)?)
+    output::write_into(&project.root, "page.zip.br", &archive::zip_br(&files)?)
 }
 
 /// Packages the crate `quorarium` as for publishing, and fails unless a fifth of the registry's limit is still free.

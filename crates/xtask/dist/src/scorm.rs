@@ -5,16 +5,19 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, ensure};
+use xtask::generator::Generator;
+use xtask::output;
+use xtask::page;
+use xtask::project::{Project, run};
 
 use crate::archive::{self, Entry};
-use crate::project::{Project, run};
-use crate::{build, package, static_pages};
+use crate::package;
 
 /// Packs one of our lessons, by its id, or the lesson of a Markdown file.
 pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()> {
     let is_own = lesson.ends_with(".md");
     let text = match is_own {
-        true => build::read(Path::new(lesson))?,
+        true => output::read(Path::new(lesson))?,
         false => ours(project, lesson)?,
     };
     let text = String::from_utf8_lossy(&text);
@@ -22,8 +25,9 @@ pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()
     if is_own {
         let (source, folder) = (fs::canonicalize(lesson)?, project.root.join("target/scorm"));
         let _ = fs::remove_dir_all(&folder);
-        run(project.quorarium().arg("check").arg(&source))?;
-        run(project.quorarium().arg("compile").arg(&source).arg("--out").arg(&folder))?;
+        let generator = Generator::build(project)?;
+        run(generator.command().arg("check").arg(&source))?;
+        run(generator.command().arg("compile").arg(&source).arg("--out").arg(&folder))?;
         files = archive::entries(&folder, "own/")?;
     }
     let front = FrontMatter::read(&text)?;
@@ -32,7 +36,7 @@ pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()
     // A score needs scripts, so the static pages would only add weight.
     files.retain(|file| !file.name.starts_with('.') && !file.name.starts_with(size::STATIC_PAGES));
     for page in files.iter_mut().filter(|file| file.name == "index.html") {
-        page.bytes = static_pages::unlinked(&String::from_utf8_lossy(&page.bytes)).into_bytes();
+        page.bytes = page::unlinked(&String::from_utf8_lossy(&page.bytes)).into_bytes();
     }
     add_scorm_files(&mut files, &front, is_own);
     let out = out.unwrap_or_else(|| format!("{}-scorm.zip", front.id).into());

@@ -6,15 +6,16 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use serde_json::{Value, json};
 use wasm_bindgen_cli_support::Bindgen;
+use xtask::compile::WasmProgram;
+use xtask::install;
+use xtask::output;
+use xtask::project::Project;
 
-use crate::build::{self, Profile};
-use crate::compile::WasmProgram;
-use crate::install;
-use crate::project::Project;
+use crate::build;
 use crate::project_urls::ProjectUrls;
 
 /// The binary, and the feature that it needs.
-pub const PROGRAM: WasmProgram = WasmProgram { bin: "package", feature: "api", flags: &[] };
+const PROGRAM: WasmProgram = WasmProgram { bin: "package", feature: "api", flags: &[] };
 
 /// The name of the program's files.
 const NAME: &str = "quorarium";
@@ -37,10 +38,11 @@ const DISPOSABLE: &str = "/// <reference lib=\"esnext.disposable\" />\n";
 /// The place in the types where the program's loading begins.
 const LOADING: &str = "export type InitInput = RequestInfo | URL | Response | BufferSource | WebAssembly.Module;\n\nexport interface InitOutput";
 
-/// Writes the package into a folder, in place of what is there, and prints its size.
-pub fn build(project: &Project, folder: &Path) -> Result<()> {
+/// Writes the package into a folder, in place of what is there, and prints its size. If a program is `given`, it is packaged
+/// instead of a release build, and the size is left out.
+pub fn build(project: &Project, folder: &Path, given: Option<&Path>) -> Result<()> {
     install::wasm_target()?;
-    let compiled = PROGRAM.compile(project, Profile::Release)?;
+    let compiled = given.map_or_else(|| PROGRAM.compile(project), |path| Ok(path.to_owned()))?;
     let mut output = Bindgen::new()
         .input_path(compiled)
         .out_name(NAME)
@@ -65,14 +67,15 @@ pub fn build(project: &Project, folder: &Path) -> Result<()> {
     for (from, to) in COPIED {
         let from = project.root.join(from);
         if from.exists() {
-            write(to, &build::read(&from)?)?;
+            write(to, &output::read(&from)?)?;
         }
     }
     let has_element = folder.join("embed.js").exists();
     let manifest = manifest(&project.manifest()?, &ProjectUrls::from_environment()?, has_element);
     write("package.json", format!("{manifest:#}\n").as_bytes())?;
-    let weights = size::weigh(folder).context("could not measure the size of the package")?;
-    print!("{}", size::table(&weights));
+    if given.is_none() {
+        print!("{}", size::table(&build::weigh(project, folder)?));
+    }
     Ok(())
 }
 

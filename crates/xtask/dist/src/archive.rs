@@ -7,10 +7,9 @@ use std::path::Path;
 use anyhow::{Context, Result};
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use xtask::output;
 use zip::CompressionMethod;
 use zip::write::SimpleFileOptions;
-
-use crate::build;
 
 /// A file of an archive.
 pub struct Entry {
@@ -37,10 +36,10 @@ pub fn entries(folder: &Path, prefix: &str) -> Result<Vec<Entry>> {
         fs::read_dir(folder).with_context(|| format!("could not list {}", folder.display()))?
     {
         let path = entry?.path();
-        let name = format!("{prefix}{}", build::file_name(&path));
+        let name = format!("{prefix}{}", output::file_name(&path));
         match path.is_dir() {
             true => all.extend(entries(&path, &format!("{name}/"))?),
-            false => all.push(Entry::new(name, build::read(&path)?)),
+            false => all.push(Entry::new(name, output::read(&path)?)),
         }
     }
     all.sort_by(|a, b| a.name.cmp(&b.name));

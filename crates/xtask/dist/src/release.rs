@@ -8,12 +8,13 @@ use std::process::Command;
 use anyhow::{Context, Result, bail};
 use sha2::{Digest, Sha256};
 use size::OFFLINE;
+use xtask::compile;
+use xtask::output;
+use xtask::project::{Project, printed, public_url};
 
 use crate::archive::{self, Entry};
-use crate::build::{self, Profile};
-use crate::compile;
+use crate::build;
 use crate::pack_page::pack_page;
-use crate::project::{Project, printed, public_url};
 use crate::{licenses, npm, package};
 
 /// The binaries, each named after its package.
@@ -33,14 +34,14 @@ pub fn release(project: &Project, out: &Path, only_programs: bool) -> Result<()>
         );
     }
     // The page depends on QUORARIUM_URL, so an earlier build of it will not do.
-    build::build(project, Profile::Release)?;
+    build::build(project)?;
     let mut files = vec![programs(project, &version)?];
     if !only_programs {
         let site = archive::zip(&package::entries(project, "quorarium/")?)?;
         files.push(Entry::new(format!("quorarium-{version}-site.zip"), site));
-        files.push(Entry::new(OFFLINE, build::read(&project.dist().join(OFFLINE))?));
+        files.push(Entry::new(OFFLINE, output::read(&project.dist().join(OFFLINE))?));
         let folder = project.root.join("target/npm");
-        npm::build(project, &folder)?;
+        npm::build(project, &folder, None)?;
         let tarball = archive::tar_gz(&archive::entries(&folder, "package/")?)?;
         files.push(Entry::new(format!("quorarium-{version}.tgz"), tarball));
         files.push(Entry::new("RELEASE-NOTES.md", notes(project, &version, url)));
@@ -48,7 +49,7 @@ pub fn release(project: &Project, out: &Path, only_programs: bool) -> Result<()>
     let sum = |file: &Entry| format!("{:x}  {}\n", Sha256::digest(&file.bytes), file.name);
     files.push(Entry::new(SUMS, files.iter().map(sum).collect::<String>()));
     for file in files {
-        let path = build::write_into(out, &file.name, &file.bytes)?;
+        let path = output::write_into(out, &file.name, &file.bytes)?;
         println!("{:>9.1} KB  {}", file.bytes.len() as f64 / 1024.0, path.display());
     }
     Ok(())
@@ -63,7 +64,7 @@ fn programs(project: &Project, version: &str) -> Result<Entry> {
     files.retain(|file| !file.name.contains("/example-book/src/play/"));
     files.push(Entry::new(
         format!("{name}/example-book/book.toml"),
-        build::read(&example.join("book.toml"))?,
+        output::read(&example.join("book.toml"))?,
     ));
     files.extend(licenses::entries(project, &format!("{name}/"))?);
     files.extend(licenses::of_fonts(project, &format!("{name}/"))?);
@@ -71,8 +72,9 @@ fn programs(project: &Project, version: &str) -> Result<Entry> {
     for program in PROGRAMS {
         let mut cargo = project.cargo();
         cargo.env("QUORARIUM_PAGE", &page);
-        cargo.args(["rustc", "--release", "-p", program, "--bin", program]);
-        let built = build::read(&compile::executable(cargo, program, &["-C", "strip=symbols"])?)?;
+        cargo.args(["rustc", "--profile", "shipped", "-p", program, "--bin", program]);
+        let built = compile::artifacts(program, cargo, &["-C", "strip=symbols"])?;
+        let built = output::read(&built.executable(program)?)?;
         files.push(Entry {
             is_program: true,
             ..Entry::new(format!("{name}/{program}{EXE_SUFFIX}"), built)

@@ -9,9 +9,10 @@ use std::process::Command;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use anyhow::{Context, Result, ensure};
+use xtask::output;
+use xtask::project::public_url;
 
-use crate::project::public_url;
-use crate::{archive, build};
+use crate::archive;
 
 const LIST: &str = "hashed-files.json";
 
@@ -52,14 +53,14 @@ fn keep(site: &Path, now: u64, fetch: impl Fn(&str) -> Result<Vec<u8>>) -> Resul
         }
         match fetch(&name) {
             Ok(bytes) => {
-                build::write_into(site, &name, &bytes)?;
+                output::write_into(site, &name, &bytes)?;
                 list.insert(name, Some(replaced));
                 kept += 1;
             }
             Err(error) => eprintln!("warning: could not keep {name}: {error:#}"),
         }
     }
-    build::write_into(site, LIST, &serde_json::to_vec_pretty(&list)?)?;
+    output::write_into(site, LIST, &serde_json::to_vec_pretty(&list)?)?;
     Ok(kept)
 }
 
@@ -111,7 +112,7 @@ mod tests {
     fn deploy(test: &str, live: &Site, version: u64, now: u64) -> Site {
         let folder = env::temp_dir().join(format!("quorarium-{test}-{}", process::id()));
         for name in ["index.html".to_owned(), code(version)] {
-            build::write_into(&folder, &name, version.to_string().as_bytes()).unwrap();
+            output::write_into(&folder, &name, version.to_string().as_bytes()).unwrap();
         }
         keep(&folder, now, |name| live.get(name).cloned().context("404")).unwrap();
         let files = archive::entries(&folder, "").unwrap();

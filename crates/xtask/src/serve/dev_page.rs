@@ -1,0 +1,207 @@
+//! The development build of the page. Its program is one unsplit file, and each part can be written again on its own.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::thread::{self, ScopedJoinHandle};
+
+use anyhow::{Context, Result};
+use serde_json::{Map, Value};
+
+use super::jobs::{Job, Rust};
+use crate::compile::{self, Artifacts};
+use crate::generator::Generator;
+use crate::npm_bundles::{self, Addresses};
+use crate::output::{
+    Output, file_name, read, read_text, remove_folder, replace_folder, write_into,
+};
+use crate::page::{self, Parts, Program, STATIC_PAGES, Template};
+use crate::project::{Project, WASM, run};
+use crate::{data, files, install, progress, sources};
+
+/// The folder of the page that holds what the package `bindings` writes.
+const PROGRAM_FOLDER: &str = "program";
+const PROGRAM: Program = Program { js: "program/page.js", wasm: "program/page_bg.wasm" };
+
+/// The folders whose style sheets and scenarios the program reads at run time. See `src/live.rs`.
+const LIVE_FOLDERS: [&str; 3] = ["static", "content/scenarios", "content/find"];
+
+pub struct DevPage<'a> {
+    project: &'a Project,
+    folder: PathBuf,
+    tools: Tools,
+    /// Whoever writes the page's data or its shell holds this lock.
+    state: Mutex<State>,
+}
+
+/// The native programs. A rebuild keeps their paths.
+struct Tools {
+    generator: Generator,
+    bindings: PathBuf,
+}
+
+#[derive(Default)]
+struct State {
+    bundles: Addresses,
+    first_picture: String,
+    /// The web app's build script, and the folder that it wrote for the program that is being served.
+    build_script: Option<(PathBuf, PathBuf)>,
+}
+
+impl<'a> DevPage<'a> {
+    /// Builds the whole page into a folder, in place of what is there.
+    pub fn build(project: &'a Project, folder: PathBuf) -> Result<Self> {
+        install::wasm_target()?;
+        remove_folder(&folder)?;
+        thread::scope(|scope| {
+            let web_app = scope.spawn(|| compile_web_app(project));
+            let mut output = Output::new(folder.clone());
+            let bundles = scope.spawn(move || {
+                progress::step("bundling the editors", || npm_bundles::write(project, &mut output))
+            });
+            let tools = compile_tools(project)?;
+            let state = Mutex::new(State { bundles: joined(bundles)?, ..State::default() });
+            let page = DevPage { project, folder, tools, state };
+            page.write_generated()?;
+            page.write_program(&joined(web_app)?)?;
+            Ok(page)
+        })
+    }
+
+    /// Does these jobs. One that fails leaves its files as they were, and does not keep the others from running.
+    pub fn update(&self, jobs: &BTreeSet<Job>) -> Result<()> {
+        let mut state = self.state();
+        let mut output = Output::new(self.folder.clone());
+        let results = jobs.iter().map(|job| match job {
+            Job::Data(part) => {
+                part.write(self.project, &self.tools.generator, &self.folder).map(drop)
+            }
+            Job::NpmBundles => {
+                npm_bundles::write(self.project, &mut output).map(|it| state.bundles = it)
+            }
+            Job::Shell => self.write_shell(&state),
+        });
+        results.collect::<Vec<_>>().into_iter().collect()
+    }
+
+    /// Compiles these programs again, side by side, and writes what depends on them.
+    pub fn recompile(&self, programs: &BTreeSet<Rust>) -> Result<()> {
+        let recompile = |program: &Rust| match program {
+            Rust::WebApp => self.write_program(&compile_web_app(self.project)?),
+            Rust::Generator => compile_tools(self.project).and_then(|_| self.write_generated()),
+        };
+        thread::scope(|scope| {
+            let threads: Vec<_> =
+                programs.iter().map(|it| scope.spawn(move || recompile(it))).collect();
+            threads.into_iter().try_for_each(joined)
+        })
+    }
+
+    /// True if the lists that the web app has compiled in no longer match the content. Running its build script by hand shows
+    /// that without a build.
+    pub fn has_stale_lists(&self) -> bool {
+        let Some((script, compiled)) = self.state().build_script.clone() else { return true };
+        let current = compiled.with_file_name("current");
+        let mut command = Command::new(script);
+        let ran = command.current_dir(&self.project.root).env("OUT_DIR", &current).output();
+        let mut lists = fs::read_dir(compiled.join("lists")).into_iter().flatten().flatten();
+        !ran.is_ok_and(|it| it.status.success())
+            || lists.any(|list| {
+                read(&list.path()).ok() != read(&current.join("lists").join(list.file_name())).ok()
+            })
+    }
+
+    /// Writes the static page at an address below `learn/`, and returns its HTML.
+    pub fn static_page(&self, address: &str) -> Result<String> {
+        let (folder, _lock) = (self.folder.join(STATIC_PAGES), self.state());
+        let only = format!("--only={}", address.split('/').next().unwrap_or_default());
+        let mut command = self.tools.generator.command();
+        run(command.args(["static-pages", &only, "lessons", "content/languages"]).arg(&folder))?;
+        // Downloading the web app ahead of time gains nothing on this machine.
+        write_into(&folder, "prefetch.js", b"")?;
+        read_text(
+            &files::locate(&folder, address)
+                .with_context(|| format!("there is no page at {STATIC_PAGES}{address}"))?,
+        )
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn write_program(&self, web_app: &Artifacts) -> Result<()> {
+        let mut bindings = Command::new(&self.tools.bindings);
+        bindings.arg(web_app.executable("quorarium")?);
+        progress::step("writing the JavaScript bindings", || {
+            replace_folder(&self.folder.join(PROGRAM_FOLDER), |out| run(bindings.arg(out)))
+        })?;
+        self.state().build_script = web_app.build_script();
+        Ok(())
+    }
+
+    /// Writes everything that comes from the generator.
+    fn write_generated(&self) -> Result<()> {
+        let mut state = self.state();
+        data::write(self.project, &self.tools.generator, &self.folder)?;
+        state.first_picture = page::first_picture(&self.tools.generator)?;
+        self.write_shell(&state)
+    }
+
+    fn write_shell(&self, State { bundles, first_picture, .. }: &State) -> Result<()> {
+        let template = Template::read(self.project)?;
+        let mut output = Output::new(self.folder.clone());
+        let mut styles = String::new();
+        for sheet in template.style_sheets()? {
+            let name = file_name(&sheet);
+            output.copy(&sheet, &name)?;
+            styles += &format!("<link rel=\"stylesheet\" href=\"./{name}\">\n");
+        }
+        let live = format!("self.liveFiles = {};\n", live_files(&self.project.root)?);
+        // The program is a single file, so no address has chunks to preload.
+        output.write("boot.js", (live.clone() + &PROGRAM.boot_script("{}")).as_bytes())?;
+        output
+            .write("worker.js", (PROGRAM.worker_script() + &bundles.imports + &live).as_bytes())?;
+        let program = &format!(
+            "{}<meta name=\"worker\" content=\"./worker.js\">\n<script src=\"./boot.js\"></script>",
+            bundles.tags
+        );
+        let index =
+            template.fill(Parts { styles: &styles, program, first_picture }, &mut output)?;
+        output.write("index.html", index.as_bytes())
+    }
+}
+
+fn joined<T>(thread: ScopedJoinHandle<T>) -> T {
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+}
+
+fn compile_web_app(project: &Project) -> Result<Artifacts> {
+    let mut cargo = project.cargo();
+    cargo.args(["build", "-p", "quorarium", "--bin", "quorarium", "--target", WASM]);
+    cargo.args(["--profile", "page-dev", "--no-default-features", "--features", "live"]);
+    compile::artifacts("the web app", cargo, &[])
+}
+
+fn compile_tools(project: &Project) -> Result<Tools> {
+    let mut cargo = project.cargo();
+    cargo.args(["build", "-p", "quorarium", "-p", "bindings", "--bins", "--profile", "serve"]);
+    cargo.args(["--no-default-features", "--features", "quorarium/live"]);
+    let built = compile::artifacts("the generator", cargo, &[])?;
+    let generator = Generator::new(project, built.executable("quorarium")?);
+    Ok(Tools { generator, bindings: built.executable("bindings")? })
+}
+
+/// The text of each file that `src/live.rs` may ask for, by its path.
+fn live_files(root: &Path) -> Result<Value> {
+    let mut files = Map::new();
+    for path in sources::times(root).into_keys() {
+        let is_text = path.extension().is_some_and(|it| it == "css" || it == "scenario");
+        if is_text && LIVE_FOLDERS.iter().any(|folder| path.starts_with(folder)) {
+            let text = read_text(&root.join(&path))?;
+            files.insert(path.to_string_lossy().replace('\\', "/"), text.into());
+        }
+    }
+    Ok(files.into())
+}

@@ -1,0 +1,118 @@
+//! Decides from the path of an edited file what the development server has to do.
+
+use crate::data::Data;
+
+/// A program that Cargo compiles.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Rust {
+    WebApp,
+    /// The command line that compiles the content. All data is written again afterward.
+    Generator,
+}
+
+impl Rust {
+    pub const ALL: [Rust; 2] = [Rust::WebApp, Rust::Generator];
+}
+
+/// Work that needs no Rust build, in the order in which it is done.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Job {
+    Data(Data),
+    NpmBundles,
+    /// `index.html`, the files that it links to, and the current text of the style sheets and scenarios.
+    Shell,
+}
+
+impl Job {
+    /// True if `build.rs` lists the titles or the names of what this job compiles.
+    pub fn may_change_lists(&self) -> bool {
+        matches!(
+            self,
+            Job::Data(Data::Lessons | Data::Exercises | Data::Experiments | Data::Languages)
+        )
+    }
+}
+
+#[derive(Debug, PartialEq)]
+pub struct Work {
+    pub jobs: &'static [Job],
+    pub rust: &'static [Rust],
+}
+
+/// Each row has the start of a path, and the work for it. The first row that matches applies.
+const RULES: &[(&str, &[Job], &[Rust])] = &[
+    ("lessons/", &[Job::Data(Data::Lessons)], &[]),
+    ("static/", &[Job::Shell], &[]),
+    ("index.html", &[Job::Shell], &[]),
+    ("codemirror/", &[Job::NpmBundles, Job::Shell], &[]),
+    ("quickjs/", &[Job::NpmBundles, Job::Shell], &[]),
+    ("content/scenarios/compare/", &[Job::Shell], &[]),
+    ("content/scenarios/multi-raft/", &[Job::Shell], &[]),
+    (
+        "content/scenarios/",
+        &[Job::Data(Data::Scenarios), Job::Shell, Job::Data(Data::Handouts)],
+        &[],
+    ),
+    ("content/find/", &[Job::Shell], &[]),
+    ("content/experiments/", &[Job::Data(Data::Experiments)], &[]),
+    ("content/handouts/", &[Job::Data(Data::Handouts)], &[]),
+    ("content/languages/template.toml", &[], &[Rust::Generator]),
+    ("content/languages/renamed.toml", &[], &[Rust::Generator]),
+    ("content/languages/", &[Job::Data(Data::Languages)], &[]),
+    ("content/exercises/node.d.ts", &[], &[Rust::WebApp]),
+    ("content/exercises/skeleton.js", &[], &Rust::ALL),
+    ("content/exercises/", &[Job::Data(Data::Exercises)], &[]),
+    ("content/python/", &[], &[]),
+    ("crates/xtask/", &[], &[]),
+    ("src/npm/", &[], &[]),
+    // The generator draws the start page's first picture with this file.
+    ("src/web/hero.rs", &[], &Rust::ALL),
+    ("src/web", &[], &[Rust::WebApp]),
+    ("src/cli", &[], &[Rust::Generator]),
+    ("src/static_pages", &[], &[Rust::Generator]),
+];
+
+/// The work after an edit to a file. A file that no rule knows may affect everything.
+pub fn after_edit(path: &str) -> Work {
+    let rule = RULES.iter().find(|(start, ..)| path.starts_with(start));
+    rule.map_or(Work { jobs: &[], rust: &Rust::ALL }, |(_, jobs, rust)| Work { jobs, rust })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::project::Project;
+    use crate::sources;
+
+    #[test]
+    fn lessons_scenarios_languages_and_styles_need_no_rust_build() {
+        let paths = sources::times(&Project::find().unwrap().root).into_keys();
+        let paths: Vec<String> = paths.map(|it| it.to_string_lossy().replace('\\', "/")).collect();
+        for ending in [".md", ".scenario", "/de.toml", ".css"] {
+            let content =
+                paths.iter().filter(|it| !it.starts_with("src/") && !it.starts_with("crates/"));
+            let content: Vec<_> = content.filter(|path| path.ends_with(ending)).collect();
+            assert!(!content.is_empty(), "{ending}");
+            for path in content {
+                let work = after_edit(path);
+                assert!(work.rust.is_empty() && !work.jobs.is_empty(), "{path}: {work:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_page_rebuilds_only_the_web_app_and_shared_code_rebuilds_both_programs() {
+        assert_eq!(after_edit("src/web/lab/dock.rs").rust, [Rust::WebApp]);
+        for path in ["src/render/stage.rs", "crates/engine/src/sim.rs", "build.rs", "Cargo.lock"] {
+            assert_eq!(after_edit(path).rust, Rust::ALL, "{path}");
+        }
+    }
+
+    #[test]
+    fn every_rule_names_something_that_exists() {
+        let root = Project::find().unwrap().root;
+        for (start, ..) in RULES {
+            assert!(root.join(start).exists(), "{start}");
+        }
+    }
+}
