@@ -9,6 +9,7 @@ use super::input::{Input, Limits};
 use super::lessons::{self, files::Lessons};
 use super::output::{plural, say, warn};
 use super::{Failure, exit_code};
+use http::Request;
 use page::Files;
 use quorarium::lesson::Lesson;
 use quorarium::link::{LINK_MAX, TEXT_MAX};
@@ -18,8 +19,7 @@ use quorarium::scenario::section::{self, SectionKind};
 use quorarium::session::Session;
 use std::path::{Path, PathBuf};
 use std::sync::{PoisonError, RwLock};
-use std::thread;
-use tiny_http::Request;
+use std::{io, thread};
 
 /// The arguments of `serve`.
 #[derive(clap::Args)]
@@ -149,7 +149,7 @@ impl Server {
         watch: impl FnOnce() + Send,
     ) -> Result<u8, Failure> {
         let page = &page::load(self.page.as_deref())?;
-        let (server, port) = live::listen(self.port).map_err(Failure::invalid)?;
+        let (listener, port) = live::listen(self.port).map_err(Failure::invalid)?;
         let address = format!("http://127.0.0.1:{port}/{fragment}");
         say(format!("Quorarium is running at {address} (press Ctrl+C to stop)"));
         if opens_browser && let Err(error) = open::that_detached(&address) {
@@ -157,20 +157,17 @@ impl Server {
         }
         thread::scope(|scope| {
             scope.spawn(watch);
-            for request in server.incoming_requests() {
-                // A browser may hold one response back until it has another, so each gets its own thread.
-                scope.spawn(move || respond(request, page, preview));
-            }
+            http::serve(&listener, |request| respond(request, page, preview));
         });
         Ok(0)
     }
 }
 
-fn respond(request: Request, page: &Files, preview: &RwLock<Preview>) {
-    let path = request.url().split(['?', '#']).next().unwrap_or_default().to_string();
+fn respond(request: Request, page: &Files, preview: &RwLock<Preview>) -> io::Result<()> {
+    let path = request.path().to_string();
     let name = path.trim_start_matches('/');
     if page.contains_key(&format!("{name}/index.html")) {
-        return drop(http::redirect_to_folder(request));
+        return http::redirect_to_folder(request);
     }
     let name = &*if path.ends_with('/') { format!("{name}index.html") } else { name.to_string() };
     let found = {
@@ -187,13 +184,12 @@ fn respond(request: Request, page: &Files, preview: &RwLock<Preview>) {
             ("404 Not Found", ("missing.txt", format!("file not found: {path}\n").into_bytes()))
         }
     };
-    // A browser that closes the connection early no longer wants the response.
-    let _ = http::answer(
+    http::answer(
         request,
         status,
         http::mime(Path::new(name)),
         "",
         bytes.len() as u64,
         &mut &bytes[..],
-    );
+    )
 }

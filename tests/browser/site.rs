@@ -10,12 +10,13 @@ mod sources;
 
 use std::fs;
 use std::io;
+use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::{Arc, OnceLock};
+use std::sync::OnceLock;
 use std::thread;
 
-use tiny_http::{Request, Response, Server};
+use files::Request;
 
 /// The folder of the page on its host.
 const FOLDER: &str = "/a/b/";
@@ -142,21 +143,12 @@ pub fn served_by(
     path: &'static str,
     respond: impl Fn(Request, &str) -> io::Result<()> + Send + Sync + 'static,
 ) -> String {
-    let respond = Arc::new(respond);
-    let server = Server::http("127.0.0.1:0").expect("a free port on 127.0.0.1");
-    let address = server.server_addr().to_ip().expect("the server has an address");
-    thread::spawn(move || {
-        for request in server.incoming_requests() {
-            let respond = respond.clone();
-            // Each by itself: a browser may let one answer wait until it has another.
-            thread::spawn(move || {
-                // A browser that closes a connection early is no concern of ours.
-                let _ = match request.url().strip_prefix(path).map(str::to_owned) {
-                    Some(rest) => respond(request, &rest),
-                    None => request.respond(Response::empty(404)),
-                };
-            });
-        }
-    });
+    let listener = TcpListener::bind("127.0.0.1:0").expect("a free port on 127.0.0.1");
+    let address = listener.local_addr().expect("the server has an address");
+    let route = move |request: Request| match request.path().strip_prefix(path).map(str::to_owned) {
+        Some(rest) => respond(request, &rest),
+        None => files::answer(request, "404 Not Found", "text/plain", "", 0, &mut io::empty()),
+    };
+    thread::spawn(move || files::serve(&listener, route));
     format!("http://{address}{path}")
 }

@@ -9,14 +9,12 @@ use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use tiny_http::Request;
-
-pub use http::{answer, mime};
+pub use http::{Request, answer, mime, serve};
 
 /// Responds to a request for `path`, which is relative to the folder. `more` holds extra header lines to send with a file.
 pub fn respond(request: Request, root: &Path, path: &str, more: &str) -> io::Result<()> {
     let found = locate(root, path);
-    let asked = request.url().split('?').next().unwrap_or_default();
+    let asked = request.path();
     let is_index = found.as_ref().is_some_and(|file| file.ends_with("index.html"));
     if is_index && !asked.ends_with('/') && !asked.ends_with("index.html") {
         return http::redirect_to_folder(request);

@@ -14,11 +14,11 @@ use std::time::Instant;
 use std::{fs, io, iter, thread};
 
 use anyhow::{Error, Result};
-use tiny_http::Request;
 
 use self::dev_page::DevPage;
 use self::jobs::{Job, Rust};
 use self::watch::Watcher;
+use crate::files::Request;
 use crate::output::{read_text, write_into};
 use crate::page::{STATIC_PAGES, unlinked};
 use crate::project::{Project, run};
@@ -128,18 +128,14 @@ fn listen(
     watch: impl FnOnce() + Send,
     answer: impl Fn(Request, &str) -> io::Result<()> + Sync,
 ) -> Result<()> {
-    let (server, port) = live::listen(port).map_err(Error::msg)?;
+    let (listener, port) = live::listen(port).map_err(Error::msg)?;
     println!("\nQuorarium is running at http://127.0.0.1:{port}/ (press Ctrl+C to stop)");
     thread::scope(|scope| {
         scope.spawn(watch);
-        for request in server.incoming_requests() {
-            let (answer, url) = (&answer, request.url().to_owned());
-            // Each request gets its own thread, because a browser may hold one response back until it has another. An error
-            // means that the browser closed the connection early.
-            scope.spawn(move || {
-                drop(answer(request, url.split(['?', '#']).next().unwrap_or_default()))
-            });
-        }
+        files::serve(&listener, |request| {
+            let path = request.path().to_owned();
+            answer(request, &path)
+        });
     });
     Ok(())
 }

@@ -1,25 +1,22 @@
 //! A server on this machine only, whose page reloads when its contents change. xtask includes this file too.
 
-use std::io::{Error, ErrorKind};
-use tiny_http::Server;
+use std::io::ErrorKind;
+use std::net::TcpListener;
 
 /// The number of further ports that are tried if the wanted one is in use.
 const TRIES: u16 = 20;
 
 /// Listens on the first free port from the wanted one on, and returns that port. Port 0 asks the system for any free one.
-pub fn listen(wanted: u16) -> Result<(Server, u16), String> {
+pub fn listen(wanted: u16) -> Result<(TcpListener, u16), String> {
     const ADVICE: &str = "choose another with --port";
     let last = wanted.saturating_add(TRIES);
     for port in wanted..=last {
-        match Server::http(("127.0.0.1", port)) {
-            Ok(server) => {
-                let port = server.server_addr().to_ip().map_or(port, |address| address.port());
-                return Ok((server, port));
+        match TcpListener::bind(("127.0.0.1", port)) {
+            Ok(listener) => {
+                let port = listener.local_addr().map_or(port, |address| address.port());
+                return Ok((listener, port));
             }
-            Err(error)
-                if error
-                    .downcast_ref()
-                    .is_some_and(|it: &Error| it.kind() == ErrorKind::AddrInUse) => {}
+            Err(error) if error.kind() == ErrorKind::AddrInUse => {}
             Err(error) => {
                 return Err(format!("could not listen on port {port} ({error}): {ADVICE}"));
             }

@@ -5,6 +5,8 @@ use crate::program::{file, folder, quorarium, written};
 use crate::serving::Serving;
 use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::read::DeflateDecoder;
+use std::io::Write;
+use std::net::TcpStream;
 
 fn start(arguments: &[&str], name: &str) -> Serving {
     let page = folder(name);
@@ -64,6 +66,16 @@ fn the_single_file_is_assembled_from_its_template() {
     let packed = BASE64_STANDARD.decode(packed).unwrap();
     let files = std::io::read_to_string(DeflateDecoder::new(&packed[..])).unwrap();
     assert_eq!(files, "[[\"a.wasm\",7]]\nprogram");
+}
+
+#[test]
+fn idle_connections_and_invalid_requests_do_not_hold_up_a_request() {
+    let serving = start(&["serve"], "page-with-idle-connections");
+    let host = serving.address.split('/').nth(2).unwrap();
+    let mut idle: Vec<_> = (0..50).map(|_| TcpStream::connect(host).unwrap()).collect();
+    idle[0].write_all(b"GET / HTTP/1.1\r\nHost").unwrap();
+    idle[1].write_all(b"\xff\x00 not HTTP\r\n\r\n").unwrap();
+    assert!(get(&serving, "?from=mail").is_some());
 }
 
 #[test]
