@@ -13,9 +13,10 @@ use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::{document, window};
 use js_sys::Object;
 use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
 use web_sys::{
     CssStyleSheet, Element, Event, EventTarget, HtmlElement, HtmlInputElement, MediaQueryList,
-    MessageEvent, ScrollIntoViewOptions, ScrollLogicalPosition, Window,
+    MessageEvent, ResizeObserver, ScrollIntoViewOptions, ScrollLogicalPosition, Window,
 };
 use yew::{Component, Context, NodeRef};
 
@@ -41,6 +42,28 @@ impl Drop for StyleSheet {
         let others =
             document().adopted_style_sheets().filter(&mut |it, _, _| !Object::is(&it, sheet));
         document().set_adopted_style_sheets(&others);
+    }
+}
+
+/// Calls a function when an element is first laid out and whenever its size changes, for as long as this value lives.
+pub(crate) struct SizeWatch {
+    pub element: Element,
+    observer: ResizeObserver,
+    _callback: Closure<dyn FnMut()>,
+}
+
+impl SizeWatch {
+    pub fn new(element: Element, on_resize: impl FnMut() + 'static) -> Option<SizeWatch> {
+        let callback = Closure::<dyn FnMut()>::new(on_resize);
+        let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok()?;
+        observer.observe(&element);
+        Some(SizeWatch { element, observer, _callback: callback })
+    }
+}
+
+impl Drop for SizeWatch {
+    fn drop(&mut self) {
+        self.observer.disconnect();
     }
 }
 

@@ -197,6 +197,29 @@ const PANELS: &str = "
         return found;
     })().then(done, error => done([String(error.stack)]));";
 
+/// The heights of the stage and of its picture.
+const HEIGHTS: &str = "return ['.stage', '.stage > svg'].map(it => Math.floor(document.querySelector(it).getBoundingClientRect().height))";
+
+#[test]
+fn the_picture_fills_the_stage_when_another_panel_leaves_it_more_room() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.viewport(820, 1180).await?;
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.lab("do run until leader != none\ndo request x=1").await?;
+        let mut stages = Vec::new();
+        for target in [".stage .node .body", ".stage .client .body", ".stage .node .body"] {
+            page.press(target).await?;
+            page.settle().await?;
+            let [stage, picture]: [u32; 2] = page.evaluate(HEIGHTS).await?.convert()?;
+            assert_eq!(picture, stage, "{target}");
+            stages.push(stage);
+        }
+        assert_ne!(stages[0], stages[1], "the two panels should differ in height");
+        page.assert_no_console_errors().await
+    });
+}
+
 /// The panel stays inside the page and off its target, wherever it stands.
 #[test]
 fn the_panel_never_covers_its_target() {

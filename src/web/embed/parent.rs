@@ -6,9 +6,8 @@ use crate::web::browser::location;
 use gloo_events::{EventListener, EventListenerOptions};
 use gloo_utils::{document, window};
 use serde::Serialize;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, MessageEvent, ResizeObserver, Window};
+use web_sys::{Element, MessageEvent, Window};
 
 /// The namespace that distinguishes our messages from other scripts' messages.
 const NAMESPACE: &str = "quorarium";
@@ -169,14 +168,12 @@ pub(crate) fn message_id() -> String {
 pub fn report_height(selector: &'static str) {
     let Some(element) = browser::find(selector) else { return };
     let measured = element.clone();
-    let report = Closure::<dyn FnMut()>::new(move || {
+    let watch = browser::SizeWatch::new(element, move || {
         let size = measured.get_bounding_client_rect();
         let (width, height) = (size.width().ceil() as u32, size.height().ceil() as u32);
         post(&Event::Resize { height });
         send(&FrameResize { subject: "lti.frameResize", message_id: message_id(), height, width });
     });
-    if let Ok(observer) = ResizeObserver::new(report.as_ref().unchecked_ref()) {
-        observer.observe(&element);
-    }
-    report.forget();
+    // An embed reports its height for as long as the page lives.
+    std::mem::forget(watch);
 }

@@ -20,10 +20,10 @@ use crate::link::View;
 use crate::protocols::ProtocolEntry;
 use crate::web::action::UiAction;
 use crate::web::browser::lazy::{Arrival, Chunks, Loading};
-use crate::web::browser::{self, listen};
+use crate::web::browser::{self, SizeWatch, listen};
 use crate::web::player::page::{Destination, Page};
 use crate::web::widgets::shell::lost;
-use crate::web::{dom_events, keys};
+use crate::web::{crash, dom_events, keys};
 use gloo_events::EventListener;
 use gloo_render::AnimationFrame;
 use std::rc::Rc;
@@ -71,8 +71,7 @@ pub struct Lab {
     pub drawing: Drawing,
     pub sources: Sources,
     pub scrolling: Scrolling,
-    /// Whether the Story panel, "Can this happen?" and the row of flags took space from the stage in the last render.
-    taken_room: [bool; 3],
+    stage_watch: Option<SizeWatch>,
     focus: Focus,
     pointer: Pointer,
     next_frame: Option<AnimationFrame>,
@@ -91,7 +90,7 @@ impl Component for Lab {
             drawing: Drawing::default(),
             sources: Sources::default(),
             scrolling: Scrolling::default(),
-            taken_room: [false; 3],
+            stage_watch: None,
             focus: Focus::default(),
             pointer: Pointer::default(),
             next_frame: None,
@@ -189,15 +188,11 @@ impl Component for Lab {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        self.watch_stage(ctx);
         if let Ok(state) = &self.state {
             let (has_views, is_presented) =
                 (self.chunks.code(views::CODE).is_some(), self.presenter.is_some());
-            let has_story = self.chunks.code(story::CODE).and(state.view_options.shown_story());
-            let has_explorer =
-                self.chunks.code(explorer::CODE).is_some() && state.view_options.shows_explorer();
-            let taken = [has_story.is_some(), has_explorer, self.drawing.views.has_flags()];
-            let is_other = std::mem::replace(&mut self.taken_room, taken) != taken;
-            if self.drawing.has_other_room(state, has_views, is_presented) || is_other || is_first {
+            if self.drawing.has_other_room(state, has_views, is_presented) || is_first {
                 ctx.link().send_message(Message::Resized);
             }
             if self.drawing.turns.is_due(Part::Timeline) {
@@ -318,6 +313,20 @@ impl Lab {
         }
         self.follow_console(ctx);
         self.present(ctx);
+    }
+
+    /// The stage gets whatever room its neighbors leave, and that depends on their contents, such as the lines in the panel.
+    fn watch_stage(&mut self, ctx: &Context<Self>) {
+        let stage = self.drawing.stage.cast::<web_sys::Element>();
+        if self.stage_watch.as_ref().map(|watch| &watch.element) != stage.as_ref() {
+            let link = ctx.link().clone();
+            let resized = move || {
+                if !crash::has_panicked() {
+                    link.send_message(Message::Resized);
+                }
+            };
+            self.stage_watch = stage.and_then(|stage| SizeWatch::new(stage, resized));
+        }
     }
 
     fn follow_console(&mut self, ctx: &Context<Self>) {
