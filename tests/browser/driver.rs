@@ -1,12 +1,14 @@
-//! The browsers that tests run in, and what drives each: a process of this test, ended with it.
+//! The browsers that tests run in, and what drives each: a process that ends with its browser.
 
 use std::env;
 use std::ffi::OsString;
 use std::fs;
 use std::io::{BufRead, BufReader, ErrorKind};
 use std::net::{TcpListener, TcpStream};
+use std::ops::Range;
 use std::path::Path;
-use std::process::{Child, Command, Stdio};
+use std::process::{self, Child, Command, Stdio};
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::thread;
 use std::time::Duration;
 
@@ -14,11 +16,12 @@ use serde_json::{Value, json};
 
 use crate::harness::skip;
 
-/// The number of times that a driver is started before a test gives up.
-const STARTS: usize = 5;
+/// The ports for drivers. They lie below the range from which systems assign ports, because a port in that range can go to any
+/// outgoing connection between our check and the driver's start.
+const PORTS: Range<u32> = 20_000..32_000;
 
 /// The flags of Chromium: headless, and without calls to anywhere.
-const FLAGS: [&str; 8] = [
+const FLAGS: [&str; 9] = [
     "--headless=new",
     "--disable-gpu",
     "--disable-quic",
@@ -27,6 +30,8 @@ const FLAGS: [&str; 8] = [
     "--disable-component-update",
     "--disable-sync",
     "--force-device-scale-factor=1",
+    // With a port, the driver would have to wait for a file that names it.
+    "--remote-debugging-pipe",
 ];
 
 /// The features of Chromium that cost time in every test, and that none needs.
@@ -154,9 +159,6 @@ pub struct Driver {
 
 impl Driver {
     /// Starts the driver of a browser on a free port; `None` where a program that it needs is not installed.
-    ///
-    /// Another process may take the port before the driver does, or hold the same one of IPv6, which chromedriver wants
-    /// too: the driver ends then, and is started again.
     pub fn start(engine: Engine, profile: &Path) -> Option<Driver> {
         let name = engine.driver();
         let program = env::var_os(name.to_uppercase()).unwrap_or_else(|| OsString::from(name));
@@ -164,20 +166,35 @@ impl Driver {
             Engine::WebKit => Some(Display::start(profile)?),
             Engine::Chromium | Engine::Firefox => None,
         };
-        for _ in 0..STARTS {
-            let free = TcpListener::bind("127.0.0.1:0").and_then(|it| it.local_addr());
-            let port = free.expect("a free port on 127.0.0.1").port();
-            let mut command = Command::new(&program);
-            command.arg(format!("--port={port}")).stdout(Stdio::null());
-            command.envs(display.iter().flat_map(|display| display.variables.clone()));
-            let mut process = Process::start(&mut command)?;
-            if process.listens(port) {
-                let address = format!("http://127.0.0.1:{port}");
-                return Some(Driver { _process: process, _display: display, address });
-            }
-        }
-        panic!("{name} ended {STARTS} times before it listened")
+        let port = free_port();
+        let mut command = Command::new(&program);
+        command.arg(format!("--port={port}")).stdout(Stdio::null());
+        command.envs(display.iter().flat_map(|display| display.variables.clone()));
+        let mut process = Process::start(&mut command)?;
+        assert!(process.listens(port), "{name} ended before it listened on port {port}");
+        Some(Driver {
+            _process: process,
+            _display: display,
+            address: format!("http://127.0.0.1:{port}"),
+        })
     }
+}
+
+/// A port that is free for IPv4 and IPv6, since chromedriver wants both. No two calls get the same one, and each test process
+/// starts at another place in the range.
+fn free_port() -> u16 {
+    static TRIED: AtomicU32 = AtomicU32::new(0);
+    let next = |_| {
+        let offset =
+            process::id().wrapping_mul(499).wrapping_add(TRIED.fetch_add(1, Ordering::Relaxed));
+        (PORTS.start + offset % (PORTS.end - PORTS.start)) as u16
+    };
+    let is_taken = |host: &str, port: u16| {
+        TcpListener::bind((host, port)).is_err_and(|error| error.kind() == ErrorKind::AddrInUse)
+    };
+    let free =
+        PORTS.map(next).find(|port| !is_taken("127.0.0.1", *port) && !is_taken("::1", *port));
+    free.expect("a free port for the driver")
 }
 
 /// A screen that nobody sees, for a browser that has no headless mode.

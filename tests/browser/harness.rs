@@ -56,12 +56,7 @@ impl Browser {
         let runtime = Builder::new_current_thread().enable_all().build().expect("a tokio runtime");
         let capabilities: Capabilities =
             from_value(engine.capabilities(&profile, flags)).expect("an object");
-        let begin = || runtime.block_on(WebDriver::new(&driver.address, capabilities.clone()));
-        // On a busy machine a browser sometimes ends before it has begun.
-        let session = begin().or_else(|error| {
-            eprintln!("{engine:?} did not start, and is asked again: {error}");
-            begin()
-        });
+        let session = runtime.block_on(WebDriver::new(&driver.address, capabilities));
         let session =
             session.expect("a session; is the browser of the same version as its driver?");
         let patience = session.set_page_load_timeout(PATIENCE);

@@ -30,9 +30,6 @@ const KEEP_ERRORS: &str = "
     addEventListener('securitypolicyviolation', event => kept.push('Content Security Policy: ' + event.violatedDirective));
     console.error = (...words) => (kept.push(words.join(' ')), write(...words));";
 
-/// The number of times that the browser is sent to an address.
-const TRIES: u32 = 3;
-
 /// The page in a browser, with all of WebDriver's calls.
 pub struct Page {
     driver: WebDriver,
@@ -75,18 +72,8 @@ impl Page {
         Ok(())
     }
 
-    /// Goes to an address. A browser on a busy machine sometimes does not get there at all: it is asked again, and says
-    /// so.
     async fn go(&self, address: &str) -> WebDriverResult<()> {
-        for left in (0..TRIES).rev() {
-            match self.driver.goto(address).await {
-                Err(error) if left > 0 => eprintln!("{address}: {error}; trying again"),
-                outcome => {
-                    outcome?;
-                    break;
-                }
-            }
-        }
+        self.driver.goto(address).await?;
         if self.engine != Engine::Chromium {
             self.evaluate(KEEP_ERRORS).await?;
         }
