@@ -21,6 +21,9 @@ mod harness;
 #[path = "../browser/page.rs"]
 mod page;
 #[allow(dead_code)]
+#[path = "../browser/pool.rs"]
+mod pool;
+#[allow(dead_code)]
 #[path = "../browser/site.rs"]
 mod site;
 

@@ -104,7 +104,6 @@ impl Page {
             }
             tokio::time::sleep(PAUSE).await;
         }
-        self.screenshot("gave-up").await?;
         panic!("{what}: not within {PATIENCE:?}")
     }
 

@@ -319,7 +319,7 @@ fn nothing_overlaps_or_is_cut_off_while_the_clock_moves() {
                     assert_eq!(page.places().await?, places, "{name} at {width}: something moved");
                     let wrong: Vec<String> = page.evaluate(GEOMETRY).await?.convert()?;
                     if !wrong.is_empty() {
-                        page.screenshot(&format!("wrong-{name}-{width}")).await?;
+                        page.save_screenshot(&format!("wrong-{name}-{width}")).await?;
                     }
                     found.extend(wrong.iter().map(|it| format!("{name} at {width}: {it}")));
                     page.keys(", , , , , , , ,".replace(' ', "")).await?;

@@ -47,7 +47,6 @@ impl Page {
             }
             tokio::time::sleep(PAUSE).await;
         }
-        self.screenshot("out-of-reach").await?;
         panic!("cannot press {selector} {label:?}: {obstacle}")
     }
 

@@ -48,7 +48,7 @@ impl Page {
             self.viewport(width, height).await?;
             let wrong = self.measure("step", 10).await?;
             if !wrong.is_empty() {
-                self.screenshot(&format!("wrong-{what}-{width}")).await?;
+                self.save_screenshot(&format!("wrong-{what}-{width}")).await?;
             }
             found.extend(wrong.iter().take(12).map(|it| format!("{what} at {width}: {it}")));
         }

@@ -47,9 +47,6 @@ impl Page {
 
     async fn is_clean(&self, what: &str) -> WebDriverResult<()> {
         let found = self.accessibility_violations().await?;
-        if !found.is_empty() {
-            self.screenshot(&format!("axe-{what}")).await?;
-        }
         assert!(found.is_empty(), "{what}: {found:#?}");
         Ok(())
     }

@@ -42,6 +42,23 @@ fn errors_on_the_console_are_seen() {
 }
 
 #[test]
+fn a_reused_browser_forgets_what_the_last_test_did() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        let traces =
+            "return [localStorage.length > 0, matchMedia('(prefers-color-scheme: dark)').matches]";
+        page.emulate(&[("prefers-color-scheme", "dark")]).await?;
+        page.open("").await?;
+        page.evaluate("localStorage.setItem('left', 'over'); console.error('left over')").await?;
+        assert_eq!(page.evaluate(traces).await?.convert::<[bool; 2]>()?, [true; 2]);
+        page.reset().await?;
+        page.open("").await?;
+        assert_eq!(page.evaluate(traces).await?.convert::<[bool; 2]>()?, [false; 2]);
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
 fn the_size_and_the_wishes_of_the_reader_are_emulated() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {

@@ -10,6 +10,7 @@ mod driver;
 mod harness;
 mod page;
 mod parent_site;
+mod pool;
 #[path = "../support/serving.rs"]
 mod serving;
 mod site;

@@ -51,8 +51,21 @@ impl Page {
         Page { driver, engine, base }
     }
 
-    pub async fn quit(self) -> WebDriverResult<()> {
-        self.driver.quit().await
+    /// Leaves Chromium as a new test expects it. Emulation and injected scripts belong to a tab, so they end with it.
+    pub async fn reset(&self) -> WebDriverResult<()> {
+        self.action_chain().reset_actions().await?;
+        let (used, new) = (self.windows().await?, self.new_tab().await?);
+        for tab in used {
+            self.switch_to_window(tab).await?;
+            self.close_window().await?;
+        }
+        self.switch_to_window(new).await?;
+        let storage =
+            json!({ "origin": site::origin(&self.base), "storageTypes": "local_storage" });
+        self.devtools("Storage.clearDataForOrigin", storage).await?;
+        self.devtools("Browser.resetPermissions", json!({})).await?;
+        self.devtools("Browser.setDownloadBehavior", json!({ "behavior": "default" })).await?;
+        self.console_errors().await.map(drop)
     }
 
     /// The address of the folder that the page stands in.
@@ -175,8 +188,16 @@ impl Page {
         Ok(())
     }
 
-    /// A picture for people, never compared: fonts differ from machine to machine.
+    /// A picture for people, if `TEST_SCREENSHOTS` asks for them. It is never compared, because fonts differ between machines.
     pub async fn screenshot(&self, name: &str) -> WebDriverResult<()> {
+        match env::var_os("TEST_SCREENSHOTS") {
+            Some(_) => self.save_screenshot(name).await,
+            None => Ok(()),
+        }
+    }
+
+    /// Writes a picture into `target/shots/`.
+    pub async fn save_screenshot(&self, name: &str) -> WebDriverResult<()> {
         let target = env::var_os("CARGO_TARGET_DIR").map(PathBuf::from);
         let shots = target.unwrap_or_else(|| site::root().join("target")).join("shots");
         fs::create_dir_all(&shots)?;

@@ -9,7 +9,7 @@ use thirtyfour::prelude::*;
 
 use crate::page::Page;
 use crate::site::files::Request;
-use crate::site::{self, files};
+use crate::site::{self, files, origin};
 
 /// The address of the site.
 pub fn base() -> &'static str {
@@ -20,10 +20,6 @@ pub fn base() -> &'static str {
 /// The same server under another name, and so of a third origin.
 pub fn stranger() -> String {
     base().replace("127.0.0.1", "localhost")
-}
-
-fn origin(address: &str) -> String {
-    address.split('/').take(3).collect::<Vec<_>>().join("/")
 }
 
 /// Answers with a file, where `{{page}}` is the address of our page and `{{stranger}}` that of the third origin.

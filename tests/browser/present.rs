@@ -65,7 +65,7 @@ impl Page {
         self.settle().await?;
         let found: Vec<String> = self.evaluate(LEGIBLE).await?.convert()?;
         if !found.is_empty() {
-            self.screenshot(&format!("presented-{}", what.replace([' ', ',', '#', '/'], "-")))
+            self.save_screenshot(&format!("presented-{}", what.replace([' ', ',', '#', '/'], "-")))
                 .await?;
         }
         wrong.extend(found.iter().take(6).map(|it| format!("{what}: {it}")));

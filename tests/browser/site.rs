@@ -26,6 +26,10 @@ pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
+pub fn origin(address: &str) -> String {
+    address.split('/').take(3).collect::<Vec<_>>().join("/")
+}
+
 /// `dist/`, built first if it is absent, older than a source, or made for debugging.
 pub fn built_page() -> PathBuf {
     static BUILT: OnceLock<PathBuf> = OnceLock::new();
@@ -38,10 +42,13 @@ pub fn built_page() -> PathBuf {
     BUILT.get_or_init(build).clone()
 }
 
-/// The address of the page, served from this process until it ends.
+/// The address of the page, served from this process until it ends. Its files do not change meanwhile, so browsers may
+/// keep them.
 pub fn base() -> &'static str {
     static BASE: OnceLock<String> = OnceLock::new();
-    BASE.get_or_init(|| served(built_page(), FOLDER))
+    BASE.get_or_init(|| {
+        served_with(built_page(), FOLDER, "Cache-Control: max-age=86400\r\n".into())
+    })
 }
 
 /// The address of the page as it is packaged for a folder of a host, served in that folder.
@@ -71,7 +78,11 @@ pub fn book() -> &'static str {
     BASE.get_or_init(|| {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("book");
         let out = folder.to_string_lossy();
-        cargo(&["run", "-p", "mdbook-quorarium", "--example", "book", "--", &out]);
+        // xtask names the program that it built with the tests. Cargo would compile the library again for this package alone.
+        match std::env::var_os("QUORARIUM_BOOK_BUILDER") {
+            Some(program) => succeed(Command::new(program).arg(&*out)),
+            None => cargo(&["run", "-p", "mdbook-quorarium", "--example", "book", "--", &out]),
+        }
         copy(&built_page(), &folder.join("play")).expect("the page is copied into the book");
         served(folder, FOLDER)
     })
@@ -116,16 +127,16 @@ pub fn xtask(arguments: &[&str]) {
 
 fn cargo(arguments: &[&str]) {
     let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
-    let status = Command::new(cargo).args(arguments).current_dir(root()).status();
-    let line = arguments.join(" ");
-    assert!(status.is_ok_and(|status| status.success()), "cargo {line} failed");
+    succeed(Command::new(cargo).args(arguments).current_dir(root()));
 }
 
 /// Runs our command line in a folder.
 pub fn quorarium(folder: &Path, arguments: &[&str]) {
-    let status =
-        Command::new(env!("CARGO_BIN_EXE_quorarium")).args(arguments).current_dir(folder).status();
-    assert!(status.is_ok_and(|it| it.success()), "quorarium {arguments:?}");
+    succeed(Command::new(env!("CARGO_BIN_EXE_quorarium")).args(arguments).current_dir(folder));
+}
+
+fn succeed(command: &mut Command) {
+    assert!(command.status().is_ok_and(|status| status.success()), "{command:?} failed");
 }
 
 /// Serves a folder under a path, from this process until it ends; returns the address.

@@ -57,7 +57,7 @@ fn a_figure_is_live_and_still_and_printed_in_every_tool() {
             page.goto(&address).await?;
             page.until(name, &format!("{FRAME}?.querySelector('.live') && document.querySelector('quorarium-stage').step === 45")).await?;
             assert!(!page.is_true(STILL).await?, "{name}");
-            page.screenshot(&format!("site-{name}-live")).await?;
+            page.save_screenshot(&format!("site-{name}-live")).await?;
             let errors = page.console_errors().await?;
             assert!(errors.iter().all(|it| it.contains("favicon")), "{name}: {errors:?}");
             if name == "reveal" {
@@ -78,7 +78,7 @@ fn a_figure_is_live_and_still_and_printed_in_every_tool() {
 
             page.devtools("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
             page.goto(&address).await?;
-            page.screenshot(&format!("site-{name}-no-script")).await?;
+            page.save_screenshot(&format!("site-{name}-no-script")).await?;
             assert!(page.is_true(&format!("!{FRAME} && {STILL}")).await?, "{name}");
             page.devtools("Emulation.setScriptExecutionDisabled", json!({ "value": false })).await
         });
