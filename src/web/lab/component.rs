@@ -200,6 +200,9 @@ impl Component for Lab {
             }
             if self.drawing.turns.is_due(Part::Panel) {
                 self.scrolling.follow(state, &self.drawing.views.reasons);
+                if self.chunks.code(story::CODE).and(state.view_options.shown_story()).is_some() {
+                    state.story.after_render();
+                }
             }
             self.focus.lead(state);
         }

@@ -41,6 +41,16 @@ pub struct Story {
     edits: edits::Edits,
 }
 
+#[cfg(target_arch = "wasm32")]
+impl Story {
+    /// Forgets the requests that the panel has now received. Its view cannot do this, because on a busy machine Yew may replace a
+    /// view with a newer one before the fields and the editor have seen it.
+    pub(super) fn after_render(&self) {
+        self.edits.focus.set(None);
+        self.is_file_new.set(false);
+    }
+}
+
 impl LabState {
     /// Opens the Story panel, and closes whatever would cover it.
     pub(super) fn show_story(&mut self, tab: StoryTab) {

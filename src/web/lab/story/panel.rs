@@ -75,7 +75,7 @@ fn view(state: &LabState, open: StoryTab, lab: &Scope<Lab>) -> Html {
 }
 
 fn stop_list(state: &LabState, stops: &[Stop<&str>], lab: &Scope<Lab>) -> Html {
-    let focus = state.story.edits.focus.take();
+    let focus = state.story.edits.focus.get();
     let title = edits::title(state.run.session()).unwrap_or_default().to_string();
     let item = |(index, stop): (usize, &Stop<&str>)| {
         let (number, step) = (index + 1, stop.step);
@@ -122,7 +122,7 @@ fn keep_focus_in_panel() {
 
 fn editor(state: &LabState, lab: &Scope<Lab>) -> Html {
     let story = &state.story;
-    let file = story.bad_file.as_ref().filter(|_| story.is_file_new.take());
+    let file = story.bad_file.as_ref().filter(|_| story.is_file_new.get());
     let rejected = file.map(|(_, text)| Rejected::new(text.clone(), &[]));
     let scope = lab.clone();
     let values = Callback::from(move |()| {
