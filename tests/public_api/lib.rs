@@ -1,6 +1,6 @@
 //! Uses every documented item of each release, with its signature. Nothing here runs: compiling is the test.
 //!
-//! `cargo xtask freeze-api` generates one file for each version, and `frozen.rs` is that of 0.1.0. An error in such a file
+//! `cargo xtask freeze-api` generates one file for each version, and `frozen.rs` is that of 8f70330. An error in such a file
 //! means that code written against the release no longer compiles, so fix the library, not the file.
 //! See "The public Rust API" in `docs/changing.md`.
 
@@ -44,3 +44,7 @@ macro_rules! implements {
 
 // rustfmt does not follow `include!`, so the generated file keeps one check per line.
 include!("frozen.rs");
+
+mod v0_1_0 {
+    include!("v0_1_0.rs");
+}

@@ -120,7 +120,8 @@ impl Checks {
                     ItemEnum::AssocConst { type_, .. } => constant(printer, &scope, &path, type_),
                     _ => None,
                 });
-                if self.add(&path, line).is_none() {
+                // Without the block's parameters, whose bounds may have no public path, not even the name can be written.
+                if self.add(&path, line).is_none() && block.generics.params.is_empty() {
                     self.lines.insert(anonymous(&format!("let _ = {path};")));
                 }
             }
