@@ -8,6 +8,7 @@ use std::sync::OnceLock;
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
+use crate::frozen;
 use crate::harness::Browser;
 use crate::page::Page;
 use crate::site;
@@ -181,6 +182,18 @@ fn a_host_gets_a_score_and_a_tampered_solution_does_not_count() {
         page.until("a report", "report()").await?;
         assert!(page.is_true("report().score === 0").await?);
         Ok(())
+    });
+}
+
+#[test]
+fn a_state_that_a_host_kept_from_958bf616_earns_its_score() {
+    let Some(browser) = Browser::open_at(base, &[]) else { return };
+    let sample = frozen::sample("lesson-state-958bf616.json");
+    browser.run(async |page| {
+        host(page).await?;
+        let (state, fragment) = (&sample["state"], &sample["fragment"]);
+        page.evaluate(&format!("state = {state}; show('./' + {fragment})")).await?;
+        page.until("the score", &format!("report()?.score === {}", sample["score"])).await
     });
 }
 

@@ -92,14 +92,18 @@ const MOMENT: &str = "const all = selector => [...document.querySelectorAll(sele
         view: all('[data-do*=\"view \"][aria-pressed=true]')[0]?.dataset.do.split(' ').at(-1),
         nodes: [...all('g.node[data-key^=node-][aria-label]').map(node), ...all('.store').map(store)].map(it => it.join(' ')),
         text: all('#text')[0]?.value,
+        question: all('#condition')[0]?.value,
+        panel: ['story', 'explorer'].find(name => all('.side-panel.' + name).length),
+        captions: all('.remark').filter(it => it.textContent.trim()).length,
         runs: all('.figure .run').length,
         notice: all('.toast, [role=alert]:not(.sr)').map(it => it.textContent).join(' ').trim(),
     }";
 
 /// The fields of a sample that are compared.
-const COMPARED: [&str; 7] = ["step", "last", "branch", "view", "nodes", "text", "runs"];
+const COMPARED: [&str; 10] =
+    ["step", "last", "branch", "view", "nodes", "text", "runs", "question", "panel", "captions"];
 
-fn sample(name: &str) -> Value {
+pub fn sample(name: &str) -> Value {
     let text = fs::read_to_string(site::root().join("tests/data/frozen").join(name)).expect(name);
     serde_json::from_str(&text).expect(name)
 }
@@ -160,6 +164,36 @@ fn links_of_8f70330_open_at_their_moment() {
 #[test]
 fn links_of_8f70330_to_an_embed_multi_raft_and_an_experiment_open() {
     assert_links_open("more-links-8f70330.json", 4);
+}
+
+#[test]
+fn links_of_958bf616_open_at_their_moment() {
+    assert_links_open("links-958bf616.json", 10);
+    assert_links_open("more-links-958bf616.json", 3);
+}
+
+#[test]
+fn write_a_node_opens_a_link_and_the_last_exercise_of_958bf616() {
+    let Some(browser) = Browser::open() else { return };
+    let sample = sample("write-958bf616.json");
+    browser.run(async |page| {
+        page.open("#/learn").await?;
+        let store = "Object.assign(localStorage, arguments[0])";
+        page.execute(store, vec![sample["localStorage"].clone()]).await?;
+        page.open("#/write").await?;
+        page.until("the last exercise", "location.hash.startsWith('#/write/fix-raft/3')").await?;
+
+        page.open(sample["fragment"].as_str().expect("a fragment")).await?;
+        page.press_button("Run this code").await?;
+        page.press_button("Use as my code").await?;
+        let showed = &sample["showed"];
+        let has_code =
+            format!("document.querySelector('#code').value.endsWith({})", showed["lastLine"]);
+        page.until("the link's code", &has_code).await?;
+        let seen: Value = page.evaluate(MOMENT).await?.convert()?;
+        assert_eq!((&seen["step"], &seen["last"]), (&showed["step"], &showed["last"]));
+        page.assert_no_console_errors().await
+    });
 }
 
 #[test]

@@ -42,6 +42,18 @@ fn the_python_raft_passes() {
 }
 
 #[test]
+fn a_node_of_line_protocol_1_gets_the_same_questions_and_its_answers_are_understood() {
+    let sample = "tests/data/frozen/line-protocol-format1";
+    let (out, exchange) =
+        (written(&folder("exchange"), "failure.scenario", ""), format!("{sample}/exchange.txt"));
+    let tests =
+        ["test", "--tests", sample, "--exercise", "sample", "--layer", "stories", "--out", &out];
+    let node = ["--", "python3", "tests/tools/replay_exchange.py", &exchange];
+    let (code, text, complaint) = quorarium(&[&tests[..], &node].concat());
+    assert!(code == Some(0) && text.contains("Passed: 1 "), "{text}{complaint}");
+}
+
+#[test]
 fn a_bug_leaves_a_recording_that_replays_with_what_the_process_printed() {
     let bug = "(print('vote for', sender) or True)";
     for arguments in [["--layer", "rules"], ["--layer", "search"]] {
