@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use crate::lab_table::{LEADER, in_every_lab};
+use crate::lab_table::{LEADER, in_raft_lab, in_two_labs};
 use crate::site;
 
 /// The number of pictures on the stage in the second after a step, from the frame after the one that shows its
@@ -39,7 +39,7 @@ const STEPS: &str = "
 
 #[test]
 fn with_less_motion_a_step_is_a_cut() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
         page.lab_of(lab.name, &lab.on_its_way()).await?;
         let pictures: u64 = page.execute_async(PICTURES, Vec::<Value>::new()).await?.convert()?;
@@ -63,7 +63,7 @@ fn with_less_motion_a_step_is_a_cut() {
 
 #[test]
 fn at_200_percent_nothing_is_lost() {
-    in_every_lab(async |page, lab| {
+    in_two_labs(async |page, lab| {
         let size = json!({ "width": 720, "height": 450, "deviceScaleFactor": 2, "mobile": false });
         page.devtools("Emulation.setDeviceMetricsOverride", size).await?;
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
@@ -108,7 +108,7 @@ const SPOKEN: &str = "
 
 #[test]
 fn what_happens_is_spoken() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
         lab.open(page).await?;
         let polite: u64 = page
@@ -165,7 +165,7 @@ fn what_happens_is_spoken() {
 /// With a rule switched off, a scenario breaks an invariant.
 #[test]
 fn a_broken_invariant_is_spoken_at_once() {
-    in_every_lab(async |page, lab| {
+    in_two_labs(async |page, lab| {
         let file = format!("tests/data/scenarios/mutants/{}/{}.scenario", lab.name, lab.mutant);
         let scenario = fs::read_to_string(site::root().join(file))?;
         let after = |words| scenario.lines().find_map(|line: &str| line.strip_prefix(words));
@@ -228,7 +228,7 @@ const CONTRASTS: &str = "
 
 #[test]
 fn shapes_and_numbers_stay_in_other_colours() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         for scheme in ["light", "dark"] {
             for feature in [("prefers-contrast", "more"), ("forced-colors", "active")] {
                 let features = [

@@ -2,8 +2,9 @@
 
 use thirtyfour::prelude::*;
 
+use crate::coverage::is_full;
 use crate::harness::Browser;
-use crate::lab_table::{LABS, Lab, in_every_lab};
+use crate::lab_table::{LABS, Lab, in_every_lab, in_raft_lab, in_two_labs};
 use crate::page::Page;
 
 const WIDTHS: [(u32, u32); 3] = [(1440, 900), (820, 1180), (390, 844)];
@@ -37,13 +38,15 @@ const BLANK: &str = "return [...document.querySelectorAll('button.icon')]
     .filter(button => !button.querySelector('svg')?.getBoundingClientRect().width)
     .map(button => button.getAttribute('aria-label') + ' is blank')";
 
-/// The widths at which a lab is checked in a theme: the first lab at all of them, the others so that each theme sees
-/// every width.
-fn widths(lab: &Lab, scheme: &str) -> &'static [(u32, u32)] {
-    match (lab.name == LABS[0].name, scheme) {
-        (true, _) => &WIDTHS,
-        (false, "dark") => &[WIDTHS[1]],
-        (false, _) => &[WIDTHS[0], WIDTHS[2]],
+/// The widths at which something is checked in a theme. A full run checks the most important pages at all of them, and the
+/// others so that every width is seen in one theme.
+fn widths(is_important: bool, scheme: &str) -> &'static [(u32, u32)] {
+    match (is_full(), is_important, scheme) {
+        (true, true, _) => &WIDTHS,
+        (true, false, "light") => &[WIDTHS[0], WIDTHS[2]],
+        (_, false, "dark") => &[WIDTHS[1]],
+        (_, true, "dark") => &[WIDTHS[2]],
+        _ => &[WIDTHS[0]],
     }
 }
 
@@ -92,10 +95,12 @@ impl Page {
         let mut found = Vec::new();
         self.theme(scheme).await?;
         lab.open_full(self).await?;
-        for (name, actions) in LOOKS {
+        let is_first = lab.name == LABS[0].name;
+        // The other labs differ from the first one mostly on the stage and in the panel of a node.
+        for (name, actions) in if is_first || is_full() { LOOKS } else { &LOOKS[..2] } {
             self.look(lab, actions).await?;
             let what = format!("{} {name} {scheme}", lab.name);
-            self.check_at(&what, widths(lab, scheme), &mut found).await?;
+            self.check_at(&what, widths(is_first, scheme), &mut found).await?;
             self.act("close").await?;
         }
         assert!(found.is_empty(), "{found:#?}");
@@ -110,7 +115,7 @@ fn an_automatic_check_finds_nothing_in_the_light() {
 
 #[test]
 fn an_automatic_check_finds_nothing_in_the_dark() {
-    in_every_lab(async |page, lab| page.check_lab(lab, "dark").await);
+    in_two_labs(async |page, lab| page.check_lab(lab, "dark").await);
 }
 
 #[test]
@@ -129,7 +134,7 @@ fn an_automatic_check_finds_nothing_where_no_lab_is() {
             ] {
                 page.open(address).await?;
                 let what = format!("page {address} {scheme}");
-                page.check_at(&what, &WIDTHS, &mut found).await?;
+                page.check_at(&what, widths(true, scheme), &mut found).await?;
             }
         }
         assert!(found.is_empty(), "{found:#?}");
@@ -165,7 +170,7 @@ fn nothing_leaves_the_folder_on_any_route() {
         }
         page.assert_no_console_errors().await
     });
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         lab.open_full(page).await?;
         page.look(lab, &["panel why"]).await?;
         for (_, actions) in LOOKS {

@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
+use crate::coverage::{is_full, repetitions, sample};
 use crate::harness::Browser;
 use crate::page::Page;
 
@@ -308,13 +309,13 @@ fn nothing_overlaps_or_is_cut_off_while_the_clock_moves() {
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         let mut found = Vec::new();
-        for name in NAMES {
+        for name in sample(2, NAMES) {
             page.compare(name).await?;
             for (width, height) in SIZES {
                 page.viewport(width, height).await?;
                 page.settle().await?;
                 let places = page.places().await?;
-                for _ in 0..6 {
+                for _ in 0..repetitions(2, 6) {
                     page.settle().await?;
                     assert_eq!(page.places().await?, places, "{name} at {width}: something moved");
                     let wrong: Vec<String> = page.evaluate(GEOMETRY).await?.convert()?;
@@ -344,6 +345,9 @@ fn an_automatic_check_finds_nothing_in_the_comparisons() {
             let stages = ["half-finished-write", "half-finished-write?k=250000", "one-command"];
             let others = ["half-finished-write?v=space-time", "one-command?v=tables", "", "edit"];
             let places = stages.into_iter().chain(others);
+            // A default run checks the light theme in a wide window and the dark theme in a narrow one.
+            let sizes = [(SIZES[0], "light"), (SIZES[3], "dark")].into_iter();
+            let sizes = sizes.filter(|(_, own)| is_full() || *own == scheme).map(|(size, _)| size);
             for place in places {
                 page.open(&format!("#/compare/{}", if place == "edit" { NAMES[0] } else { place }))
                     .await?;
@@ -352,7 +356,7 @@ fn an_automatic_check_finds_nothing_in_the_comparisons() {
                     page.press_button("Edit script").await?;
                     page.run_text("crsh A").await?;
                 }
-                for (width, height) in [SIZES[0], SIZES[3]] {
+                for (width, height) in sizes.clone() {
                     page.viewport(width, height).await?;
                     page.settle().await?;
                     let wrong = page.accessibility_violations().await?;

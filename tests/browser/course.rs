@@ -22,6 +22,7 @@ use quorarium::session::scene::Scene;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
+use crate::coverage::is_full;
 use crate::harness::Browser;
 use crate::page::Page;
 use crate::site;
@@ -413,46 +414,57 @@ impl Learner {
     }
 }
 
-/// Goes through all lessons in one go. The learners take turns, one lesson each.
-fn learn(learners: &[Learner]) {
+/// Plays these lessons in order. The learners take turns, one lesson each.
+fn learn(lessons: &[Rc<Lesson>], learners: &[Learner]) {
     let Some(browser) = Browser::open() else { return };
     let course = course();
-    browser.run(async |page| {
-        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
-        page.open(&format!("#/learn/{}", course[0].id)).await
-    });
-    for (lesson, learner) in course.iter().zip(learners.iter().cycle()) {
+    // The end of a lesson leads to the next one in the course, and the end of the course to the list of lessons.
+    let mut reached = None;
+    for (done, (lesson, learner)) in lessons.iter().zip(learners.iter().cycle()).enumerate() {
         println!("{}", lesson.id);
         browser.run(async |page| {
-            // Whoever takes the course in its order knows all lessons before this one.
-            for part in lesson.order(|_| true) {
+            if reached.is_none_or(|at: usize| course[at].id != lesson.id) {
+                page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+                page.open(&format!("#/learn/{}", lesson.id)).await?;
+            }
+            for part in lesson.order(|id| lessons[..done].iter().any(|it| it.id == id)) {
                 learner.play(page, lesson, part).await?;
                 learner.next(page).await?;
             }
             Ok(())
         });
+        reached = course.iter().position(|it| it.id == lesson.id).map(|at| at + 1);
     }
     browser.run(async |page| {
+        if reached != Some(course.len()) {
+            page.open("#/learn").await?;
+        }
         page.until("the list", "document.querySelector('.lessons')").await?;
         let done = page.count(".lessons li.done").await?;
-        assert_eq!(done, course.len(), "lessons that are done");
+        assert_eq!(done, lessons.len(), "lessons that are done");
         page.assert_no_console_errors().await
     });
 }
 
+/// The lessons of a default run. Together they have review questions, a typed request, a reader who is the network, a
+/// service with its recipes, a plot, and Multi-Raft. `quorarium check` plays every lesson natively.
+const SAMPLE: [&str; 6] =
+    ["why-agree", "quorums", "flp", "zookeeper-fencing", "where-3-ms-go", "multi-raft-tikv"];
+
 #[test]
-fn every_lesson_is_done_by_keys_or_with_a_finger_in_turn() {
-    learn(&[Learner::Typing, Learner::Tapping]);
+fn lessons_are_done_by_keys_or_with_a_finger_in_turn() {
+    let lessons = if is_full() { course() } else { SAMPLE.map(lesson).into() };
+    learn(&lessons, &[Learner::Typing, Learner::Tapping]);
 }
 
 #[test]
 #[ignore = "takes minutes: cargo xtask test --only course"]
 fn the_course_is_done_by_keys_alone() {
-    learn(&[Learner::Typing]);
+    learn(&course(), &[Learner::Typing]);
 }
 
 #[test]
 #[ignore = "takes minutes: cargo xtask test --only course"]
 fn the_course_is_done_with_a_finger_alone() {
-    learn(&[Learner::Tapping]);
+    learn(&course(), &[Learner::Tapping]);
 }

@@ -8,6 +8,7 @@ use quorarium::presets;
 use size::{EMBED_CAP, Weight};
 use thirtyfour::prelude::*;
 
+use crate::coverage::first_and;
 use crate::harness::Browser;
 use crate::page::Page;
 use crate::site;
@@ -42,7 +43,9 @@ fn a_lab_acts_with_the_program_and_its_protocol() {
     browser.run(async |page| {
         let weights = weights();
         let [(_, for_start), (_, for_embed)] = size::hosts(weights);
-        for (name, lab) in size::labs(weights) {
+        let mut labs = size::labs(weights);
+        labs.sort_by_key(|(name, _)| *name != HERO);
+        for (name, lab) in first_and(1, labs) {
             let preset = presets::of(name).next().map(|it| format!("/{}?k=3", it.name));
             let embed = format!("#/embed/{name}{}", preset.unwrap_or_default());
             let start = (name == HERO).then(|| (String::new(), lab + for_start));

@@ -3,8 +3,9 @@
 
 use thirtyfour::prelude::*;
 
+use crate::coverage::is_full;
 use crate::fault_table::{Fault, FaultContext, OF_LINKS, OF_NODES, On};
-use crate::lab_table::{Lab, in_every_lab};
+use crate::lab_table::{LABS, Lab, in_every_lab, in_raft_lab, in_two_labs};
 use crate::page::Page;
 
 /// The first message that nothing covers and that shares its capsule with no other: its number, and its ends.
@@ -143,6 +144,10 @@ impl Page {
         self.lab_of(lab.name, "").await?;
         for fault in faults {
             let state = self.suffer(lab, fault, Way::Pointer).await?;
+            // The keyboard's code is the same in every lab.
+            if !is_full() && lab.name != LABS[0].name {
+                continue;
+            }
             assert_eq!(self.suffer(lab, fault, Way::Keyboard).await?, state, "{}", fault.action);
             if fault.letter.is_some() {
                 assert_eq!(self.suffer(lab, fault, Way::Letter).await?, state, "{}", fault.action);
@@ -154,20 +159,22 @@ impl Page {
 
 #[test]
 fn what_can_happen_to_a_node() {
-    in_every_lab(async |page, lab| {
-        page.suffer_all(lab, OF_NODES).await?;
-        page.suffer_all(lab, lab.faults).await
-    });
+    in_raft_lab(async |page, lab| page.suffer_all(lab, OF_NODES).await);
+}
+
+#[test]
+fn each_protocol_shows_the_faults_of_its_nodes_in_its_own_way() {
+    in_every_lab(async |page, lab| page.suffer_all(lab, lab.faults).await);
 }
 
 #[test]
 fn what_can_happen_to_a_message() {
-    in_every_lab(async |page, lab| page.suffer_all(lab, lab.messages).await);
+    in_two_labs(async |page, lab| page.suffer_all(lab, lab.messages).await);
 }
 
 #[test]
 fn what_can_happen_to_a_link() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.suffer_all(lab, OF_LINKS).await?;
         // Its letter goes to the first link, and Space shows what can be done to it.
         page.act("reset").await?;

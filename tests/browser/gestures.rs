@@ -3,7 +3,7 @@
 use thirtyfour::prelude::*;
 
 use crate::fault_table::OF_MESSAGES;
-use crate::lab_table::in_every_lab;
+use crate::lab_table::{in_every_lab, in_raft_lab};
 use crate::page::Page;
 
 const SLIDER: &str = "document.querySelector('.target .rate input')";
@@ -11,7 +11,7 @@ const RATE: &str = "document.querySelector('.target .rate output').textContent";
 
 #[test]
 fn a_clock_is_set_with_the_pointer_and_with_the_keyboard() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab_of(lab.name, &lab.ready.join("\n")).await?;
         let before = page.fingerprint().await?;
@@ -90,7 +90,7 @@ fn a_node_is_asked() {
 /// With Shift a line drawn around nodes makes a partition.
 #[test]
 fn a_line_around_nodes_parts_them() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab_of(lab.name, &lab.ready.join("\n")).await?;
         let before = page.fingerprint().await?;
@@ -153,7 +153,7 @@ impl Page {
 /// A message that is dragged off its way is dropped, along its way it is delayed, and at its end it arrives.
 #[test]
 fn a_capsule_can_be_dragged() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab_of(lab.name, "").await?;
         // The distance along its way, and the distance aside, in pixels.

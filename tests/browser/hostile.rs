@@ -1,4 +1,4 @@
-//! Two hundred of the inputs that `tests/session/hostile.rs` tries natively, in a real page: nothing of them runs, nothing
+//! Up to two hundred of the inputs that `tests/session/hostile.rs` tries natively, in a real page: nothing of them runs, nothing
 //! panics, and errors are shown.
 
 #[path = "../support/noise.rs"]
@@ -13,6 +13,7 @@ use quorarium::web::embed::options::{Options, Subject, is_lesson};
 use serde_json::json;
 use thirtyfour::prelude::*;
 
+use crate::coverage::repetitions;
 use crate::harness::Browser;
 use crate::page::Page;
 
@@ -76,7 +77,8 @@ fn addresses_do_no_harm() {
         page.open("#/lab/raft").await?;
         let mut noise = Noise::new(200);
         let mut wrong = 0;
-        for at in 0..LINKS + FRAMES + PLACED {
+        let inputs = (0..LINKS + FRAMES + PLACED).step_by(repetitions(3, 1));
+        for at in inputs.clone() {
             let fragment = match at {
                 ..LINKS => {
                     let protocol = PROTOCOLS[noise.below(PROTOCOLS.len())].name;
@@ -99,8 +101,8 @@ fn addresses_do_no_harm() {
             wrong += usize::from(is_wrong);
             page.is_unharmed(&fragment, is_wrong).await?;
         }
-        println!("{wrong} of {} addresses were wrong", LINKS + FRAMES + PLACED);
-        assert!(wrong > 40 && wrong < LINKS + FRAMES + PLACED - 20);
+        let all = inputs.count();
+        assert!(wrong > all / 4 && wrong < all - all / 8, "{wrong} of {all} addresses were wrong");
         // After all that a step can be taken.
         page.open("#/lab/raft").await?;
         page.act("step").await?;

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
-use crate::lab_table::in_every_lab;
+use crate::lab_table::{in_raft_lab, in_two_labs};
 use crate::page::Page;
 
 /// The part of the page that has the focus, and whether that can be seen: its looks, or those of what is in it or
@@ -45,7 +45,7 @@ impl Page {
 
 #[test]
 fn the_tab_key_goes_through_the_page_in_order() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         for (width, height) in [(1440, 900), (820, 1180)] {
             page.viewport(width, height).await?;
             lab.open_full(page).await?;
@@ -79,7 +79,7 @@ fn the_tab_key_goes_through_the_page_in_order() {
 
 #[test]
 fn arrows_go_from_thing_to_thing() {
-    in_every_lab(async |page, lab| {
+    in_two_labs(async |page, lab| {
         lab.open_full(page).await?;
         let [nodes, messages, clients] = [
             page.keys_of(".stage .node").await?,
@@ -140,7 +140,7 @@ fn arrows_go_from_thing_to_thing() {
 /// A panel or a sheet takes the focus, and Esc gives it back to where it was.
 #[test]
 fn what_opens_takes_the_keyboard_and_gives_it_back() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         lab.open_full(page).await?;
         page.keys("2").await?;
         page.give_focus(".stage > :first-child [tabindex='0']").await?;
@@ -175,7 +175,7 @@ fn what_opens_takes_the_keyboard_and_gives_it_back() {
 
 #[test]
 fn keys_step_through_the_history() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         lab.open(page).await?;
         for action in lab.ready {
@@ -223,7 +223,7 @@ fn keys_step_through_the_history() {
 
 #[test]
 fn keys_do_what_the_overlay_says() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         lab.open(page).await?;
         page.keys("......").await?;
@@ -268,7 +268,7 @@ fn keys_do_what_the_overlay_says() {
 
 #[test]
 fn single_keys_can_be_switched_off() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         lab.open(page).await?;
         page.act("step").await?;
@@ -306,7 +306,7 @@ fn single_keys_can_be_switched_off() {
 /// A text field keeps its letters, a button its Space, and the timeline its arrows.
 #[test]
 fn what_has_the_keyboard_keeps_its_own_keys() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         lab.open(page).await?;
         page.keys("...").await?;

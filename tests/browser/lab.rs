@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use thirtyfour::prelude::*;
 
+use crate::coverage::first_and;
 use crate::harness::Browser;
-use crate::lab_table::{LEADER, Lab, in_every_lab, in_labs};
+use crate::lab_table::{LEADER, Lab, in_every_lab, in_labs, in_raft_lab, in_two_labs};
 use crate::page::Page;
 
 impl Page {
@@ -51,7 +52,7 @@ fn it_plays_and_stops() {
 
 #[test]
 fn back_and_forward_reach_the_same_states() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         lab.open(page).await?;
         let start = page.step().await?;
         let mut seen = vec![page.fingerprint().await?];
@@ -77,7 +78,7 @@ fn back_and_forward_reach_the_same_states() {
 
 #[test]
 fn keys_step_and_play() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         lab.open(page).await?;
         let start = page.step().await?;
         let body = page.find(By::Css("body")).await?;
@@ -103,7 +104,7 @@ fn keys_step_and_play() {
 
 #[test]
 fn a_crashed_leader_is_followed_by_another() {
-    in_labs(Lab::with_leaders(), async |page, lab| {
+    in_labs(first_and(1, Lab::with_leaders()), async |page, lab| {
         lab.open(page).await?;
         page.play_until("a leader", LEADER).await?;
         let leader = page.find(By::Css(".stage .node.leader")).await?;
@@ -125,7 +126,7 @@ fn a_crashed_leader_is_followed_by_another() {
 
 #[test]
 fn a_request_is_committed_in_every_log() {
-    in_labs(Lab::with_leaders(), async |page, lab| {
+    in_labs(first_and(1, Lab::with_leaders()), async |page, lab| {
         page.lab_of(lab.name, &lab.ready.join("\n")).await?;
         page.request().await?;
         let everywhere = "[...document.querySelectorAll('.cell.ok')]
@@ -141,7 +142,7 @@ fn a_request_is_committed_in_every_log() {
 /// Typed as people do it: they open the form, and type.
 #[test]
 fn what_is_typed_is_asked_or_refused_beside_the_form() {
-    in_every_lab(async |page, lab| {
+    in_two_labs(async |page, lab| {
         page.lab_of(lab.name, &lab.ready.join("\n")).await?;
         let has_keys = format!("document.activeElement.name === '{}'", lab.form.asked);
         for word in ["one", "two"] {
@@ -165,7 +166,7 @@ fn what_is_typed_is_asked_or_refused_beside_the_form() {
 
 #[test]
 fn acting_in_the_past_opens_a_branch() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         lab.open(page).await?;
         let start = page.step().await?;
         let body = page.find(By::Css("body")).await?;
@@ -187,7 +188,7 @@ fn acting_in_the_past_opens_a_branch() {
 
 #[test]
 fn the_events_go_further_back_when_asked() {
-    in_labs(Lab::with_leaders(), async |page, lab| {
+    in_labs(first_and(0, Lab::with_leaders()), async |page, lab| {
         lab.open(page).await?;
         page.act("do step 90").await?;
         page.act("panel steps").await?;
@@ -227,7 +228,7 @@ fn an_address_without_a_lab_says_so_and_leads_on() {
 
 #[test]
 fn it_says_why_and_shows_our_source() {
-    in_every_lab(async |page, lab| {
+    in_two_labs(async |page, lab| {
         lab.open(page).await?;
         if lab.ready.is_empty() {
             page.play_until(lab.name, lab.goal).await?;

@@ -3,6 +3,7 @@
 use quorarium::protocols::PROTOCOLS;
 use thirtyfour::prelude::*;
 
+use crate::coverage::first_and;
 use crate::fault_table::{self, Fault};
 use crate::harness::Browser;
 use crate::page::Page;
@@ -217,7 +218,17 @@ impl Lab {
     }
 }
 
-/// Runs a test in every lab.
+/// Runs a test of what all labs share in Raft's lab, and in a full run in every lab.
+pub fn in_raft_lab(test: impl AsyncFn(&Page, &Lab) -> WebDriverResult<()>) {
+    in_labs(first_and(0, &LABS), test);
+}
+
+/// Runs a test that also depends on the protocol in Raft's lab and one other, and in a full run in every lab.
+pub fn in_two_labs(test: impl AsyncFn(&Page, &Lab) -> WebDriverResult<()>) {
+    in_labs(first_and(1, &LABS), test);
+}
+
+/// Runs a test in every lab, even in a default run.
 pub fn in_every_lab(test: impl AsyncFn(&Page, &Lab) -> WebDriverResult<()>) {
     in_labs(LABS.iter(), test);
 }
@@ -225,7 +236,7 @@ pub fn in_every_lab(test: impl AsyncFn(&Page, &Lab) -> WebDriverResult<()>) {
 /// Runs a test in these labs, in one browser, each in a time of its own. The last name printed is that of the lab that
 /// failed.
 pub fn in_labs<'l>(
-    labs: impl Iterator<Item = &'l Lab>,
+    labs: impl IntoIterator<Item = &'l Lab>,
     test: impl AsyncFn(&Page, &Lab) -> WebDriverResult<()>,
 ) {
     let Some(browser) = Browser::open() else { return };

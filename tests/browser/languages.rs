@@ -3,6 +3,7 @@
 use quorarium::language::LANGUAGES;
 use thirtyfour::prelude::*;
 
+use crate::coverage::first_and;
 use crate::harness::Browser;
 use crate::page::Page;
 
@@ -40,7 +41,7 @@ async fn look(page: &Page, name: &str, found: &mut Vec<String>) -> WebDriverResu
 #[test]
 fn nothing_is_cut_and_nothing_stays_english() {
     let Some(browser) = Browser::open() else { return };
-    for (tag, _) in LANGUAGES {
+    for (tag, _) in first_and(1, LANGUAGES) {
         browser.run(async |page| {
             let mut found = Vec::new();
             page.viewport(358, 740).await?;

@@ -6,8 +6,9 @@ use thirtyfour::prelude::*;
 
 use quorarium::protocols::{PROTOCOLS, ProtocolEntry};
 
+use crate::coverage::{is_full, repetitions, sample};
 use crate::harness::Browser;
-use crate::lab_table::in_every_lab;
+use crate::lab_table::{in_raft_lab, in_two_labs};
 use crate::page::Page;
 
 pub const SIZES: [(u32, u32); 4] = [(1440, 900), (1920, 1080), (820, 1180), (390, 844)];
@@ -42,11 +43,11 @@ impl Page {
         self.execute_async(STEPS, vec![json!(action), json!(steps)]).await?.convert()
     }
 
-    /// Measures at every size: as it stands, and while ten steps are taken.
+    /// Measures at every size: as it stands, and while steps are taken.
     async fn measure_everywhere(&self, what: &str, found: &mut Vec<String>) -> WebDriverResult<()> {
         for (width, height) in SIZES {
             self.viewport(width, height).await?;
-            let wrong = self.measure("step", 10).await?;
+            let wrong = self.measure("step", repetitions(3, 10)).await?;
             if !wrong.is_empty() {
                 self.save_screenshot(&format!("wrong-{what}-{width}")).await?;
             }
@@ -63,7 +64,7 @@ fn nothing_overlaps_is_cut_off_or_moves() {
         let mut found = Vec::new();
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab("").await?;
-        for count in COUNTS {
+        for count in repetitions(&COUNTS[3..], &COUNTS) {
             page.viewport(1440, 900).await?;
             page.act(&format!("set-up cluster {count}")).await?;
             let drawn = format!("document.querySelectorAll('.stage .node').length === {count}");
@@ -104,14 +105,14 @@ fn nothing_overlaps_is_cut_off_or_moves_in_any_lab() {
         let mut found = Vec::new();
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         for entry in &PROTOCOLS {
-            for count in [3, 5, 9] {
+            for count in sample(1, [3, 5, 9]) {
                 page.viewport(1440, 900).await?;
                 page.lab_of(entry.name, &format!("set-up cluster {count}\n{}", work(entry)))
                     .await?;
                 let what = format!("{} {count}", entry.name);
                 page.measure_everywhere(&what, &mut found).await?;
             }
-            if entry.leads {
+            if entry.leads && is_full() {
                 page.viewport(1440, 900).await?;
                 let led = format!("set-up cluster 5\ndo run 250ms\n{}", work(entry));
                 page.lab_of(entry.name, &led).await?;
@@ -127,7 +128,7 @@ fn nothing_overlaps_is_cut_off_or_moves_in_any_lab() {
 /// A second branch of the history moves nothing during steps on either, and the first step in it moves no node.
 #[test]
 fn a_branch_moves_nothing_while_one_steps() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         let mut found = Vec::new();
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         lab.open_full(page).await?;
@@ -223,10 +224,10 @@ fn the_picture_fills_the_stage_when_another_panel_leaves_it_more_room() {
 /// The panel stays inside the page and off its target, wherever it stands.
 #[test]
 fn the_panel_never_covers_its_target() {
-    in_every_lab(async |page, lab| {
+    in_two_labs(async |page, lab| {
         let mut found = Vec::new();
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
-        for count in [3, 9] {
+        for count in repetitions(&[9][..], &[3, 9]) {
             page.viewport(1440, 900).await?;
             let set_up = format!("set-up cluster {count}\n{}\ndo run 1ms", lab.on_its_way());
             page.lab_of(lab.name, &set_up).await?;

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
 use crate::course::{Learner, course, lesson};
+use crate::coverage::sample;
 use crate::harness::Browser;
 use crate::layout::{GEOMETRY, SIZES};
 use crate::page::Page;
@@ -162,7 +163,7 @@ fn an_answer_is_shown_when_its_step_was_seen() {
 }
 
 #[test]
-fn every_part_of_every_lesson_opens() {
+fn every_lesson_opens_in_the_state_that_the_player_computes() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
@@ -171,7 +172,7 @@ fn every_part_of_every_lesson_opens() {
         assert!(course.len() >= 27, "{} lessons", course.len());
         assert_eq!(page.count(".lessons li").await?, course.len());
         for lesson in &course {
-            for (at, part) in lesson.parts.iter().enumerate().take(lesson.own_parts()) {
+            for (at, part) in sample(1, lesson.parts.iter().enumerate().take(lesson.own_parts())) {
                 page.visit(&format!("#/learn/{}/{}", lesson.id, at + 1)).await?;
                 let what = format!("{} part {}", lesson.id, at + 1);
                 page.until(
@@ -214,7 +215,7 @@ fn a_lesson_page_is_for_everybody_at_every_size() {
         ] {
             page.open(address).await?;
             let name = address.trim_start_matches("#/").replace('/', "-");
-            for (width, height) in SIZES {
+            for (width, height) in sample(2, SIZES) {
                 page.viewport(width, height).await?;
                 page.settle().await?;
                 page.execute(GEOMETRY, Vec::<Value>::new()).await?;

@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
+use crate::coverage::first_and;
 use crate::harness::Browser;
 use crate::lab_table::LABS;
 use crate::page::Page;
@@ -65,7 +66,7 @@ fn the_size_and_the_wishes_of_the_reader_are_emulated() {
         page.viewport(320, 640).await?;
         page.emulate(&[("prefers-color-scheme", "dark"), ("prefers-reduced-motion", "reduce")])
             .await?;
-        let labs = LABS.iter().map(|lab| format!("#/lab/{}", lab.name));
+        let labs = first_and(1, &LABS).into_iter().map(|lab| format!("#/lab/{}", lab.name));
         for address in [String::new()].into_iter().chain(labs) {
             page.open(&address).await?;
             let seen: Vec<bool> = page

@@ -6,6 +6,7 @@
 
 mod actions;
 mod controls;
+mod coverage;
 mod driver;
 mod harness;
 mod page;
@@ -22,6 +23,7 @@ mod book;
 mod code_links;
 mod compare;
 mod course;
+mod dev_server;
 mod download;
 mod drawn;
 mod editor;

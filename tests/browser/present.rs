@@ -5,8 +5,9 @@ use quorarium::lesson::prose::plain;
 use thirtyfour::prelude::*;
 
 use crate::course::course;
+use crate::coverage::{first_and, sample};
 use crate::harness::Browser;
-use crate::lab_table::in_every_lab;
+use crate::lab_table::in_two_labs;
 use crate::page::Page;
 
 /// The sizes of projectors.
@@ -75,13 +76,13 @@ impl Page {
 
 #[test]
 fn every_lab_is_legible_from_the_back_and_nothing_is_cut_off() {
-    in_every_lab(async |page, lab| {
+    in_two_labs(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         lab.open_full(page).await?;
         page.act("present").await?;
         page.until("a presentation", "document.querySelector('.presenting .big')").await?;
         let mut wrong = Vec::new();
-        for (width, height) in SCREENS {
+        for (width, height) in sample(2, SCREENS) {
             page.viewport(width, height).await?;
             for step in 0..5 {
                 page.is_legible(&format!("{} at {width}, {step}", lab.name), &mut wrong).await?;
@@ -104,9 +105,10 @@ fn every_lab_is_legible_from_the_back_and_nothing_is_cut_off() {
 #[test]
 fn long_sentences_are_smaller_and_whole() {
     let Some(browser) = Browser::open() else { return };
-    for (protocol, name) in
-        [("raft", "figure-8"), ("zab", "truncate"), ("paxos", "duel"), ("multi-paxos", "gaps")]
-    {
+    for (protocol, name) in sample(
+        1,
+        [("raft", "figure-8"), ("zab", "truncate"), ("paxos", "duel"), ("multi-paxos", "gaps")],
+    ) {
         browser.run(async |page| {
             page.viewport(1366, 768).await?;
             page.present(&format!("#/lab/{protocol}?scenario={name}&present=1")).await?;
@@ -145,7 +147,7 @@ fn longest_questions() -> Vec<(String, usize)> {
 #[test]
 fn the_longest_questions_and_answers_are_whole() {
     let Some(browser) = Browser::open() else { return };
-    for (id, part) in longest_questions() {
+    for (id, part) in first_and(0, longest_questions()) {
         println!("{id}/{part}");
         browser.run(async |page| {
             page.viewport(1366, 768).await?;

@@ -8,10 +8,10 @@ use quorarium::link::Link;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
+use crate::coverage::{first_and, repetitions};
 use crate::harness::Browser;
 use crate::page::Page;
 
-const SEEDS: u32 = 2;
 const PRESSES: u32 = 120;
 
 /// Presses random controls, and returns their actions. It picks a part of the page first, so that a panel's few
@@ -64,7 +64,7 @@ async fn link(page: &Page) -> WebDriverResult<String> {
 /// Makes random presses at an address for each seed, and checks that the link leads to the same result.
 fn assert_links_replay(addresses: &[String]) {
     let Some(browser) = Browser::open() else { return };
-    let seeds = std::env::var("REPLAY_SEEDS").map_or(SEEDS, |it| it.parse().unwrap());
+    let seeds = std::env::var("REPLAY_SEEDS").map_or(repetitions(1, 2), |it| it.parse().unwrap());
     for (address, seed) in addresses.iter().flat_map(|it| (1..=seeds).map(move |seed| (it, seed))) {
         browser.run(async |page| {
             page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
@@ -88,10 +88,10 @@ fn assert_links_replay(addresses: &[String]) {
 }
 
 #[test]
-fn links_replay_random_presses_in_every_lab() {
+fn links_replay_random_presses_in_the_labs() {
     let labs = catalog::entries().map(|entry| format!("#/lab/{}", entry.name));
     let kubernetes = "#/lab/etcd?scenario=kubectl-apply&k=150".to_string();
-    assert_links_replay(&labs.chain([kubernetes]).collect::<Vec<_>>());
+    assert_links_replay(&first_and(1, labs.chain([kubernetes])));
 }
 
 #[test]

@@ -8,8 +8,9 @@ use thirtyfour::prelude::*;
 
 use quorarium::presets;
 
+use crate::coverage::first_and;
 use crate::harness::Browser;
-use crate::lab_table::{LABS, Lab, in_every_lab, in_labs};
+use crate::lab_table::{LABS, Lab, in_labs, in_raft_lab, in_two_labs};
 use crate::page::Page;
 
 impl Page {
@@ -76,7 +77,7 @@ fn folder() -> PathBuf {
 #[test]
 fn a_link_leads_a_fresh_browser_to_the_same_moment() {
     let (Some(here), Some(there)) = (Browser::open(), Browser::open()) else { return };
-    for lab in &LABS {
+    for lab in first_and(0, &LABS) {
         println!("{}", lab.name);
         let mut seen = (String::new(), 0, String::new(), String::new());
         here.run(async |page| {
@@ -110,7 +111,7 @@ fn a_link_leads_a_fresh_browser_to_the_same_moment() {
 
 #[test]
 fn a_link_that_is_broken_or_old_says_so_and_opens_what_it_can() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         lab.open(page).await?;
         page.keys("........").await?;
         let link = page.link().await?;
@@ -160,7 +161,7 @@ fn a_link_that_is_broken_or_old_says_so_and_opens_what_it_can() {
 
 #[test]
 fn presets_open_and_the_browser_goes_back_over_no_single_step() {
-    in_every_lab(async |page, lab| {
+    in_two_labs(async |page, lab| {
         let preset = lab.preset.as_ref().expect("it has one");
         lab.open(page).await?;
         page.keys("......").await?;
@@ -188,7 +189,7 @@ fn presets_open_and_the_browser_goes_back_over_no_single_step() {
 
 #[test]
 fn files_are_saved_and_opened() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.open(&format!("#/lab/{}", lab.name)).await?;
         // Branches in the past, and some thousand steps where nodes go on by themselves.
         let (steps, branch, more, end) =
@@ -238,7 +239,7 @@ fn a_file_without_an_end_is_opened_as_far_as_it_goes() {
 
 #[test]
 fn a_file_can_be_dropped_on_the_page() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.open(&format!("#/lab/{}", lab.name)).await?;
         let text = format!("title Dropped\n{}step 3\n", lab.beginning(5));
         let script = "const data = new DataTransfer();
@@ -261,7 +262,7 @@ fn a_file_can_be_dropped_on_the_page() {
 
 #[test]
 fn branches_are_named_deleted_brought_back_and_compared() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         lab.open_full(page).await?;
         // Another branch, of one step.
         page.act("back").await?;
@@ -311,7 +312,7 @@ fn branches_are_named_deleted_brought_back_and_compared() {
 
 #[test]
 fn labs_accidents_and_events_are_found() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         lab.open_full(page).await?;
         page.keys(",,").await?;
         let told = page.told().await?;
@@ -340,7 +341,7 @@ fn labs_accidents_and_events_are_found() {
 /// Two branches side by side, and a notice.
 #[test]
 fn a_comparison_of_lines_is_accessible_light_and_dark_wide_and_narrow() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.open(&format!("#/lab/{}?scenario=none", lab.name)).await?;
         page.until("a notice", "document.querySelector('.notice')").await?;
         let crash = format!("do crash {}", page.names().await?[1]);

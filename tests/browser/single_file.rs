@@ -3,6 +3,7 @@
 use thirtyfour::prelude::*;
 
 use crate::course::{Learner, lesson};
+use crate::coverage::sample;
 use crate::harness::Browser;
 use crate::lab_table::LABS;
 use crate::page::Page;
@@ -31,7 +32,7 @@ fn one_file_is_the_whole_page() {
         page.query(By::Css(".lab .node")).first().await?;
         page.screenshot("single-file").await?;
         page.is_on_its_own().await?;
-        for lab in LABS {
+        for lab in sample(1, LABS) {
             println!("{}", lab.name);
             lab.open(page).await?;
             let before = page.fingerprint().await?;

@@ -9,6 +9,7 @@ use quorarium::lesson::{Block, Lesson};
 use serde_json::json;
 use thirtyfour::prelude::*;
 
+use crate::coverage::repetitions;
 use crate::harness::Browser;
 use crate::page::Page;
 use crate::site;
@@ -125,7 +126,7 @@ impl Page {
 }
 
 #[test]
-fn without_scripts_every_lesson_is_reached_from_the_start_page() {
+fn without_scripts_the_lessons_are_reached_from_the_start_page() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         // Disabling scripts under the browser's own start page makes that page log an error.
@@ -136,14 +137,14 @@ fn without_scripts_every_lesson_is_reached_from_the_start_page() {
         page.screenshot("start-page-without-scripts").await?;
         page.follow(By::LinkText("Read the lessons"), "Lessons").await?;
         assert_eq!(page.find_all(By::Css("main li a")).await?.len(), lessons().count());
-        for (at, entry) in lessons().enumerate() {
+        let visited = repetitions(4, lessons().count());
+        for (at, entry) in lessons().enumerate().take(visited) {
             let link = if at == 0 { By::LinkText(entry.title) } else { By::Css("[rel=next]") };
             page.follow(link, entry.title).await?;
             let fits = "document.documentElement.scrollWidth <= innerWidth";
             assert!(page.is_true(fits).await?, "{} scrolls sideways", entry.id);
         }
-        page.follow(By::Css("[rel=prev]"), lessons().nth(lessons().count() - 2).unwrap().title)
-            .await?;
+        page.follow(By::Css("[rel=prev]"), lessons().nth(visited - 2).unwrap().title).await?;
         let answer = page.find(By::Css("details .right")).await?;
         assert!(!answer.is_displayed().await?);
         page.find(By::Css("summary")).await?.click().await?;

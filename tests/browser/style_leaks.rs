@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
+use crate::coverage::first_and;
 use crate::harness::Browser;
 use crate::lab_table::{LABS, Lab};
 use crate::page::Page;
@@ -97,7 +98,7 @@ fn differences(place: &str, fresh: &[String], now: &[String]) -> Vec<String> {
 fn a_place_looks_the_same_after_all_others() {
     let Some(browser) = Browser::open() else { return };
     // A lab with a preset opens in the middle of it, with most sorts of elements on the screen.
-    let labs = LABS.iter().map(|Lab { name, preset, .. }| match preset {
+    let labs = first_and(0, &LABS).into_iter().map(|Lab { name, preset, .. }| match preset {
         Some(preset) => format!("#/lab/{name}?scenario={}&k=20", preset.name),
         None => format!("#/lab/{name}"),
     });

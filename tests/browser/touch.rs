@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
-use crate::lab_table::in_every_lab;
+use crate::lab_table::in_raft_lab;
 use crate::page::Page;
 
 impl Page {
@@ -47,7 +47,7 @@ fn up() -> Value {
 
 #[test]
 fn a_finger_asks_and_steps() {
-    in_every_lab(async |page, lab| {
+    in_raft_lab(async |page, lab| {
         page.viewport(460, 844).await?;
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         lab.open_full(page).await?;

@@ -1,13 +1,17 @@
 //! Write a node: solving an exercise, keeping the learner's text, and opening code from a link.
 
+use std::fs;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use quorarium::link::Link;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
+use crate::coverage::{is_full, sample};
 use crate::harness::Browser;
 use crate::page::Page;
+use crate::site;
 
 const EXERCISE: &str = "#/write/fix-raft/3";
 
@@ -50,9 +54,28 @@ impl Page {
     }
 }
 
+/// A copy of the exercises. Except in a full run, their search is short, because a correct Raft needs half a minute to pass it.
+fn exercises() -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("exercise-sources");
+    site::copy(&site::root().join("content/exercises"), &folder).expect("a copy");
+    if !is_full() {
+        let (file, suite) = (folder.join("fix-raft.md"), "tests = \"crashes\"");
+        let text = fs::read_to_string(&file).expect("the exercises");
+        fs::write(file, text.replace(suite, &format!("{suite}\nsearch = {{ events = 3000 }}")))
+            .unwrap();
+    }
+    folder.join("fix-raft.md")
+}
+
 #[test]
 fn an_exercise_is_solved_by_keyboard_alone_and_its_solution_is_graded() {
-    let Some(browser) = Browser::open() else { return };
+    let source = exercises();
+    let compile = |page: &Path| {
+        site::quorarium(page, &["compile", &source.to_string_lossy(), "--out", "exercises"])
+    };
+    let Some(browser) = Browser::open_at(|| site::with_files("short-search", compile), &[]) else {
+        return;
+    };
     browser.run(async |page| {
         page.viewport(1366, 650).await?;
         let downloads = page.downloads("write").await?;
@@ -79,8 +102,12 @@ fn an_exercise_is_solved_by_keyboard_alone_and_its_solution_is_graded() {
         page.tab_to_label("Save solution").await?;
         page.keys(Key::Enter + "").await?;
         let file = downloads.file("fix-raft-3.js").await;
-        let graded =
-            Command::new(env!("CARGO_BIN_EXE_quorarium")).arg("grade").arg(file).output()?;
+        let graded = Command::new(env!("CARGO_BIN_EXE_quorarium"))
+            .arg("grade")
+            .arg(file)
+            .arg("--lessons")
+            .arg(&source)
+            .output()?;
         assert!(graded.status.success(), "{graded:?}");
 
         page.viewport(390, 844).await?;
@@ -150,7 +177,7 @@ fn each_kind_of_mistake_gets_its_message_and_keeps_the_text() {
     browser.run(async |page| {
         page.open(EXERCISE).await?;
         let starter = page.code().await?;
-        for (line, message) in MISTAKES {
+        for (line, message) in sample(3, MISTAKES) {
             page.press_button("Reset code").await?;
             page.press("#code").await?;
             let chord = page.action_chain().key_down(Key::Control).send_keys(Key::End + "");
