@@ -107,7 +107,7 @@ pub fn with_files(name: &str, put: impl FnOnce(&Path)) -> String {
     served(folder, FOLDER)
 }
 
-fn copy(from: &Path, to: &Path) -> io::Result<()> {
+pub fn copy(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let path = entry?.path();
@@ -125,9 +125,15 @@ pub fn xtask(arguments: &[&str]) {
     cargo(&[&["xtask"], arguments].concat());
 }
 
+/// A Cargo command as a person would run it. xtask builds these tests with Clippy, which the command must not inherit.
+pub fn cargo_in(folder: &Path) -> Command {
+    let mut cargo = Command::new(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    cargo.current_dir(folder).env_remove("RUSTC_WORKSPACE_WRAPPER");
+    cargo
+}
+
 fn cargo(arguments: &[&str]) {
-    let cargo = std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
-    succeed(Command::new(cargo).args(arguments).current_dir(root()));
+    succeed(cargo_in(root()).args(arguments));
 }
 
 /// Runs our command line in a folder.

@@ -7,10 +7,7 @@ use anyhow::{Context, Result};
 
 use crate::install;
 use crate::project::{Project, WASM, run};
-use crate::test_build::{PRODUCT, TOOLS, packages};
-
-/// The package that uses every public item of each release.
-const PUBLIC_API: &str = "public-api";
+use crate::test_build::Build;
 
 pub fn format(project: &Project) -> Result<()> {
     install::component(project, "rustfmt", "fmt")?;
@@ -26,50 +23,54 @@ pub fn workflows(project: &Project) -> Result<()> {
     run(Command::new("node").arg("lint.js").current_dir(folder))
 }
 
-/// Lints the published packages. The stage `tools` lints xtask.
-pub fn clippy(project: &Project) -> Result<()> {
-    // `--all-targets` leaves out the tests that run only by name.
-    natively(project, &["--all-targets"])?;
-    natively(project, &["--test", "*"])?;
-    for_wasm(project, &[])
+/// Compiles, and thereby lints, every target of the published packages. The stage `tools` does the same for xtask.
+pub fn clippy(project: &Project, is_full: bool) -> Result<()> {
+    // The default targets leave out the benchmarks and the tests that run only by name.
+    for targets in [&[][..], &["--test", "*", "--bench", "engine"]] {
+        Build::Native.compile(project, targets)?;
+    }
+    Build::Wasm.compile(project, &[])?;
+    if is_full {
+        // The feature `split` changes only a few attributes, and its build cannot be linked without the splitter.
+        let mut cargo = project.cargo();
+        run(cargo.args([
+            "clippy",
+            "-p",
+            "quorarium",
+            "--target",
+            WASM,
+            "--features",
+            "split",
+            "--",
+            "-Dwarnings",
+        ]))?;
+    }
+    Ok(())
 }
 
-/// Fails if code written against a release no longer compiles, natively or for the browser. This runs through Clippy with
-/// the same features as [`clippy`], so that the libraries are not checked a second time.
+/// Fails if code written against a release no longer compiles, natively or for the browser.
 pub fn public_api(project: &Project) -> Result<()> {
-    natively(project, &["-p", PUBLIC_API, "--all-targets"])
-        .and_then(|()| for_wasm(project, &["-p", PUBLIC_API]))
-        .context(
+    // Naming a test brings in the features of the dev-dependencies, so the libraries are those that the tests use.
+    for (build, test) in [(Build::Native, &["--test", "tidy"][..]), (Build::Wasm, &[])] {
+        run(build.cargo(project, "build")?.arg("--lib").args(test)).context(
             "a public item of a release was removed or changed. \
              Restore it, or leave a deprecated alias at its old path (see docs/changing.md)",
-        )
-}
-
-fn natively(project: &Project, more: &[&str]) -> Result<()> {
-    lint(project, &[&packages(&PRODUCT), more].concat())
-}
-
-/// All features are on at once, because each adds code and none removes more than a line.
-fn for_wasm(project: &Project, more: &[&str]) -> Result<()> {
-    install::wasm_target()?;
-    let targets = ["--target", WASM, "--lib", "--bins", "--test", "wasm"];
-    lint(project, &[&["-p", "quorarium", "--all-features"], &targets[..], more].concat())
-}
-
-fn lint(project: &Project, what: &[&str]) -> Result<()> {
-    install::component(project, "clippy", "clippy")?;
-    run(project.cargo().arg("clippy").args(what).args(["--", "-D", "warnings"]))
+        )?;
+    }
+    Ok(())
 }
 
 /// Builds the API documentation of the published packages, and that of the build tools too if `is_full`.
 pub fn docs(project: &Project, is_full: bool) -> Result<()> {
     let flags = format!("{} -D warnings", env::var("RUSTDOCFLAGS").unwrap_or_default());
-    for group in [&PRODUCT[..]].into_iter().chain(is_full.then_some(&TOOLS[..])) {
+    // Only the command line uses the default features.
+    let published =
+        ["-p=quorarium", "-p=quorarium-engine", "-p=mdbook-quorarium", "--no-default-features"];
+    for packages in
+        [&published[..]].into_iter().chain(is_full.then_some(&["-p=xtask", "-p=dist"][..]))
+    {
         let mut cargo = project.cargo();
-        run(cargo
-            .args(["doc", "--no-deps"])
-            .args(packages(group))
-            .env("RUSTDOCFLAGS", flags.trim()))?;
+        run(cargo.args(["doc", "--no-deps"]).args(packages).env("RUSTDOCFLAGS", flags.trim()))?;
     }
     Ok(())
 }

@@ -1,7 +1,5 @@
 //! `cargo xtask`: runs a command itself, or passes it on to the package `dist`.
 
-#![cfg_attr(clippy, deny(warnings))]
-
 use std::env;
 use std::path::PathBuf;
 use std::process::ExitCode;

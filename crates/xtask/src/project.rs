@@ -37,7 +37,8 @@ impl Project {
     pub fn cargo(&self) -> Command {
         let cargo = env::var_os("CARGO").unwrap_or_else(|| "cargo".into());
         let mut command = Command::new(cargo);
-        command.current_dir(&self.root);
+        // A test may call xtask, and the builds that it asks for must not inherit the linter of the test's own build.
+        command.current_dir(&self.root).env_remove("RUSTC_WORKSPACE_WRAPPER");
         command
     }
 

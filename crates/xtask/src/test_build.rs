@@ -1,7 +1,10 @@
-//! The builds that the test stages share.
+//! The builds that the test stages share. Each of them lints what it compiles.
+//!
+//! `cargo clippy` cannot use compiled libraries, so it would spend minutes on checking every dependency a second time. These
+//! builds therefore compile our own packages with Clippy's driver, which is the compiler with the lints added.
 //!
 //! Cargo unifies the features of dependencies across the packages of one command, so a command with other packages would compile
-//! everything again. Every stage therefore names one of two fixed groups of packages.
+//! everything again. Every stage therefore uses one of the builds below.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -9,65 +12,71 @@ use std::process::Command;
 use anyhow::Result;
 
 use crate::compile::{self, Artifacts};
-use crate::generator;
 use crate::project::{Project, WASM};
+use crate::{generator, install};
 
-/// The published packages.
-pub const PRODUCT: [&str; 3] = ["quorarium", "quorarium-engine", "mdbook-quorarium"];
-
-/// The build tools. Together they have the same dependencies as `dist` alone.
-pub const TOOLS: [&str; 3] = ["xtask", "dist", "bindings"];
-
-/// The arguments that select these packages.
-pub fn packages(names: &[&'static str]) -> Vec<&'static str> {
-    names.iter().flat_map(|name| ["-p", name]).collect()
+/// A fixed set of packages and features.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Build {
+    /// The published packages, and the package that uses their public API.
+    Native,
+    /// The library for the browser, with its tests and the npm package's program.
+    Wasm,
+    /// The build tools. Together they have the same dependencies as `dist` alone.
+    Tools,
 }
 
-/// The command that tests the published packages natively.
-pub fn native_tests(project: &Project) -> Command {
-    let mut cargo = project.cargo();
-    cargo.arg("test").args(packages(&PRODUCT));
-    cargo
-}
+impl Build {
+    /// A Cargo command, such as `test` or `build`, for this build.
+    pub fn cargo(self, project: &Project, command: &str) -> Result<Command> {
+        install::component(project, "clippy", "clippy")?;
+        let mut cargo = project.cargo();
+        cargo.env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver").env("CLIPPY_ARGS", "-Dwarnings");
+        cargo.arg(command).args(self.packages().iter().flat_map(|name| ["-p", name]));
+        // Only the native tests run long enough to gain from the optimizations in the profile `test`.
+        cargo.args(["--profile", if self == Build::Native { "test" } else { "dev" }]);
+        if self == Build::Wasm {
+            install::wasm_target()?;
+            cargo.args([
+                "--target",
+                WASM,
+                "--features",
+                "quorarium/api,quorarium/live",
+                "--test",
+                "wasm",
+            ]);
+        }
+        Ok(cargo)
+    }
 
-/// The command that runs the wasm tests. It also builds the npm package's program, from the same library.
-pub fn wasm_tests(project: &Project) -> Command {
-    let mut cargo = project.cargo();
-    cargo.args([
-        "test",
-        "-p",
-        "quorarium",
-        "--target",
-        WASM,
-        "--features",
-        "api",
-        "--test",
-        "wasm",
-    ]);
-    cargo
+    fn packages(self) -> &'static [&'static str] {
+        match self {
+            Build::Native => &["quorarium", "quorarium-engine", "mdbook-quorarium", "public-api"],
+            Build::Wasm => &["quorarium", "public-api"],
+            Build::Tools => &["xtask", "dist", "bindings"],
+        }
+    }
+
+    /// Compiles tests without running them. `targets` are Cargo's arguments that select them.
+    pub fn compile(self, project: &Project, targets: &[&str]) -> Result<Artifacts> {
+        let mut cargo = self.cargo(project, "test")?;
+        cargo.arg("--no-run").args(targets);
+        compile::artifacts("the test build", cargo, &[])
+    }
 }
 
 /// The npm package's program, without optimization.
 pub fn npm_program(project: &Project) -> Result<PathBuf> {
-    built("the wasm tests", wasm_tests(project))?.executable("package")
+    Build::Wasm.compile(project, &[])?.executable("package")
 }
 
 /// The variable that lends the tested command line to the build of the page.
 pub fn generator(project: &Project) -> Result<(&'static str, PathBuf)> {
-    let mut cargo = native_tests(project);
-    cargo.args(["--test", "tidy"]);
-    Ok((generator::VARIABLE, built("the command line", cargo)?.executable("quorarium")?))
+    let built = Build::Native.compile(project, &["--test", "tidy"])?;
+    Ok((generator::VARIABLE, built.executable("quorarium")?))
 }
 
 /// The variable that lends the program of the example book to the browser tests.
 pub fn book_builder(project: &Project) -> Result<(&'static str, PathBuf)> {
-    Ok((
-        "QUORARIUM_BOOK_BUILDER",
-        built("the native tests", native_tests(project))?.executable("book")?,
-    ))
-}
-
-fn built(what: &str, mut tests: Command) -> Result<Artifacts> {
-    tests.arg("--no-run");
-    compile::artifacts(what, tests, &[])
+    Ok(("QUORARIUM_BOOK_BUILDER", Build::Native.compile(project, &[])?.executable("book")?))
 }

@@ -10,7 +10,7 @@ use anyhow::{Result, anyhow, bail};
 use crate::compile::WEB_APP;
 use crate::install::{self, Tool};
 use crate::project::{Project, run};
-use crate::test_build::{self, TOOLS, native_tests, packages};
+use crate::test_build::{self, Build};
 use crate::{dist, lint, python, types};
 
 /// A stage's name and its work.
@@ -26,7 +26,6 @@ struct Run<'a> {
 }
 
 const FORMAT: Stage = ("format", |run| lint::format(run.project));
-const CLIPPY: Stage = ("clippy", |run| lint::clippy(run.project));
 const BUILD_TOOLS: Stage = ("tools", build_tools);
 
 /// The cheapest and most informative stages come first, because a run stops at the first failure.
@@ -35,7 +34,7 @@ const STAGES: &[Stage] = &[
     FORMAT,
     ("workflows", |run| lint::workflows(run.project)),
     ("python", |run| python::check(run.project)),
-    CLIPPY,
+    ("clippy", |run| lint::clippy(run.project, run.is_full)),
     ("api", |run| lint::public_api(run.project)),
     ("docs", |run| lint::docs(run.project, run.is_full)),
     ("native", native),
@@ -61,7 +60,8 @@ const ON_DEMAND: &[Stage] = &[
 ];
 
 /// The stages of `cargo xtask check`.
-const CHECK: &[Stage] = &[FORMAT, CLIPPY, ("unit", unit), BUILD_TOOLS];
+const CHECK: &[Stage] =
+    &[FORMAT, ("clippy", |run| lint::clippy(run.project, false)), ("unit", unit), BUILD_TOOLS];
 
 /// The shorter half of the browser tests, which covers using and drawing the labs and the course.
 const SHORTER_HALF: [&str; 10] = [
@@ -161,23 +161,19 @@ fn install_everything(_: &mut Run) -> Result<()> {
 fn native(Run { project, .. }: &mut Run) -> Result<()> {
     // The tests of the line protocol run nodes that are written in Python.
     install::tools(&[Tool::Python])?;
-    run(&mut native_tests(project))
+    run(&mut Build::Native.cargo(project, "test")?)
 }
 
 /// The unit tests, the architecture rules and the content.
 fn unit(Run { project, .. }: &mut Run) -> Result<()> {
-    run(native_tests(project).args(["--lib", "--bins", "--test", "tidy", "--test", "content"]))
+    run(Build::Native
+        .cargo(project, "test")?
+        .args(["--lib", "--bins", "--test", "tidy", "--test", "content"]))
 }
 
-/// Lints and tests the build tools in one compilation. `cargo clippy` cannot use compiled libraries, so it would spend minutes
-/// on checking those of `dist` again.
 fn build_tools(Run { project, .. }: &mut Run) -> Result<()> {
-    install::component(project, "clippy", "clippy")?;
-    let mut cargo = project.cargo();
-    cargo.arg("test").args(packages(&TOOLS)).args(["--lib", "--bins"]);
-    run(cargo
-        .env("RUSTC_WORKSPACE_WRAPPER", "clippy-driver")
-        .envs([test_build::generator(project)?]))
+    let mut cargo = Build::Tools.cargo(project, "test")?;
+    run(cargo.args(["--lib", "--bins"]).envs([test_build::generator(project)?]))
 }
 
 /// Compares our etcd and ZooKeeper with the real programs, which not every system has packages for.
@@ -185,9 +181,13 @@ fn real(Run { project, remarks, .. }: &mut Run) -> Result<()> {
     let is_ci = env::var("CI").is_ok_and(|ci| ci == "true");
     for (name, tools) in REAL {
         match install::tools(tools) {
-            Ok(()) => {
-                run(native_tests(project).args(["--test", "real", "--", "--nocapture", name]))?
-            }
+            Ok(()) => run(Build::Native.cargo(project, "test")?.args([
+                "--test",
+                "real",
+                "--",
+                "--nocapture",
+                name,
+            ]))?,
             Err(error) if is_ci => {
                 return Err(error.context(format!("CI must compare with the real {name}")));
             }
@@ -218,15 +218,13 @@ fn find(project: &Project) -> Result<()> {
 }
 
 fn wasm(Run { project, .. }: &mut Run) -> Result<()> {
-    install::wasm_target()?;
     install::tools(install::FOR_CHROMIUM)?;
     // The default of 20 seconds is too short for a browser on a busy machine.
-    run(test_build::wasm_tests(project).env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
+    run(Build::Wasm.cargo(project, "test")?.env("WASM_BINDGEN_TEST_TIMEOUT", "300"))
 }
 
 /// Only a full run optimizes the npm package, which takes minutes.
 fn types(Run { project, is_full, .. }: &mut Run) -> Result<()> {
-    install::wasm_target()?;
     let program = (!*is_full).then(|| test_build::npm_program(project)).transpose()?;
     types::check(project, program.as_deref())
 }
@@ -264,7 +262,7 @@ fn in_browser(
     install::packages(&project.root.join("tests/browser"))?;
     let cores = thread::available_parallelism().map_or(1, usize::from);
     let threads = env::var("RUST_TEST_THREADS").unwrap_or((cores * BROWSERS_PER_CORE).to_string());
-    let mut cargo = native_tests(project);
+    let mut cargo = Build::Native.cargo(project, "test")?;
     cargo.args(["--test", "browser", "--"]).args(which).env("RUST_TEST_THREADS", threads);
     cargo.envs([test_build::generator(project)?, test_build::book_builder(project)?]);
     cargo.envs(is_full.then_some(("TEST_FULL", "1")));

@@ -1,8 +1,6 @@
 //! `bindings WASM FOLDER`: runs wasm-bindgen on the development build. It is a package of its own so that it compiles at the
 //! same time as the web app, and not before xtask can start.
 
-#![cfg_attr(clippy, deny(warnings))]
-
 use std::env;
 
 use anyhow::{Result, bail};

@@ -2,7 +2,6 @@
 
 // The simulator must not read clocks or iterate hash maps (clippy.toml); a build tool may.
 #![allow(clippy::disallowed_types)]
-#![cfg_attr(clippy, deny(warnings))]
 
 mod archive;
 mod build;
