@@ -238,8 +238,8 @@ mod tests {
             BASE64_STANDARD.decode(between(&whole, offline::FILES_TAG, "</script>")).unwrap();
         let files = io::read_to_string(DeflateDecoder::new(&packed[..])).unwrap();
         let (list, contents) = files.split_once('\n').unwrap();
-        assert!(list.contains(r#"["later/c.js",6],["lessons/l.lesson",6]"#), "{list}");
-        assert!(contents.contains("editorlesson"), "{contents}");
+        assert!(list.contains(r#"["later/c.js",6],["later/l.bin",5]"#), "{list}");
+        assert!(contents.contains("editorlater"), "{contents}");
         assert!(!whole.contains("=\"./"), "an address is left: {whole}");
     }
 
