@@ -63,9 +63,13 @@ fn one_types_in_the_console_and_looks_at_an_old_revision() {
         page.open("#/lab/etcd?scenario=control-plane-lost").await?;
         page.press("#prompt").await?;
         assert_eq!(page.count(".stage .terminal").await?, 0);
-        page.keys("kubectl get no" + Key::Tab + Key::Enter).await?;
+        // Like a person, the test sees the line before and after it completes or recalls it.
+        for keys in [TypingData::from("kubectl get no"), Key::Tab + "", Key::Enter + ""] {
+            page.keys(keys).await?;
+        }
         page.sees(".console .log", "n1    Ready").await?;
-        page.keys(Key::Up + "z" + Key::Enter).await?;
+        page.keys(Key::Up).await?;
+        page.keys("z" + Key::Enter).await?;
         page.sees("#prompt-error", "z").await?;
         assert!(page.is_true("document.activeElement.value === 'kubectl get nodes z'").await?);
         // With nothing left to complete, Tab leaves the prompt.

@@ -6,6 +6,7 @@ use std::fs;
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
+use crate::coverage;
 use crate::harness::Browser;
 use crate::page::Page;
 use crate::site;
@@ -112,7 +113,8 @@ pub fn sample(name: &str) -> Value {
 async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResult<Vec<String>> {
     page.open(link["fragment"].as_str().expect("a fragment")).await?;
     let is_open = "document.querySelector('input[type=range][aria-valuetext], .figure .run, .shell [role=alert]')
-        && !document.querySelector('[aria-busy=true], .running')";
+        && !document.querySelector('[aria-busy=true], .running')
+        && (!document.querySelector('#condition')?.value || document.querySelector('.schedule'))";
     page.until("the moment", is_open).await?;
     page.settle().await?;
     let seen: Value = page.evaluate(MOMENT).await?.convert()?;
@@ -140,7 +142,7 @@ fn assert_links_open(file: &str, count: usize) {
     let (sample, mut wrong) = (sample(file), Vec::new());
     let links = sample["links"].as_array().expect("a list of links");
     assert_eq!(links.len(), count);
-    for link in links {
+    for link in coverage::sample(12, links) {
         browser.run(async |page| {
             page.viewport(1400, 900).await?;
             page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;

@@ -57,6 +57,7 @@ fn the_policy_in_the_docs_is_enough_for_the_studio() {
         let downloads = page.downloads("policy").await?;
         page.open("#/studio/raft/figure-8?k=20").await?;
         page.sees(".seen", "shows step 20 of 125").await?;
+        page.wait_for_preview().await?;
         page.press_button("Save as PNG").await?;
         downloads.file("raft-figure-8-20.png").await;
         page.assert_no_console_errors().await

@@ -158,7 +158,7 @@ fn what_is_in_the_wrong_place_is_found() {
                 document.querySelector('[data-key=node-2]').getAttribute('transform'))",
                 "overlaps",
             ),
-            ("document.querySelector('.stage').style.marginRight = '60%'", "is cut off by"),
+            ("document.querySelector('.stage > svg').style.left = '80%'", "is cut off by"),
             (
                 "Object.assign(document.querySelector('.clock').style,
                     { width: '20px', minWidth: '0', overflow: 'hidden' })",

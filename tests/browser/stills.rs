@@ -46,6 +46,7 @@ fn a_still_is_saved_and_copied_as_a_png() {
         assert_eq!(page.evaluate(PASTE).await?.json(), &json!(["image/png", 1_440]));
 
         page.open("#/studio/raft/figure-8?k=20&theme=light").await?;
+        page.wait_for_preview().await?;
         assert_eq!(save_png(page, "studio", "raft-figure-8-20.png").await?, (1_440, 0xFF));
         page.press_button("Copy as image").await?;
         page.sees(".still-buttons", "Image copied.").await?;

@@ -18,6 +18,22 @@ use crate::page::Page;
 const FRAME: &str = "document.querySelector('.preview iframe')";
 
 impl Page {
+    /// Waits until the preview has taken the height of its content, which moves the buttons below it.
+    pub async fn wait_for_preview(&self) -> WebDriverResult<()> {
+        let content = format!(
+            "{FRAME}?.contentDocument.querySelector('.embed:not([aria-busy=true]) .stage')?.closest('.embed')"
+        );
+        let fits = format!(
+            "{FRAME}?.clientHeight === Math.ceil({content}?.getBoundingClientRect().height)"
+        );
+        self.until(
+            "the preview's final height",
+            &format!("document.querySelector('.seen') && {fits}"),
+        )
+        .await?;
+        self.settle().await
+    }
+
     /// Gives the control with this label a value.
     async fn set(&self, label: &str, value: &str) -> WebDriverResult<()> {
         let script = "
