@@ -348,7 +348,7 @@ fn an_automatic_check_finds_nothing_in_the_comparisons() {
             // A default run checks the light theme in a wide window and the dark theme in a narrow one.
             let sizes = [(SIZES[0], "light"), (SIZES[3], "dark")].into_iter();
             let sizes = sizes.filter(|(_, own)| is_full() || *own == scheme).map(|(size, _)| size);
-            for place in places {
+            for place in if scheme == "light" { places.collect() } else { sample(2, places) } {
                 page.open(&format!("#/compare/{}", if place == "edit" { NAMES[0] } else { place }))
                     .await?;
                 page.until("something", "document.querySelector('h1')").await?;

@@ -446,10 +446,9 @@ fn learn(lessons: &[Rc<Lesson>], learners: &[Learner]) {
     });
 }
 
-/// The lessons of a default run. Together they have review questions, a typed request, a reader who is the network, a
-/// service with its recipes, a plot, and Multi-Raft. `quorarium check` plays every lesson natively.
-const SAMPLE: [&str; 6] =
-    ["why-agree", "quorums", "flp", "zookeeper-fencing", "where-3-ms-go", "multi-raft-tikv"];
+/// The lessons of a default run. Together they have review questions, a typed request, a reader who is the network, and
+/// Multi-Raft. `quorarium check` plays every lesson natively.
+const SAMPLE: [&str; 4] = ["why-agree", "quorums", "flp", "multi-raft-tikv"];
 
 #[test]
 fn lessons_are_done_by_keys_or_with_a_finger_in_turn() {

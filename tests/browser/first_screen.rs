@@ -7,6 +7,7 @@ use quorarium::web::hero;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
+use crate::coverage::sample;
 use crate::harness::Browser;
 use crate::page::Page;
 use crate::site::{self, files};
@@ -93,7 +94,7 @@ fn an_address_shows_its_own_title_and_downloads_its_files_alongside_the_program(
         page.devtools("Page.addScriptToEvaluateOnNewDocument", record).await?;
         let preloads = "[...document.querySelectorAll('link[as=fetch]')].map(it => it.href)";
         let arrivals = "it => it.endsWith('.wasm') || performance.getEntriesByName(it).length";
-        for (address, title) in ADDRESSES {
+        for (address, title) in sample(10, ADDRESSES) {
             println!("{address}");
             gate.hold(page, address).await?;
             page.until("the other files", &format!("{preloads}.every({arrivals})")).await?;
