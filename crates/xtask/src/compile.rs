@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use serde_json::Value;
 
 use crate::progress;
-use crate::project::{Project, WASM, describe, printed};
+use crate::project::{Project, WASM, describe, on_path, printed};
 
 /// A binary that is compiled to wasm for a release.
 pub struct WasmProgram<'a> {
@@ -29,10 +29,18 @@ impl WasmProgram<'_> {
         artifacts("the release build", self.cargo(project), self.flags)?.executable(self.bin)
     }
 
-    /// Starts a build that prints nothing. A later `compile` waits for it, reuses its result, and reports any errors.
+    /// Starts a build that prints nothing and, where `nice` exists, uses only the time that other work leaves.
+    /// A later `compile` waits for it, reuses its result, and reports any errors.
     pub fn compile_in_background(&self, project: &Project) -> Result<Background> {
         let mut cargo = self.cargo(project);
-        Background::start(cargo.arg("--").args(self.flags))
+        cargo.arg("--").args(self.flags);
+        if let Some(nice) = on_path("nice") {
+            let mut niced = Command::new(nice);
+            niced.arg(cargo.get_program()).args(cargo.get_args()).current_dir(&project.root);
+            cargo = niced;
+        }
+        let process = cargo.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
+        Ok(Background(process.context("could not start cargo")?))
     }
 
     fn cargo(&self, project: &Project) -> Command {
@@ -46,13 +54,6 @@ impl WasmProgram<'_> {
 
 /// A build that prints nothing, and is stopped when this is dropped.
 pub struct Background(Child);
-
-impl Background {
-    pub fn start(cargo: &mut Command) -> Result<Background> {
-        let process = cargo.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
-        Ok(Background(process.context("could not start cargo")?))
-    }
-}
 
 impl Drop for Background {
     fn drop(&mut self) {

@@ -87,7 +87,7 @@ const REAL: [(&str, &[Tool]); 2] =
 /// Runs the named stages in order, or by default all stages that are not on demand.
 pub fn test(project: &Project, is_full: bool, only: &[String]) -> Result<()> {
     let stages = chosen(is_full, only)?;
-    // Link-time optimization keeps one core busy for minutes, so the release build runs beside the earlier stages.
+    // The release build fills the time in which the earlier stages leave a core idle.
     let _release_build = match only {
         [] => Some(install::wasm_target().and_then(|()| WEB_APP.compile_in_background(project))?),
         _ => None,
