@@ -223,6 +223,8 @@ pub fn did_you_mean<S: AsRef<str>>(word: &str, candidates: impl IntoIterator<Ite
     let nearest = candidates
         .into_iter()
         .filter(|candidate| candidate.as_ref() != word)
+        // The distance is at least the difference in length, which is much cheaper to compute.
+        .filter(|candidate| candidate.as_ref().chars().count().abs_diff(letters) <= near)
         .map(|candidate| (distance(word, candidate.as_ref()), candidate))
         .filter(|(distance, _)| *distance <= near)
         .min_by_key(|(distance, _)| *distance);
