@@ -15,13 +15,26 @@ pub const PATIENCE: Duration = Duration::from_secs(40);
 /// The time between two looks for something that is waited for.
 pub const PAUSE: Duration = Duration::from_millis(25);
 
-/// A promise that all is there and drawn. The page has its turn before the frames are counted, and after.
-const DRAWN: &str = "(async () => {
-    await new Promise(go => setTimeout(go));
-    do await new Promise(go => requestAnimationFrame(() => requestAnimationFrame(go)));
-    while (document.querySelector('[aria-busy=true]'));
-    await new Promise(go => setTimeout(go));
-})()";
+/// A promise that everything has arrived and is drawn. It leaves the function `whenDrawn` in the page for other scripts.
+///
+/// After 16 ms of work, Yew puts off the rest with a timer, and a busy browser may draw several frames before it runs that timer.
+/// Counting frames is therefore not enough: the page is done only when a round of frames has started no such timer. A page that is
+/// playing may never stop starting them, so the rounds are limited.
+const DRAWN: &str = "(window.whenDrawn ??= (() => {
+    const startTimer = setTimeout;
+    let timers = 0;
+    window.setTimeout = (callback, delay, ...rest) => (timers += !delay, startTimer(callback, delay, ...rest));
+    const turn = () => new Promise(go => startTimer(go));
+    const frames = () => new Promise(go => requestAnimationFrame(() => requestAnimationFrame(go)));
+    const isQuietDuring = async wait => { const before = timers; await wait(); return timers === before; };
+    return async () => {
+        for (let round = 0; ; round += 1) {
+            for (let turns = 0; turns < 8 && !await isQuietDuring(turn); turns += 1);
+            const isQuiet = await isQuietDuring(() => frames().then(turn));
+            if ((isQuiet || round >= 3) && !document.querySelector('[aria-busy=true]')) return;
+        }
+    };
+})())()";
 
 impl Page {
     /// Opens a Raft lab in the same browser, without loading anything again; the settings stay.

@@ -127,7 +127,7 @@ window.geometry = (() => {
   const audit = () => [...picture(), ...rows(), ...texts(), ...scroll()];
 
   // Does an action by pressing a button for it, put into the lab for the moment.
-  const frame = () => new Promise(next => requestAnimationFrame(() => requestAnimationFrame(next)));
+  const frame = () => window.whenDrawn();
   const press = async deed => {
     const button = document.createElement('button');
     button.dataset.do = deed;

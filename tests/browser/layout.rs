@@ -15,7 +15,7 @@ pub const SIZES: [(u32, u32); 4] = [(1440, 900), (1920, 1080), (820, 1180), (390
 const COUNTS: [u32; 4] = [3, 5, 7, 9];
 
 /// Functions that measure the page.
-pub const GEOMETRY: &str = include_str!("geometry.js");
+const GEOMETRY: &str = include_str!("geometry.js");
 
 /// The problems after every step: in the layout, and with places that moved.
 const STEPS: &str = "
@@ -23,7 +23,6 @@ const STEPS: &str = "
     (async () => {
         const found = new Set();
         const note = list => list.forEach(it => found.add(it));
-        await geometry.frame();
         note(geometry.audit());
         let before = geometry.places();
         if (Object.keys(before).length < 20) found.add('hardly anything was measured');
@@ -38,8 +37,14 @@ const STEPS: &str = "
     })().then(done, error => done([String(error.stack)]));";
 
 impl Page {
+    /// Waits until the page is drawn, and gives its scripts the object `geometry`.
+    pub async fn add_geometry(&self) -> WebDriverResult<()> {
+        self.settle().await?;
+        self.evaluate(GEOMETRY).await.map(drop)
+    }
+
     async fn measure(&self, action: &str, steps: u32) -> WebDriverResult<Vec<String>> {
-        self.execute(GEOMETRY, Vec::<Value>::new()).await?;
+        self.add_geometry().await?;
         self.execute_async(STEPS, vec![json!(action), json!(steps)]).await?.convert()
     }
 
@@ -232,7 +237,7 @@ fn the_panel_never_covers_its_target() {
             let set_up = format!("set-up cluster {count}\n{}\ndo run 1ms", lab.on_its_way());
             page.lab_of(lab.name, &set_up).await?;
             page.until("a message", "document.querySelector('.stage .cap')").await?;
-            page.execute(GEOMETRY, Vec::<Value>::new()).await?;
+            page.add_geometry().await?;
             for (width, height) in SIZES {
                 page.viewport(width, height).await?;
                 page.settle().await?;

@@ -9,7 +9,7 @@ use thirtyfour::prelude::*;
 use crate::course::{Learner, course, lesson};
 use crate::coverage::sample;
 use crate::harness::Browser;
-use crate::layout::{GEOMETRY, SIZES};
+use crate::layout::SIZES;
 use crate::page::Page;
 
 impl Page {
@@ -218,7 +218,7 @@ fn a_lesson_page_is_for_everybody_at_every_size() {
             for (width, height) in sample(2, SIZES) {
                 page.viewport(width, height).await?;
                 page.settle().await?;
-                page.execute(GEOMETRY, Vec::<Value>::new()).await?;
+                page.add_geometry().await?;
                 let wrong: Vec<String> =
                     page.evaluate("return geometry.audit()").await?.convert()?;
                 // Beside a story the stage is narrower than in a lab: a capsule may pass a caption.
