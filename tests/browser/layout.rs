@@ -1,7 +1,7 @@
 //! Bounding boxes: nothing overlaps, nothing is cut off, and nothing moves during a step.
 
 use quorarium::protocol::profile::Workload;
-use serde_json::{Value, json};
+use serde_json::json;
 use thirtyfour::prelude::*;
 
 use quorarium::protocols::{PROTOCOLS, ProtocolEntry};
