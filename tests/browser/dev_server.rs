@@ -37,7 +37,7 @@ impl Server {
         for line in self.output.by_ref().map_while(Result::ok) {
             println!("{line}");
             report += &format!("{line}\n");
-            if ["Quorarium is running", "serving build", "still serving"]
+            if ["Quorarium is running", "All pages are ready", "serving build", "still serving"]
                 .iter()
                 .any(|it| line.starts_with(it))
             {
@@ -174,6 +174,15 @@ async fn rust_and_titles_are_compiled(page: &Page, server: &mut Server) -> WebDr
     after_reload(page, &shows("Stop right here")).await
 }
 
+/// The generator may still be compiling, and the lesson then has to wait for it.
+async fn the_lab_works_and_a_lesson_is_not_missing(page: &Page) -> WebDriverResult<()> {
+    page.open("#/lab/raft?scenario=figure-8").await?;
+    page.press_button("Step forward").await?;
+    let lesson = format!("{}lessons/quorums.lesson", page.base());
+    assert!(ureq::get(lesson).call().is_ok_and(|reply| reply.status() == 200));
+    Ok(())
+}
+
 async fn the_heavy_pages_work(page: &Page) -> WebDriverResult<()> {
     page.open("#/multi-raft?scenario=ten-thousand").await?;
     page.press("[aria-label='Crash s4']").await?;
@@ -200,6 +209,8 @@ fn edits_reach_the_browser_and_the_pages_work() {
     let Some(browser) = Browser::open_at(|| address.expect("an address").to_owned(), &[]) else {
         return;
     };
+    browser.run(the_lab_works_and_a_lesson_is_not_missing);
+    assert!(server.next_report().contains("All pages are ready"));
     browser.run(the_heavy_pages_work);
     browser.run(async |page| content_needs_no_rust_build(page, &mut server).await);
     browser.run(async |page| an_error_leaves_the_last_build(page, &mut server).await);

@@ -29,18 +29,11 @@ impl WasmProgram<'_> {
         artifacts("the release build", self.cargo(project), self.flags)?.executable(self.bin)
     }
 
-    /// Starts a build that prints nothing and, where `nice` exists, uses only the time that other work leaves.
-    /// A later `compile` waits for it, reuses its result, and reports any errors.
+    /// Starts the build in the background. A later `compile` waits for it, reuses its result, and reports any errors.
     pub fn compile_in_background(&self, project: &Project) -> Result<Background> {
         let mut cargo = self.cargo(project);
         cargo.arg("--").args(self.flags);
-        if let Some(nice) = on_path("nice") {
-            let mut niced = Command::new(nice);
-            niced.arg(cargo.get_program()).args(cargo.get_args()).current_dir(&project.root);
-            cargo = niced;
-        }
-        let process = cargo.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
-        Ok(Background(process.context("could not start cargo")?))
+        Background::start(project, cargo)
     }
 
     fn cargo(&self, project: &Project) -> Command {
@@ -54,6 +47,19 @@ impl WasmProgram<'_> {
 
 /// A build that prints nothing, and is stopped when this is dropped.
 pub struct Background(Child);
+
+impl Background {
+    /// Where `nice` exists, the build uses only the time that other work leaves.
+    pub fn start(project: &Project, mut cargo: Command) -> Result<Background> {
+        if let Some(nice) = on_path("nice") {
+            let mut niced = Command::new(nice);
+            niced.arg(cargo.get_program()).args(cargo.get_args()).current_dir(&project.root);
+            cargo = niced;
+        }
+        let process = cargo.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
+        Ok(Background(process.context("could not start cargo")?))
+    }
+}
 
 impl Drop for Background {
     fn drop(&mut self) {

@@ -37,6 +37,9 @@ impl Data {
         Data::Sources,
     ];
 
+    /// The parts that are written without running the generator.
+    pub const COPIED: [Data; 2] = [Data::Scenarios, Data::Sources];
+
     /// Writes this part into the page's folder, and returns the paths that were written.
     pub fn write(
         self,

@@ -29,7 +29,7 @@ static VERSION: AtomicU64 = AtomicU64::new(1);
 
 /// Writes a development build into `dist/`.
 pub fn build_for_debugging(project: &Project) -> Result<()> {
-    DevPage::build(project, project.dist())?;
+    DevPage::build_labs(project, project.dist())?.build_content()?;
     let page = unlinked(&read_text(&project.dist().join("index.html"))?) + sources::DEBUG_MARK;
     write_into(&project.dist(), "index.html", page.as_bytes())?;
     println!("built dist/ for debugging; sizes are reported only for release builds");
@@ -56,12 +56,15 @@ pub fn development(project: &Project, port: u16) -> Result<()> {
     npm_bundles::install_node();
     let watcher = Watcher::new(project);
     let folder = &project.root.join("target/serve/page");
-    let page = &DevPage::build(project, folder.clone())?;
+    let page = &DevPage::build_labs(project, folder.clone())?;
     let answer = |request, path: &str| {
         if path == "/quorarium.html" {
             eprintln!(
                 "warning: the offline copy needs a release build: run `cargo xtask single-file`"
             );
+        }
+        if !path.starts_with("/__") && files::locate(folder, path).is_none() {
+            page.wait_for_content();
         }
         match path.strip_prefix(&format!("/{STATIC_PAGES}")).filter(|_| path.ends_with('/')) {
             Some(address) => respond_with_static_page(request, page, address),
@@ -97,9 +100,18 @@ fn follow_edits(mut watcher: Watcher, page: &DevPage) {
     })
 }
 
-/// Whatever fails to compile is tried again with the next request, which may be about the file that had the error.
+/// Finishes the first build, and then compiles whatever is asked for. A program that fails to compile is tried again with the next
+/// request, which may be about the file that had the error.
 fn compile_on_request(page: &DevPage, requests: Receiver<BTreeSet<Rust>>) {
     let mut pending = BTreeSet::new();
+    println!("The labs work now. The other pages wait until the content has been compiled.");
+    match page.build_content() {
+        Ok(()) => println!("\nAll pages are ready."),
+        Err(error) => {
+            eprintln!("error: {error:#}\nstill serving the labs");
+            pending.insert(Rust::Generator);
+        }
+    }
     for first in requests.iter().filter(|programs| !programs.is_empty()) {
         pending.extend(iter::once(first).chain(requests.try_iter()).flatten());
         if update(|| page.recompile(&pending)) {

@@ -1,17 +1,19 @@
 //! The development build of the page. Its program is one unsplit file, and each part can be written again on its own.
 
 use std::collections::BTreeSet;
+use std::env::consts::EXE_SUFFIX;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::sync::{Mutex, MutexGuard, OnceLock, PoisonError};
 use std::thread::{self, ScopedJoinHandle};
 
 use anyhow::{Context, Result};
 use serde_json::{Map, Value};
 
 use super::jobs::{Job, Rust};
-use crate::compile::{self, Artifacts};
+use crate::compile::{self, Artifacts, Background};
+use crate::data::Data;
 use crate::generator::Generator;
 use crate::npm_bundles::{self, Addresses};
 use crate::output::{
@@ -34,6 +36,8 @@ pub struct DevPage<'a> {
     tools: Tools,
     /// Whoever writes the page's data or its shell holds this lock.
     state: Mutex<State>,
+    /// It is set when `build_content` has ended, with or without success.
+    content_built: OnceLock<()>,
 }
 
 /// The native programs. A rebuild keeps their paths.
@@ -46,13 +50,15 @@ struct Tools {
 struct State {
     bundles: Addresses,
     first_picture: String,
+    /// The generator's first build, which starts while the web app is still compiling.
+    head_start: Option<Background>,
     /// The web app's build script, and the folder that it wrote for the program that is being served.
     build_script: Option<(PathBuf, PathBuf)>,
 }
 
 impl<'a> DevPage<'a> {
-    /// Builds the whole page into a folder, in place of what is there.
-    pub fn build(project: &'a Project, folder: PathBuf) -> Result<Self> {
+    /// Builds as much as the labs need into a folder, in place of what is there. `build_content` adds the rest.
+    pub fn build_labs(project: &'a Project, folder: PathBuf) -> Result<Self> {
         install::wasm_target()?;
         remove_folder(&folder)?;
         thread::scope(|scope| {
@@ -61,17 +67,38 @@ impl<'a> DevPage<'a> {
             let bundles = scope.spawn(move || {
                 progress::step("bundling the editors", || npm_bundles::write(project, &mut output))
             });
-            let tools = compile_tools(project)?;
-            let state = Mutex::new(State { bundles: joined(bundles)?, ..State::default() });
-            let page = DevPage { project, folder, tools, state };
-            page.write_generated()?;
+            let tools = Tools::compile_bindings(project)?;
+            let head_start = Some(Background::start(project, tool_build(project, "quorarium"))?);
+            let state =
+                Mutex::new(State { bundles: joined(bundles)?, head_start, ..State::default() });
+            let page = DevPage { project, folder, tools, state, content_built: OnceLock::new() };
+            for part in Data::COPIED {
+                part.write(project, &page.tools.generator, &page.folder)?;
+            }
+            page.write_shell(&page.state())?;
             page.write_program(&joined(web_app)?)?;
             Ok(page)
         })
     }
 
+    /// Compiles the generator, and writes the lessons and all other data.
+    pub fn build_content(&self) -> Result<()> {
+        let result = self.recompile(&[Rust::Generator].into());
+        self.state().head_start = None;
+        self.content_built.get_or_init(|| ());
+        result
+    }
+
+    /// Waits until `build_content` has ended.
+    pub fn wait_for_content(&self) {
+        self.content_built.wait();
+    }
+
     /// Does these jobs. One that fails leaves its files as they were, and does not keep the others from running.
     pub fn update(&self, jobs: &BTreeSet<Job>) -> Result<()> {
+        if jobs.iter().any(|job| matches!(job, Job::Data(_))) {
+            self.wait_for_content();
+        }
         let mut state = self.state();
         let mut output = Output::new(self.folder.clone());
         let results = jobs.iter().map(|job| match job {
@@ -90,7 +117,10 @@ impl<'a> DevPage<'a> {
     pub fn recompile(&self, programs: &BTreeSet<Rust>) -> Result<()> {
         let recompile = |program: &Rust| match program {
             Rust::WebApp => self.write_program(&compile_web_app(self.project)?),
-            Rust::Generator => compile_tools(self.project).and_then(|_| self.write_generated()),
+            Rust::Generator => {
+                compile::artifacts("the generator", tool_build(self.project, "quorarium"), &[])?;
+                self.write_generated()
+            }
         };
         thread::scope(|scope| {
             let threads: Vec<_> =
@@ -184,13 +214,32 @@ fn compile_web_app(project: &Project) -> Result<Artifacts> {
     compile::artifacts("the web app", cargo, &[])
 }
 
-fn compile_tools(project: &Project) -> Result<Tools> {
+impl Tools {
+    /// Compiles the program `bindings`. The generator will be written to the same folder.
+    fn compile_bindings(project: &Project) -> Result<Tools> {
+        let built = compile::artifacts("wasm-bindgen", tool_build(project, "bindings"), &[])?;
+        let bindings = built.executable("bindings")?;
+        let generator = bindings.with_file_name(format!("quorarium{EXE_SUFFIX}"));
+        Ok(Tools { generator: Generator::new(project, generator), bindings })
+    }
+}
+
+/// The command that builds one of the two tools. It names both packages, so that the tools share their dependencies.
+fn tool_build(project: &Project, binary: &str) -> Command {
     let mut cargo = project.cargo();
-    cargo.args(["build", "-p", "quorarium", "-p", "bindings", "--bins", "--profile", "serve"]);
+    cargo.args([
+        "build",
+        "-p",
+        "quorarium",
+        "-p",
+        "bindings",
+        "--bin",
+        binary,
+        "--profile",
+        "serve",
+    ]);
     cargo.args(["--no-default-features", "--features", "quorarium/live"]);
-    let built = compile::artifacts("the generator", cargo, &[])?;
-    let generator = Generator::new(project, built.executable("quorarium")?);
-    Ok(Tools { generator, bindings: built.executable("bindings")? })
+    cargo
 }
 
 /// The text of each file that `src/live.rs` may ask for, by its path.
