@@ -7,7 +7,7 @@ use std::{mem, thread};
 use crate::project::Project;
 use crate::sources::{self, Times};
 
-const INTERVAL: Duration = Duration::from_millis(200);
+const INTERVAL: Duration = Duration::from_millis(100);
 
 pub struct Watcher {
     root: PathBuf,
