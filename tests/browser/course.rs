@@ -8,6 +8,7 @@ use std::any::Any;
 use std::fs::{self, DirEntry};
 use std::path::Path;
 use std::rc::Rc;
+use std::sync::LazyLock;
 
 use quorarium::lesson::Lesson;
 use quorarium::lesson::collection::{File, assemble};
@@ -50,8 +51,8 @@ const BY_HAND: [&str; 13] = [
     "zookeeper-fencing",
 ];
 
-/// All lessons, in the order of their files.
-pub fn course() -> Vec<Rc<Lesson>> {
+/// All lessons, in the order of their files. Compiling them takes seconds, so the tests share them.
+static COURSE: LazyLock<Vec<Lesson>> = LazyLock::new(|| {
     let folder = site::root().join("lessons");
     let inside = |folder: &Path| fs::read_dir(folder).into_iter().flatten().flatten();
     let files = inside(&folder).chain(inside(&folder).flat_map(|entry| inside(&entry.path())));
@@ -60,7 +61,11 @@ pub fn course() -> Vec<Rc<Lesson>> {
         Some(File { path: entry.path().to_string_lossy().replace('\\', "/"), text })
     };
     let files: Vec<File> = files.filter_map(file).collect();
-    assemble(&files).lessons.into_iter().map(|(_, source)| Rc::new(source.lesson)).collect()
+    assemble(&files).lessons.into_iter().map(|(_, source)| source.lesson).collect()
+});
+
+pub fn course() -> Vec<Rc<Lesson>> {
+    COURSE.iter().cloned().map(Rc::new).collect()
 }
 
 /// A lesson of ours.
