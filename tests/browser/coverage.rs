@@ -3,14 +3,11 @@
 //!
 //! Sample only what repeats one check on the same code. Every feature must stay in the default run.
 
-use std::{env, thread};
+use std::thread;
 
 use quorarium::protocol::digest::Digest;
 
-/// True if this run repeats every test in full.
-pub fn is_full() -> bool {
-    env::var_os("TEST_FULL").is_some()
-}
+pub use crate::full_run::{is_full, repetitions};
 
 /// All items in a full run, and otherwise `count` of them at even distances, in their order. The test's name decides which, so the
 /// tests together cover more than each does, and a test gets the same ones in every run.
@@ -26,11 +23,6 @@ pub fn sample<T>(count: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
 pub fn first_and<T>(count: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
     let mut items = items.into_iter();
     items.next().into_iter().chain(sample(count, items)).collect()
-}
-
-/// The number of repetitions: `few` by default, and `all` in a full run.
-pub fn repetitions<T>(few: T, all: T) -> T {
-    if is_full() { all } else { few }
 }
 
 fn spread<T>(count: usize, items: Vec<T>, seed: u64) -> Vec<T> {

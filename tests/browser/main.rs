@@ -8,6 +8,8 @@ mod actions;
 mod controls;
 mod coverage;
 mod driver;
+#[path = "../support/full_run.rs"]
+mod full_run;
 mod harness;
 mod page;
 mod parent_site;

@@ -1,6 +1,7 @@
-//! A hundred thousand links, parameters, messages and scenarios, right and bent, through the parsers that the page calls:
+//! Thousands of links, parameters, messages and scenarios, right and bent, through the parsers that the page calls:
 //! none of them stumbles, and what is wrong is said in a sentence.
 
+use crate::full_run::repetitions;
 use crate::noise::{FRAME, HOSTILE, LINK, Noise, PLACES};
 use quorarium::link::route::Route;
 use quorarium::link::{LINK_MAX, Link, View};
@@ -11,11 +12,18 @@ use quorarium::web::embed::command::{EmbedCommand, Field, read};
 use quorarium::web::embed::options::{Options, Subject};
 use quorarium::web::studio::spec::Spec;
 
-/// How many of each kind.
-const LINKS: u64 = 32_000;
-const FRAMES: u64 = 32_000;
-const MESSAGES: u64 = 32_000;
+/// The number of links, of frames and of messages in a full run.
+const INPUTS: u64 = 32_000;
+/// The number of scenarios in a full run.
 const SCENARIOS: u64 = 4_000;
+
+fn inputs() -> u64 {
+    repetitions(8_000, INPUTS)
+}
+
+fn scenarios() -> u64 {
+    repetitions(600, SCENARIOS)
+}
 
 /// The most steps of a bent scenario that are carried out.
 const STEPS: u64 = 150;
@@ -64,7 +72,7 @@ fn is_link_pair(name: &str, value: &str) -> bool {
 #[test]
 fn links_are_read_or_refused() {
     let (mut noise, mut count) = (Noise::new(7), Count::default());
-    for _ in 0..LINKS {
+    for _ in 0..inputs() {
         let query = match noise.below(8) {
             0 => noise.junk(),
             1 => {
@@ -98,13 +106,13 @@ fn links_are_read_or_refused() {
     }
     let long = format!("b={}", "x".repeat(LINK_MAX));
     assert_eq!(Link::parse(&long).1.len(), 1);
-    count.is_fair(LINKS);
+    count.is_fair(inputs());
 }
 
 #[test]
 fn parameters_of_frames_are_read_or_refused() {
     let (mut noise, mut count) = (Noise::new(11), Count::default());
-    for _ in 0..FRAMES {
+    for _ in 0..inputs() {
         let query = match noise.below(8) {
             0 => noise.junk(),
             _ => noise.query(FRAME),
@@ -151,7 +159,7 @@ fn parameters_of_frames_are_read_or_refused() {
         }
         count.add(problems.is_empty());
     }
-    count.is_fair(FRAMES);
+    count.is_fair(inputs());
 }
 
 #[test]
@@ -159,7 +167,7 @@ fn messages_are_read_or_refused() {
     const KINDS: &[&str] =
         &["step", "back", "play", "pause", "state", "seek", "load", "act", "theme"];
     let (mut noise, mut count) = (Noise::new(13), Count::default());
-    for _ in 0..MESSAGES {
+    for _ in 0..inputs() {
         let kind = noise.of(KINDS);
         let kind = if noise.below(6) == 0 { noise.bent(kind) } else { kind.to_string() };
         let mut fields: Vec<(&str, Field)> = Vec::new();
@@ -219,13 +227,13 @@ fn messages_are_read_or_refused() {
         }
         count.add(order.is_ok());
     }
-    count.is_fair(MESSAGES);
+    count.is_fair(inputs());
 }
 
 #[test]
 fn scenarios_are_read_or_refused() {
     let (mut noise, mut count) = (Noise::new(17), Count::default());
-    for _ in 0..SCENARIOS {
+    for _ in 0..scenarios() {
         let preset = PRESETS[noise.below(PRESETS.len())];
         let mut lines: Vec<String> = preset.text.lines().map(str::to_string).collect();
         if noise.below(2) == 0 {
@@ -271,10 +279,10 @@ fn scenarios_are_read_or_refused() {
             }
         }
     }
-    count.is_fair(SCENARIOS);
+    count.is_fair(scenarios());
 }
 
 #[test]
-fn it_is_a_hundred_thousand() {
-    assert_eq!(LINKS + FRAMES + MESSAGES + SCENARIOS, 100_000);
+fn a_full_run_reads_a_hundred_thousand_inputs() {
+    assert_eq!(3 * INPUTS + SCENARIOS, 100_000);
 }

@@ -80,6 +80,9 @@ const SHORTER_HALF: [&str; 10] = [
 /// The number of browser tests that run concurrently per core. A single test spends half its time waiting for frames.
 const BROWSERS_PER_CORE: usize = 2;
 
+/// The variable that makes the tests repeat themselves in full. See `tests/support/full_run.rs`.
+const FULL_RUN: (&str, &str) = ("TEST_FULL", "1");
+
 /// The real programs that ours are compared with, each with the tools that its tests need.
 const REAL: [(&str, &[Tool]); 2] =
     [("etcd", &[Tool::Etcd, Tool::Etcdctl]), ("zookeeper", &[Tool::ZooKeeper, Tool::Kazoo])];
@@ -158,10 +161,10 @@ fn install_everything(_: &mut Run) -> Result<()> {
     Ok(())
 }
 
-fn native(Run { project, .. }: &mut Run) -> Result<()> {
+fn native(Run { project, is_full, .. }: &mut Run) -> Result<()> {
     // The tests of the line protocol run nodes that are written in Python.
     install::tools(&[Tool::Python])?;
-    run(&mut Build::Native.cargo(project, "test")?)
+    run(Build::Native.cargo(project, "test")?.envs(is_full.then_some(FULL_RUN)))
 }
 
 /// The unit tests, the architecture rules and the content.
@@ -265,7 +268,7 @@ fn in_browser(
     let mut cargo = Build::Native.cargo(project, "test")?;
     cargo.args(["--test", "browser", "--"]).args(which).env("RUST_TEST_THREADS", threads);
     cargo.envs([test_build::generator(project)?, test_build::book_builder(project)?]);
-    cargo.envs(is_full.then_some(("TEST_FULL", "1")));
+    cargo.envs(is_full.then_some(FULL_RUN));
     // Without a driver these tests would be skipped. Setting CI makes that a failure.
     run(cargo.env("CI", "true").envs(variables.iter().copied()))
 }

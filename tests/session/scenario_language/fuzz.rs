@@ -2,6 +2,7 @@
 
 use super::conditions::{Fake, Nobody, ask};
 use super::statements::STATEMENTS;
+use crate::full_run::repetitions;
 use quorarium::scenario::parse::parse;
 use quorarium::scenario::statement::Statement;
 
@@ -44,7 +45,7 @@ impl Dice {
 #[test]
 fn no_bytes_make_it_panic() {
     let mut dice = Dice(1);
-    for _ in 0..50_000 {
+    for _ in 0..repetitions(5_000, 50_000) {
         let bytes: Vec<u8> = (0..dice.below(60)).map(|_| dice.below(256) as u8).collect();
         survives(&String::from_utf8_lossy(&bytes));
         let letters: String = (0..dice.below(40)).map(|_| dice.pick(LETTERS)).collect();
@@ -55,7 +56,7 @@ fn no_bytes_make_it_panic() {
 #[test]
 fn no_mutation_makes_it_panic() {
     let mut dice = Dice(2);
-    for _ in 0..50_000 {
+    for _ in 0..repetitions(5_000, 50_000) {
         let lines = [dice.pick(STATEMENTS), dice.pick(STATEMENTS)];
         let mut text: Vec<char> = lines[..=dice.below(2)].join("\n").chars().collect();
         for _ in 0..=dice.below(4) {

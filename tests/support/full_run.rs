@@ -1,0 +1,11 @@
+//! Tells a default run from `cargo xtask test --full`, in which tests repeat themselves more often.
+
+/// True if this run repeats every test in full.
+pub fn is_full() -> bool {
+    std::env::var_os("TEST_FULL").is_some()
+}
+
+/// The number of repetitions: `few` by default, and `all` in a full run.
+pub fn repetitions<T>(few: T, all: T) -> T {
+    if is_full() { all } else { few }
+}
