@@ -253,13 +253,9 @@ fn another_seed_runs_again_and_a_wrong_address_leads_to_the_list() {
     browser.run(async |page| {
         page.compare("one-command").await?;
         let before = page.texts(".answer b").await?;
-        let seed = "const field = document.querySelector('.seed input');
-            field.value = arguments[0];
-            field.dispatchEvent(new Event('change', { bubbles: true }))";
-        page.execute(seed, vec![json!("8")]).await?;
-        page.settle().await?;
+        page.replace_text(".seed input", "8" + Key::Enter).await?;
         assert_ne!(page.texts(".answer b").await?, before);
-        page.execute(seed, vec![json!("-1")]).await?;
+        page.replace_text(".seed input", "-1" + Key::Enter).await?;
         page.until(
             "what is wrong",
             "document.querySelector('.notice')?.textContent.includes('not a valid seed')",

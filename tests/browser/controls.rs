@@ -66,6 +66,18 @@ impl Page {
         self.press_labeled("button, a", label).await
     }
 
+    /// Clicks a field, selects its text, and types over it.
+    pub async fn replace_text(
+        &self,
+        selector: &str,
+        keys: impl Into<TypingData>,
+    ) -> WebDriverResult<()> {
+        self.press(selector).await?;
+        self.keys(Key::Home + "").await?;
+        self.shifted(Key::End + "").await?;
+        self.keys(keys).await
+    }
+
     /// Clicks a node on the stage by its place.
     pub async fn press_node(&self, place: usize) -> WebDriverResult<()> {
         self.press(&format!(".stage [data-key=node-{place}] .body")).await

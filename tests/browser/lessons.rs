@@ -121,6 +121,12 @@ fn a_lesson_goes_to_the_lab_and_comes_back_as_it_was() {
         // Restarting restores the author's run, and asks anew.
         page.keys("r").await?;
         page.until("asked anew", "document.querySelector('.ask .go')").await?;
+        let start = page.fingerprint().await?;
+        page.keys("1.").await?;
+        page.changed(&start, "an answer").await?;
+        page.press_button("Restart part").await?;
+        page.until("asked once more", "document.querySelector('.ask .go')").await?;
+        assert_eq!(page.fingerprint().await?, start);
         page.assert_no_console_errors().await
     });
 }

@@ -4,6 +4,7 @@ use quorarium::practice::find_family;
 use quorarium::practice::problem::Problem;
 use thirtyfour::prelude::*;
 
+use crate::course::lesson;
 use crate::harness::Browser;
 use crate::page::Page;
 
@@ -44,6 +45,9 @@ fn a_missed_problem_is_explained_and_asked_again() {
         page.sees(".remark", &problem.parts[1].label).await?;
         page.press_button("Back to the problem").await?;
         page.sees("#part-1.wrong", "Incorrect").await?;
+        let review = lesson(find_family("raft-election").unwrap().lesson);
+        page.press_labeled(".summing a", &review.title).await?;
+        page.sees("title", &review.title).await?;
 
         page.open(ADDRESS).await?;
         page.sees(".missed", "1 missed problem").await?;

@@ -78,6 +78,11 @@ fn a_fourth_file_is_a_fourth_plot_and_all_can_be_read_and_turned() {
         page.sees("figure:nth-of-type(3) .outcome", "138 ms").await?;
         page.find(By::Css("tbody tr:nth-child(14) button")).await?.click().await?;
         page.sees(".lab", "32,000 writes/s at 8 ms latency.").await?;
+
+        page.open("#/speed").await?;
+        measured(page).await?;
+        page.press_button("The lessons on performance").await?;
+        page.sees("title", "Commit latency").await?;
         page.assert_no_console_errors().await
     });
 }
