@@ -253,7 +253,12 @@ fn another_seed_runs_again_and_a_wrong_address_leads_to_the_list() {
     browser.run(async |page| {
         page.compare("one-command").await?;
         let before = page.texts(".answer b").await?;
-        page.replace_text(".seed input", "8" + Key::Enter).await?;
+        page.replace_text(".seed input", "8").await?;
+        // This button draws the page again, and leaves the focus in the field.
+        page.press_button("Step back").await?;
+        page.keys(Key::Enter).await?;
+        page.press_button("Go to the last step").await?;
+        page.settle().await?;
         assert_ne!(page.texts(".answer b").await?, before);
         page.replace_text(".seed input", "-1" + Key::Enter).await?;
         page.until(
