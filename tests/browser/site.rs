@@ -141,8 +141,11 @@ pub fn quorarium(folder: &Path, arguments: &[&str]) {
     succeed(Command::new(env!("CARGO_BIN_EXE_quorarium")).args(arguments).current_dir(folder));
 }
 
+/// Shows the command's output only if it fails, so that it does not bury the results of the tests.
 fn succeed(command: &mut Command) {
-    assert!(command.status().is_ok_and(|status| status.success()), "{command:?} failed");
+    let output = command.output().unwrap_or_else(|error| panic!("{command:?}: {error}"));
+    let printed = [output.stdout, output.stderr].concat();
+    assert!(output.status.success(), "{command:?} failed:\n{}", String::from_utf8_lossy(&printed));
 }
 
 /// Serves a folder under a path, from this process until it ends; returns the address.
