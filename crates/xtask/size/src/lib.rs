@@ -11,6 +11,7 @@ use std::path::Path;
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use rayon::prelude::*;
 
 /// The most that is fetched until a lab can be acted in, without fonts, under brotli, in bytes. The caps catch
 /// accidents: raise one rather than bend the code to fit it.
@@ -88,10 +89,10 @@ pub const CACHE: &str = "target/weights";
 /// Weighs all files under `dist`, in the order of their paths. Compressing is slow, so the results are kept in the folder `cache`.
 pub fn weigh(dist: &Path, cache: &Path) -> io::Result<Vec<Weight>> {
     fs::create_dir_all(cache)?;
-    let mut weights = Vec::new();
-    visit(dist, "", cache, &mut weights)?;
-    weights.sort_by(|a, b| a.path.cmp(&b.path));
-    Ok(weights)
+    let mut paths = Vec::new();
+    list_files(dist, "", &mut paths)?;
+    paths.sort();
+    paths.into_par_iter().map(|path| weigh_file(dist, path, cache)).collect()
 }
 
 /// Brotli bytes by the time when they are fetched.
@@ -199,23 +200,27 @@ fn total_line(name: &str, bytes: u64, cap: Option<u64>) -> String {
     format!("{name:<48} {kb:>18.1} KB{verdict}\n")
 }
 
-fn visit(folder: &Path, inside: &str, cache: &Path, weights: &mut Vec<Weight>) -> io::Result<()> {
+fn list_files(folder: &Path, inside: &str, paths: &mut Vec<String>) -> io::Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let path = format!("{inside}{}", entry.file_name().to_string_lossy());
         if entry.file_type()?.is_dir() {
             let inside = format!("{path}/");
             if inside != STATIC_PAGES {
-                visit(&entry.path(), &inside, cache, weights)?;
+                list_files(&entry.path(), &inside, paths)?;
             }
         } else if path != OFFLINE {
-            let bytes = fs::read(entry.path())?;
-            let brotli = brotli_size(&bytes, cache)?;
-            let gzip = if path == EMBED { Some(gzipped(&bytes)?) } else { None };
-            weights.push(Weight { path, raw: bytes.len() as u64, brotli, gzip });
+            paths.push(path);
         }
     }
     Ok(())
+}
+
+fn weigh_file(dist: &Path, path: String, cache: &Path) -> io::Result<Weight> {
+    let bytes = fs::read(dist.join(&path))?;
+    let brotli = brotli_size(&bytes, cache)?;
+    let gzip = if path == EMBED { Some(gzipped(&bytes)?) } else { None };
+    Ok(Weight { path, raw: bytes.len() as u64, brotli, gzip })
 }
 
 fn brotli_size(bytes: &[u8], cache: &Path) -> io::Result<u64> {
