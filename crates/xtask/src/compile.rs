@@ -53,7 +53,11 @@ impl Background {
     pub fn start(project: &Project, mut cargo: Command) -> Result<Background> {
         if let Some(nice) = on_path("nice") {
             let mut niced = Command::new(nice);
-            niced.arg(cargo.get_program()).args(cargo.get_args()).current_dir(&project.root);
+            niced
+                .args(["-n", "19"])
+                .arg(cargo.get_program())
+                .args(cargo.get_args())
+                .current_dir(&project.root);
             cargo = niced;
         }
         let process = cargo.stdout(Stdio::null()).stderr(Stdio::null()).spawn();
