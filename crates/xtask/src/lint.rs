@@ -29,6 +29,7 @@ pub fn clippy(project: &Project, is_full: bool) -> Result<()> {
     for targets in [&[][..], &["--test", "*", "--bench", "engine"]] {
         Build::Native.compile(project, targets)?;
     }
+    Build::Engine.compile(project, &["--lib"])?;
     Build::Wasm.compile(project, &[])?;
     if is_full {
         // The feature `split` changes only a few attributes, and its build cannot be linked without the splitter.

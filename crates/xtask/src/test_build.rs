@@ -18,8 +18,10 @@ use crate::{generator, install};
 /// A fixed set of packages and features.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Build {
-    /// The published packages, and the package that uses their public API.
+    /// The published packages above the engine, and the package that uses the public API.
     Native,
+    /// The engine's own tests. They take less than a second, so they are not worth optimizing a second copy of the engine.
+    Engine,
     /// The library for the browser, with its tests and the npm package's program.
     Wasm,
     /// The build tools. Together they have the same dependencies as `dist` alone.
@@ -51,7 +53,8 @@ impl Build {
 
     fn packages(self) -> &'static [&'static str] {
         match self {
-            Build::Native => &["quorarium", "quorarium-engine", "mdbook-quorarium", "public-api"],
+            Build::Native => &["quorarium", "mdbook-quorarium", "public-api"],
+            Build::Engine => &["quorarium-engine"],
             Build::Wasm => &["quorarium", "public-api"],
             Build::Tools => &["xtask", "dist", "bindings"],
         }

@@ -164,14 +164,21 @@ fn install_everything(_: &mut Run) -> Result<()> {
 fn native(Run { project, is_full, .. }: &mut Run) -> Result<()> {
     // The tests of the line protocol run nodes that are written in Python.
     install::tools(&[Tool::Python])?;
+    engine_tests(project)?;
     run(Build::Native.cargo(project, "test")?.envs(is_full.then_some(FULL_RUN)))
 }
 
 /// The unit tests, the architecture rules and the content.
 fn unit(Run { project, .. }: &mut Run) -> Result<()> {
+    engine_tests(project)?;
     run(Build::Native
         .cargo(project, "test")?
         .args(["--lib", "--bins", "--test", "tidy", "--test", "content"]))
+}
+
+/// The engine has no other tests. One in a doc comment would cost a further build of the engine.
+fn engine_tests(project: &Project) -> Result<()> {
+    run(Build::Engine.cargo(project, "test")?.arg("--lib"))
 }
 
 fn build_tools(Run { project, .. }: &mut Run) -> Result<()> {
