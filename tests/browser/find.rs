@@ -56,11 +56,13 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         page.keys(".").await?;
         page.sees(".stages .off", "becomes the leader").await?;
         fits(page, "find-stages").await?;
-        page.press_button("Open in lab").await?;
-        page.sees(".inv", "Leader Completeness violated").await?;
-        page.sees(".top .rule-off", "Rule off: refuse-log").await?;
-        page.press_button("Back to Find a bug").await?;
-        page.sees(".stages .off", "becomes the leader").await?;
+        for place in [".stages button", ".dock button"] {
+            page.press_labeled(place, "Open in lab").await?;
+            page.sees(".inv", "Leader Completeness violated").await?;
+            page.sees(".top .rule-off", "Rule off: refuse-log").await?;
+            page.press_button("Back to Find a bug").await?;
+            page.sees(".stages .off", "becomes the leader").await?;
+        }
 
         page.open("#/find/raft?rule=raft.lease-outlives-restart").await?;
         page.press_button("A client gets a stale result").await?;
