@@ -11,7 +11,7 @@ use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{self, Receiver};
 use std::time::Instant;
-use std::{fs, io, iter, thread};
+use std::{fs, io, iter, mem, thread};
 
 use anyhow::{Error, Result};
 
@@ -79,6 +79,7 @@ fn follow_edits(mut watcher: Watcher, page: &DevPage) {
     let (compiler, requests) = mpsc::channel();
     thread::scope(|scope| {
         scope.spawn(|| compile_on_request(page, requests));
+        let mut must_check_lists = false;
         loop {
             let (mut jobs, mut rust) = (BTreeSet::new(), BTreeSet::new());
             for path in watcher.wait() {
@@ -87,10 +88,10 @@ fn follow_edits(mut watcher: Watcher, page: &DevPage) {
                 rust.extend(work.rust);
             }
             let _ = compiler.send(rust);
-            if !jobs.is_empty() {
-                update(|| page.update(&jobs));
-            }
-            if jobs.iter().any(Job::may_change_lists) && page.has_stale_lists() {
+            must_check_lists |= jobs.iter().any(Job::may_change_lists);
+            // A file with an error drops out of the lists, so they are compared only once it has been corrected.
+            let is_updated = !jobs.is_empty() && update(|| page.update(&jobs));
+            if is_updated && mem::take(&mut must_check_lists) && page.has_stale_lists() {
                 println!(
                     "a title or a term changed, and the web app's lists of them are compiled in"
                 );
