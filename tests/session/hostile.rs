@@ -1,4 +1,4 @@
-//! Thousands of links, parameters, messages and scenarios, right and bent, through the parsers that the page calls:
+//! Thousands of links, parameters, messages and scenarios, valid and corrupted, go through the parsers that the page calls:
 //! none of them stumbles, and what is wrong is said in a sentence.
 
 use crate::full_run::repetitions;

@@ -89,7 +89,7 @@ fn follow_edits(mut watcher: Watcher, page: &DevPage) {
             }
             let _ = compiler.send(rust);
             must_check_lists |= jobs.iter().any(Job::may_change_lists);
-            // A file with an error drops out of the lists, so they are compared only once it has been corrected.
+            // A file with an error drops out of the lists, so the check waits until the error is fixed.
             let is_updated = !jobs.is_empty() && update(|| page.update(&jobs));
             if is_updated && mem::take(&mut must_check_lists) && page.has_stale_lists() {
                 println!(

@@ -176,7 +176,7 @@ fn unit(Run { project, .. }: &mut Run) -> Result<()> {
         .args(["--lib", "--bins", "--test", "tidy", "--test", "content"]))
 }
 
-/// The engine has no other tests. One in a doc comment would cost a further build of the engine.
+/// Runs the engine's unit tests. It has no doctests, which would need another build of the engine.
 fn engine_tests(project: &Project) -> Result<()> {
     run(Build::Engine.cargo(project, "test")?.arg("--lib"))
 }
