@@ -14,6 +14,8 @@ pub mod embed;
 #[doc(hidden)]
 pub mod hero;
 #[doc(hidden)]
+pub mod icons;
+#[doc(hidden)]
 pub mod keys;
 #[doc(hidden)]
 pub mod lab;

@@ -22,8 +22,7 @@ pub mod sharing;
 mod splits;
 pub mod state;
 pub mod story;
-#[cfg(any(target_arch = "wasm32", test))]
-mod suggestions;
+pub mod suggestions;
 pub mod transition;
 pub mod view_model;
 pub mod view_options;

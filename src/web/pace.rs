@@ -182,8 +182,7 @@ impl Default for Pace {
 }
 
 /// A time for the lab's clock. Finer digits would change too fast to read.
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) fn clock(Micros(micros): Micros) -> String {
+pub fn clock(Micros(micros): Micros) -> String {
     match micros {
         ..10_000_000 => format!("{}.{} ms", micros / 1_000, micros % 1_000 / 100),
         _ => format!("{}.{:03} s", micros / 1_000_000, micros % 1_000_000 / 1_000),

@@ -5,7 +5,7 @@ use super::state::LabState;
 use super::suggestions::{Kind, Suggestion, suggestions};
 use crate::language::{lookup, tr};
 use crate::web::action::Sheet;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon::icon;
 use yew::prelude::*;
 
 /// The row of buttons, or the reason why there are none.
@@ -15,7 +15,7 @@ pub fn acts(state: &LabState) -> Html {
     }
     let is_open = state.view_options.sheet == Some(Sheet::Partition);
     let button = |Suggestion { kind, label, action }| {
-        let (class, data) = look(kind);
+        let (class, data) = kind.look();
         // The key keeps the focus on a button while its neighbors come and go. A disabled button stays clickable, so that
         // it can give its reason on a touch screen.
         html! {
@@ -42,22 +42,4 @@ pub fn acts(state: &LabState) -> Html {
 /// True if the row can have several buttons of this kind.
 fn is_repeated(kind: Kind) -> bool {
     matches!(kind, Kind::Write | Kind::Request)
-}
-
-/// The CSS classes and the icon of a button.
-fn look(kind: Kind) -> (&'static str, &'static str) {
-    match kind {
-        Kind::Heal => ("btn pri", icon::LINK),
-        Kind::Deliver => ("btn", icon::DELIVER),
-        Kind::Messages => ("btn", icon::MENU),
-        Kind::Timeout => ("btn", icon::BOLT),
-        Kind::Retry => ("btn", icon::RESET),
-        Kind::Resume => ("btn", icon::PLAY),
-        Kind::Release => ("btn", icon::CROSS),
-        Kind::Request => ("btn", icon::CLIENT),
-        Kind::Write => ("btn steady", icon::PEN),
-        Kind::Restart => ("btn steady", icon::RESET),
-        Kind::Crash => ("btn steady", icon::POWER),
-        Kind::Partition => ("btn", icon::SCISSORS),
-    }
 }

@@ -12,6 +12,7 @@ use crate::services::recipe::Lock;
 use crate::session::partition::QuorumKind;
 use crate::session::scene::{MessageEnd, MessageScene, NodeScene, Scene};
 use crate::sim::client::Client;
+use crate::web::icons;
 
 /// The number of buttons above which the less important ones are left out.
 const MOST: usize = 4;
@@ -24,7 +25,7 @@ const PATIENCE: Micros = Micros::from_millis(100);
 
 /// What a suggestion does, which determines its icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
+pub enum Kind {
     Heal,
     Deliver,
     Messages,
@@ -39,9 +40,29 @@ pub(super) enum Kind {
     Partition,
 }
 
+impl Kind {
+    /// The CSS classes and the icon of a button.
+    pub fn look(self) -> (&'static str, &'static str) {
+        match self {
+            Kind::Heal => ("btn pri", icons::LINK),
+            Kind::Deliver => ("btn", icons::DELIVER),
+            Kind::Messages => ("btn", icons::MENU),
+            Kind::Timeout => ("btn", icons::BOLT),
+            Kind::Retry => ("btn", icons::RESET),
+            Kind::Resume => ("btn", icons::PLAY),
+            Kind::Release => ("btn", icons::CROSS),
+            Kind::Request => ("btn", icons::CLIENT),
+            Kind::Write => ("btn steady", icons::PEN),
+            Kind::Restart => ("btn steady", icons::RESET),
+            Kind::Crash => ("btn steady", icons::POWER),
+            Kind::Partition => ("btn", icons::SCISSORS),
+        }
+    }
+}
+
 /// A button in the row of suggested actions.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Suggestion {
+pub struct Suggestion {
     pub kind: Kind,
     pub label: String,
     /// The button's `data-do` text, or the reason why the button is disabled.
@@ -56,7 +77,7 @@ impl Suggestion {
 
 /// The suggestions, from left to right. The row is aligned to the right, so buttons that come and go are on the left, and
 /// Restart takes the place of the Crash button that it undoes.
-pub(super) fn suggestions(state: &LabState) -> Vec<Suggestion> {
+pub fn suggestions(state: &LabState) -> Vec<Suggestion> {
     let scene = &*state.run.shown.scene;
     let is_cut = !scene.cuts.is_empty();
     let heal = is_cut.then(|| Suggestion::new(Kind::Heal, tr!("Heal all"), "do heal"));
@@ -272,7 +293,7 @@ fn crash(scene: &Scene) -> Option<Suggestion> {
 
 /// The proposer and the value with which the proposal form starts. Each differs from the latest proposal's, because
 /// competing proposals are what makes Paxos interesting.
-pub(super) fn next_proposal(state: &LabState) -> (usize, String) {
+pub fn next_proposal(state: &LabState) -> (usize, String) {
     let scene = &*state.run.shown.scene;
     let age = |place: &usize| {
         let node = &scene.nodes[*place];
