@@ -51,7 +51,7 @@ pub(crate) fn of_document(own: &str) -> String {
         between(TOKENS, "/* focus", "@media (prefers-reduced-motion"),
         between(SHARED, "*{", "svg text{"),
         between(style_sheets!("header.css"), ".brand{", ".site nav{"),
-        between(style_sheets!("learn.css"), "/* What has not been", "@media"),
+        style_sheets!("lesson-pictures.css"),
         style_sheets!("speed-pictures.css"),
         own,
     ];

@@ -48,7 +48,8 @@ use lesson::LabLesson;
 use std::rc::Rc;
 use yew::prelude::*;
 
-pub const STYLE: &str = style_sheets!("learn.css", "course.css", "paths.css");
+pub const STYLE: &str =
+    style_sheets!("learn.css", "lesson-pictures.css", "course.css", "paths.css");
 
 /// The CSS class of a list of lessons.
 const LIST: &str = "course-page";
