@@ -34,8 +34,7 @@ mod png {
 
 use clap::{CommandFactory, Parser, Subcommand};
 use input::Limits;
-use quorarium::reference;
-use quorarium::web::hero;
+use quorarium::{hero, reference};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use strict::Strict;

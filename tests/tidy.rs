@@ -30,9 +30,9 @@ const LAYERS: Layers = &[
     &["session"],
     &["render"],
     &["compare", "exercise", "experiment", "find", "practice"],
-    &["lesson", "link", "handout", "assist"],
+    &["lesson", "link", "handout", "assist", "hero.rs"],
     &["reference.rs", "static_pages"],
-    &["web", "cli", "api", "npm", "deprecated", "main.rs", "lib.rs"],
+    &["web", "cli", "api", "deprecated", "main.rs", "lib.rs"],
 ];
 
 /// Inside `src/web`, a module may import only lower layers, so there can be no cycle.
@@ -186,7 +186,7 @@ fn the_simulation_touches_nothing_that_differs_between_machines() {
                 let found = found
                     || (banned.contains(' ') || banned.contains("::")) && line.contains(banned);
                 if found && !may_float(&source, banned) {
-                    wrong.push(format!("src/{}: {banned}: {}", source.path, line.trim()));
+                    wrong.push(format!("{}: {banned}: {}", source.path, line.trim()));
                 }
             }
         }
@@ -219,7 +219,7 @@ fn a_protocol_is_named_by_its_folder_and_one_line() {
                 source
                     .code()
                     .filter(names_it)
-                    .map(|line| format!("src/{}: {}", source.path, line.trim())),
+                    .map(|line| format!("{}: {}", source.path, line.trim())),
             );
         }
     }
@@ -232,23 +232,23 @@ fn every_file_says_what_belongs_in_it_and_keeps_to_one_subject() {
     for source in sources() {
         if !source.text.starts_with("//! ") {
             wrong.push(format!(
-                "src/{} does not open with a sentence on what belongs there",
+                "{} does not open with a sentence on what belongs there",
                 source.path
             ));
         }
         for (name, lines) in source.blocks("fn ") {
             if lines > FUNCTION_LINES_MAX {
-                wrong.push(format!("src/{}: {name} has {lines} lines", source.path));
+                wrong.push(format!("{}: {name} has {lines} lines", source.path));
             }
         }
         for (name, fields) in source.blocks("struct ") {
             if fields > FIELDS_MAX {
-                wrong.push(format!("src/{}: {name} has {fields} fields", source.path));
+                wrong.push(format!("{}: {name} has {fields} fields", source.path));
             }
         }
         for banned in ["todo!(", "unimplemented!(", "[allow(", " allow(", "dbg!("] {
             if source.code().any(|line| line.contains(banned) && !line.contains(UNUSED_NATIVELY)) {
-                wrong.push(format!("src/{} has {banned}", source.path));
+                wrong.push(format!("{} has {banned}", source.path));
             }
         }
     }

@@ -137,12 +137,12 @@ jobs:
           QUORARIUM_URL: ${{ needs.prepare.outputs.url }}
       # The token expires after 30 minutes, so the crates are compiled before it is requested.
       - name: Check that the packaged crates compile
-        run: cargo package --allow-dirty -p quorarium-engine -p quorarium -p mdbook-quorarium
+        run: cargo package --allow-dirty -p quorarium-engine -p quorarium-core -p quorarium -p mdbook-quorarium
       - id: auth
         uses: rust-lang/crates-io-auth-action@v1
       - name: Publish the crates
         run: |
-          for crate in quorarium-engine quorarium mdbook-quorarium; do
+          for crate in quorarium-engine quorarium-core quorarium mdbook-quorarium; do
             id=$(cargo pkgid -p "$crate")
             version=${id##*[#@]}
             if cargo info --registry crates-io "$crate@$version" > /dev/null; then

@@ -1,5 +1,5 @@
 //! Writes down the course and the languages in `OUT_DIR`, so that the page knows them without fetching a list. For the command
-//! line, it adds the experiments and the built page.
+//! line, it adds the experiments.
 //!
 //! The files in `lists/` are the only ones that the page compiles in from the content. The development server compares them to
 //! decide whether an edit needs a Rust build.
@@ -21,8 +21,9 @@ const HARNESS: &str = "src/custom/quickjs";
 const EXERCISE_LESSONS: &[&str] = &["fix-raft", "write-raft", "own-protocol"];
 
 fn main() {
-    println!("cargo::rerun-if-changed={LESSONS}");
-    let text = fs::read_to_string(Path::new(LESSONS).join("course.toml")).unwrap_or_default();
+    println!("cargo::rustc-env=QUORARIUM_FILES={}", root().display());
+    let folder = watched(LESSONS);
+    let text = fs::read_to_string(folder.join("course.toml")).unwrap_or_default();
     let course: toml::Table = text.parse().unwrap_or_default();
     let empty = Vec::new();
     let parts = course.get("part").and_then(toml::Value::as_array).unwrap_or(&empty);
@@ -30,7 +31,7 @@ fn main() {
     let (mut terms, mut files) = (Vec::new(), Vec::<(String, String)>::new());
     for part in parts {
         let text = |name: &str| part.get(name).and_then(toml::Value::as_str).unwrap_or_default();
-        let lessons = lessons(&Path::new(LESSONS).join(text("folder")));
+        let lessons = lessons(&folder.join(text("folder")));
         if lessons.is_empty() {
             continue;
         }
@@ -76,10 +77,6 @@ fn main() {
     );
     write("lists/course.rs", &made);
     write("course_files.rs", &format!("&{files:?}"));
-    write(
-        "page.rs",
-        &page().map_or("None".to_string(), |zip| format!("Some(include_bytes!({zip:?}))")),
-    );
     let experiments = experiments();
     let titles = experiments.iter().map(|(name, text)| {
         (name, text.lines().find_map(|line| line.strip_prefix("title ")).unwrap_or(name))
@@ -89,6 +86,23 @@ fn main() {
     write_exercises();
     write("harness.js", &harness());
     write("lists/languages.rs", &format!("&{:?}", languages()));
+}
+
+/// The folder that holds `content/`, `lessons/` and `static/`.
+///
+/// This crate has symbolic links to them, which `cargo package` replaces with copies. A checkout uses the originals, because Git
+/// on Windows checks out a link as a text file.
+fn root() -> PathBuf {
+    let own = env::current_dir().expect("a build script runs in the folder of its package");
+    let is_packaged = fs::symlink_metadata(LESSONS).is_ok_and(|it| it.is_dir());
+    own.ancestors().nth(if is_packaged { 0 } else { 2 }).unwrap_or(&own).to_owned()
+}
+
+/// The path of a folder of content. Cargo runs this script again when the folder changes.
+fn watched(folder: &str) -> PathBuf {
+    let path = root().join(folder);
+    println!("cargo::rerun-if-changed={}", path.display());
+    path
 }
 
 fn slices(lists: impl Iterator<Item = Vec<usize>>) -> String {
@@ -122,34 +136,22 @@ fn write(name: &str, text: &str) {
 
 /// The tag and the name of each language that has a table, after English.
 fn languages() -> Vec<(String, String)> {
-    println!("cargo::rerun-if-changed={LANGUAGES}");
     let language = |path: PathBuf| {
         let table: toml::Table = fs::read_to_string(&path).ok()?.parse().ok()?;
         let name = table.get("name")?.as_str().filter(|name| !name.is_empty())?;
         Some((path.file_stem()?.to_str()?.to_string(), name.to_string()))
     };
-    let files = fs::read_dir(LANGUAGES).into_iter().flatten().flatten();
+    let files = fs::read_dir(watched(LANGUAGES)).into_iter().flatten().flatten();
     let mut all: Vec<_> = files.filter_map(|entry| language(entry.path())).collect();
     all.sort();
     all.insert(0, ("en".to_string(), "English".to_string()));
     all
 }
 
-/// The built page that `quorarium serve` gets compiled in. A release names it in the environment, and a packaged crate brings
-/// it along. In a checkout, page.zip.br may be older than the sources, so it is not used.
-fn page() -> Option<PathBuf> {
-    println!("cargo::rerun-if-env-changed=QUORARIUM_PAGE");
-    let packaged = || {
-        (!Path::new("crates/xtask").exists())
-            .then(|| Path::new("page.zip.br").canonicalize().ok())?
-    };
-    env::var_os("QUORARIUM_PAGE").map(PathBuf::from).or_else(packaged)
-}
-
 /// Writes the list of the exercises, and for the command line their files and their tests.
 fn write_exercises() {
-    println!("cargo::rerun-if-changed={EXERCISES}");
-    let mut files = texts(Path::new(EXERCISES), &[""]);
+    let folder = watched(EXERCISES);
+    let mut files = texts(&folder, &[""]);
     files.retain(|(name, _)| name.ends_with(".md") || name.ends_with(".js"));
     let entry = |id: &&str| {
         let (_, text) = files.iter().find(|(name, _)| *name == format!("{id}.md"))?;
@@ -161,7 +163,7 @@ fn write_exercises() {
     let entries: String = EXERCISE_LESSONS.iter().filter_map(entry).collect();
     write("lists/exercise_lessons.rs", &format!("&[{entries}]"));
     write("exercise_files.rs", &format!("&{files:?}"));
-    let tests = texts(&Path::new(EXERCISES).join("tests"), &["", "rules/", "stories/"]);
+    let tests = texts(&folder.join("tests"), &["", "rules/", "stories/"]);
     write("exercise_tests.rs", &format!("&{tests:?}"));
 }
 
@@ -199,12 +201,12 @@ fn texts(root: &Path, folders: &[&str]) -> Vec<(String, String)> {
 
 /// The name and the text of each experiment, in the order of their files.
 fn experiments() -> Vec<(String, String)> {
-    println!("cargo::rerun-if-changed={EXPERIMENTS}");
+    let folder = watched(EXPERIMENTS);
     let experiment = |path: PathBuf| {
         let (_, name) = path.file_name()?.to_str()?.strip_suffix(".scenario")?.split_once('-')?;
         Some((name.to_string(), fs::read_to_string(&path).ok()?))
     };
-    let folders = [PathBuf::from(EXPERIMENTS), Path::new(EXPERIMENTS).join("more")];
+    let folders = [folder.join("more"), folder];
     let files = folders.into_iter().flat_map(fs::read_dir).flatten();
     let mut paths: Vec<PathBuf> = files.flatten().map(|entry| entry.path()).collect();
     paths.sort();

@@ -1,41 +1,14 @@
-//! The start page's cluster: its initial state, and a static picture to show until the program has loaded.
+//! The start page's cluster: its requests and its caption. [`crate::hero`] has its initial state and its static picture.
 
-use super::lab::state::{LabState, SEED};
-use crate::catalog::find_protocol;
-use crate::protocol::command::Operation;
-use crate::protocol::time::Micros;
-use crate::protocols::ProtocolEntry;
-use crate::render::layout::Beside;
-use crate::render::stage::{Seen, StageParams};
-use crate::render::{Frame, Shape, svg};
-use crate::session::scene::Scene;
+use super::lab::state::LabState;
+use crate::hero;
 use crate::sim::event::EventKind;
 
-/// The protocol that the start page runs.
-pub const HERO: &str = "raft";
-
-/// How many writes the cluster runs before it is shown, and the maximum number of steps to spend on them.
-const WRITES: u64 = 6;
-const STEPS_MAX: u64 = 600;
-
-/// The simulated time between the client's requests.
-const ASK_EVERY: Micros = Micros::from_millis(120);
+pub use crate::hero::{HERO, first_picture};
 
 /// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<LabState, String> {
-    let protocol = find_protocol(HERO).and_then(ProtocolEntry::protocol);
-    let protocol = protocol.ok_or_else(|| format!("Unknown protocol {HERO}."))?;
-    let mut state = LabState::fresh(protocol, SEED, &[])?;
-    let is_begun = |scene: &Scene| {
-        scene.requests > WRITES
-            && scene.count.as_ref().is_some_and(|count| count.counted().len() == 1)
-    };
-    while !is_begun(&state.run.session().scene())
-        && state.run.session().last_step() < STEPS_MAX
-        && state.run.take_step()
-    {
-        ask(&mut state);
-    }
+    let mut state = LabState::new(hero::open()?);
     state.playback.cut_to(&mut state.run);
     Ok(state)
 }
@@ -44,20 +17,9 @@ pub fn open() -> Result<LabState, String> {
 pub fn send_request(state: &mut LabState) {
     let session = state.run.session();
     let is_at_the_end = session.position() == session.last_step();
-    if state.playback.is_playing && is_at_the_end && ask(state) {
+    if state.playback.is_playing && is_at_the_end && hero::request_if_due(state.run.session_mut()) {
         state.run.refresh(true);
     }
-}
-
-/// Sends the next request if it is due. Returns true if a request was sent.
-fn ask(state: &mut LabState) -> bool {
-    let scene = state.run.session().scene();
-    let asked = scene.requests;
-    let is_due = scene.now.0 / ASK_EVERY.0 > asked;
-    let (key, value) = ("x".to_string(), (asked % 9 + 1).to_string());
-    scene.leader().is_some()
-        && is_due
-        && state.run.session_mut().request(Operation::Put { key, value }).is_ok()
 }
 
 /// True once the reader has intervened in the run.
@@ -69,7 +31,7 @@ pub fn is_disturbed(state: &LabState) -> bool {
 
 /// The caption below the button. It invites the reader to crash the leader, and then follows the election.
 #[cfg(any(test, target_arch = "wasm32"))]
-pub(super) fn narration(scene: &Scene, is_disturbed: bool) -> String {
+pub(super) fn narration(scene: &crate::session::scene::Scene, is_disturbed: bool) -> String {
     use crate::language::tr;
     use crate::protocol::inspect::Glyph;
 
@@ -124,50 +86,12 @@ pub(super) fn narration(scene: &Scene, is_disturbed: bool) -> String {
     }
 }
 
-/// The stage's size in the most common windows, each with the class in home.css that shows the picture of that size.
-const FRAMES: [(&str, Frame); 3] = [
-    ("wide", Frame { width: 744, height: 470 }),
-    ("small", Frame { width: 640, height: 470 }),
-    ("narrow", Frame { width: 358, height: 300 }),
-];
-
-/// Renders the initial cluster for index.html. Messages are omitted, because they cannot move until the program loads.
-pub fn first_picture() -> Result<String, String> {
-    let state = open()?;
-    let (scene, clock) = state.on_stage();
-    let scene = Scene { messages: Vec::new(), ..Scene::clone(scene) };
-    let pictures = FRAMES.map(|(class, frame)| {
-        let params = StageParams { frame, clock, selected: None, beside: Beside::Writes };
-        let shapes = state
-            .run
-            .stage()
-            .picture(&scene, Seen::default(), params)
-            .into_iter()
-            .filter_map(Shape::inert);
-        let picture = svg::document(&shapes.collect::<Vec<_>>(), frame, "");
-        format!("<div class=\"stage {class}\">{picture}</div>")
-    });
-    let leader = leader(&state).ok_or("The start page's cluster has no leader.")?;
-    let data = format!("data-leader=\"{leader}\" data-fingerprint=\"{}\"", fingerprint(&state));
-    // The picture is hidden from screen readers, because the text next to it says the same thing.
-    Ok(format!(
-        "<div class=\"first-picture\" {data} aria-hidden=\"true\">{}</div>",
-        pictures.concat()
-    ))
-}
-
 /// The statement for a click on "Crash" in the first picture, or `None` if that picture showed a different state.
 #[cfg(target_arch = "wasm32")]
 pub(super) fn early_crash(state: &LabState, pictured: &str) -> Option<String> {
-    leader(state).filter(|_| pictured == fingerprint(state)).map(|name| format!("crash {name}"))
-}
-
-fn leader(state: &LabState) -> Option<&str> {
-    Some(&state.run.node(state.run.shown.scene.leader()?)?.name)
-}
-
-fn fingerprint(state: &LabState) -> String {
-    format!("{:016x}", state.run.shown.fingerprint)
+    let session = state.run.session();
+    let leader = hero::leader(session).filter(|_| pictured == hero::fingerprint(session));
+    leader.map(|name| format!("crash {name}"))
 }
 
 #[cfg(test)]

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The source folders of the engine and of the main crate. Their module paths do not overlap.
-const FOLDERS: [&str; 2] = ["crates/engine/src", "src"];
+/// The source folders of the engine, the core and the main crate. Their module paths do not overlap.
+const FOLDERS: [&str; 3] = ["crates/engine/src", "crates/core/src", "src"];
 
 pub struct Source {
     /// The path below the package's `src`, with `/` as the separator.

@@ -4,9 +4,9 @@ import globals from "globals";
 
 export default [
   js.configs.recommended,
-  { files: ["crates/**/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
+  { files: ["crates/xtask/**/*.js"], languageOptions: { sourceType: "script", globals: globals.browser } },
   { files: ["codemirror/**/*.js", "quickjs/**/*.js", "src/web/**/*.js"], languageOptions: { globals: globals.browser } },
-  { files: ["src/custom/quickjs/*.js"], languageOptions: { sourceType: "script" } },
+  { files: ["crates/core/src/custom/quickjs/*.js"], languageOptions: { sourceType: "script" } },
   // A node's code is a script without any browser globals. The simulator reads its declarations and calls its handlers.
   {
     files: ["content/exercises/**/*.js", "tests/data/custom/**/*.js"],

@@ -1,7 +1,7 @@
 //! The API for programs outside the page: plain functions that check their arguments and return values that JavaScript can
 //! hold.
 //!
-//! The npm package (`src/npm/`) wraps these functions in classes, and documents them for JavaScript.
+//! The npm package (`crates/npm/`) wraps these functions in classes, and documents them for JavaScript.
 
 pub mod lists;
 

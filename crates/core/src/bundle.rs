@@ -40,7 +40,7 @@ pub(crate) fn is_built(name: &str) -> bool {
 
 /// Runs a bundle unless it has run before, and returns the value of its global variable. Returns `None` if the page was built
 /// without the bundle or the download fails.
-pub(crate) async fn load(name: &str, variable: &str) -> Option<JsValue> {
+pub async fn load(name: &str, variable: &str) -> Option<JsValue> {
     let value = || field(&js_sys::global(), variable);
     if value().is_none() {
         match source(name)? {

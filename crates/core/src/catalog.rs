@@ -1,6 +1,7 @@
 //! Everything that has a lab, by name: the protocols, and the services on top of them.
 
-pub(crate) mod custom;
+#[doc(hidden)]
+pub mod custom;
 
 pub use custom::is_custom;
 

@@ -24,7 +24,7 @@ use crate::services::zookeeper::zkcli::ZkCli;
 use crate::sim::world::World;
 pub(crate) use call::{Call, not_simulated};
 pub(crate) use read::seconds;
-pub(crate) use split::{quoted, quoted_for_zkcli, without_prompt};
+pub use split::{quoted, quoted_for_zkcli, without_prompt};
 use std::any::Any;
 
 /// The number of transcript entries that are printed, which keeps the cost of a frame constant in a long run.
@@ -32,7 +32,7 @@ const SCROLLBACK: usize = 100;
 
 /// A line of the console.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Line {
+pub struct Line {
     pub kind: LineKind,
     pub text: String,
     /// A detail that the real tool does not print, such as the server that received a command.
@@ -40,7 +40,7 @@ pub(crate) struct Line {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) enum LineKind {
+pub enum LineKind {
     Command,
     Output,
     Event,
@@ -57,7 +57,7 @@ impl LineKind {
 
 /// What a typed line asks for.
 #[derive(Debug, Default)]
-pub(crate) struct Plan {
+pub struct Plan {
     /// The statement to perform, which is empty if the line only describes the current state.
     pub statement: String,
     /// The client that sends a request, if the statement is one.
@@ -78,7 +78,7 @@ impl Plan {
 
 /// Why a line is invalid, and the valid forms that are nearest to it.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub(crate) struct Rejection {
+pub struct Rejection {
     pub message: String,
     pub forms: Vec<String>,
 }
@@ -137,8 +137,8 @@ pub(crate) trait Tool {
 
 /// One client's command line at the current step.
 #[derive(Clone, Copy)]
-pub(crate) struct Terminal<'w> {
-    pub(crate) world: &'w World,
+pub struct Terminal<'w> {
+    pub world: &'w World,
     pub node: NodeId,
     pub(crate) client: ClientId,
     tool: &'static dyn Tool,
@@ -291,7 +291,7 @@ impl<'w> Terminal<'w> {
     }
 
     /// True if the client's most recent recipe command started or used a recipe.
-    pub(crate) fn runs_recipe(&self) -> bool {
+    pub fn runs_recipe(&self) -> bool {
         let mut commands = self.operations().into_iter().map(ToString::to_string);
         commands.find(|it| it.starts_with(RECIPE)).is_some_and(|it| it != "recipe release")
     }

@@ -10,7 +10,6 @@ pub mod render;
 pub mod root;
 pub mod scenario;
 pub mod session;
-pub mod web;
 
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;

@@ -37,8 +37,8 @@ use std::ops::RangeInclusive;
 pub const EXPERIMENTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/experiments.rs"));
 
 /// The name and the title of each built-in experiment.
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) const TITLES: &[(&str, &str)] =
+#[doc(hidden)]
+pub const TITLES: &[(&str, &str)] =
     include!(concat!(env!("OUT_DIR"), "/lists/experiment_titles.rs"));
 
 /// A parsed experiment, whose setup is valid for every value.

@@ -6,8 +6,8 @@
 //! rules are on, and an adversary prevents progress instead.
 
 pub mod counterexample;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod reach;
+#[doc(hidden)]
+pub mod reach;
 mod rules;
 pub mod search;
 pub mod still;
@@ -43,8 +43,8 @@ pub fn is_known(name: &str) -> bool {
 }
 
 /// Every safety rule with the name of a protocol that has it. Unlike [`Case::all`], it needs no protocol's code.
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) fn listed_rules() -> impl Iterator<Item = (&'static str, &'static Row)> {
+#[doc(hidden)]
+pub fn listed_rules() -> impl Iterator<Item = (&'static str, &'static Row)> {
     RULES.iter().map(|row| match row.rule.split('.').next().unwrap_or_default() {
         "kubernetes" => ("etcd", row),
         "recipe" => ("zookeeper", row),

@@ -8,7 +8,7 @@
 mod built;
 #[cfg(not(target_arch = "wasm32"))]
 mod comparison;
-pub(crate) mod glossary;
+pub mod glossary;
 #[cfg(not(target_arch = "wasm32"))]
 mod steps;
 #[cfg(not(target_arch = "wasm32"))]
@@ -38,7 +38,7 @@ pub struct Handout {
 }
 
 const COMPARISON: &str = "comparison";
-pub(crate) const GLOSSARY: &str = "glossary";
+pub const GLOSSARY: &str = "glossary";
 
 const ON_ONE_PAGE: &str = msg!("State, messages, rules and guarantees on one page.");
 
@@ -119,7 +119,7 @@ impl Handout {
     }
 
     /// The links to all reference pages, as HTML.
-    pub(crate) fn tabs(&self) -> String {
+    pub fn tabs(&self) -> String {
         let tab = |other: &Handout| {
             let current = if other.name == self.name { " aria-current=\"page\"" } else { "" };
             format!("<a href=\"{}\"{current}>{}</a>", other.address(), escaped(lookup(other.label)))
@@ -130,10 +130,10 @@ impl Handout {
 }
 
 /// The heading under which the reference pages are listed.
-pub(crate) const REFERENCE: &str = msg!("Reference");
+pub const REFERENCE: &str = msg!("Reference");
 
 /// The start of every page's HTML.
-pub(crate) const OPENING: &str = "<article class=\"handout ";
+pub const OPENING: &str = "<article class=\"handout ";
 
 /// A page's HTML. `introduction` and `body` are HTML too.
 fn article(class: &str, title: &str, introduction: &str, body: &str) -> String {

@@ -13,7 +13,8 @@ mod renamed;
 pub(crate) mod table;
 
 pub use crate::deprecated::language::*;
-pub(crate) use quorarium_engine::translation::{in_english, is_translating, lookup, msg, tr};
+#[doc(hidden)]
+pub use quorarium_engine::translation::{in_english, is_translating, lookup, msg, tr};
 
 use quorarium_engine::translation::{FIND, Find};
 use std::cell::Cell;
@@ -34,7 +35,8 @@ thread_local! {
     /// The rows of the installed language, sorted by their English text.
     static ROWS: Cell<&'static [(&'static str, &'static str)]> = const { Cell::new(&[]) };
     /// Searches those rows, whether or not the current page is translated.
-    pub(crate) static INSTALLED: Cell<Find> = const { Cell::new(|_| None) };
+    #[doc(hidden)]
+    pub static INSTALLED: Cell<Find> = const { Cell::new(|_| None) };
 }
 
 /// True for a tag such as `de` or `pt-BR`.
@@ -71,6 +73,7 @@ pub fn translate_if_covered(subjects: &[&str]) -> bool {
 
 /// Turns the installed language off until the next call of [`translate_if_covered`].
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn stop_translating() {
+#[doc(hidden)]
+pub fn stop_translating() {
     FIND.set(None);
 }

@@ -123,7 +123,8 @@ impl Part {
 
     /// True if its picture shows the latency breakdown at some point.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn shows_latency(&self) -> bool {
+    #[doc(hidden)]
+    pub fn shows_latency(&self) -> bool {
         self.blocks.iter().any(|block| matches!(block, Block::Picture(it) if it.shows_latency()))
     }
 
@@ -325,7 +326,8 @@ impl Lesson {
     }
 
     /// Decodes only the current format. Write a node needs no other, because the earlier formats cannot hold an exercise.
-    pub(crate) fn from_current_format(bytes: &[u8]) -> Result<Lesson, DecodeError> {
+    #[doc(hidden)]
+    pub fn from_current_format(bytes: &[u8]) -> Result<Lesson, DecodeError> {
         match bytes.strip_prefix(MARK) {
             Some([COMPILED, data @ ..]) => Lesson::decode::<Lesson>(data),
             Some([other, ..]) => Err(DecodeError::OtherVersion(*other)),

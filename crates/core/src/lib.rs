@@ -1,24 +1,20 @@
-//! # Quorarium
+//! Everything in Quorarium between the simulator and its front ends: the scenario language, sessions, pictures and lessons.
 //!
-//! Real consensus protocols on a simulated network, with an explanation of every step.
-//!
-//! To run a scenario, start with [`session::runner`]. To step through a run, use [`session::Session`]. [`scenario`] defines the
-//! language that both accept, [`render`] draws the result, and [`protocol`] is what a new protocol implements.
-//!
-//! `docs/architecture.md` in the repository describes the layout and the design.
+//! Use it through the crate `quorarium`, which re-exports every module. An item that is `#[doc(hidden)]` is public only because
+//! the web app or the command line needs it, and may change in any release.
 #![forbid(unsafe_code)]
 
 #[warn(missing_docs)]
 pub mod api;
-#[cfg(any(target_arch = "wasm32", test))]
-mod assist;
+#[doc(hidden)]
+pub mod assist;
 #[cfg(target_arch = "wasm32")]
-mod bundle;
+#[doc(hidden)]
+pub mod bundle;
 pub mod catalog;
 pub mod compare;
-// Only the page has a console.
-#[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
-mod console;
+#[doc(hidden)]
+pub mod console;
 #[doc(hidden)]
 pub mod custom;
 mod deprecated;
@@ -28,10 +24,13 @@ pub mod experiment;
 pub mod find;
 #[doc(hidden)]
 pub mod handout;
+#[doc(hidden)]
+pub mod hero;
 pub mod language;
 pub mod lesson;
 pub mod link;
-mod live;
+#[doc(hidden)]
+pub mod live;
 #[doc(hidden)]
 pub mod practice;
 pub mod presets;
@@ -46,7 +45,6 @@ pub mod session;
 #[doc(hidden)]
 pub mod static_pages;
 pub mod text;
-pub mod web;
 
 pub use crate::deprecated::root::*;
 pub use quorarium_engine::{fleet, machine, protocol, protocols, sim};

@@ -12,7 +12,8 @@ mod view;
 pub use kind::Kind;
 pub use query::{Parameter, Query};
 pub use view::View;
-pub(crate) use view::names;
+#[doc(hidden)]
+pub use view::names;
 
 use crate::language::tr;
 use route::Route;
@@ -64,7 +65,8 @@ pub enum Source {
 
 /// The parameters with which a lab's address asks "Can this happen?". They are not part of the [`Link`] to the run.
 #[cfg(target_arch = "wasm32")]
-pub(crate) const QUESTION_PARAMETERS: [&str; 3] = ["ask", "bounds", "start"];
+#[doc(hidden)]
+pub const QUESTION_PARAMETERS: [&str; 3] = ["ask", "bounds", "start"];
 
 impl Link {
     /// The link to a text, made without a browser.
@@ -183,7 +185,8 @@ impl Link {
 
     /// The address of this link at a path, or `None` if the URL that begins with `page` would be too long. The way back to
     /// another page is left out if only that makes it too long.
-    pub(crate) fn address(mut self, page: &str, path: &str) -> Option<String> {
+    #[doc(hidden)]
+    pub fn address(mut self, page: &str, path: &str) -> Option<String> {
         let address = self.query().address(path);
         match page.len() + address.len() <= LINK_MAX {
             true => Some(address),

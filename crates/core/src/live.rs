@@ -2,26 +2,32 @@
 //! Rust build. Without the feature `live`, everything here returns the compiled text.
 
 /// The text of these files of `static/`, joined. Pass it through [`current_styles`] when it is used.
+///
+/// The calling crate's build script sets `QUORARIUM_FILES` to the folder that holds `static/`.
 #[cfg(not(feature = "live"))]
+#[doc(hidden)]
+#[macro_export]
 macro_rules! style_sheets {
     ($($name:literal),+) => {
-        concat!($(include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/static/", $name))),+)
+        concat!($(include_str!(concat!(env!("QUORARIUM_FILES"), "/static/", $name))),+)
     };
 }
 
 /// The same, with comments that mark where each file begins and ends.
 #[cfg(feature = "live")]
+#[doc(hidden)]
+#[macro_export]
 macro_rules! style_sheets {
     ($($name:literal),+) => {
         concat!($(
             "/*file static/", $name, "*/",
-            include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/static/", $name)),
+            include_str!(concat!(env!("QUORARIUM_FILES"), "/static/", $name)),
             "/*end of file*/"
         ),+)
     };
 }
 
-pub(crate) use style_sheets;
+pub use style_sheets;
 
 /// The current text of a compiled-in file. `path` returns its path in the repository.
 pub(crate) fn current_text(compiled: &'static str, path: impl FnOnce() -> String) -> &'static str {
@@ -33,7 +39,7 @@ pub(crate) fn current_text(compiled: &'static str, path: impl FnOnce() -> String
 }
 
 /// The current text of what `style_sheets!` returned.
-pub(crate) fn current_styles(compiled: &str) -> &str {
+pub fn current_styles(compiled: &str) -> &str {
     if cfg!(feature = "live") { with_files_replaced(compiled, read).leak() } else { compiled }
 }
 

@@ -3,7 +3,7 @@
 //! A [`Family`] turns a seed into a [`problem::Problem`]. A generator only invents the state that the question shows. It
 //! gets each answer by running the real nodes or a checker, and the scenario that it ran becomes the answer's "Show me".
 
-pub(crate) mod drawing;
+pub mod drawing;
 mod general;
 mod paxos;
 mod play;
@@ -11,8 +11,7 @@ pub mod problem;
 mod raft;
 mod random;
 pub mod still;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod topics;
+pub mod topics;
 mod wording;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod worksheet;

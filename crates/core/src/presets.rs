@@ -24,7 +24,7 @@ macro_rules! presets {
         pub static PRESETS: &[Preset] = &[$($(Preset {
             protocol: $protocol,
             name: $name,
-            text: include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/content/scenarios/", $protocol, "/", $name, ".scenario")),
+            text: include_str!(concat!(env!("QUORARIUM_FILES"), "/content/scenarios/", $protocol, "/", $name, ".scenario")),
         },)*)*];
     };
 }
@@ -87,7 +87,8 @@ impl Preset {
     }
 
     /// The text, with any edits that the development server has seen.
-    pub(crate) fn current_text(&self) -> &'static str {
+    #[doc(hidden)]
+    pub fn current_text(&self) -> &'static str {
         let Preset { protocol, name, text } = self;
         current_text(text, || format!("content/scenarios/{protocol}/{name}.scenario"))
     }

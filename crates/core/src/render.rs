@@ -12,7 +12,8 @@ pub mod emphasis;
 pub mod etcd;
 mod flatten;
 pub mod fleet;
-pub(crate) mod flow;
+#[doc(hidden)]
+pub mod flow;
 mod footer;
 mod gauges;
 pub mod layout;
@@ -20,7 +21,8 @@ pub mod members;
 pub mod mermaid;
 pub mod message;
 pub mod node;
-pub(crate) mod partition;
+#[doc(hidden)]
+pub mod partition;
 pub(crate) mod pen;
 pub mod quorum;
 pub mod recipes;

@@ -78,7 +78,8 @@ pub mod section;
 pub(crate) mod spelling;
 pub mod statement;
 pub(crate) mod token;
-pub(crate) mod unquoted;
+#[doc(hidden)]
+pub mod unquoted;
 mod values;
 pub(crate) mod vocabulary;
 pub mod word;

@@ -2,7 +2,8 @@
 
 pub mod advance;
 pub mod bookmark;
-pub(crate) mod branch_name;
+#[doc(hidden)]
+pub mod branch_name;
 mod budget;
 pub mod causal_past;
 mod checks;
@@ -21,7 +22,8 @@ pub mod fleet;
 mod given;
 pub mod json;
 pub mod open;
-pub(crate) mod partition;
+#[doc(hidden)]
+pub mod partition;
 mod perform;
 pub mod recording;
 mod recovery;
@@ -29,15 +31,17 @@ mod rejections;
 mod resolve;
 pub mod runner;
 pub mod scene;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod script;
+#[doc(hidden)]
+pub mod script;
 pub mod setup;
 mod simulation;
 pub mod space_time;
-pub(crate) mod stops;
+#[doc(hidden)]
+pub mod stops;
 pub mod swarm_export;
 mod tell;
-pub(crate) mod trust;
+#[doc(hidden)]
+pub mod trust;
 mod wait;
 #[doc(hidden)]
 pub mod warnings;
@@ -469,19 +473,22 @@ impl Session {
     }
 
     /// The whole history without the present step, in the words of `written` where possible.
-    pub(crate) fn to_script(&self, written: Option<&Written>) -> String {
+    #[doc(hidden)]
+    pub fn to_script(&self, written: Option<&Written>) -> String {
         let whole =
             || self.with_section(&export::whole(&self.context.history, &self.set_up, false));
         written.and_then(|written| self.continued_to(written, false)).unwrap_or_else(whole)
     }
 
     /// Adds a `seed` line to a text of this history that has none, because a new lab and a file default to different seeds.
-    pub(crate) fn with_seed(&self, text: String) -> String {
+    #[doc(hidden)]
+    pub fn with_seed(&self, text: String) -> String {
         export::with_seed(text, self.seed())
     }
 
     /// True if an `always` or a `never` is in force, which a later action may have violated.
-    pub(crate) fn has_watchers(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_watchers(&self) -> bool {
         !self.checks.watchers().is_empty()
     }
 

@@ -76,7 +76,8 @@ fn windows_1252(byte: u8) -> char {
 }
 
 /// Removes a byte order mark, and ends every line in `\n`.
-pub(crate) fn normalize(text: &str) -> Cow<'_, str> {
+#[doc(hidden)]
+pub fn normalize(text: &str) -> Cow<'_, str> {
     // These end lines only in a text that has no ordinary line endings. Elsewhere they may be part of a title.
     const SEPARATORS: [char; 3] = ['\u{85}', '\u{2028}', '\u{2029}'];
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);

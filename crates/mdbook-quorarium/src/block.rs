@@ -1,12 +1,12 @@
 //! Parses a fenced block such as `quorarium scenario=raft/figure-8 step=50`, which may have a scenario as its body.
 
 use crate::settings::Settings;
-use quorarium::link::{Kind, Query};
-use quorarium::protocol::time::Micros;
-use quorarium::scenario::parse::parse_statement;
-use quorarium::scenario::statement::Statement;
-use quorarium::scenario::word::unknown;
-use quorarium::text::closing_quotes;
+use quorarium_core::link::{Kind, Query};
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::scenario::parse::parse_statement;
+use quorarium_core::scenario::statement::Statement;
+use quorarium_core::scenario::word::unknown;
+use quorarium_core::text::closing_quotes;
 
 /// The first word of the fences that this preprocessor handles.
 pub const WORD: &str = "quorarium";

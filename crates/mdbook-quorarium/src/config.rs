@@ -3,7 +3,7 @@
 use crate::settings::Settings;
 use anyhow::{Result, bail};
 use mdbook_preprocessor::PreprocessorContext;
-use quorarium::scenario::word::unknown;
+use quorarium_core::scenario::word::unknown;
 use serde_json::{Map, Value};
 use std::path::Path;
 
@@ -25,7 +25,7 @@ impl Config {
     /// Reads the table.
     pub fn read(context: &PreprocessorContext) -> Result<Config> {
         let table: Option<Map<String, Value>> = context.config.get("preprocessor.quorarium")?;
-        let page = quorarium::PUBLIC_URL.map(|url| Page(url.to_string()));
+        let page = quorarium_core::PUBLIC_URL.map(|url| Page(url.to_string()));
         let mut config = Config { page, defaults: Settings::default() };
         for (name, value) in table.unwrap_or_default() {
             let text = match &value {

@@ -6,7 +6,7 @@
 
 use crate::block::Block;
 use crate::moment::{Moment, Twin};
-use quorarium::link::Kind;
+use quorarium_core::link::Kind;
 use std::fmt::Write;
 
 /// The element, which contains the still and a link as a fallback for readers without JavaScript and for print.

@@ -4,14 +4,14 @@ use crate::block::{Block, Subject};
 use crate::pages;
 use crate::settings::{Settings, Still};
 use miniz_oxide::deflate::compress_to_vec;
-use quorarium::catalog;
-use quorarium::catalog::find_protocol;
-use quorarium::lesson::course;
-use quorarium::link::{Kind, LINK_MAX, Link, Source, View, to_base64url};
-use quorarium::presets;
-use quorarium::render::{mermaid, still};
-use quorarium::scenario::word::unknown;
-use quorarium::session::{Session, runner};
+use quorarium_core::catalog;
+use quorarium_core::catalog::find_protocol;
+use quorarium_core::lesson::course;
+use quorarium_core::link::{Kind, LINK_MAX, Link, Source, View, to_base64url};
+use quorarium_core::presets;
+use quorarium_core::render::{mermaid, still};
+use quorarium_core::scenario::word::unknown;
+use quorarium_core::session::{Session, runner};
 
 /// The compression level of a scenario in a link, from 0 to 10.
 const EFFORT: u8 = 10;

@@ -4,23 +4,23 @@
 use crate::block::Block;
 use crate::moment::{Moment, Twin, check_length};
 use crate::settings::Still;
-use quorarium::catalog::{entries, find_protocol};
-use quorarium::compare::{self, COMPARISONS, Comparison, report};
-use quorarium::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
-use quorarium::experiment::measurement::Measurement;
-use quorarium::experiment::{self, EXPERIMENTS, Experiment};
-use quorarium::find::counterexample::Counterexample;
-use quorarium::find::search::CounterexampleSearch;
-use quorarium::find::undecided::Undecided;
-use quorarium::find::{self, Case};
-use quorarium::link::{Kind, Link, Query};
-use quorarium::practice::{self, families, find_family};
-use quorarium::protocol::time::Micros;
-use quorarium::render::fleet;
-use quorarium::scenario::diagnostic::Diagnostic;
-use quorarium::scenario::parse::parse;
-use quorarium::scenario::word::unknown;
-use quorarium::session::fleet::{FleetSession, presets::PRESETS};
+use quorarium_core::catalog::{entries, find_protocol};
+use quorarium_core::compare::{self, COMPARISONS, Comparison, report};
+use quorarium_core::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
+use quorarium_core::experiment::measurement::Measurement;
+use quorarium_core::experiment::{self, EXPERIMENTS, Experiment};
+use quorarium_core::find::counterexample::Counterexample;
+use quorarium_core::find::search::CounterexampleSearch;
+use quorarium_core::find::undecided::Undecided;
+use quorarium_core::find::{self, Case};
+use quorarium_core::link::{Kind, Link, Query};
+use quorarium_core::practice::{self, families, find_family};
+use quorarium_core::protocol::time::Micros;
+use quorarium_core::render::fleet;
+use quorarium_core::scenario::diagnostic::Diagnostic;
+use quorarium_core::scenario::parse::parse;
+use quorarium_core::scenario::word::unknown;
+use quorarium_core::session::fleet::{FleetSession, presets::PRESETS};
 
 /// The number of steps that the adversary's run continues for, if a block gives no step. That is about ten proposals.
 const ADVERSARY_STEPS: usize = 118;
@@ -169,7 +169,7 @@ fn instant(block: &Block, end: Micros) -> Result<Micros, String> {
 fn multi_raft(text: &str, query: &Query, block: &Block) -> Result<Drawn, String> {
     let session = FleetSession::run(text, None).map_err(complaint)?;
     if let Some(name) = query.get("range").map(|it| it.raw()) {
-        let range = quorarium::fleet::descriptor::RangeId::parse(name);
+        let range = quorarium_core::fleet::descriptor::RangeId::parse(name);
         let range = range.ok_or_else(|| {
             format!("\"{name}\" is not a range: ranges are named r1, r2 and so on")
         })?;

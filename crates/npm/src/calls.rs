@@ -1,7 +1,7 @@
 //! The calls that need no session.
 
 use crate::values::{JsResult, result_to_js, text, to_js};
-use quorarium::api::{self, lists};
+use quorarium_core::api::{self, lists};
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// Returns the protocols that a `cluster` line can name.

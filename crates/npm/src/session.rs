@@ -1,8 +1,8 @@
 //! A session as a class.
 
 use crate::values::{JsResult, result_to_js, step, step_or, still_step, text, to_js, to_js_error};
-use quorarium::api::{self, ApiResult, Still, lists};
-use quorarium::session::open::OpenedScenario;
+use quorarium_core::api::{self, ApiResult, Still, lists};
+use quorarium_core::session::open::OpenedScenario;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// A run of one cluster: its recorded steps, the current step, and the branches created by acting at an earlier step. A
@@ -13,7 +13,7 @@ use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 /// is a copy. After `free()`, every call throws an `Error`.
 #[wasm_bindgen]
 pub struct Session {
-    session: quorarium::session::Session,
+    session: quorarium_core::session::Session,
     problems: Vec<lists::Problem>,
     warnings: Vec<api::Warning>,
 }

@@ -13,15 +13,20 @@ use crate::project::{Project, WASM, describe, on_path, printed};
 
 /// A binary that is compiled to wasm for a release.
 pub struct WasmProgram<'a> {
+    pub package: &'a str,
     pub bin: &'a str,
-    pub feature: &'a str,
+    pub features: &'a str,
     /// Further flags for the compiler.
     pub flags: &'a [&'a str],
 }
 
 /// The web app. The splitter moves code and data, so it must know every place that refers to them.
-pub const WEB_APP: WasmProgram =
-    WasmProgram { bin: "quorarium", feature: "split", flags: &["-C", "link-arg=--emit-relocs"] };
+pub const WEB_APP: WasmProgram = WasmProgram {
+    package: "quorarium",
+    bin: "quorarium",
+    features: "split",
+    flags: &["-C", "link-arg=--emit-relocs"],
+};
 
 /// The engine is optimized for speed. These flags keep LLVM from unrolling its loops and from inlining its larger functions, which
 /// add more to the download than to its speed.
@@ -48,8 +53,8 @@ impl WasmProgram<'_> {
 
     fn cargo(&self, project: &Project) -> Command {
         let mut cargo = project.cargo();
-        cargo.args(["rustc", "-p", "quorarium", "--target", WASM, "--bin", self.bin]);
-        cargo.args(["--features", self.feature, "--profile", "page"]);
+        cargo.args(["rustc", "-p", self.package, "--target", WASM, "--bin", self.bin]);
+        cargo.args(["--features", self.features, "--profile", "page"]);
         let flags = [short_paths(), LESS_COPYING.map(String::from).to_vec()].concat();
         cargo.args(["--config", &format!("target.{WASM}.rustflags={flags:?}")]);
         cargo
@@ -109,9 +114,9 @@ impl Artifacts {
         found.with_context(|| format!("cargo produced no file for the binary `{name}`"))
     }
 
-    /// The build script of the package `quorarium`, and the folder that it wrote.
+    /// The build script of the package `quorarium-core`, and the folder that it wrote.
     pub fn build_script(&self) -> Option<(PathBuf, PathBuf)> {
-        let library = self.0.iter().find(|it| it["target"]["name"] == "quorarium")?;
+        let library = self.0.iter().find(|it| it["target"]["name"] == "quorarium_core")?;
         let own = || self.0.iter().filter(|it| it["package_id"] == library["package_id"]);
         let script = own().find(|it| it["target"]["kind"][0] == "custom-build")?;
         let folder = own().find_map(|it| it["out_dir"].as_str())?;

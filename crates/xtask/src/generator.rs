@@ -9,6 +9,9 @@ use anyhow::Result;
 use crate::compile;
 use crate::project::Project;
 
+/// The package that builds the command line without the web app. Its binary has the same name.
+pub const PACKAGE: &str = "generator";
+
 /// The variable that names a program which is already built. The tests set it, so that they compile the command line only once.
 pub const VARIABLE: &str = "QUORARIUM_GENERATOR";
 
@@ -29,9 +32,9 @@ impl Generator {
             return Ok(Generator::new(project, program.into()));
         }
         let mut cargo = project.cargo();
-        cargo.args(["build", "-p", "quorarium", "--bin", "quorarium"]);
-        let built = compile::artifacts("the command line", cargo, &[])?;
-        Ok(Generator::new(project, built.executable("quorarium")?))
+        cargo.args(["build", "-p", PACKAGE]);
+        let built = compile::artifacts("the generator", cargo, &[])?;
+        Ok(Generator::new(project, built.executable(PACKAGE)?))
     }
 
     /// A command that runs it in the root of the repository.
@@ -39,5 +42,25 @@ impl Generator {
         let mut command = Command::new(&self.program);
         command.current_dir(&self.root);
         command
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::collections::BTreeSet;
+
+    /// The default tests do not compile the package, so a missing dependency would first show in `cargo xtask serve`.
+    #[test]
+    fn the_generator_has_the_dependencies_of_the_command_line() {
+        let libraries = |package: &str| -> BTreeSet<String> {
+            let manifest = Project::find().unwrap().manifest_of(package).unwrap();
+            let all = manifest["dependencies"].as_array().unwrap().iter();
+            let native = all.filter(|it| it["target"] != "cfg(target_arch = \"wasm32\")");
+            let foreign = native.filter(|it| it["kind"].is_null() && it["path"].is_null());
+            foreign.map(|it| it["name"].to_string()).collect()
+        };
+        assert!(libraries(PACKAGE).contains("\"clap\""));
+        assert_eq!(libraries(PACKAGE), libraries("quorarium"));
     }
 }

@@ -7,7 +7,7 @@ use anyhow::{Context, Result};
 
 use crate::install;
 use crate::project::{Project, WASM, run};
-use crate::test_build::Build;
+use crate::test_build::{self, Build};
 
 pub fn format(project: &Project) -> Result<()> {
     install::component(project, "rustfmt", "fmt")?;
@@ -31,6 +31,7 @@ pub fn clippy(project: &Project, is_full: bool) -> Result<()> {
     }
     Build::Engine.compile(project, &["--lib"])?;
     Build::Wasm.compile(project, &[])?;
+    test_build::npm_program(project)?;
     if is_full {
         // The feature `split` changes only a few attributes, and its build cannot be linked without the splitter.
         let mut cargo = project.cargo();
@@ -65,8 +66,13 @@ pub fn public_api(project: &Project) -> Result<()> {
 pub fn docs(project: &Project, is_full: bool) -> Result<()> {
     let flags = format!("{} -D warnings", env::var("RUSTDOCFLAGS").unwrap_or_default());
     // Only the command line uses the default features.
-    let published =
-        ["-p=quorarium", "-p=quorarium-engine", "-p=mdbook-quorarium", "--no-default-features"];
+    let published = [
+        "-p=quorarium",
+        "-p=quorarium-core",
+        "-p=quorarium-engine",
+        "-p=mdbook-quorarium",
+        "--no-default-features",
+    ];
     for packages in
         [&published[..]].into_iter().chain(is_full.then_some(&["-p=xtask", "-p=dist"][..]))
     {

@@ -44,14 +44,19 @@ impl Project {
 
     /// Cargo's metadata for the package `quorarium`.
     pub fn manifest(&self) -> Result<serde_json::Value> {
+        self.manifest_of("quorarium")
+    }
+
+    /// Cargo's metadata for a package of the workspace.
+    pub fn manifest_of(&self, package: &str) -> Result<serde_json::Value> {
         let metadata =
             printed(self.cargo().args(["metadata", "--no-deps", "--format-version", "1"]))?;
         let metadata: serde_json::Value = serde_json::from_str(&metadata)?;
         let mut crates = metadata["packages"].as_array().into_iter().flatten();
         crates
-            .find(|known| known["name"] == "quorarium")
+            .find(|known| known["name"] == package)
             .cloned()
-            .context("cargo could not find the quorarium crate")
+            .with_context(|| format!("cargo could not find the package `{package}`"))
     }
 
     /// The version of the published packages.

@@ -24,7 +24,7 @@ pub struct Excerpt {
 }
 
 /// The folders that contain one subfolder per protocol or service.
-const FOLDERS: [&str; 2] = ["crates/engine/src/protocols", "src/services"];
+const FOLDERS: [&str; 2] = ["crates/engine/src/protocols", "crates/core/src/services"];
 
 /// The folder of code that all services share, which is not itself a service.
 const SHARED: &str = "recipe";

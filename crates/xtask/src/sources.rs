@@ -8,13 +8,16 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 /// The files and folders of the workspace that affect the page.
-const SOURCES: [&str; 16] = [
+const SOURCES: &[&str] = &[
     "codemirror/src",
     "codemirror/build.js",
     "codemirror/package-lock.json",
     "quickjs/src",
     "quickjs/build.js",
     "quickjs/package-lock.json",
+    "crates/core/src",
+    "crates/core/build.rs",
+    "crates/core/Cargo.toml",
     "crates/engine",
     "crates/xtask",
     "src",
@@ -57,7 +60,7 @@ pub fn is_built(root: &Path) -> bool {
 
 /// A file that is deleted during the scan counts as absent, and the next scan sees the final state.
 fn visit_all(root: &Path, mut visit: impl FnMut(&Path, &Metadata)) {
-    let mut paths = Vec::from(SOURCES.map(PathBuf::from));
+    let mut paths = Vec::from_iter(SOURCES.iter().map(PathBuf::from));
     while let Some(path) = paths.pop() {
         let Ok(metadata) = fs::metadata(root.join(&path)) else { continue };
         visit(&path, &metadata);

@@ -39,23 +39,16 @@ impl Build {
         cargo.args(["--profile", if self == Build::Native { "test" } else { "dev" }]);
         if self == Build::Wasm {
             install::wasm_target()?;
-            cargo.args([
-                "--target",
-                WASM,
-                "--features",
-                "quorarium/api,quorarium/live",
-                "--test",
-                "wasm",
-            ]);
+            cargo.args(["--target", WASM, "--features", "quorarium/live", "--test", "wasm"]);
         }
         Ok(cargo)
     }
 
     fn packages(self) -> &'static [&'static str] {
         match self {
-            Build::Native => &["quorarium", "mdbook-quorarium", "public-api"],
+            Build::Native => &["quorarium-core", "quorarium", "mdbook-quorarium", "public-api"],
             Build::Engine => &["quorarium-engine"],
-            Build::Wasm => &["quorarium", "public-api"],
+            Build::Wasm => &["quorarium", "npm-package", "public-api"],
             Build::Tools => &["xtask", "dist", "bindings"],
         }
     }
@@ -70,7 +63,9 @@ impl Build {
 
 /// The npm package's program, without optimization.
 pub fn npm_program(project: &Project) -> Result<PathBuf> {
-    Build::Wasm.compile(project, &[])?.executable("package")
+    let mut cargo = Build::Wasm.cargo(project, "build")?;
+    cargo.args(["--bin", "package"]);
+    compile::artifacts("the npm package", cargo, &[])?.executable("package")
 }
 
 /// The variable that lends the tested command line to the build of the page.

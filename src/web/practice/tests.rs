@@ -1,5 +1,8 @@
 //! Tests of the page's logic: progress, asking again, storage, addresses and pictures.
 
+#[path = "../../../tests/support/standalone.rs"]
+mod standalone;
+
 use super::attempt::Attempt;
 use super::record::{ENTRY, GOAL, Id, Keeper, Outcome, Record};
 use super::visit::{Planner, Return, missed};
@@ -7,11 +10,11 @@ use crate::link::{Link, Query};
 use crate::practice::topics::TOPICS;
 use crate::practice::{families, find_family, still};
 use crate::render::stylesheet::{Theme, stylesheet};
-use crate::render::test_support::assert_standalone;
 use crate::web::action::UiAction;
 use crate::web::lab::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
 use crate::web::storage::{Memory, Storage};
+use standalone::assert_standalone;
 use std::collections::BTreeSet;
 
 const FAMILY: &str = "raft-election";

@@ -97,6 +97,7 @@ pub fn items(section: &str) -> Vec<Item> {
                 }
             }
         }
+        _ => {}
     }
     all
 }

@@ -20,26 +20,22 @@ use std::path::Path;
 /// The sections that every page needs. Their rows are not repeated in other sections.
 const SHARED: [&str; 4] = ["interface", "simulation", "titles", "options"];
 
-/// The section of a source file, by the start of its path. The first match wins, and a protocol's folder comes before all.
-const SECTIONS: [(&str, &[&str]); 12] = [
-    ("find-page", &["src/web/find", "src/find", "src/render/undecided"]),
-    (
-        "multi-raft-page",
-        &["src/web/fleet", "src/render/fleet", "src/session/fleet", "crates/engine/src/fleet"],
-    ),
-    ("practice-page", &["src/web/practice", "src/practice"]),
-    ("write-page", &["src/web/write", "src/web/widgets/editor/javascript"]),
-    ("speed-page", &["src/web/speed", "src/experiment"]),
-    ("course-page", &["src/handout/glossary"]),
-    ("compare-page", &["src/web/compare", "src/compare"]),
-    ("etcd", &["src/services/etcd", "src/render/etcd"]),
-    ("zookeeper", &["src/services/zookeeper"]),
-    (
-        "services-page",
-        &["src/services", "src/render/recipes", "src/console", "src/web/lab/console"],
-    ),
+/// The section of a source file, by the start of its path, which is below `src/` except in the engine. The first match wins,
+/// and a protocol's folder comes before all.
+const SECTIONS: [(&str, &[&str]); 13] = [
+    ("interface", &["find/reach/bounds"]),
+    ("find-page", &["web/find", "find", "render/undecided"]),
+    ("multi-raft-page", &["web/fleet", "render/fleet", "session/fleet", "crates/engine/src/fleet"]),
+    ("practice-page", &["web/practice", "practice"]),
+    ("write-page", &["web/write", "web/widgets/editor/javascript"]),
+    ("speed-page", &["web/speed", "experiment"]),
+    ("course-page", &["handout/glossary"]),
+    ("compare-page", &["web/compare", "compare"]),
+    ("etcd", &["services/etcd", "render/etcd"]),
+    ("zookeeper", &["services/zookeeper"]),
+    ("services-page", &["services", "render/recipes", "console", "web/lab/console"]),
     ("simulation", &["crates/engine"]),
-    ("interface", &["src"]),
+    ("interface", &[""]),
 ];
 
 #[derive(Default)]
@@ -201,10 +197,15 @@ fn add_content(sections: &mut Sections) {
 /// The text of `template.toml`.
 pub fn template() -> String {
     let mut sections = Sections::default();
-    for path in ["src", "crates/engine/src"].iter().flat_map(|it| files(Path::new(it))) {
-        if path.ends_with(".rs") {
-            sections.add(&section_of(&path), marked(&read(&path)));
-        }
+    let mut modules = BTreeSet::new();
+    for folder in ["src/", "crates/core/src/"] {
+        modules.extend(
+            files(Path::new(folder)).into_iter().map(|it| (it.replacen(folder, "", 1), it)),
+        );
+    }
+    let engine = files(Path::new("crates/engine/src")).into_iter().map(|it| (it.clone(), it));
+    for (module, path) in modules.into_iter().chain(engine).filter(|(_, it)| it.ends_with(".rs")) {
+        sections.add(&section_of(&module), marked(&read(&path)));
     }
     catalog::loaded().for_each(|protocol| add_protocol(&mut sections, protocol));
     add_content(&mut sections);

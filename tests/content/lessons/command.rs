@@ -64,7 +64,7 @@ fn a_lesson_of_a_course_is_found_by_any_of_its_names() {
 
 #[test]
 fn check_needs_lessons() {
-    for path in ["no such file.md", "no such folder", "src/lesson"] {
+    for path in ["no such file.md", "no such folder", "src/cli/serve"] {
         let (code, printed, complaints) = quorarium(&["check", path]);
         assert_eq!((code, printed.as_str()), (Some(2), ""), "{path}");
         assert!(!complaints.is_empty(), "{path}");

@@ -118,7 +118,11 @@ fn a_translation_cannot_change_the_tests() {
 fn the_built_in_exercises_are_listed_and_hold_without_their_search() {
     let made = files(FILES);
     assert_eq!(made.wrong, []);
-    assert_eq!(made.lessons.len(), EXERCISE_LESSONS.len(), "list every lesson in build.rs");
+    assert_eq!(
+        made.lessons.len(),
+        EXERCISE_LESSONS.len(),
+        "list every lesson in crates/core/build.rs"
+    );
     for entry in EXERCISE_LESSONS {
         let (path, source) = made.lessons.iter().find(|(_, it)| it.lesson.id == entry.id).unwrap();
         let (mut source, bytes) = (source.clone(), source.lesson.to_bytes());

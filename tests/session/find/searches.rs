@@ -42,10 +42,10 @@ fn every_safety_rule_has_a_title_and_a_description() {
         for rule in catalog::own_rules(protocol) {
             let Switch::Safety { breaks, .. } = rule.switch else { continue };
             let case = Case::named(protocol, rule.id)
-                .unwrap_or_else(|| panic!("{} is not in src/find/rules.rs", rule.id));
+                .unwrap_or_else(|| panic!("{} is not in crates/core/src/find/rules.rs", rule.id));
             assert!(
                 describe_violation(protocol.profile().name, breaks).is_some(),
-                "{breaks} is not in src/find/violations.rs"
+                "{breaks} is not in crates/core/src/find/violations.rs"
             );
             assert_eq!(
                 case.guesses().iter().filter(|it| **it == case.description()).count(),
@@ -63,7 +63,10 @@ fn stored_counterexamples_fail() {
         cases().iter().filter_map(|case| Some(counterexample(case, case.stored()?))).count();
     let folders = fs::read_dir("content/find").unwrap();
     let files = folders.flat_map(|folder| fs::read_dir(folder.unwrap().path()).unwrap()).count();
-    assert_eq!(stored, files, "a file in content/find is not listed in src/find/stored.rs");
+    assert_eq!(
+        stored, files,
+        "a file in content/find is not listed in crates/core/src/find/stored.rs"
+    );
 }
 
 #[test]

@@ -26,7 +26,7 @@ pub(super) static ENTRIES: [ProtocolEntry; 2] = [
 
 /// The download that a `code` section needs in addition to its protocol. No scenario can name it.
 #[cfg(target_arch = "wasm32")]
-pub(crate) static INTERPRETER: ProtocolEntry =
+pub static INTERPRETER: ProtocolEntry =
     ProtocolEntry::custom("interpreter", "the JavaScript interpreter", "", || {
         Box::pin(async {
             (fetch_runtime().await?.load_interpreter)().await?;
@@ -36,7 +36,7 @@ pub(crate) static INTERPRETER: ProtocolEntry =
 
 /// The download that a `recording` section needs. Write a node includes the runtime, but not the player of recordings.
 #[cfg(target_arch = "wasm32")]
-pub(crate) static RECORDINGS: ProtocolEntry =
+pub static RECORDINGS: ProtocolEntry =
     ProtocolEntry::custom("recordings", "the player of recordings", "", || {
         Box::pin(async {
             fetch_all().await?;
@@ -52,7 +52,7 @@ pub(crate) type Compiled = (&'static dyn AnyProtocol, SharedCode);
 type Replay = fn(text: &str, name: &str) -> Result<(Compiled, Unanswered), Fault>;
 
 /// The entry points of the download, apart from [`Replay`].
-pub(crate) struct Runtime {
+pub struct Runtime {
     /// Compiles a source for the protocol with this name.
     pub compile: fn(source: &str, name: &str) -> Result<Compiled, Fault>,
     /// The code of a new lab, whose nodes start and then do nothing.
@@ -105,7 +105,7 @@ async fn download() -> Result<(&'static Runtime, Replay), Missing> {
 /// Makes the runtime part of the caller's own download. Write a node uses nearly all of it anyway, and would otherwise
 /// download it twice.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn include_runtime() {
+pub fn include_runtime() {
     let _ = FETCHED.set(&RUNTIME);
 }
 
@@ -127,7 +127,7 @@ async fn fetch(name: &'static str) -> Fetched {
 }
 
 /// The runtime, if it is here. The command line always has it, and the npm package never does.
-pub(crate) fn runtime() -> Option<&'static Runtime> {
+pub fn runtime() -> Option<&'static Runtime> {
     if cfg!(target_arch = "wasm32") { FETCHED.get().copied() } else { Some(&RUNTIME) }
 }
 

@@ -16,7 +16,7 @@ macro_rules! comparisons {
         /// All built-in comparisons, in the recommended order.
         pub static COMPARISONS: &[ComparisonPreset] = &[$(ComparisonPreset {
             name: $name,
-            text: include_str!(concat!("../../content/scenarios/compare/", $name, ".scenario")),
+            text: include_str!(concat!(env!("QUORARIUM_FILES"), "/content/scenarios/compare/", $name, ".scenario")),
         },)*];
     };
 }
@@ -32,7 +32,8 @@ pub fn find_comparison(name: &str) -> Option<&'static ComparisonPreset> {
 
 impl ComparisonPreset {
     /// The text, with any edits that the development server has seen.
-    pub(crate) fn current_text(&self) -> &'static str {
+    #[doc(hidden)]
+    pub fn current_text(&self) -> &'static str {
         current_text(self.text, || format!("content/scenarios/compare/{}.scenario", self.name))
     }
 

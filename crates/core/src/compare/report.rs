@@ -37,7 +37,8 @@ pub fn verdict(run: &Run) -> Option<String> {
 }
 
 /// The status of the watched command at the run's current step, and the step that settled it, if there is one yet.
-pub(crate) fn status<'r>(
+#[doc(hidden)]
+pub fn status<'r>(
     comparison: &Comparison,
     run: &'r Run,
 ) -> Option<(String, Option<&'r TraceLine>)> {

@@ -24,7 +24,7 @@ fn unclosed() -> String {
 }
 
 /// Removes a prompt that was pasted with a line, such as `$` or `[zk: localhost:2181(CONNECTED) 0]`.
-pub(crate) fn without_prompt(line: &str) -> &str {
+pub fn without_prompt(line: &str) -> &str {
     let line = line.trim_start();
     match line.split_once(if line.starts_with("[zk") { ']' } else { ' ' }) {
         Some((prompt, rest)) if matches!(prompt, "$" | "%" | ">") || prompt.starts_with("[zk") => {
@@ -106,7 +106,7 @@ pub(super) fn as_zkcli(line: &str) -> Result<Vec<String>, String> {
 }
 
 /// Writes a word so that a shell reads it back.
-pub(crate) fn quoted(word: &str) -> String {
+pub fn quoted(word: &str) -> String {
     let is_special =
         |it: char| it.is_whitespace() || OPERATORS.contains(it) || "\"'#\\$*“‘—".contains(it);
     match word.is_empty() || word.contains(is_special) {
@@ -116,7 +116,7 @@ pub(crate) fn quoted(word: &str) -> String {
 }
 
 /// Writes a word so that zkCli's prompt reads it back. That is impossible if it needs quotes and contains both kinds.
-pub(crate) fn quoted_for_zkcli(word: &str) -> Option<String> {
+pub fn quoted_for_zkcli(word: &str) -> Option<String> {
     let is_bare = word.chars().next().is_some_and(|first| opening(first, true).is_none());
     if is_bare && !word.contains(char::is_whitespace) {
         return Some(word.to_string());

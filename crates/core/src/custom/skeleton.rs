@@ -9,7 +9,8 @@ use crate::protocol::code::{Code, Fault};
 use serde_json::{Value as Json, json};
 use std::rc::Rc;
 
-pub const SOURCE: &str = include_str!("../../content/exercises/skeleton.js");
+pub const SOURCE: &str =
+    include_str!(concat!(env!("QUORARIUM_FILES"), "/content/exercises/skeleton.js"));
 
 /// Answers as [`SOURCE`] does on an empty disk.
 pub fn without_interpreter() -> Result<NodeCode, Fault> {

@@ -5,7 +5,7 @@ use crate::custom::NodeCode;
 
 macro_rules! scenarios {
     ($($name:literal),*) => {
-        &[$(include_str!(concat!("../../content/exercises/tests/unsupported/", $name, ".scenario"))),*]
+        &[$(include_str!(concat!(env!("QUORARIUM_FILES"), "/content/exercises/tests/unsupported/", $name, ".scenario"))),*]
     };
 }
 

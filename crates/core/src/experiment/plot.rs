@@ -517,7 +517,10 @@ mod tests {
 
     #[test]
     fn a_formula_is_labeled_at_its_line_when_the_measurements_disagree() {
-        let text = include_str!("../../content/experiments/more/01-slow-follower.scenario");
+        let text = include_str!(concat!(
+            env!("QUORARIUM_FILES"),
+            "/content/experiments/more/01-slow-follower.scenario"
+        ));
         let experiment = Experiment::open(&text.replace("raft 3", "raft 2")).unwrap();
         let results = Measurement::whole(&experiment).unwrap().results();
         let plot = experiment.plot(&results, Frame { width: 720, height: 420 }, None, false);

@@ -59,7 +59,6 @@ impl Experiment {
     }
 
     /// The invalid actions of the first run, as far as it gets within this many steps.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub(crate) fn invalid_actions(&self, steps: u64) -> Vec<Diagnostic> {
         let scenario = self.scenario_at(self.point_of(0), None).unwrap_or_default();
         let Ok(mut session) = Session::open(&scenario) else { return Vec::new() };

@@ -37,7 +37,8 @@ pub struct Figure {
 
 impl Figure {
     /// Draws a node in a square of 52 pixels. A step without a node becomes a dot with the class `dot_class`.
-    pub(crate) fn draw(figure: Option<&Figure>, dot_class: &str) -> Pen {
+    #[doc(hidden)]
+    pub fn draw(figure: Option<&Figure>, dot_class: &str) -> Pen {
         let (mut pen, mut parts) = (Pen::default(), Pen::default());
         match figure {
             Some(Figure { name, glyph, epoch, .. }) => {
@@ -53,7 +54,8 @@ impl Figure {
 }
 
 /// Splits steps into those that a diagram shows first, those that it folds away, and those that it shows last.
-pub(crate) fn folded(steps: &[TraceStep]) -> [&[TraceStep]; 3] {
+#[doc(hidden)]
+pub fn folded(steps: &[TraceStep]) -> [&[TraceStep]; 3] {
     if steps.len() <= SHOWN_MAX {
         return [steps, &[], &[]];
     }
@@ -206,7 +208,8 @@ impl Counterexample {
     }
 
     /// The sentence that a diagram writes under a step.
-    pub(crate) fn summary<'a>(&'a self, step: &'a TraceStep, is_on: bool) -> &'a str {
+    #[doc(hidden)]
+    pub fn summary<'a>(&'a self, step: &'a TraceStep, is_on: bool) -> &'a str {
         match step.line.sentences.first() {
             // The figure already shows the role that the node restarts in.
             Some(first) if step.line.event.kind == EventKind::Restart => &first.what,
@@ -218,7 +221,8 @@ impl Counterexample {
     }
 
     /// Explains what the rule changes in the step where the runs diverge.
-    pub(crate) fn explanation(&self) -> Vec<String> {
+    #[doc(hidden)]
+    pub fn explanation(&self) -> Vec<String> {
         let off = self.at_divergence(false).map(|it| &it.what);
         match self.at_divergence(true).filter(|on| Some(&on.what) != off && !on.why.is_empty()) {
             Some(on) => vec![tr!("With the rule on: {what} {why}", what = on.what, why = on.why)],
@@ -237,7 +241,8 @@ impl Counterexample {
     }
 
     /// Says how the run with the rule on ends.
-    pub(crate) fn ending(&self) -> String {
+    #[doc(hidden)]
+    pub fn ending(&self) -> String {
         match self.on.len() {
             _ if !self.is_safe_with_rule => {
                 tr!("An invariant is violated even with the rule on. This violation is a bug in Quorarium.").to_string()
@@ -250,12 +255,8 @@ impl Counterexample {
     }
 
     /// A step and the picture of the cluster after it, or `None` if that run does not have the step.
-    pub(crate) fn stage(
-        &self,
-        step: u64,
-        is_on: bool,
-        frame: Frame,
-    ) -> Option<(&TraceStep, Vec<Shape>)> {
+    #[doc(hidden)]
+    pub fn stage(&self, step: u64, is_on: bool, frame: Frame) -> Option<(&TraceStep, Vec<Shape>)> {
         let steps = if is_on { &self.on } else { &self.off };
         let at = |step: u64| steps.get((step as usize).checked_sub(1)?);
         let (shown, before) = (at(step)?, at(step - 1).map(|it| &it.scene));

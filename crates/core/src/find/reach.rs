@@ -4,9 +4,10 @@
 //! only if the search has covered every schedule within the bounds. The search uses no symmetry and no coarse steps,
 //! because a condition can name nodes and can be true between a message and its reply.
 
+pub mod bounds;
 mod footprint;
 #[cfg(test)]
-pub(crate) mod tests;
+mod tests;
 
 use super::search::LIMITS;
 use crate::protocols::theory;
@@ -30,7 +31,7 @@ const SLOWER: usize = 32;
 
 /// The maximum length of a schedule, and how many steps of each kind it may have.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Bounds {
+pub struct Bounds {
     pub steps: u8,
     pub timeouts: u8,
     pub heartbeats: u8,
@@ -42,7 +43,7 @@ pub(crate) struct Bounds {
 
 /// What to search for.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Query {
+pub struct Query {
     /// The scenario at whose end the search starts.
     pub scenario: String,
     /// The fingerprint of that state.
@@ -55,7 +56,7 @@ pub(crate) struct Query {
 
 /// A shortest schedule that makes a condition true.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Schedule {
+pub struct Schedule {
     /// Its statements, which begin by switching to manual timers and a manual network.
     pub lines: Vec<String>,
     pub steps: u64,
@@ -65,7 +66,7 @@ pub(crate) struct Schedule {
 
 /// Why a search ended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Ending {
+pub enum Ending {
     /// Every condition has a schedule.
     Found,
     /// Every schedule within the bounds was covered, and some of them could have been longer.
@@ -82,7 +83,7 @@ pub(crate) enum Ending {
 
 /// What a search has found so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Report {
+pub struct Report {
     /// The schedule for each condition that has one.
     pub schedules: Vec<Option<Schedule>>,
     pub states: u64,
@@ -93,7 +94,7 @@ pub(crate) struct Report {
 
 /// The answer for one condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Answer<'a> {
+pub enum Answer<'a> {
     AlreadyTrue,
     Yes(&'a Schedule),
     /// No schedule within the bounds makes the condition true.
@@ -126,7 +127,7 @@ impl Report {
 }
 
 /// True if the end of an fsync is a step of a search from this world.
-pub(crate) fn has_syncs(world: &World) -> bool {
+pub fn has_syncs(world: &World) -> bool {
     explore::has_slow_disks(world)
         || world.cluster().nodes().any(|node| !world.host(node).disk.is_synced())
 }
@@ -141,7 +142,7 @@ fn repairs(world: &World) -> Vec<String> {
 }
 
 /// A running search.
-pub(crate) struct Reach {
+pub struct Reach {
     world: World,
     goals: Rc<Goals>,
     question: Question,

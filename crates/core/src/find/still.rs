@@ -126,13 +126,8 @@ pub fn adversary(run: &Undecided, step: usize, width: u32, style: &str) -> Strin
 
 /// Draws the result of a search with all rules on, which consists only of text.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn verdict(
-    title: &str,
-    headline: &str,
-    lines: &[String],
-    width: u32,
-    style: &str,
-) -> String {
+#[doc(hidden)]
+pub fn verdict(title: &str, headline: &str, lines: &[String], width: u32, style: &str) -> String {
     let mut flow = Flow::still(headline, title, width);
     flow.height += 12;
     lines.iter().for_each(|line| flow.text(BODY, line));

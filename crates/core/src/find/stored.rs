@@ -8,7 +8,7 @@ macro_rules! stored {
         static STORED: &[(&str, &str, &str)] = &[$($((
             $protocol,
             $rule,
-            include_str!(concat!(env!("CARGO_MANIFEST_DIR"), "/content/find/", $protocol, "/", $rule, ".scenario")),
+            include_str!(concat!(env!("QUORARIUM_FILES"), "/content/find/", $protocol, "/", $rule, ".scenario")),
         ),)*)*];
     };
 }

@@ -38,7 +38,8 @@ pub enum Hand {
 
 impl Hand {
     /// Says how the steps are picked.
-    pub(crate) fn description(self) -> &'static str {
+    #[doc(hidden)]
+    pub fn description(self) -> &'static str {
         match self {
             Hand::Adversary => tr!("The adversary reorders messages but never drops one."),
             Hand::Future => tr!("One proposer runs without competition."),
@@ -159,7 +160,8 @@ impl Undecided {
     }
 
     /// The points of the chart that ends at a step. It has room for no more than 600.
-    pub(crate) fn marks(&self, step: usize) -> Vec<Mark> {
+    #[doc(hidden)]
+    pub fn marks(&self, step: usize) -> Vec<Mark> {
         let mark = |it: &Moment| Mark {
             short: [0, 1].map(|value| it.steps_to(VALUES[value])),
             ballot: it.ballot,

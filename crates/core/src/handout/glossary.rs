@@ -18,7 +18,7 @@ fn slug(name: &str) -> String {
 }
 
 /// The address of a term.
-pub(crate) fn address(name: &str) -> String {
+pub fn address(name: &str) -> String {
     format!("#/{GLOSSARY}/{}", slug(name))
 }
 
@@ -65,7 +65,7 @@ fn entry(name: &'static str, definition: &'static str, taught: &[u8]) -> String 
 }
 
 /// The page, in the current language.
-pub(crate) fn html() -> String {
+pub fn html() -> String {
     let mut terms: Vec<_> = TERMS.iter().zip(TAUGHT).collect();
     terms.sort_by_key(|((name, _), _)| headword(lookup(name)).to_lowercase());
     let (mut letters, mut entries, mut last) = (String::new(), String::new(), None);

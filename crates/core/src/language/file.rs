@@ -9,7 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 /// Every English template, as a file whose translations are empty. A test generates it from the sources.
-const TEMPLATE: &str = include_str!("../../content/languages/template.toml");
+const TEMPLATE: &str =
+    include_str!(concat!(env!("QUORARIUM_FILES"), "/content/languages/template.toml"));
 
 /// The value of `format` in a file whose keys are exact templates. Earlier files have no `format`, and their keys are patterns.
 const FORMAT: i64 = 2;

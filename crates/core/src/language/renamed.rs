@@ -6,8 +6,11 @@ use std::sync::LazyLock;
 
 /// Each old key, with the keys that have replaced it.
 static RENAMED: LazyLock<BTreeMap<String, Vec<String>>> = LazyLock::new(|| {
-    toml::from_str(include_str!("../../content/languages/renamed.toml"))
-        .expect("content/languages/renamed.toml maps each old key to a list of new keys")
+    toml::from_str(include_str!(concat!(
+        env!("QUORARIUM_FILES"),
+        "/content/languages/renamed.toml"
+    )))
+    .expect("content/languages/renamed.toml maps each old key to a list of new keys")
 });
 
 /// The current keys of a sentence that has been reworded. There are several if it is now worded differently in different places.

@@ -29,7 +29,8 @@ pub struct Entry {
 
 impl Entry {
     /// The lesson with its description, in the form that the lessons of every course have.
-    pub(crate) fn listed(&self, about: &str) -> Listed {
+    #[doc(hidden)]
+    pub fn listed(&self, about: &str) -> Listed {
         Listed {
             id: self.id.to_string(),
             title: self.title.to_string(),
@@ -54,7 +55,8 @@ pub fn lessons() -> impl Iterator<Item = &'static Entry> {
 
 /// A term as the glossary prints it. In a lowercase name such as `split-vote`, hyphens stand for spaces. A name with a
 /// space or a capital, such as `Multi-Raft`, is printed as it is written.
-pub(crate) fn headword(name: &str) -> String {
+#[doc(hidden)]
+pub fn headword(name: &str) -> String {
     match name.contains(|letter: char| letter == ' ' || letter.is_uppercase()) {
         true => name.to_string(),
         false => name.replace('-', " "),

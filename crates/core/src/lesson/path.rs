@@ -42,7 +42,8 @@ impl LearningPath {
 }
 
 /// The minutes that some lessons take together.
-pub(crate) fn minutes(lessons: &[Listed]) -> usize {
+#[doc(hidden)]
+pub fn minutes(lessons: &[Listed]) -> usize {
     lessons.iter().map(|lesson| usize::from(lesson.minutes)).sum()
 }
 

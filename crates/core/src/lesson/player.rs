@@ -222,22 +222,26 @@ impl Player {
     }
 
     /// The count and the extras of the stage. Words that this release does not know leave the stage as it is.
-    pub(crate) fn emphasis(&self) -> Emphasis {
+    #[doc(hidden)]
+    pub fn emphasis(&self) -> Emphasis {
         self.picture().and_then(|picture| picture.emphasis().ok()).unwrap_or_default()
     }
 
     /// The range whose replicas a Multi-Raft picture marks.
-    pub(crate) fn range(&self) -> Option<RangeId> {
+    #[doc(hidden)]
+    pub fn range(&self) -> Option<RangeId> {
         self.emphasis().range().map(RangeId)
     }
 
     /// True if the latency of the last write is broken down next to the stage.
-    pub(crate) fn shows_latency(&self) -> bool {
+    #[doc(hidden)]
+    pub fn shows_latency(&self) -> bool {
         self.picture().is_some_and(Picture::shows_latency)
     }
 
     /// True if the picture outlines the quorums that elected a leader or committed an entry.
-    pub(crate) fn outlines_quorums(&self) -> bool {
+    #[doc(hidden)]
+    pub fn outlines_quorums(&self) -> bool {
         self.seen.contains(&ShownBlock::Plain(Block::Quorums))
     }
 

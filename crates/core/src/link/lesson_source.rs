@@ -128,7 +128,8 @@ impl LessonSource {
 }
 
 /// The address of a lesson or of a course's list, for a reader who follows the path with this id.
-pub(crate) fn along(address: String, path: Option<&str>) -> String {
+#[doc(hidden)]
+pub fn along(address: String, path: Option<&str>) -> String {
     let Some(path) = path else { return address };
     let (page, mut query) = Query::split(&address);
     query.push("path", path);

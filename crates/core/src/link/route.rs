@@ -2,7 +2,8 @@
 
 mod repair;
 
-pub(crate) use repair::repaired;
+#[doc(hidden)]
+pub use repair::repaired;
 
 use super::quotable;
 use crate::catalog::find_protocol;
@@ -145,12 +146,14 @@ impl Route {
     }
 
     /// True for the pages that can open one of their runs in a lab.
-    pub(crate) fn opens_labs(&self) -> bool {
+    #[doc(hidden)]
+    pub fn opens_labs(&self) -> bool {
         self.is_playable() || matches!(self, Route::Learn { .. } | Route::Reference { .. })
     }
 
     /// True for the pages, other than labs and lessons, that can be presented and embedded.
-    pub(crate) fn is_playable(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_playable(&self) -> bool {
         matches!(
             self,
             Route::Compare { .. }

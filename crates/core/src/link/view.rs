@@ -1,5 +1,8 @@
 //! The views that a link can select, and the macro that defines such a list of named choices.
 
+/// Defines an enum whose variants have names in links and actions.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! names {
     ($(#[$doc:meta])* $type:ident { $($(#[$variant_doc:meta])* $variant:ident = $name:literal,)* }) => {
         $(#[$doc])*
@@ -29,7 +32,8 @@ macro_rules! names {
     };
 }
 
-pub(crate) use names;
+#[doc(hidden)]
+pub use names;
 
 names! {
     /// A view of a run.

@@ -18,7 +18,7 @@ const NODE: (i32, i32) = (78, 82);
 const CUT: i32 = 36;
 
 /// The CSS class with the color that a term has in the lab.
-pub(crate) fn term_class(term: u64) -> String {
+pub fn term_class(term: u64) -> String {
     hue(Epoch { number: term, proposer: None })
 }
 
@@ -27,7 +27,7 @@ fn width_of(text: &str) -> i32 {
 }
 
 /// Adds the figure to a flow.
-pub(crate) fn draw(flow: &mut Flow, figure: &Figure) {
+pub fn draw(flow: &mut Flow, figure: &Figure) {
     match figure {
         Figure::Logs { rows, indexed } => logs(flow, rows, *indexed),
         Figure::Table { columns, rows } => table(flow, columns, rows),
@@ -181,7 +181,7 @@ fn history(flow: &mut Flow, operations: &[Operation]) {
 }
 
 /// Everything that the figure shows, with one line for each row.
-pub(crate) fn describe(figure: &Figure) -> String {
+pub fn describe(figure: &Figure) -> String {
     let named = |name: &str, note: &str| match note {
         "" => name.to_string(),
         _ => format!("{name} ({note})"),
@@ -211,7 +211,7 @@ pub(crate) fn describe(figure: &Figure) -> String {
 }
 
 /// The entries of a log in words.
-pub(crate) fn describe_log(row: &LogRow, is_indexed: bool) -> String {
+pub fn describe_log(row: &LogRow, is_indexed: bool) -> String {
     let entries = (1..).zip(&row.cells).map(|(index, cell): (usize, _)| {
         let entry = match cell {
             None => tr!("no entry").to_string(),

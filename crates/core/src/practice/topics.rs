@@ -4,7 +4,7 @@
 use super::Group;
 
 /// The id, the group and the title of each family, in the order of [`super::families`].
-pub(crate) const TOPICS: [(&str, Group, &str); COUNT] = {
+pub const TOPICS: [(&str, Group, &str); COUNT] = {
     let mut topics = [("", Group::Foundations, ""); COUNT];
     let (mut group, mut filled) = (0, 0);
     while group < Group::ALL.len() {

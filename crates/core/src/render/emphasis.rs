@@ -120,7 +120,8 @@ impl Emphasis {
     }
 
     /// True if the picture counts nothing.
-    pub(crate) fn hides_count(&self) -> bool {
+    #[doc(hidden)]
+    pub fn hides_count(&self) -> bool {
         self.count == Counted::None
     }
 

@@ -165,7 +165,8 @@ impl<'a> Moment<'a> {
     }
 
     /// True if clients send enough requests for each store's rate to be worth showing.
-    pub(crate) fn is_under_load(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_under_load(&self) -> bool {
         self.fair_share(self.seen.tally.requests.iter().sum()) > 2
     }
 
@@ -212,7 +213,8 @@ impl<'a> Moment<'a> {
     }
 
     /// True if the reader has left the built-in scenario by this instant.
-    pub(crate) fn has_left_scenario(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_left_scenario(&self) -> bool {
         self.session.left_at.is_some_and(|left_at| left_at <= self.at)
     }
 

@@ -263,7 +263,8 @@ pub fn role(node: &NodeScene) -> String {
 }
 
 /// The role as it reads inside a line: "leader", "crashed".
-pub(crate) fn role_name(node: &NodeScene) -> &'static str {
+#[doc(hidden)]
+pub fn role_name(node: &NodeScene) -> &'static str {
     match &node.view {
         Some(view) if node.up => lookup(view.role),
         _ => tr!("crashed"),

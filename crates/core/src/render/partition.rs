@@ -68,7 +68,7 @@ pub(super) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shape>) -> Vec<
 
 /// Marks the nodes that the reader has chosen for one side of a new partition.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn mark_chosen(shapes: &mut [Shape], chosen: NodeSet) {
+pub fn mark_chosen(shapes: &mut [Shape], chosen: NodeSet) {
     for node in chosen.iter() {
         let key = super::target::Target::Node(node.index()).to_string();
         for shape in shapes.iter_mut().filter(|shape| shape.key == key) {

@@ -2,7 +2,8 @@
 
 mod services;
 
-pub(crate) use services::beside_console;
+#[doc(hidden)]
+pub use services::beside_console;
 pub use services::{default_server, fetch};
 
 use super::ballots::BALLOTS;

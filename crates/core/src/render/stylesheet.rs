@@ -65,7 +65,8 @@ pub(crate) fn timeline_rules() -> &'static str {
 
 /// Makes a still that was drawn with [`Theme::Auto`] light or dark, whatever its surroundings are.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn with_fixed_theme(still: &str, is_dark: bool) -> String {
+#[doc(hidden)]
+pub fn with_fixed_theme(still: &str, is_dark: bool) -> String {
     let query = if is_dark { "@media all" } else { "@media not all" };
     still.replacen(&format!("<style>{DARK_QUERY}"), &format!("<style>{query}"), 1)
 }

@@ -1,5 +1,10 @@
 //! Checks for tests that hold for every picture.
 
+#[path = "../../../../tests/support/standalone.rs"]
+mod standalone;
+
+pub use standalone::assert_standalone;
+
 use super::layout::Bounds;
 use super::{Form, Frame, Point, Shape};
 use std::collections::BTreeSet;
@@ -38,12 +43,5 @@ pub fn check_inside(shapes: &[Shape], frame: Frame, what: &str) {
     for (key, at) in found {
         let room = Bounds::around(at, 0, 0);
         assert!(room.is_in(frame), "{what} in {frame:?}: {key} at {at:?}");
-    }
-}
-
-/// Checks that a still needs no CSS that only browsers understand.
-pub fn assert_standalone(svg: &str) {
-    for css in ["var(--", "color-mix(", "calc(", ":is(", "pathLength", "paint-order"] {
-        assert!(svg.starts_with("<svg") && !svg.contains(css), "the still has {css}");
     }
 }

@@ -6,8 +6,8 @@ mod members;
 mod network;
 mod ruler;
 pub mod scale;
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(crate) mod stops;
+#[doc(hidden)]
+pub mod stops;
 
 use super::target::Target;
 use super::{Anchor, Form, Length, Point, Shape, hue, px, stage};

@@ -71,7 +71,8 @@ pub fn parse_statement(text: &str) -> Result<Statement, Diagnostic> {
 }
 
 /// Reads one line, as the page, lessons and JavaScript send them. `crash A B` stands for two statements.
-pub(crate) fn parse_line(text: &str) -> Result<Vec<Statement>, Diagnostic> {
+#[doc(hidden)]
+pub fn parse_line(text: &str) -> Result<Vec<Statement>, Diagnostic> {
     let statements: Vec<_> =
         lines(1, text)?.into_iter().filter_map(|line| line.statement).collect();
     if statements.is_empty() {
@@ -82,7 +83,8 @@ pub(crate) fn parse_line(text: &str) -> Result<Vec<Statement>, Diagnostic> {
 }
 
 /// The first word of a line in lowercase, and the text after it.
-pub(crate) fn first_word(line: &str) -> (String, &str) {
+#[doc(hidden)]
+pub fn first_word(line: &str) -> (String, &str) {
     let line = line.trim_start_matches(|c: char| c.is_whitespace() || is_invisible(c));
     let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
     (spelling::lowercase(word), rest.trim())

@@ -72,7 +72,8 @@ pub fn join(statements: &str, section: &str) -> String {
 }
 
 /// Reads the section of a scenario whose lines end in `\n`.
-pub(crate) fn read(text: &str) -> Option<Section> {
+#[doc(hidden)]
+pub fn read(text: &str) -> Option<Section> {
     let (statements, section) = split(text);
     let (first, mut text) = section.split_once('\n').unwrap_or((section, ""));
     // In a block that was copied from Markdown, the closing fence comes after the section and is not part of it.

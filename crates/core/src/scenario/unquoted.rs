@@ -12,7 +12,7 @@ use super::word::Word;
 use crate::text::normalize;
 
 /// A `request` or `watch` line, split around its command.
-pub(crate) struct Unquoted<'l> {
+pub struct Unquoted<'l> {
     before: &'l str,
     /// One word, or `get` and a key.
     command: &'l str,
@@ -78,7 +78,7 @@ impl<'l> Unquoted<'l> {
 }
 
 /// The warnings about the commands of a scenario, with their lines. A service reads the key of a `get` itself.
-pub(crate) fn warnings(text: &str, has_service: bool) -> Vec<Diagnostic> {
+pub fn warnings(text: &str, has_service: bool) -> Vec<Diagnostic> {
     let text = normalize(text);
     let warning = |(number, line)| {
         let found = Unquoted::of(line).filter(|it| !has_service || !it.command.contains(' '))?;
@@ -89,7 +89,7 @@ pub(crate) fn warnings(text: &str, has_service: bool) -> Vec<Diagnostic> {
 
 /// The text of a link as the releases before 958bf616 read it, or `None` if that makes no difference. They took every
 /// command literally, including `x<-1` and `x:=1`, and wrote it with its client and its node.
-pub(crate) fn with_literal_commands(text: &str) -> Option<String> {
+pub fn with_literal_commands(text: &str) -> Option<String> {
     let (mut older, mut differs) = (String::new(), false);
     for line in text.lines() {
         let found = Unquoted::of(line).filter(|it| {

@@ -93,6 +93,8 @@ impl fmt::Display for Word {
 }
 
 /// An enum of fixed words, described once: the same table reads and prints them.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! worded {
     ($(#[$about:meta])* $name:ident { $($(#[$what:meta])* $variant:ident = $text:literal,)* }) => {
         $(#[$about])*
@@ -121,7 +123,8 @@ macro_rules! worded {
         }
     };
 }
-pub(crate) use worded;
+#[doc(hidden)]
+pub use worded;
 
 worded! {
     /// Events that happen by themselves, or wait for a statement.
@@ -250,7 +253,8 @@ const WORD_MAX: usize = 64;
 
 /// The number of letters that must be put in, left out, changed or swapped with their neighbour; the case of ASCII does
 /// not count. All words of the language are ASCII, and Unicode's tables of cases would be a twentieth of the page.
-pub(crate) fn distance(left: &str, right: &str) -> usize {
+#[doc(hidden)]
+pub fn distance(left: &str, right: &str) -> usize {
     let left: Vec<char> = left.to_ascii_lowercase().chars().collect();
     let right: Vec<char> = right.to_ascii_lowercase().chars().take(2 * WORD_MAX).collect();
     let mut before: Vec<usize> = Vec::new();

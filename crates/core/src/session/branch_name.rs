@@ -30,7 +30,7 @@ pub fn branch_name(world: &World, statement: &Statement) -> String {
 }
 
 /// A branch's name in the reader's language. The stored name stays English, because links and scenarios refer to it.
-pub(crate) fn shown_name(name: &str) -> String {
+pub fn shown_name(name: &str) -> String {
     match name.strip_prefix(WHAT_IF) {
         Some(action) => tr!("what if: {action}", action),
         None => name.to_string(),

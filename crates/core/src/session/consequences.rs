@@ -93,7 +93,8 @@ impl Consequences {
     }
 
     /// Says why the protocol's guarantees do not apply to this run, if they do not.
-    pub(crate) fn warning(&self) -> Option<String> {
+    #[doc(hidden)]
+    pub fn warning(&self) -> Option<String> {
         rules_off_label(&self.rules_off).or_else(|| self.unsafe_quorums.clone())
     }
 
@@ -103,7 +104,8 @@ impl Consequences {
     }
 
     /// The lost write to tell the reader about. It is mentioned for as long as its entry is struck out.
-    pub(crate) fn lost_write(&self) -> Option<&LostWrite> {
+    #[doc(hidden)]
+    pub fn lost_write(&self) -> Option<&LostWrite> {
         self.lost.first().filter(|_| !self.marks.is_empty())
     }
 
@@ -125,7 +127,8 @@ pub(super) fn unsafe_quorums(world: &World) -> Option<String> {
 }
 
 /// Names the rules that are off, or returns `None` if all rules are on.
-pub(crate) fn rules_off_label(ids: &[&str]) -> Option<String> {
+#[doc(hidden)]
+pub fn rules_off_label(ids: &[&str]) -> Option<String> {
     let short = |id: &&'_ str| id.split_once('.').map_or(*id, |(_, name)| name).to_string();
     match ids {
         [] => None,

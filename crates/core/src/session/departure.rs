@@ -6,7 +6,8 @@ use crate::sim::action::Action;
 
 impl Session {
     /// The end of each branch, if this session tells a story with a title or notes. Call it when the scenario is opened.
-    pub(crate) fn scenario_ends(&self) -> Vec<Bookmark> {
+    #[doc(hidden)]
+    pub fn scenario_ends(&self) -> Vec<Bookmark> {
         let is_told = !self.annotations().is_empty();
         let branches = self.context.history.branches().iter().filter(|_| is_told);
         branches.map(|it| Bookmark { branch: it.name.clone(), step: it.last_step() }).collect()
@@ -14,7 +15,8 @@ impl Session {
 
     /// The last position that belongs to the scenario, if the reader has acted since. `ends` comes from
     /// [`Session::scenario_ends`]. A note that the reader adds later continues the scenario.
-    pub(crate) fn departure(&self, ends: &[Bookmark]) -> Option<Bookmark> {
+    #[doc(hidden)]
+    pub fn departure(&self, ends: &[Bookmark]) -> Option<Bookmark> {
         if ends.is_empty() {
             return None;
         }

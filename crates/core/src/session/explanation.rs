@@ -38,7 +38,8 @@ impl Explanation {
 impl Session {
     /// The step whose sentence explains the current headline while only heartbeats follow: the step that caused the headline,
     /// or the user's last action if that came later. This replays a few steps.
-    pub(crate) fn cause_of_headline(&self) -> u64 {
+    #[doc(hidden)]
+    pub fn cause_of_headline(&self) -> u64 {
         let last = self.world().last_notable_step();
         let (mut cause, mut headline) = (last, None);
         self.context.history.visit(last.saturating_sub(SEARCHED), last, &mut |world, event| {
@@ -55,7 +56,8 @@ impl Session {
     }
 
     /// True if the current step is only a reply that the leader no longer needs, because it already has a quorum.
-    pub(crate) fn is_late_reply(&self, line: &TraceLine) -> bool {
+    #[doc(hidden)]
+    pub fn is_late_reply(&self, line: &TraceLine) -> bool {
         let (world, event) = (self.world(), &line.event);
         let rules = world.protocol().profile().rules;
         let records_reply =
@@ -73,7 +75,8 @@ impl Session {
 
     /// Explains the current step, whose line is `line`. `cause` is the line of [`Session::cause_of_headline`] if the step is
     /// only a heartbeat or a late reply.
-    pub(crate) fn explanation(&self, line: &TraceLine, cause: Option<&TraceLine>) -> Explanation {
+    #[doc(hidden)]
+    pub fn explanation(&self, line: &TraceLine, cause: Option<&TraceLine>) -> Explanation {
         let (world, step) = (self.world(), line.event.step);
         let consequence = world.headline_consequence();
         let own = consequence.and_then(|it| Some((it.step, explain(world, &it.what)?)));

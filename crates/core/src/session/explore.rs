@@ -1,9 +1,7 @@
 //! A scenario's `always` and `never` lines as something for the model checker to look for.
 
-#[cfg(any(test, target_arch = "wasm32"))]
 mod goals;
 
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use goals::Goals;
 
 use super::Session;

@@ -10,7 +10,6 @@ mod perform;
 pub mod presets;
 mod setup;
 pub mod swarm;
-#[cfg(any(test, target_arch = "wasm32"))]
 mod wording;
 
 pub use lab::open_range;
@@ -93,7 +92,8 @@ pub struct FleetSession {
     checks: Checks,
     text_end: TextEnd,
     /// The time at which the reader left a built-in scenario, after which its title and its note no longer apply.
-    pub(crate) left_at: Option<Micros>,
+    #[doc(hidden)]
+    pub left_at: Option<Micros>,
 }
 
 impl FleetSession {

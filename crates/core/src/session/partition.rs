@@ -10,7 +10,7 @@ use crate::sim::action::Action;
 
 /// Members that can exchange no message with any member outside the side.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Side {
+pub struct Side {
     pub nodes: NodeSet,
     /// The side's nodes that are neither crashed nor paused.
     pub running: NodeSet,
@@ -24,7 +24,7 @@ pub(crate) struct Side {
 
 /// The two kinds of quorum, which differ only if their sizes are flexible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum QuorumKind {
+pub enum QuorumKind {
     Election,
     Commit,
 }
@@ -54,11 +54,7 @@ pub(crate) fn quorum_size(rules_off: &[&str]) -> QuorumSize {
 }
 
 /// True if the nodes include a quorum of every group.
-pub(crate) fn is_quorum(
-    nodes: NodeSet,
-    voters: &[NodeSet],
-    needed: impl Fn(usize) -> usize,
-) -> bool {
+pub fn is_quorum(nodes: NodeSet, voters: &[NodeSet], needed: impl Fn(usize) -> usize) -> bool {
     voters.iter().all(|group| (nodes & *group).len() >= needed(group.len()))
 }
 
@@ -69,7 +65,7 @@ impl Scene {
     }
 
     /// True if the nodes include a quorum of this kind in every group.
-    pub(crate) fn has_quorum(&self, kind: QuorumKind, nodes: NodeSet, voters: &[NodeSet]) -> bool {
+    pub fn has_quorum(&self, kind: QuorumKind, nodes: NodeSet, voters: &[NodeSet]) -> bool {
         let needed = |size| match kind {
             _ if !self.quorums.are_flexible() => self.quorum_of(size),
             QuorumKind::Election => self.quorums.election(size),
@@ -79,29 +75,29 @@ impl Scene {
     }
 
     /// The nodes that satisfy a condition.
-    pub(crate) fn nodes_where(&self, holds: impl Fn(&NodeScene) -> bool) -> NodeSet {
+    pub fn nodes_where(&self, holds: impl Fn(&NodeScene) -> bool) -> NodeSet {
         let nodes = (0..).map(NodeId).zip(&self.nodes);
         nodes.filter(|(_, node)| holds(node)).map(|(id, _)| id).collect()
     }
 
     /// The names of these nodes, separated by spaces as in a scenario.
-    pub(crate) fn spelled(&self, nodes: NodeSet) -> String {
+    pub fn spelled(&self, nodes: NodeSet) -> String {
         nodes.iter().map(|node| &*self.nodes[node.index()].name).collect::<Vec<_>>().join(" ")
     }
 
     /// True if the protocol elects a leader.
-    pub(crate) fn has_leaders(&self) -> bool {
+    pub fn has_leaders(&self) -> bool {
         self.roles.iter().any(|(glyph, _)| *glyph == Glyph::Hexagon)
     }
 
     /// True if the protocol is known to need a leader with a quorum. A learner's own protocol may have a leader without needing one.
-    pub(crate) fn needs_leader(&self) -> bool {
+    pub fn needs_leader(&self) -> bool {
         self.has_leaders() && self.code != Some(CodeKind::AnyProtocol)
     }
 
     /// The voting groups according to these nodes. In Raft, a node uses the latest configuration in its log, so the node
     /// that leads or could win an election decides.
-    pub(crate) fn voters_known_to(&self, nodes: NodeSet) -> Vec<NodeSet> {
+    pub fn voters_known_to(&self, nodes: NodeSet) -> Vec<NodeSet> {
         let views = nodes.iter().filter_map(|node| self.nodes[node.index()].view.as_deref());
         let rank = |view: &&NodeView| {
             (view.log.last().map(|cell| (cell.epoch, cell.index)), view.covered, view.leads)
@@ -116,7 +112,7 @@ impl Scene {
     }
 
     /// The sides, in the order of their first nodes. The list is empty unless the network is partitioned.
-    pub(crate) fn sides(&self) -> Vec<Side> {
+    pub fn sides(&self) -> Vec<Side> {
         if self.cuts.is_empty() {
             return Vec::new();
         }

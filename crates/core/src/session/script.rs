@@ -17,7 +17,7 @@ use crate::text::normalize;
 use std::ops::Range;
 
 /// A scenario's text and its run, seen from one step of one branch.
-pub(crate) struct Script {
+pub struct Script {
     lines: Vec<String>,
     /// The section at the end of the text, which no edit changes.
     section: String,
@@ -212,7 +212,7 @@ impl Script {
 
 impl Session {
     /// True if two sessions have the same branches with the same steps, whatever their annotations are.
-    pub(crate) fn has_run_of(&self, other: &Session) -> bool {
+    pub fn has_run_of(&self, other: &Session) -> bool {
         let (ours, theirs) = (self.context.history.branches(), other.context.history.branches());
         ours.len() == theirs.len()
             && ours.iter().zip(theirs).all(|(ours, theirs)| {

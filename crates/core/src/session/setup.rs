@@ -121,7 +121,8 @@ impl Session {
     }
 
     /// Reads a line that is to be carried out on this session, and checks the words of its condition.
-    pub(crate) fn read_line(&self, line: &str) -> Result<Vec<Statement>, Diagnostic> {
+    #[doc(hidden)]
+    pub fn read_line(&self, line: &str) -> Result<Vec<Statement>, Diagnostic> {
         let (statements, vocabulary) = (parse_line(line)?, Vocabulary::new(self.facts(), None));
         statements.iter().try_for_each(|statement| vocabulary.check_statement(statement))?;
         Ok(statements)

@@ -5,7 +5,7 @@ use crate::sim::history::AnnotationKind;
 
 /// A note with its asides. `T` is either their text or the number of their line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Stop<T> {
+pub struct Stop<T> {
     pub step: u64,
     pub note: T,
     pub asides: Vec<T>,
@@ -29,7 +29,7 @@ pub(super) fn group<T>(all: impl Iterator<Item = (u64, AnnotationKind, T)>) -> V
 
 impl Session {
     /// The stops of the current branch, in order.
-    pub(crate) fn stops(&self) -> Vec<Stop<&str>> {
+    pub fn stops(&self) -> Vec<Stop<&str>> {
         group(self.annotations().into_iter().map(|(at, kind, text)| (at.step, kind, text)))
     }
 }

@@ -13,14 +13,14 @@ thread_local! {
 }
 
 /// Allows this source to run. Call it only for code that the reader wrote, or chose to run.
-pub(crate) fn grant(source: &str) {
+pub fn grant(source: &str) {
     if !is_granted(source) {
         TRUSTED.with_borrow_mut(|trusted| trusted.push(source.to_string()));
     }
 }
 
 /// Does the same for the code of a scenario, if it has any, even if its statements have errors.
-pub(crate) fn grant_scenario(text: &str) {
+pub fn grant_scenario(text: &str) {
     code_of(text).iter().for_each(|source| grant(source));
 }
 
@@ -29,7 +29,7 @@ pub(crate) fn is_granted(source: &str) -> bool {
 }
 
 /// The code of a scenario, if it has code that is not allowed to run yet.
-pub(crate) fn withheld(text: &str) -> Option<String> {
+pub fn withheld(text: &str) -> Option<String> {
     code_of(text).filter(|source| !is_granted(source))
 }
 

@@ -264,7 +264,6 @@ impl Session {
     }
 
     /// The reason why a search from the present step would be pointless, because a part of its condition is constant.
-    #[cfg(any(test, target_arch = "wasm32"))]
     pub(super) fn search_warning(&self, condition: &Condition) -> Option<Diagnostic> {
         let inputs = Inputs::of(&parse(&self.to_scenario_without_code()).ok()?).with_search();
         Linter::new(self.facts(), self.protocol(), &inputs).condition(condition)
@@ -272,7 +271,6 @@ impl Session {
 }
 
 /// Like [`open_within`](super::open::open_within), with all warnings, and with the rejected requests in the first problem.
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) fn open_reviewed(
     text: &str,
     steps: u64,

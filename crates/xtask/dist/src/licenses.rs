@@ -38,7 +38,7 @@ mod tests {
     fn every_published_crate_has_a_copy() {
         let project = Project::find().unwrap();
         for license in entries(&project, "").unwrap() {
-            for folder in ["crates/engine", "crates/mdbook-quorarium"] {
+            for folder in ["crates/core", "crates/engine", "crates/mdbook-quorarium"] {
                 let copy = output::read(&project.root.join(folder).join(&license.name)).unwrap();
                 assert!(copy == license.bytes, "copy {} into {folder}/", license.name);
             }

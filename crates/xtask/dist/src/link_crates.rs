@@ -10,8 +10,12 @@ use xtask::project::Project;
 
 use crate::project_urls::ProjectUrls;
 
-const MANIFESTS: [&str; 3] =
-    ["Cargo.toml", "crates/engine/Cargo.toml", "crates/mdbook-quorarium/Cargo.toml"];
+const MANIFESTS: [&str; 4] = [
+    "Cargo.toml",
+    "crates/core/Cargo.toml",
+    "crates/engine/Cargo.toml",
+    "crates/mdbook-quorarium/Cargo.toml",
+];
 
 /// Edits the manifests in place.
 pub fn link_crates(project: &Project) -> Result<()> {

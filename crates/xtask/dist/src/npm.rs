@@ -14,17 +14,17 @@ use xtask::project::Project;
 use crate::build;
 use crate::project_urls::ProjectUrls;
 
-/// The binary, and the feature that it needs.
-const PROGRAM: WasmProgram = WasmProgram { bin: "package", feature: "api", flags: &[] };
+const PROGRAM: WasmProgram =
+    WasmProgram { package: "npm-package", bin: "package", features: "", flags: &[] };
 
 /// The name of the program's files.
 const NAME: &str = "quorarium";
 
 /// The scripts, words and licences that the package takes over as they are: their paths here, and their names there.
 const COPIED: [(&str, &str); 7] = [
-    ("src/npm/error.js", "error.js"),
-    ("src/npm/node.js", "node.js"),
-    ("src/npm/README.md", "README.md"),
+    ("crates/npm/src/error.js", "error.js"),
+    ("crates/npm/src/node.js", "node.js"),
+    ("crates/npm/README.md", "README.md"),
     ("LICENSE-APACHE", "LICENSE-APACHE"),
     ("LICENSE-MIT", "LICENSE-MIT"),
     // The element that embeds the page, where there is one.

@@ -26,9 +26,13 @@ const PACKAGE: &str = "tests/public_api";
 /// that have been hidden since.
 pub fn freeze(project: &Project) -> Result<()> {
     check(project)?;
-    let native = ["quorarium-engine", "quorarium", "mdbook-quorarium"];
+    let native = ["quorarium-engine", "quorarium-core", "quorarium", "mdbook-quorarium"];
     let native = Libraries::document(project, &native, None)?;
-    let wasm = Libraries::document(project, &["quorarium-engine", "quorarium"], Some(WASM))?;
+    let wasm = Libraries::document(
+        project,
+        &["quorarium-engine", "quorarium-core", "quorarium"],
+        Some(WASM),
+    )?;
     let names = Names::default();
     let (native, wasm) = (Checks::of(&native, &names), Checks::of(&wasm, &names));
     for item in native.skipped.union(&wasm.skipped) {

@@ -14,7 +14,7 @@ use serde_json::{Map, Value};
 use super::jobs::{Job, Rust};
 use crate::compile::{self, Artifacts, Background};
 use crate::data::Data;
-use crate::generator::Generator;
+use crate::generator::{Generator, PACKAGE as GENERATOR};
 use crate::npm_bundles::{self, Addresses};
 use crate::output::{
     Output, file_name, read, read_text, remove_folder, replace_folder, write_into,
@@ -27,7 +27,7 @@ use crate::{data, files, install, progress, sources};
 const PROGRAM_FOLDER: &str = "program";
 const PROGRAM: Program = Program { js: "program/page.js", wasm: "program/page_bg.wasm" };
 
-/// The folders whose style sheets and scenarios the program reads at run time. See `src/live.rs`.
+/// The folders whose style sheets and scenarios the program reads at run time. See `crates/core/src/live.rs`.
 const LIVE_FOLDERS: [&str; 3] = ["static", "content/scenarios", "content/find"];
 
 pub struct DevPage<'a> {
@@ -52,7 +52,7 @@ struct State {
     first_picture: String,
     /// The generator's first build, which starts while the web app is still compiling.
     head_start: Option<Background>,
-    /// The web app's build script, and the folder that it wrote for the program that is being served.
+    /// The build script of `quorarium-core`, and the folder that it wrote for the program that is being served.
     build_script: Option<(PathBuf, PathBuf)>,
 }
 
@@ -70,7 +70,7 @@ impl<'a> DevPage<'a> {
                 })
             });
             let tools = Tools::compile_bindings(project)?;
-            let head_start = Some(Background::start(project, tool_build(project, "quorarium"))?);
+            let head_start = Some(Background::start(project, tool_build(project, GENERATOR))?);
             let state =
                 Mutex::new(State { bundles: joined(bundles)?, head_start, ..State::default() });
             let page = DevPage { project, folder, tools, state, content_built: OnceLock::new() };
@@ -120,7 +120,7 @@ impl<'a> DevPage<'a> {
         let recompile = |program: &Rust| match program {
             Rust::WebApp => self.write_program(&compile_web_app(self.project)?),
             Rust::Generator => {
-                compile::artifacts("the generator", tool_build(self.project, "quorarium"), &[])?;
+                compile::artifacts("the generator", tool_build(self.project, GENERATOR), &[])?;
                 self.write_generated()
             }
         };
@@ -131,13 +131,14 @@ impl<'a> DevPage<'a> {
         })
     }
 
-    /// True if the lists that the web app has compiled in no longer match the content. Running its build script by hand shows
-    /// that without a build.
+    /// True if the lists that the web app has compiled in no longer match the content. Running the build script of
+    /// `quorarium-core` by hand shows that without a build.
     pub fn has_stale_lists(&self) -> bool {
         let Some((script, compiled)) = self.state().build_script.clone() else { return true };
         let current = compiled.with_file_name("current");
         let mut command = Command::new(script);
-        let ran = command.current_dir(&self.project.root).env("OUT_DIR", &current).output();
+        command.current_dir(self.project.root.join("crates/core"));
+        let ran = command.env("OUT_DIR", &current).output();
         let mut lists = fs::read_dir(compiled.join("lists")).into_iter().flatten().flatten();
         !ran.is_ok_and(|it| it.status.success())
             || lists.any(|list| {
@@ -221,7 +222,7 @@ impl Tools {
     fn compile_bindings(project: &Project) -> Result<Tools> {
         let built = compile::artifacts("wasm-bindgen", tool_build(project, "bindings"), &[])?;
         let bindings = built.executable("bindings")?;
-        let generator = bindings.with_file_name(format!("quorarium{EXE_SUFFIX}"));
+        let generator = bindings.with_file_name(format!("{GENERATOR}{EXE_SUFFIX}"));
         Ok(Tools { generator: Generator::new(project, generator), bindings })
     }
 }
@@ -229,22 +230,12 @@ impl Tools {
 /// The command that builds one of the two tools. It names both packages, so that the tools share their dependencies.
 fn tool_build(project: &Project, binary: &str) -> Command {
     let mut cargo = project.cargo();
-    cargo.args([
-        "build",
-        "-p",
-        "quorarium",
-        "-p",
-        "bindings",
-        "--bin",
-        binary,
-        "--profile",
-        "serve",
-    ]);
-    cargo.args(["--no-default-features", "--features", "quorarium/live"]);
+    cargo.args(["build", "-p", GENERATOR, "-p", "bindings", "--bin", binary, "--profile", "serve"]);
+    cargo.args(["--no-default-features", "--features", "generator/live"]);
     cargo
 }
 
-/// The text of each file that `src/live.rs` may ask for, by its path.
+/// The text of each file that `crates/core/src/live.rs` may ask for, by its path.
 fn live_files(root: &Path) -> Result<Value> {
     let mut files = Map::new();
     for path in sources::times(root).into_keys() {

@@ -24,7 +24,7 @@ pub enum Job {
 }
 
 impl Job {
-    /// True if `build.rs` lists the titles or the names of what this job compiles.
+    /// True if `crates/core/build.rs` lists the titles or the names of what this job compiles.
     pub fn may_change_lists(&self) -> bool {
         matches!(
             self,
@@ -64,12 +64,10 @@ const RULES: &[(&str, &[Job], &[Rust])] = &[
     ("content/exercises/", &[Job::Data(Data::Exercises)], &[]),
     ("content/python/", &[], &[]),
     ("crates/xtask/", &[], &[]),
-    ("src/npm/", &[], &[]),
-    // The generator draws the start page's first picture with this file.
-    ("src/web/hero.rs", &[], &Rust::ALL),
+    ("src/deprecated", &[], &[Rust::WebApp]),
     ("src/web", &[], &[Rust::WebApp]),
     ("src/cli", &[], &[Rust::Generator]),
-    ("src/static_pages", &[], &[Rust::Generator]),
+    ("crates/core/src/static_pages", &[], &[Rust::Generator]),
 ];
 
 /// The work after an edit to a file. A file that no rule knows may affect everything.
@@ -103,7 +101,12 @@ mod tests {
     #[test]
     fn a_page_rebuilds_only_the_web_app_and_shared_code_rebuilds_both_programs() {
         assert_eq!(after_edit("src/web/lab/dock.rs").rust, [Rust::WebApp]);
-        for path in ["src/render/stage.rs", "crates/engine/src/sim.rs", "build.rs", "Cargo.lock"] {
+        for path in [
+            "crates/core/src/render/stage.rs",
+            "crates/engine/src/sim.rs",
+            "build.rs",
+            "Cargo.lock",
+        ] {
             assert_eq!(after_edit(path).rust, Rust::ALL, "{path}");
         }
     }

@@ -1,8 +1,8 @@
 //! The commands of the panel: starting and stopping searches, and opening their schedules as branches.
 
-use super::bounds::assumptions;
 use super::common::{self, Common, SAFE_TO_APPLY};
 use super::search::Search;
+use crate::find::reach::bounds::assumptions;
 use crate::find::reach::{Answer, Bounds, Ending, Query, Report, Schedule};
 use crate::language::tr;
 use crate::link;

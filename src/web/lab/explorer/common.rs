@@ -1,7 +1,7 @@
 //! The common questions about each protocol. Each one is a condition that the reader could also have typed.
 
-use super::bounds::quorum;
 use crate::find::reach::Bounds;
+use crate::find::reach::bounds::quorum;
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::value::Value;

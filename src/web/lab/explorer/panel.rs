@@ -1,10 +1,10 @@
 //! Draws the "Can this happen?" panel: the field for a condition, the bounds, the answers and the common questions.
 
 use super::asking::Command;
-use super::bounds::{Kind, MOST, assumptions, kinds};
 use super::common::{Common, SAFE_TO_APPLY};
 use super::{answer, job};
 use crate::find::reach::Query;
+use crate::find::reach::bounds::{Kind, MOST, assumptions, kinds};
 use crate::language::tr;
 use crate::live::style_sheets;
 use crate::protocol::profile::Workload;

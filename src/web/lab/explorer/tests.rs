@@ -2,13 +2,19 @@
 
 use super::asking::{Command, update};
 use super::common::{example, questions};
-use crate::find::reach::tests::THREE;
 use crate::find::reach::{Answer, Reach, Report};
 use crate::link::Link;
 use crate::presets::PRESETS;
 use crate::render::target::Target;
 use crate::web::lab::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
+
+/// Three servers of which S2 can still be elected, and S3 cannot.
+const THREE: &str = "cluster raft S1 S2 S3
+given S1 log=[1:a 2:b 3:c]
+given S2 log=[1:a 2:b] currentTerm=2
+given S3 log=[1:a] currentTerm=3 votedFor=S1
+";
 
 fn lab(text: &str) -> LabState {
     let mut lab = LabState::new(open_session("cluster raft 3\n").unwrap());

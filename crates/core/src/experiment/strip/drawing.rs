@@ -70,7 +70,8 @@ impl Layout {
 
 impl Strip {
     /// The wide and the narrow size of [`Strip::draw_low`].
-    pub(crate) const LOW: [Frame; 2] =
+    #[doc(hidden)]
+    pub const LOW: [Frame; 2] =
         [Frame { width: 780, height: 152 }, Frame { width: 350, height: 160 }];
 
     /// Draws the strip, with a handle at the end of the leader's fsync. Everything after `now` is dimmed.
@@ -91,7 +92,8 @@ impl Strip {
     }
 
     /// Draws the strip low enough to go below a picture of the cluster.
-    pub(crate) fn draw_low(&self, frame: Frame) -> Vec<Shape> {
+    #[doc(hidden)]
+    pub fn draw_low(&self, frame: Frame) -> Vec<Shape> {
         self.diagram(Layout::low(frame)).0
     }
 

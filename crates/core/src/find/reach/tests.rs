@@ -3,7 +3,7 @@
 use super::*;
 
 /// Three servers of which S2 can still be elected, and S3 cannot.
-pub(crate) const THREE: &str = "cluster raft S1 S2 S3
+const THREE: &str = "cluster raft S1 S2 S3
 given S1 log=[1:a 2:b 3:c]
 given S2 log=[1:a 2:b] currentTerm=2
 given S3 log=[1:a] currentTerm=3 votedFor=S1

@@ -65,9 +65,9 @@ fn the_font_shorthand_takes_part_in_the_cascade() {
 fn the_styles_of_pictures_stay_within_the_supported_subset() {
     let pages = [
         timeline_rules(),
-        include_str!("../../../static/compare-pictures.css"),
-        include_str!("../../../static/find-pictures.css"),
-        include_str!("../../../static/speed-pictures.css"),
+        include_str!(concat!(env!("QUORARIUM_FILES"), "/static/compare-pictures.css")),
+        include_str!(concat!(env!("QUORARIUM_FILES"), "/static/find-pictures.css")),
+        include_str!(concat!(env!("QUORARIUM_FILES"), "/static/speed-pictures.css")),
     ];
     assert!(timeline_rules().contains(".playhead"));
     let text =

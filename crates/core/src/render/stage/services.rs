@@ -63,7 +63,7 @@ pub(super) fn stage(scene: &Scene) -> &'static Stage {
 }
 
 /// The stage for a scene of a service whose console is open.
-pub(crate) fn beside_console(scene: &Scene) -> &'static Stage {
+pub fn beside_console(scene: &Scene) -> &'static Stage {
     #[cfg(feature = "split")]
     let etcd = lazy::get(&lazy::ETCD_CONSOLE_STAGE);
     #[cfg(not(feature = "split"))]

@@ -9,7 +9,7 @@ use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::session::stops::Stop;
 
 /// The height of the row, in pixels.
-pub(crate) const HEIGHT: u32 = 24;
+pub const HEIGHT: u32 = 24;
 
 /// The width of a flag's click area, and the least distance between two flags, in tenths of a pixel.
 const PITCH: i32 = 240;
@@ -22,7 +22,7 @@ const LABEL_MIN: usize = 12;
 const LABEL_MAX: usize = 48;
 
 /// Draws the flags. If they do not all fit, it draws those around the current step.
-pub(crate) fn shapes(stops: &[Stop<&str>], scale: &Scale, step: u64, width: u32) -> Vec<Shape> {
+pub fn shapes(stops: &[Stop<&str>], scale: &Scale, step: u64, width: u32) -> Vec<Shape> {
     let right = i32::try_from(width).unwrap_or_default() * 10;
     let room = usize::try_from(right / PITCH).unwrap_or_default().min(stops.len());
     let current = stops.partition_point(|stop| stop.step < step);

@@ -44,7 +44,8 @@ impl Goals {
 
 impl Session {
     /// Reads a condition, and checks that a search from the current step can decide it.
-    pub(crate) fn read_goal(&self, text: &str) -> Result<Condition, Diagnostic> {
+    #[doc(hidden)]
+    pub fn read_goal(&self, text: &str) -> Result<Condition, Diagnostic> {
         let condition: Condition = text.parse()?;
         // A search adds no nodes, so an unknown name is always a mistake.
         let introduced = Introduced::default();
@@ -69,7 +70,8 @@ impl Session {
     }
 
     /// Where the current branch leaves its parent, and the world there.
-    pub(crate) fn fork(&self) -> Option<(Bookmark, &World)> {
+    #[doc(hidden)]
+    pub fn fork(&self) -> Option<(Bookmark, &World)> {
         let history = &self.context.history;
         let branch = &history.branches()[history.current()];
         let parent = history.branches()[branch.parent?].name.clone();

@@ -7,6 +7,9 @@ use rustdoc_types::{Crate, FORMAT_VERSION, Id, Item, ItemEnum, ItemKind};
 use xtask::output;
 use xtask::project::{Project, run};
 
+/// The crate whose items are promised only at the paths at which `quorarium` re-exports them.
+const INTERNAL: &str = "quorarium_core";
+
 /// An item of one of our crates: the crate's index, and rustdoc's id within that crate.
 type Key = (usize, Id);
 
@@ -66,7 +69,9 @@ impl Libraries {
         let mut exports = Vec::new();
         for (index, krate) in libraries.crates.iter().enumerate() {
             let name = krate.index[&krate.root].name.as_deref().unwrap_or_default();
-            libraries.walk(name, (index, krate.root), &mut exports)?;
+            if name != INTERNAL {
+                libraries.walk(name, (index, krate.root), &mut exports)?;
+            }
         }
         for (module, name, key) in &exports {
             libraries.first_paths.entry(*key).or_insert_with(|| format!("{module}::{name}"));

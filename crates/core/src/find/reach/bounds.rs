@@ -1,6 +1,6 @@
 //! The bounds of a search: their defaults, their words and their form in an address.
 
-use crate::find::reach::{Bounds, has_syncs};
+use super::{Bounds, has_syncs};
 use crate::language::tr;
 use crate::protocol::profile::Workload;
 use crate::protocol::value::Value;
@@ -11,29 +11,29 @@ use crate::sim::world::{Host, World};
 pub const MOST: [u8; 6] = [40, 9, 9, 9, 9, 9];
 
 impl Bounds {
-    pub(super) fn values(self) -> [u8; 6] {
+    pub fn values(self) -> [u8; 6] {
         [self.steps, self.timeouts, self.heartbeats, self.requests, self.crashes, self.duplicates]
     }
 
     /// The bounds with these values, each limited to its range.
-    pub(super) fn of(values: [u8; 6]) -> Bounds {
+    pub fn of(values: [u8; 6]) -> Bounds {
         let [steps, timeouts, heartbeats, requests, crashes, duplicates] =
             std::array::from_fn(|index| values[index].min(MOST[index]));
         Bounds { steps: steps.max(1), timeouts, heartbeats, requests, crashes, duplicates }
     }
 
     /// Reads the value of the address parameter, such as `10.2.0.0.0.0`.
-    pub(super) fn parse(text: &str) -> Option<Bounds> {
+    pub fn parse(text: &str) -> Option<Bounds> {
         let values: Option<Vec<u8>> = text.split('.').map(|it| it.parse().ok()).collect();
         Some(Bounds::of(values?.try_into().ok()?))
     }
 
-    pub(super) fn print(self) -> String {
+    pub fn print(self) -> String {
         self.values().map(|value| value.to_string()).join(".")
     }
 
     /// The bounds for a typed condition. They allow a little of everything that a healthy cluster does.
-    pub(super) fn usual(world: &World) -> Bounds {
+    pub fn usual(world: &World) -> Bounds {
         let quorum = quorum(world);
         Bounds::of(match world.protocol().profile().workload {
             Workload::Proposals(_) => {
@@ -50,7 +50,7 @@ impl Bounds {
 
     /// The bounds in which any node has time to learn the current term and win the next election, with `more` steps to
     /// spare.
-    pub(super) fn of_election(world: &World, more: u8) -> Bounds {
+    pub fn of_election(world: &World, more: u8) -> Bounds {
         let (quorum, round) = (quorum(world), 2 * (quorum(world) - 1));
         let is_on = |name| {
             world
@@ -67,14 +67,14 @@ impl Bounds {
 
     /// Wider bounds: two more steps, and one step of each kind that was ruled out. If the number of steps was not what ended
     /// the runs, the other kinds grow too.
-    pub(super) fn deeper(self, is_exhausted: bool) -> Bounds {
+    pub fn deeper(self, is_exhausted: bool) -> Bounds {
         let mut values = self.values().map(|value| (value + u8::from(is_exhausted)).max(1));
         (values[0], values[5]) = (self.steps + 2, self.duplicates);
         Bounds::of(values)
     }
 
     /// The bounds as one or two sentences.
-    pub(super) fn sentences(self, workload: Workload) -> String {
+    pub fn sentences(self, workload: Workload) -> String {
         let kinds = self.values().into_iter().zip(kinds(workload));
         let (allowed, ruled_out): (Vec<_>, Vec<_>) = kinds.partition(|(count, _)| *count > 0);
         let counted = |(count, kind): &(u8, Kind)| match count {
