@@ -140,7 +140,7 @@ pub(crate) trait Tool {
 pub struct Terminal<'w> {
     pub world: &'w World,
     pub node: NodeId,
-    pub(crate) client: ClientId,
+    pub client: ClientId,
     tool: &'static dyn Tool,
 }
 
@@ -224,7 +224,7 @@ impl<'w> Terminal<'w> {
     }
 
     /// The most recent commands, newest first.
-    pub(crate) fn operations(&self) -> Vec<&'w Operation> {
+    pub fn operations(&self) -> Vec<&'w Operation> {
         let operation = |(_, entry): (usize, &'w Entry)| match entry {
             Entry::Command(instruction) => Some(&instruction.operation),
             Entry::Output(_) => None,
