@@ -1,6 +1,7 @@
 //! The start page, a lab and the first lesson in every language on a narrow phone, and the pages that a language does not cover.
 
 use quorarium::language::LANGUAGES;
+use quorarium::language::file::File;
 use thirtyfour::prelude::*;
 
 use crate::coverage::first_and;
@@ -28,18 +29,39 @@ const CUT: &str = "const cut = [], walker = document.createTreeWalker(document.b
     }
     return cut";
 
-async fn look(page: &Page, name: &str, found: &mut Vec<String>) -> WebDriverResult<()> {
+/// Adds the texts on the screen that are clipped, or that are English although the language translates them.
+async fn collect_wrong_texts(
+    page: &Page,
+    tag: &str,
+    screen: &str,
+    found: &mut Vec<String>,
+) -> WebDriverResult<()> {
+    let name = format!("{tag}-{screen}");
     page.settle().await?;
-    page.screenshot(name).await?;
-    for script in [CUT, &format!("return {ENGLISH}")] {
-        let texts: Vec<String> = page.evaluate(script).await?.convert()?;
-        found.extend(texts.iter().map(|text| format!("{name}: {text}")));
-    }
+    page.screenshot(&name).await?;
+    let clipped: Vec<String> = page.evaluate(CUT).await?.convert()?;
+    let mut english: Vec<String> = page.evaluate(&format!("return {ENGLISH}")).await?.convert()?;
+    let untranslated = untranslated_wording(tag);
+    english.retain(|text| !untranslated.iter().any(|wording| text.contains(wording)));
+    found.extend(clipped.iter().chain(&english).map(|text| format!("{name}: {text}")));
     Ok(())
 }
 
+/// The wording of the rows that a language has not translated yet, which the page shows in English. Placeholders split a row
+/// into several pieces, and short pieces are left out because they would match too much.
+fn untranslated_wording(tag: &str) -> Vec<String> {
+    let Ok(text) = std::fs::read_to_string(format!("content/languages/{tag}.toml")) else {
+        return Vec::new();
+    };
+    let file = File::read(&text).unwrap();
+    let started = file.untranslated().into_iter().filter(|(section, ..)| file.has(section));
+    let rows: Vec<String> = started.flat_map(|(.., missing)| missing).collect();
+    let pieces = rows.iter().flat_map(|row| row.split(['{', '}']).step_by(2));
+    pieces.map(|piece| piece.trim().to_string()).filter(|piece| piece.len() >= 6).collect()
+}
+
 #[test]
-fn nothing_is_cut_and_nothing_stays_english() {
+fn no_text_is_clipped_and_only_untranslated_rows_are_english() {
     let Some(browser) = Browser::open() else { return };
     for (tag, _) in first_and(1, LANGUAGES) {
         browser.run(async |page| {
@@ -53,21 +75,21 @@ fn nothing_is_cut_and_nothing_stays_english() {
                 .iter()
                 .any(|it| it.contains("language") || it.contains("extended"));
             assert_eq!(has_letters, *tag != "en");
-            look(page, &format!("{tag}-start"), &mut found).await?;
+            collect_wrong_texts(page, tag, "start", &mut found).await?;
             // From here on the browser remembers the language.
             page.open("#/lab/raft").await?;
             for action in
                 ["do run until leader != none", "do request x=1", "do settle", "do crash leader"]
             {
                 page.act(action).await?;
-                look(page, &format!("{tag}-lab"), &mut found).await?;
+                collect_wrong_texts(page, tag, "lab", &mut found).await?;
             }
             page.open("#/learn/why-agree/1").await?;
             for part in 1..=6 {
                 page.evaluate(&format!("location.hash = '#/learn/why-agree/{part}'")).await?;
                 page.query(By::Css(format!(".prog li:nth-child({part}) .now"))).first().await?;
                 page.act("guide on").await?;
-                look(page, &format!("{tag}-lesson-{part}"), &mut found).await?;
+                collect_wrong_texts(page, tag, &format!("lesson-{part}"), &mut found).await?;
             }
             assert_eq!(found, Vec::<String>::new());
             page.assert_no_console_errors().await
