@@ -19,7 +19,7 @@ type Layers = &'static [&'static [&'static str]];
 
 /// A module may import its own layer and the lower ones.
 const LAYERS: Layers = &[
-    &["protocol", "translation"],
+    &["protocol", "translation", "wording"],
     &["machine", "protocols/"],
     &["protocols.rs"],
     &["sim"],

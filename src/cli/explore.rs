@@ -1,7 +1,7 @@
 //! `quorarium explore`: every schedule from the end of a scenario, breadth first.
 
 use super::input::{self, Input};
-use super::output::{is_closed, plural, progress, say};
+use super::output::{is_closed, progress, say};
 use super::strict::Strict;
 use super::{Failure, corrections, run};
 use quorarium::protocol::theory::Theory;
@@ -12,6 +12,7 @@ use quorarium::session::{Session, swarm_export};
 use quorarium::sim::explore::{Bounds, End, Limits, Question, Search, Watch};
 use quorarium::sim::swarm::Failure as SearchFailure;
 use quorarium::sim::world::World;
+use quorarium::wording::plural;
 use std::fs;
 use std::path::PathBuf;
 // The wall clock only times the search, and never affects a simulation.

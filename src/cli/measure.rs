@@ -1,11 +1,12 @@
 //! `quorarium measure`: an experiment as CSV or JSON.
 
 use super::input::{Input, Limits};
-use super::output::{plural, progress, warn, write};
+use super::output::{progress, warn, write};
 use super::strict::Strict;
 use super::{Failure, folder};
 use quorarium::experiment::measurement::Measurement;
 use quorarium::experiment::{Experiment, Listed};
+use quorarium::wording::plural;
 use serde_json::json;
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -56,9 +56,3 @@ pub fn progress(total: Option<u64>, unit: &str) -> ProgressBar {
     };
     bar.with_style(ProgressStyle::with_template(&template).expect("the templates above are valid"))
 }
-
-/// A count followed by its noun, such as "1 lesson" or "2 lessons".
-pub fn plural(count: impl Display, noun: &str) -> String {
-    let count = count.to_string();
-    format!("{count} {noun}{}", if count == "1" { "" } else { "s" })
-}

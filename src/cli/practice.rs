@@ -8,11 +8,12 @@ mod table;
 
 use super::Failure;
 use super::input::Limits;
-use super::output::{plural, progress, say, write};
+use super::output::{progress, say, write};
 use clap::{ValueEnum, value_parser};
 use quorarium::practice::worksheet::{Document, Sheet, to_html, to_markdown};
 use quorarium::practice::{Family, Group, families};
 use quorarium::scenario::word::unknown;
+use quorarium::wording::plural;
 use std::fs;
 use std::path::{Path, PathBuf};
 

@@ -7,7 +7,7 @@ mod page;
 
 use super::input::{Input, Limits};
 use super::lessons::{self, files::Lessons};
-use super::output::{plural, say, warn};
+use super::output::{say, warn};
 use super::{Failure, exit_code};
 use http::Request;
 use page::Files;
@@ -17,6 +17,7 @@ use quorarium::reference;
 use quorarium::scenario::parse::parse;
 use quorarium::scenario::section::{self, SectionKind};
 use quorarium::session::Session;
+use quorarium::wording::plural;
 use std::path::{Path, PathBuf};
 use std::sync::{PoisonError, RwLock};
 use std::{io, thread};

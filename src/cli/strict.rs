@@ -2,8 +2,9 @@
 
 use super::Failure;
 use super::input::{Input, quote};
-use super::output::{plural, warn};
+use super::output::warn;
 use quorarium::scenario::diagnostic::Diagnostic;
+use quorarium::wording::plural;
 
 /// The flag of every command that reads scenarios.
 #[derive(clap::Args, Clone, Copy)]

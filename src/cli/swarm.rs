@@ -1,6 +1,6 @@
 //! `quorarium swarm`: spreads seeds over the machine's cores, and says what they found and how fast.
 
-use super::output::{plural, progress, say};
+use super::output::{progress, say};
 use quorarium::catalog::{entries, find_protocol};
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::rule::Rule;
@@ -12,6 +12,7 @@ use quorarium::session::setup::with_machine;
 use quorarium::session::swarm_export;
 use quorarium::sim::swarm::{self, Failure, Report, SwarmOptions, shrink};
 use quorarium::sim::world::{Setup, World};
+use quorarium::wording::plural;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -3,6 +3,7 @@
 //! Each module here holds the aliases of one public module, which re-exports it with a glob. `#[deprecated]` has no effect
 //! on `pub use`, so the aliases are type aliases, wrapper functions and modules. The engine has a file like this one.
 
+pub mod compare;
 pub mod find;
 pub mod kubernetes;
 pub mod language;

@@ -47,6 +47,8 @@ pub mod static_pages;
 pub mod text;
 
 pub use crate::deprecated::root::*;
+#[doc(hidden)]
+pub use quorarium_engine::wording;
 pub use quorarium_engine::{fleet, machine, protocol, protocols, sim};
 
 /// The folder that the page is published in, with a `/` at its end: `QUORARIUM_URL` when this was built.

@@ -12,7 +12,6 @@ mod raft;
 mod random;
 pub mod still;
 pub mod topics;
-mod wording;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod worksheet;
 mod zab;

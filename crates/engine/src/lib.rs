@@ -14,6 +14,8 @@ pub mod protocols;
 pub mod sim;
 #[doc(hidden)]
 pub mod translation;
+#[doc(hidden)]
+pub mod wording;
 
 /// Every event allocates, and the default allocator of WebAssembly takes a third of the time. This one is generic, so it is
 /// declared here, where it is optimized for speed rather than for size.

@@ -2,7 +2,7 @@
 
 use super::files::Lessons;
 use crate::cli::input::Limits;
-use crate::cli::output::{is_closed, plural, progress, say, warn};
+use crate::cli::output::{is_closed, progress, say, warn};
 use crate::cli::strict::{Strict, labeled};
 use crate::cli::{Failure, exit_code, folder, languages};
 use quorarium::lesson::check::exercises::Tested;
@@ -10,6 +10,7 @@ use quorarium::lesson::check::{Answer, CheckReport, Guesses, check_with, warning
 use quorarium::lesson::collection::{Collection, is_course_file, lesson_stem};
 use quorarium::lesson::compile::Source;
 use quorarium::scenario::diagnostic::{Diagnostic, ErrorKind};
+use quorarium::wording::plural;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::time::Duration;

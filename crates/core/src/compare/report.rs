@@ -1,26 +1,19 @@
 //! A comparison as a table, with a row for each command and its cost in each column.
 
+pub use crate::deprecated::compare::*;
+
 use super::{Comparison, Run};
 use crate::language::{lookup, msg, tr};
 use crate::protocol::time::Micros;
 use crate::session::cost::Cost;
 use crate::session::scene::NodeScene;
 use crate::sim::trace::TraceLine;
+use crate::wording::and_list;
 use std::fmt::Write;
 
 /// Formats a time in whole milliseconds.
 pub fn milliseconds(at: Micros) -> String {
     format!("{} ms", (at.0 + 500) / 1_000)
-}
-
-/// Joins names as in a sentence: `A, B and C`.
-pub fn listed(names: &[String]) -> String {
-    match names {
-        [first @ .., last] if !first.is_empty() => {
-            tr!("{others} and {last}", others = first.join(", "), last)
-        }
-        few => few.join(", "),
-    }
 }
 
 /// The outcome of the watched command in a run, in a few words: `committed at 668 ms`.
@@ -32,7 +25,7 @@ pub fn verdict(run: &Run) -> Option<String> {
         None if fate.holders.is_empty() => {
             tr!("not committed, and no longer in any log").to_string()
         }
-        None => tr!("not committed, but stored on {nodes}", nodes = listed(&fate.holders)),
+        None => tr!("not committed, but stored on {nodes}", nodes = and_list(&fate.holders)),
     })
 }
 
@@ -61,7 +54,7 @@ pub fn status<'r>(
         tr!("{command} is not in any log.", command)
     } else {
         let (logs, who) =
-            (if holders.len() == 1 { tr!("log") } else { tr!("logs") }, listed(&holders));
+            (if holders.len() == 1 { tr!("log") } else { tr!("logs") }, and_list(&holders));
         let is_majority = 2 * holders.len() > scene.nodes.len();
         let most = if is_majority { tr!(", a majority, but is still") } else { tr!(", but is") };
         tr!(

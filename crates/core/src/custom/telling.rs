@@ -8,6 +8,7 @@ use super::figure_2::Server;
 use super::json::{Object, Shown, shortened};
 use super::node::{Cause, Node};
 use super::view::{command_of, entries};
+use crate::language::in_english;
 use crate::protocol::Message;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::code::Fault;
@@ -16,6 +17,7 @@ use crate::protocol::erased::Step;
 use crate::protocol::fact::Citation;
 use crate::protocol::rule::{Rule, Switch};
 use crate::protocol::value::Value;
+use crate::wording::and_list;
 
 pub static STEP: Rule = RULE;
 
@@ -104,7 +106,7 @@ pub fn step(node: &Node, cause: &Cause, answer: &Answer, timers: &[&str], step: 
         outcomes.extend(sends.clone().or_else(|| timer_outcome(answer, timers)));
     }
     outcomes.insert(0, input(cause, cluster));
-    let what = format!("{name} {}.", listed(&outcomes));
+    let what = format!("{name} {}.", in_english(|| and_list(&outcomes)));
     let handler = numbers(answer.handler.into_iter().flat_map(<[u32; 2]>::from));
     cite(step, what, changes(&node.state, &answer.state), vec![("handler", handler)]);
     if let Some(sends) = sends.filter(|_| !is_sending_told) {
@@ -286,8 +288,10 @@ fn sends(answer: &Answer, cluster: &Cluster) -> Option<String> {
             None => groups.push((label, vec![to])),
         }
     }
-    let parts: Vec<String> =
-        groups.iter().map(|(label, to)| format!("{label} to {}", listed(to))).collect();
+    let parts: Vec<String> = groups
+        .iter()
+        .map(|(label, to)| format!("{label} to {}", in_english(|| and_list(to))))
+        .collect();
     (!parts.is_empty()).then(|| format!("sends {}", parts.join(", and ")))
 }
 
@@ -315,11 +319,4 @@ fn changes(old: &Object, new: &Object) -> String {
 
 fn shown(command: &Command) -> String {
     written(&command.to_string())
-}
-
-fn listed(items: &[String]) -> String {
-    match items {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => items.concat(),
-    }
 }

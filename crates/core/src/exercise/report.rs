@@ -3,6 +3,7 @@
 use super::failed::Failed;
 use super::search::Tried;
 use crate::protocol::value::grouped;
+use crate::wording::plural;
 use serde::{Deserialize, Serialize};
 
 /// The layers, in the order in which they run.
@@ -68,9 +69,7 @@ impl Report {
     /// One layer's result as a sentence. A pass says what was tried.
     pub fn summary(&self, report: &LayerReport) -> String {
         let LayerReport { layer, done, total, verdict } = report;
-        let count = |number: u64, noun| {
-            format!("{} {noun}{}", grouped(number), if number == 1 { "" } else { "s" })
-        };
+        let count = |number: u64, noun| plural(grouped(number), noun);
         let noun = match layer {
             Layer::Earlier => "earlier failing run",
             Layer::Rules => "rule check",

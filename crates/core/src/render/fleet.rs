@@ -17,6 +17,7 @@ use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
 use crate::scenario::statement::AnnotationKind;
 use crate::session::fleet::FleetSession;
+use crate::wording::plural;
 use std::borrow::Cow;
 use std::ops::Range;
 
@@ -92,7 +93,7 @@ const COUNTS: [[&str; 2]; 6] = [
 
 /// Formats a count with its noun, such as "1 range" or "2,400 ranges".
 pub fn counted(count: u32, noun: &str) -> String {
-    let english = format!("{{count}} {noun}{}", if count == 1 { "" } else { "s" });
+    let english = plural(count, noun).replacen(&count.to_string(), "{count}", 1);
     let template = COUNTS.iter().flatten().find(|it| **it == english);
     template.map_or(&*english, |it| lookup(it)).replace("{count}", &grouped(count.into()))
 }

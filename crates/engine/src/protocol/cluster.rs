@@ -2,6 +2,8 @@
 
 use super::quorum_sizes::QuorumSizes;
 use super::service::Program;
+use crate::translation::in_english;
+use crate::wording::and_list;
 use std::fmt;
 use std::ops::{BitAnd, BitOr, Sub};
 
@@ -273,11 +275,7 @@ impl Cluster {
     /// Joins names as in a sentence: `B`, `B and C`, `B, C and D`.
     pub fn list(&self, nodes: impl IntoIterator<Item = NodeId>) -> String {
         let names: Vec<&str> = nodes.into_iter().map(|node| self.name(node)).collect();
-        match names.as_slice() {
-            [] => "no node".to_string(),
-            [one] => (*one).to_string(),
-            [first @ .., last] => format!("{} and {last}", first.join(", ")),
-        }
+        if names.is_empty() { "no node".to_string() } else { in_english(|| and_list(names)) }
     }
 }
 

@@ -6,6 +6,7 @@ use super::inspect::Variable;
 use super::rule::{Counts, Rule};
 use super::value::Value;
 use crate::translation::{lookup, substitute, tr};
+use crate::wording::and_list;
 
 /// A rule that a step applied, with the step's values.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -97,14 +98,8 @@ pub fn names(sentence: &str) -> impl Iterator<Item = &str> {
 fn in_prose(value: &Value, otherwise: &str) -> String {
     match value {
         Value::None => otherwise.to_string(),
-        Value::List(items) => {
-            let words: Vec<String> = items.iter().map(|item| in_prose(item, otherwise)).collect();
-            match words.as_slice() {
-                [] => otherwise.to_string(),
-                [one] => one.clone(),
-                [first @ .., last] => tr!("{others} and {last}", others = first.join(", "), last),
-            }
-        }
+        Value::List(items) if items.is_empty() => otherwise.to_string(),
+        Value::List(items) => and_list(items.iter().map(|item| in_prose(item, otherwise))),
         value => written(&value.to_string()),
     }
 }

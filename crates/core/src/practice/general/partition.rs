@@ -4,7 +4,7 @@ use crate::language::{msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Node, Part, Problem, Reason, Side};
 use crate::practice::random::Random;
-use crate::practice::wording::list;
+use crate::wording::and_list;
 
 const PARTS: usize = 3;
 
@@ -226,8 +226,8 @@ fn start(cluster: &Cluster) -> Result<Play, String> {
     crashed.iter().try_for_each(|name| play.run(&format!("crash {name}")))?;
     play.note(&match crashed.len() {
         0 => "The network is partitioned.".to_string(),
-        1 => format!("The network is partitioned, and {} crashes.", list(crashed)),
-        _ => format!("The network is partitioned, and {} crash.", list(crashed)),
+        1 => format!("The network is partitioned, and {} crashes.", and_list(crashed)),
+        _ => format!("The network is partitioned, and {} crash.", and_list(crashed)),
     });
     Ok(play)
 }
@@ -303,11 +303,11 @@ fn explain(cluster: &Cluster, winner: Option<usize>) -> String {
     sentences.push(match winner.map(|side| cluster.running_voters(side)) {
         Some(running) if running.contains(&leader.as_str()) => tr!(
             "{running} are a quorum, so {leader} stays the leader and keeps committing.",
-            running = list(running),
+            running = and_list(running),
             leader
         ),
         Some(running) => {
-            tr!("{running} are a quorum, so they elect a new leader.", running = list(running))
+            tr!("{running} are a quorum, so they elect a new leader.", running = and_list(running))
         }
         None if 2 * count == voters => {
             tr!(

@@ -6,7 +6,7 @@ use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
 use crate::practice::random::Random;
-use crate::practice::wording::list;
+use crate::wording::and_list;
 
 const PARTS: usize = 3;
 
@@ -228,7 +228,7 @@ fn why_possible(past: &Past, value: &str, set: &[usize]) -> String {
             "{holders} have accepted {value}, but under different numbers ({numbers}), so it is not chosen.",
             holders = names(&holders),
             value,
-            numbers = list(attempts.map(|it| it.proposal.n))
+            numbers = and_list(attempts.map(|it| it.proposal.n))
         )
     } else {
         tr!("No proposal has been accepted by a majority, so no value is chosen.").into()

@@ -7,7 +7,7 @@ use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
 use crate::practice::random::Random;
-use crate::practice::wording::list;
+use crate::wording::and_list;
 
 const PARTS: usize = 3;
 
@@ -204,7 +204,7 @@ fn explain(state: &State, set: &[usize], value: Option<&str>) -> String {
         let proposal = past.accepted(*acceptor)?;
         Some(tr!("{acceptor} reports {proposal}", acceptor = name(*acceptor), proposal))
     };
-    let (said, highest) = (list(set.iter().filter_map(report)), highest.n);
+    let (said, highest) = (and_list(set.iter().filter_map(report)), highest.n);
     let reason = if reports.len() == 1 {
         tr!(
             "Only {said}, but one report is enough. {proposer} must propose {value} instead of its own value.",

@@ -2,7 +2,7 @@
 
 use crate::practice::play::Play;
 use crate::practice::random::Random;
-use crate::practice::wording::list;
+use crate::wording::and_list;
 use std::fmt;
 
 /// The proposer that takes no part in a [`Past`], so that a question can be about its first proposal.
@@ -49,7 +49,7 @@ pub(super) fn name(acceptor: usize) -> String {
 }
 
 pub(super) fn names(acceptors: &[usize]) -> String {
-    list(acceptors.iter().copied().map(name))
+    and_list(acceptors.iter().copied().map(name))
 }
 
 /// Increasing numbers for these proposers. Some share a round, so that the proposer's ID has to break the tie.

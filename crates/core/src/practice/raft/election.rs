@@ -6,7 +6,7 @@ use crate::language::{msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
 use crate::practice::random::Random;
-use crate::practice::wording::list;
+use crate::wording::and_list;
 
 const SERVERS: usize = 5;
 
@@ -154,7 +154,7 @@ fn explain(logs: &[Log], candidate: usize, voters: &[usize], wins: bool) -> Stri
         (group(&|end| end == (term, index)), tr!("whose last entry is the same")),
     ];
     let groups = groups.iter().filter(|(names, _)| !names.is_empty());
-    let groups = groups.map(|(names, why)| format!("{}, {why}", list(names)));
+    let groups = groups.map(|(names, why)| format!("{}, {why}", and_list(names)));
     let join = |first: String, second: String| match wins {
         true => tr!("{first}, and from {second}", first, second),
         false => tr!("{first}, and by {second}", first, second),

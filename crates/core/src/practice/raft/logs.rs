@@ -2,8 +2,8 @@
 
 use crate::practice::play::Play;
 use crate::practice::problem::{Cell, LogRow};
-use crate::practice::wording::list;
 use crate::protocol::value::Value;
+use crate::wording::and_list;
 
 /// The terms of a log's entries, starting at index 1.
 pub(super) type Log = Vec<u64>;
@@ -38,7 +38,7 @@ pub(super) fn holders(logs: &[Log], index: usize, term: u64) -> Vec<usize> {
 
 /// The names of some servers, in prose.
 pub(super) fn names(servers: &[usize]) -> String {
-    list(servers.iter().copied().map(name))
+    and_list(servers.iter().copied().map(name))
 }
 
 /// A log as scenarios and choices write it: `[1 1 _ 2]`.

@@ -8,7 +8,7 @@ use crate::language::tr;
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, yes_if, yes_or_no};
 use crate::practice::random::Random;
-use crate::practice::wording::list;
+use crate::wording::and_list;
 use std::iter::repeat_n;
 
 const LABELS: [&str; 4] = ["(a)", "(b)", "(c)", "(d)"];
@@ -149,7 +149,7 @@ fn explain_history(leader: &Leader, log: &[u64]) -> (String, String) {
     let matching = shared(log, &leader.log);
     let mut led = log[matching..].to_vec();
     led.dedup();
-    let terms = list(&led);
+    let terms = and_list(&led);
     let explanation = match led.len() {
         0 => {
             let text = tr!(

@@ -3,8 +3,8 @@
 use crate::practice::play::Play;
 use crate::practice::problem::{Cell, LogRow};
 use crate::practice::random::Random;
-use crate::practice::wording::list;
 use crate::protocol::value::Value;
+use crate::wording::and_list;
 use std::fmt;
 
 pub(super) const SERVERS: usize = 5;
@@ -79,7 +79,7 @@ pub(super) fn name(server: usize) -> String {
 }
 
 pub(super) fn names(servers: &[usize]) -> String {
-    list(servers.iter().copied().map(name))
+    and_list(servers.iter().copied().map(name))
 }
 
 /// The servers that are not among these.

@@ -7,7 +7,7 @@ use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
 use crate::practice::random::Random;
-use crate::practice::wording::list;
+use crate::wording::and_list;
 
 /// The three methods, each with the rule that selects it.
 const METHODS: [(&str, &str); 3] =
@@ -52,7 +52,7 @@ pub(super) fn generate(random: &mut Random) -> Result<Problem, String> {
             "{voters} have just elected {leader}, and the other two servers connect afterward. Each cell shows a zxid as epoch.counter. The leader's in-memory committedLog holds only {cached}, and it does not read older transactions from disk. As in ZooKeeper 3.9, it never follows a TRUNC with transactions from a later epoch.",
             voters = names(voters),
             leader = name(LEADER),
-            cached = list(&history[history.len() - window..])
+            cached = and_list(&history[history.len() - window..])
         ),
         figure: Figure::Logs { rows, indexed: false },
         message: None,
@@ -139,7 +139,7 @@ fn part(ensemble: &Ensemble, follower: usize) -> Result<Part, String> {
 fn explain(method: &str, me: &str, theirs: &Disk, own: &Disk, window: usize) -> (String, String) {
     let (last, newest) = (theirs.last(), own.last());
     let oldest = own.history[own.history.len() - window];
-    let extra = list(theirs.history.iter().filter(|it| !own.history.contains(it)));
+    let extra = and_list(theirs.history.iter().filter(|it| !own.history.contains(it)));
     match method {
         "DIFF" if last == newest => (
             tr!("An empty DIFF").into(),
@@ -150,7 +150,7 @@ fn explain(method: &str, me: &str, theirs: &Disk, own: &Disk, window: usize) -> 
             ),
         ),
         "DIFF" => {
-            let missing = list(own.history.iter().filter(|it| **it > last));
+            let missing = and_list(own.history.iter().filter(|it| **it > last));
             (
                 tr!("DIFF with {missing}", missing),
                 tr!(
