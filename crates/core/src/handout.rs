@@ -20,7 +20,7 @@ pub use built::{Built, build};
 pub use steps::Evidence;
 
 use crate::language::{lookup, msg};
-use crate::render::svg;
+use crate::text::escaped;
 
 /// A reference page.
 #[derive(Debug)]
@@ -141,13 +141,6 @@ fn article(class: &str, title: &str, introduction: &str, body: &str) -> String {
         "{OPENING}{class}\"><div class=\"handout-title\"><h1>{}</h1>\n<p>{introduction}</p></div>\n{body}</article>\n",
         escaped(title)
     )
-}
-
-/// Escapes text for an element or a quoted attribute.
-pub(crate) fn escaped(words: &str) -> String {
-    let mut text = String::new();
-    svg::escape(words, &mut text);
-    text
 }
 
 /// The sentences of a paragraph.

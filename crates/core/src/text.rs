@@ -137,6 +137,26 @@ fn is_formula(text: &str) -> bool {
     text.trim_start().starts_with(['=', '+', '-', '@'])
 }
 
+/// Escapes text for an element or a double-quoted attribute of HTML or XML. Control characters become spaces, because XML has
+/// no way to write most of them.
+#[doc(hidden)]
+pub fn escaped(text: &str) -> String {
+    let mut markup = String::with_capacity(text.len());
+    for letter in text.chars() {
+        match letter {
+            '<' => markup.push_str("&lt;"),
+            '>' => markup.push_str("&gt;"),
+            '&' => markup.push_str("&amp;"),
+            '"' => markup.push_str("&quot;"),
+            _ if letter.is_control() || matches!(letter, '\u{FFFE}' | '\u{FFFF}') => {
+                markup.push(' ')
+            }
+            _ => markup.push(letter),
+        }
+    }
+    markup
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

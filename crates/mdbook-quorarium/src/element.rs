@@ -7,12 +7,13 @@
 use crate::block::Block;
 use crate::moment::{Moment, Twin};
 use quorarium_core::link::Kind;
+use quorarium_core::text::escaped;
 use std::fmt::Write;
 
 /// The element, which contains the still and a link as a fallback for readers without JavaScript and for print.
 pub fn html(moment: &Moment, block: &Block, page: &str) -> String {
     let (name, subject) = &moment.attribute;
-    let mut attributes = format!(" {name}=\"{}\"", escaped(subject));
+    let mut attributes = format!(" {name}=\"{}\"", on_one_line(subject));
     let step = moment.step.map(|step| ("step", step.to_string()));
     let label = ("label", block.label.clone().unwrap_or_else(|| moment.title.clone()));
     let has_view = matches!(block.view(moment.kind), Ok(Some(_)));
@@ -22,23 +23,23 @@ pub fn html(moment: &Moment, block: &Block, page: &str) -> String {
         .filter(|(name, _)| has_view || *name != "view")
         .map(|(name, value)| (name, value.to_string()));
     for (name, value) in step.into_iter().chain([label]).chain(settings) {
-        let _ = write!(attributes, " {name}=\"{}\"", escaped(&value));
+        let _ = write!(attributes, " {name}=\"{}\"", on_one_line(&value));
     }
     let still = match &moment.twin {
         Twin::Picture(svg, words) => {
-            format!("<img src=\"{}\" alt=\"{}\">", data(svg), escaped(words))
+            format!("<img src=\"{}\" alt=\"{}\">", data(svg), on_one_line(words))
         }
-        Twin::Diagram(text) => format!("<pre class=\"mermaid\">{}</pre>", escaped(text)),
+        Twin::Diagram(text) => format!("<pre class=\"mermaid\">{}</pre>", on_one_line(text)),
         Twin::Text(text) => {
-            format!("<pre><code class=\"language-text\">{}</code></pre>", escaped(text))
+            format!("<pre><code class=\"language-text\">{}</code></pre>", on_one_line(text))
         }
         Twin::Nothing => String::new(),
     };
     format!(
         "<div class=\"quorarium\"><quorarium-stage{attributes}><div>{still}<p>\
          <a href=\"{}\">{}</a></p></div></quorarium-stage></div>",
-        escaped(&live(moment, page)),
-        escaped(&invitation(moment))
+        on_one_line(&live(moment, page)),
+        on_one_line(&invitation(moment))
     )
 }
 
@@ -59,7 +60,7 @@ pub fn markdown(moment: &Moment, page: Option<&str>) -> Vec<String> {
 
 /// The script tag that defines the element.
 pub fn script(page: &str) -> String {
-    format!("<script src=\"{}embed.js\" defer></script>", escaped(page))
+    format!("<script src=\"{}embed.js\" defer></script>", on_one_line(page))
 }
 
 fn live(moment: &Moment, page: &str) -> String {
@@ -103,20 +104,10 @@ fn data(svg: &str) -> String {
     address
 }
 
-/// Escapes a text for HTML, on one line.
-fn escaped(text: &str) -> String {
-    let mut html = String::with_capacity(text.len());
-    for letter in text.trim_end().chars() {
-        match letter {
-            '<' => html.push_str("&lt;"),
-            '>' => html.push_str("&gt;"),
-            '&' => html.push_str("&amp;"),
-            '"' => html.push_str("&quot;"),
-            '\n' => html.push_str("&#10;"),
-            _ => html.push(letter),
-        }
-    }
-    html
+/// Escapes a text for HTML on one line, because a blank line would end the HTML block in Markdown. Tabs are kept.
+fn on_one_line(text: &str) -> String {
+    let line = |line: &str| line.split('\t').map(escaped).collect::<Vec<_>>().join("\t");
+    text.trim_end().lines().map(line).collect::<Vec<_>>().join("&#10;")
 }
 
 /// Escapes a text for Markdown.

@@ -3,9 +3,10 @@
 use super::built::Built;
 use super::steps::{Evidence, Runs};
 use super::summary::{protocol, rule};
-use super::{article, escaped, sentences};
+use super::{article, sentences};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::rule::Rule;
+use crate::text::escaped;
 use serde::Deserialize;
 
 /// The contents of the table's file.

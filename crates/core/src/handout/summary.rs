@@ -3,10 +3,11 @@
 
 use super::built::Built;
 use super::steps::{Evidence, Runs};
-use super::{Handout, article, escaped};
+use super::{Handout, article};
 use crate::catalog::find_protocol;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::rule::Rule;
+use crate::text::escaped;
 use serde::Deserialize;
 
 /// The contents of a summary's file.

@@ -3,6 +3,7 @@
 use super::css::Attributes;
 use super::flatten::flatten;
 use super::{Anchor, Form, Frame, Point, Shape};
+use crate::text::escaped;
 use std::fmt::Write;
 
 /// The name of the element that shows a form.
@@ -141,7 +142,7 @@ impl<'s> Node<'s> {
         text.push_str(">\n");
         if !style.is_empty() {
             text.push_str("<style>");
-            escape(style, &mut text);
+            text.push_str(&escaped(style));
             text.push_str("</style>\n");
         }
         for child in &self.children {
@@ -155,7 +156,7 @@ impl<'s> Node<'s> {
         let _ = write!(text, "<{}", self.tag);
         for (name, value) in &self.attributes {
             let _ = write!(text, " {name}=\"");
-            escape(value, text);
+            text.push_str(&escaped(value));
             text.push('"');
         }
     }
@@ -166,23 +167,8 @@ impl<'s> Node<'s> {
             return text.push_str("/>");
         }
         text.push('>');
-        escape(self.text, text);
+        text.push_str(&escaped(self.text));
         self.children.iter().for_each(|child| child.write(text));
         let _ = write!(text, "</{}>", self.tag);
-    }
-}
-
-/// Appends words to a text, escaped for XML or HTML.
-pub(crate) fn escape(words: &str, text: &mut String) {
-    for letter in words.chars() {
-        match letter {
-            '<' => text.push_str("&lt;"),
-            '>' => text.push_str("&gt;"),
-            '&' => text.push_str("&amp;"),
-            '"' => text.push_str("&quot;"),
-            // XML has no way to write other control characters, or these two.
-            _ if letter.is_control() || matches!(letter, '\u{FFFE}' | '\u{FFFF}') => text.push(' '),
-            _ => text.push(letter),
-        }
     }
 }

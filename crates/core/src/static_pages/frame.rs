@@ -1,10 +1,10 @@
 //! What all static pages share: their addresses, their head and header, and their style sheet.
 
 use super::File;
-use super::prose::escaped;
 use crate::language::{ENGLISH, tr};
 use crate::live::{current_styles, style_sheets};
 use crate::render::stylesheet;
+use crate::text::escaped;
 
 pub const STYLE: &str = "style.css";
 pub const HANDOUT_STYLE: &str = "reference.css";

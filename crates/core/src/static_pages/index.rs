@@ -1,13 +1,13 @@
 //! The page that lists all lessons.
 
 use super::frame::{Address, Page, STYLE};
-use super::prose::escaped;
 use super::{File, handout, preview};
 use crate::handout::{HANDOUTS, Handout, REFERENCE};
 use crate::language::ENGLISH;
 use crate::lesson::course::{ABOUT, COURSE, lessons};
 use crate::lesson::path::LearningPath;
 use crate::link::lesson_source::along;
+use crate::text::escaped;
 
 /// The list of lessons, by chapter.
 pub fn index() -> File {

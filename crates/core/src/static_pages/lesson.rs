@@ -2,7 +2,7 @@
 
 use super::exercises::Exercises;
 use super::frame::{Address, Page, STYLE};
-use super::prose::{Writer, escaped, term_id};
+use super::prose::{Writer, term_id};
 use super::steps::{self, Step, is_drawn};
 use super::{File, handout, preview};
 use crate::handout::Handout;
@@ -12,6 +12,7 @@ use crate::lesson::compile::Source;
 use crate::lesson::course::{self, headword};
 use crate::lesson::player::{PlayError, ShownBlock};
 use crate::link::lesson_source::LessonSource;
+use crate::text::escaped;
 use std::rc::Rc;
 
 /// The page of a lesson or of its translation, and the pictures that it loads. `translations` are the original's.

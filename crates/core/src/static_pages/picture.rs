@@ -2,7 +2,6 @@
 //! illegible.
 
 use super::File;
-use super::prose::escaped;
 use crate::compare::{self, Comparison, find_comparison};
 use crate::experiment::measurement::Measurement;
 use crate::experiment::strip::Strip;
@@ -19,6 +18,7 @@ use crate::scenario::diagnostic::Diagnostic;
 use crate::session::fleet::FleetSession;
 use crate::session::scene::Scene;
 use crate::session::{Session, Simulation};
+use crate::text::escaped;
 
 /// The two sizes, each with its class in static-pages.css. The wide one is about as wide as the live lesson's stage.
 const SIZES: [(&str, Frame); 2] =

@@ -5,7 +5,7 @@ use crate::lesson::GlossaryTerm;
 use crate::lesson::Lesson;
 use crate::lesson::prose::{Inline, LinkTarget, Prose, Text};
 
-pub(super) use crate::handout::escaped;
+use crate::text::escaped;
 
 /// Preformatted lines.
 pub fn verbatim(lines: &str) -> String {

@@ -2,13 +2,7 @@
 
 use super::{Document, Exercise, Sheet, citation, described, spans};
 use crate::practice::problem::{Figure, LogRow, Operation, Part, Problem, Side};
-use crate::render::svg;
-
-fn escaped(words: &str) -> String {
-    let mut text = String::new();
-    svg::escape(words, &mut text);
-    text
-}
+use crate::text::escaped;
 
 /// An element with text in it. `tag` may include attributes.
 fn element(tag: &str, text: &str) -> String {
