@@ -23,7 +23,7 @@ const LAYERS: Layers = &[
     &["machine", "protocols/"],
     &["protocols.rs"],
     &["sim"],
-    &["fleet", "text", "bundle.rs", "live.rs"],
+    &["fleet", "text", "random.rs", "bundle.rs", "live.rs"],
     &["scenario", "presets.rs"],
     &["services", "custom", "console", "language"],
     &["catalog"],

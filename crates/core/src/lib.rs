@@ -34,6 +34,7 @@ pub mod live;
 #[doc(hidden)]
 pub mod practice;
 pub mod presets;
+mod random;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reference;
 pub mod render;

@@ -9,7 +9,6 @@ mod paxos;
 mod play;
 pub mod problem;
 mod raft;
-mod random;
 pub mod still;
 pub mod topics;
 #[cfg(not(target_arch = "wasm32"))]
@@ -17,8 +16,8 @@ pub mod worksheet;
 mod zab;
 
 use crate::language::msg;
+use crate::random::Random;
 use problem::Problem;
-use random::Random;
 
 /// A heading in the list of families.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,7 +86,7 @@ pub struct Family {
 impl Family {
     /// The problem for a seed, which is the same on every machine. This fails only if a protocol has not been fetched.
     pub fn problem(&self, seed: u32) -> Result<Problem, String> {
-        (self.generate)(&mut Random::new(self.id, seed))
+        (self.generate)(&mut Random::named(self.id, seed))
     }
 }
 

@@ -6,7 +6,6 @@
 //! gives the same result on every machine.
 
 mod clients;
-mod dice;
 mod disks;
 mod healing;
 mod odds;
@@ -19,9 +18,9 @@ mod untimed;
 use super::failed::Failed;
 use crate::catalog::find_protocol;
 use crate::custom::{self, NodeCode};
+use crate::random::Random;
 use crate::sim::swarm::Failure;
 use crate::sim::swarm::shrink::{Method, Shrinker};
-use dice::Dice;
 use disks::Disks;
 use healing::{Demand, Healing};
 pub(super) use report::LIVENESS;
@@ -215,8 +214,8 @@ impl Search {
             return Ok(Stage::Over);
         }
         let seed = self.tried.next_seed;
-        let mut dice = Dice::new(seed);
-        let start = self.draw_start(seed, &mut dice)?;
+        let mut random = Random::new(seed);
+        let start = self.draw_start(seed, &mut random)?;
         let mut setup = start.setup(&self.plan, &self.code)?;
         setup.seed = seed;
         let is_checked = self.best.is_none() && seed % CHECK_EVERY == 1;
@@ -224,7 +223,7 @@ impl Search {
         self.tried.next_seed = seed.wrapping_add(1);
         self.tried.runs += u32::from(self.best.is_none());
         let is_timed = start.is_timed;
-        let mut run = Run::new(&self.plan, start, setup, demand, dice)?;
+        let mut run = Run::new(&self.plan, start, setup, demand, random)?;
         // A timed run hardly shrinks, because its heartbeats cannot be removed, so it has to be short from the start.
         if let Some((failed, _)) = self.best.as_ref().filter(|_| is_timed) {
             run.limit(failed.steps.max(READABLE) + 10);
@@ -244,7 +243,7 @@ impl Search {
         })
     }
 
-    fn draw_start(&self, seed: u32, dice: &mut Dice) -> Result<Start, String> {
+    fn draw_start(&self, seed: u32, random: &mut Random) -> Result<Start, String> {
         let mut start = self.plain_start()?;
         let is_long = self.plan.has_different_logs()
             && seed.is_multiple_of(LONG_EVERY)
@@ -254,17 +253,17 @@ impl Search {
             None => {
                 let weights = [4].into_iter().chain(std::iter::repeat(1));
                 let sizes = self.plan.sizes.iter().copied().zip(weights);
-                start.size = dice.weighted(sizes).unwrap_or(start.size);
+                start.size = random.weighted(sizes).unwrap_or(start.size);
                 true
             }
             Some((failed, best)) => failed.steps > READABLE || best.size > start.size,
         };
-        if may_have_disks && self.plan.has_different_logs() && (is_long || dice.chance(50)) {
+        if may_have_disks && self.plan.has_different_logs() && (is_long || random.chance(50)) {
             let raft =
                 find_protocol(OUR_RAFT).and_then(|raft| raft.protocol()).ok_or(NOT_LOADED)?;
-            let disks = Disks::draw(raft, start.size, dice);
+            let disks = Disks::draw(raft, start.size, random);
             if is_long {
-                start.stretch = dice.weighted(STRETCHES).unwrap_or(1).min(disks.stretch_max());
+                start.stretch = random.weighted(STRETCHES).unwrap_or(1).min(disks.stretch_max());
             }
             start.disks = disks.lines(start.stretch);
         }

@@ -4,9 +4,9 @@ mod html;
 mod markdown;
 
 use super::problem::{Node, Operation, Part, Problem};
-use super::random::Random;
 use super::{Family, families};
 use crate::PUBLIC_URL;
+use crate::random::Random;
 use serde::Serialize;
 
 /// A problem's seed is at most this, so that its link is easy to type from paper.
@@ -61,13 +61,13 @@ impl Sheet {
         let is_topic = |family: &&Family| topics.iter().any(|topic| topic.id == family.id);
         let topics: Vec<&Family> = families().filter(is_topic).collect();
         let mut order: Vec<usize> = (0..topics.len()).collect();
-        Random::new("topics", seed).shuffle(&mut order);
+        Random::named("topics", seed).shuffle(&mut order);
         let mut chosen: Vec<usize> = order.into_iter().cycle().take(count).collect();
         chosen.sort_unstable();
 
         // The seed is part of the name, so that two students never swap sheets from one seed to another.
         let mut random =
-            Random::new(&format!("{seed} {}", student.unwrap_or_default().to_lowercase()), 0);
+            Random::named(&format!("{seed} {}", student.unwrap_or_default().to_lowercase()), 0);
         let mut problems: Vec<Exercise> = Vec::new();
         for family in chosen.into_iter().map(|at| topics[at]) {
             let mut exercise = Exercise::draw(family, &mut random)?;

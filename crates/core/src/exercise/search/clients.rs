@@ -1,8 +1,8 @@
 //! The clients of a run, which read and write one key.
 
-use super::dice::Dice;
 use crate::protocol::cluster::{ClientId, NodeId, NodeSet};
 use crate::protocol::command::Operation;
+use crate::random::Random;
 use crate::sim::action::Action;
 use crate::sim::world::World;
 
@@ -25,12 +25,12 @@ pub struct Clients {
 }
 
 impl Clients {
-    pub fn new(sends_requests: bool, dice: &mut Dice) -> Clients {
+    pub fn new(sends_requests: bool, random: &mut Random) -> Clients {
         let left = if sends_requests { COMMANDS_MAX } else { 0 };
         Clients {
             left,
             sends_requests,
-            reads: dice.one_of([0, 25, 50]),
+            reads: random.pick(&[0, 25, 50]),
             last: None,
             server: NodeId(0),
         }
@@ -63,12 +63,12 @@ impl Clients {
         &mut self,
         world: &World,
         preferred: NodeSet,
-        dice: &mut Dice,
+        random: &mut Random,
     ) -> Option<Action> {
         let waits = |id: &ClientId| world.clients().get(*id).is_some_and(|it| it.heard.is_none());
         let idle = CLIENTS.into_iter().find(|client| !waits(client));
-        let any = dice.one_of(CLIENTS);
-        if waits(&any) && dice.chance(10) {
+        let any = random.pick(&CLIENTS);
+        if waits(&any) && random.chance(10) {
             return Some(Action::Retry { client: any, to: world.retry_target(any) });
         }
         self.left = self.left.checked_sub(1)?;
@@ -79,10 +79,10 @@ impl Clients {
             Some(_) => 1,
             None => 0,
         };
-        let to = dice.weighted(world.cluster().nodes().map(|node| (node, weight(node))))?;
+        let to = random.weighted(world.cluster().nodes().map(|node| (node, weight(node))))?;
         // Every write has its own value, so that a read shows which write it saw.
         let (key, value) = ("x".to_string(), (COMMANDS_MAX - self.left).to_string());
-        let operation = if dice.chance(self.reads) {
+        let operation = if random.chance(self.reads) {
             Operation::Get { key }
         } else {
             Operation::Put { key, value }

@@ -4,13 +4,13 @@
 //! almost nothing. Since a correct Raft reached them, every correct Raft has to handle them: they are what a cluster finds
 //! after a power failure. The same holds if each entry is replaced by several of its term, which makes the logs long.
 
-use super::dice::Dice;
 use super::odds::Odds;
 use super::untimed::Untimed;
 use super::{FaultKind, SearchPlan};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::erased::AnyProtocol;
 use crate::protocol::value::Value;
+use crate::random::Random;
 use crate::sim::swarm::trial::{Change, Trial};
 use crate::sim::world::{Setup, World};
 
@@ -56,14 +56,14 @@ struct Disk {
 
 impl Disks {
     /// The disks for a cluster of this size, or none if no run led to different logs.
-    pub fn draw(raft: &'static dyn AnyProtocol, size: u8, dice: &mut Dice) -> Disks {
-        let wanted = dice.one_of([
+    pub fn draw(raft: &'static dyn AnyProtocol, size: u8, random: &mut Random) -> Disks {
+        let wanted = random.pick(&[
             Difference::Any,
             Difference::Conflict,
             Difference::Inversion,
             Difference::Inversion,
         ]);
-        (0..RUNS).find_map(|_| reach(raft, size, wanted, dice)).unwrap_or_default()
+        (0..RUNS).find_map(|_| reach(raft, size, wanted, random)).unwrap_or_default()
     }
 
     /// The largest factor by which these logs may be stretched.
@@ -96,11 +96,11 @@ fn reach(
     raft: &'static dyn AnyProtocol,
     size: u8,
     wanted: Difference,
-    dice: &mut Dice,
+    random: &mut Random,
 ) -> Option<Disks> {
     let mut setup = Setup::new(raft, raft.cluster(size));
     (setup.timers_manual, setup.network_manual) = (true, true);
-    let options = [("no-op", "off"), ("batch", dice.one_of(["1", "64"]))];
+    let options = [("no-op", "off"), ("batch", random.pick(&["1", "64"]))];
     setup.options.extend(options.map(|(name, value)| (name.to_string(), value.to_string())));
     let world = World::new(&setup).ok()?;
     let plan = SearchPlan {
@@ -111,8 +111,8 @@ fn reach(
         events: 0,
         setup: Vec::new(),
     };
-    let odds = Odds { eager_request: 80, burst: 40, save_reply: 0, ..Odds::succession(dice) };
-    let mut scheduler = Untimed::new(&plan, &world, odds, Dice::new(dice.below(u32::MAX)));
+    let odds = Odds { eager_request: 80, burst: 40, save_reply: 0, ..Odds::succession(random) };
+    let mut scheduler = Untimed::new(&plan, &world, odds, random.fork());
     let unwatched = &mut |_: &World, _: Change<'_>| {};
     let mut trial = Trial::new(world, unwatched);
     let (mut reached, mut writes) = (None, 0);
@@ -132,7 +132,7 @@ fn reach(
 
         if logs.iter().any(|one| logs.iter().any(|other| wanted.is_between(one, other))) {
             reached = Some(Disks(world.cluster().nodes().map(|node| disk(world, node)).collect()));
-            if dice.chance(60) {
+            if random.chance(60) {
                 break;
             }
         }

@@ -3,7 +3,7 @@
 //! Each run has a theme and draws its own probabilities, because a bug that needs a lot of one fault is often hidden by
 //! another (Groce and others, "Swarm Testing", ISSTA 2012).
 
-use super::dice::Dice;
+use crate::random::Random;
 
 /// Probabilities in percent.
 #[derive(Clone, Copy, Debug, Default)]
@@ -40,83 +40,83 @@ pub struct Odds {
 
 impl Odds {
     /// Draws a theme and its probabilities. Logs that already differ are most dangerous while leaders keep changing.
-    pub fn draw(has_different_logs: bool, dice: &mut Dice) -> Odds {
-        if dice.chance(if has_different_logs { 75 } else { 30 }) {
-            Odds::succession(dice)
-        } else if dice.chance(40) {
-            Odds::mixture(dice)
-        } else if dice.chance(50) {
-            Odds::elections(dice)
+    pub fn draw(has_different_logs: bool, random: &mut Random) -> Odds {
+        if random.chance(if has_different_logs { 75 } else { 30 }) {
+            Odds::succession(random)
+        } else if random.chance(40) {
+            Odds::mixture(random)
+        } else if random.chance(50) {
+            Odds::elections(random)
         } else {
-            Odds::reordering(dice)
+            Odds::reordering(random)
         }
     }
 
     /// One leader follows another, and few of them finish what they begin.
-    pub fn succession(dice: &mut Dice) -> Odds {
+    pub fn succession(random: &mut Random) -> Odds {
         Odds {
-            save_reply: dice.one_of([0, 60]),
-            depose_on_append: dice.one_of([35, 60, 95]),
-            depose_on_replicate: dice.one_of([0, 40, 90]),
-            depose_on_commit: dice.one_of([50, 95]),
-            depose_when_idle: dice.one_of([40, 80]),
-            eager_request: dice.one_of([0, 30, 70]),
-            burst: dice.one_of([10, 50]),
+            save_reply: random.pick(&[0, 60]),
+            depose_on_append: random.pick(&[35, 60, 95]),
+            depose_on_replicate: random.pick(&[0, 40, 90]),
+            depose_on_commit: random.pick(&[50, 95]),
+            depose_when_idle: random.pick(&[40, 80]),
+            eager_request: random.pick(&[0, 30, 70]),
+            burst: random.pick(&[10, 50]),
             ..Odds::default()
         }
     }
 
     /// Candidates compete, while votes are late and voters crash.
-    fn elections(dice: &mut Dice) -> Odds {
+    fn elections(random: &mut Random) -> Odds {
         Odds {
-            hold: dice.one_of([0, 20]),
-            release: dice.one_of([0, 15]),
-            duplicate: dice.one_of([0, 20]),
-            save_reply: dice.one_of([0, 90]),
-            interrupt: dice.one_of([0, 15]),
-            rival: dice.one_of([50, 90]),
-            everyone: dice.one_of([0, 60]),
+            hold: random.pick(&[0, 20]),
+            release: random.pick(&[0, 15]),
+            duplicate: random.pick(&[0, 20]),
+            save_reply: random.pick(&[0, 90]),
+            interrupt: random.pick(&[0, 15]),
+            rival: random.pick(&[50, 90]),
+            everyone: random.pick(&[0, 60]),
             depose_on_append: 90,
             depose_when_idle: 90,
-            crash: dice.one_of([0, 10, 10]),
+            crash: random.pick(&[0, 10, 10]),
             ..Odds::default()
         }
     }
 
     /// A leader stays for a while, and its messages arrive late, twice and out of order.
-    fn reordering(dice: &mut Dice) -> Odds {
+    fn reordering(random: &mut Random) -> Odds {
         Odds {
-            hold: dice.one_of([15, 35]),
-            release: dice.one_of([10, 25]),
-            duplicate: dice.one_of([0, 20]),
-            interrupt: dice.one_of([10, 25]),
-            everyone: dice.one_of([25, 70]),
+            hold: random.pick(&[15, 35]),
+            release: random.pick(&[10, 25]),
+            duplicate: random.pick(&[0, 20]),
+            interrupt: random.pick(&[10, 25]),
+            everyone: random.pick(&[25, 70]),
             depose_on_append: 5,
             depose_when_idle: 10,
             eager_request: 50,
-            burst: dice.one_of([20, 50]),
-            crash: dice.one_of([0, 0, 10]),
+            burst: random.pick(&[20, 50]),
+            crash: random.pick(&[0, 0, 10]),
             ..Odds::default()
         }
     }
 
     /// Anything may happen, for the bugs that no theme anticipates.
-    fn mixture(dice: &mut Dice) -> Odds {
+    fn mixture(random: &mut Random) -> Odds {
         Odds {
-            hold: dice.one_of([0, 8, 25]),
-            release: dice.one_of([0, 8, 25]),
-            duplicate: dice.one_of([0, 0, 5, 20]),
-            save_reply: dice.one_of([0, 0, 40]),
-            interrupt: dice.one_of([0, 10, 25]),
-            rival: dice.one_of([0, 0, 20]),
-            everyone: dice.one_of([0, 25, 70]),
-            depose_on_append: dice.one_of([10, 35, 70]),
-            depose_on_replicate: dice.one_of([0, 0, 20]),
-            depose_on_commit: dice.one_of([0, 30, 90]),
-            depose_when_idle: dice.one_of([15, 35, 60]),
-            eager_request: dice.one_of([0, 35, 70]),
-            burst: dice.one_of([10, 40]),
-            crash: dice.one_of([0, 5, 30]),
+            hold: random.pick(&[0, 8, 25]),
+            release: random.pick(&[0, 8, 25]),
+            duplicate: random.pick(&[0, 0, 5, 20]),
+            save_reply: random.pick(&[0, 0, 40]),
+            interrupt: random.pick(&[0, 10, 25]),
+            rival: random.pick(&[0, 0, 20]),
+            everyone: random.pick(&[0, 25, 70]),
+            depose_on_append: random.pick(&[10, 35, 70]),
+            depose_on_replicate: random.pick(&[0, 0, 20]),
+            depose_on_commit: random.pick(&[0, 30, 90]),
+            depose_when_idle: random.pick(&[15, 35, 60]),
+            eager_request: random.pick(&[0, 35, 70]),
+            burst: random.pick(&[10, 40]),
+            crash: random.pick(&[0, 5, 30]),
         }
     }
 }

@@ -1,12 +1,12 @@
 //! One random run: its setup, its faults, and sometimes a liveness check at its end.
 
-use super::dice::Dice;
 use super::healing::{Demand, Healing};
 use super::odds::Odds;
 use super::start::Start;
 use super::timed::{Timed, partition};
 use super::untimed::Untimed;
 use super::{FaultKind, SearchPlan};
+use crate::random::Random;
 use crate::sim::swarm::schedule::{Recorder, Schedule};
 use crate::sim::swarm::trial::{Change, Trial};
 use crate::sim::swarm::{self, Failure};
@@ -69,25 +69,25 @@ impl Run {
         start: Start,
         mut setup: Setup,
         demand: Option<Demand>,
-        mut dice: Dice,
+        mut random: Random,
     ) -> Result<Run, String> {
         let fixed_options = setup.options.len();
         if start.is_timed {
-            setup.options.extend(Timed::network(plan, &mut dice));
+            setup.options.extend(Timed::network(plan, &mut random));
         }
         let world = World::new(&setup)?;
         // Disks with different logs already have a past, so such a run gets to a failure sooner.
-        let length = u64::from(50 + dice.below(if start.disks.is_empty() { 100 } else { 30 }));
+        let length = 50 + random.below(if start.disks.is_empty() { 100 } else { 30 }) as u64;
         // A leader may need a round trip for each entry of a long log.
         let length = length + 5 * (start.stretch as u64 - 1);
         let can_lose = plan.allows(FaultKind::Loss) || plan.allows(FaultKind::Partition);
-        let loses_held = !start.is_timed && can_lose && dice.chance(70);
-        let odds = Odds::draw(!start.disks.is_empty(), &mut dice);
+        let loses_held = !start.is_timed && can_lose && random.chance(70);
+        let odds = Odds::draw(!start.disks.is_empty(), &mut random);
         let (recorder, scheduler) = match start.is_timed {
-            true => (Recorder::timed(setup, &world), Scheduler::Timed(Timed::new(plan, dice))),
+            true => (Recorder::timed(setup, &world), Scheduler::Timed(Timed::new(plan, random))),
             false => (
                 Recorder::new(setup, &world),
-                Scheduler::Untimed(Untimed::new(plan, &world, odds, dice)),
+                Scheduler::Untimed(Untimed::new(plan, &world, odds, random)),
             ),
         };
         Ok(Run {

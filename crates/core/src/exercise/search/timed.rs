@@ -2,9 +2,9 @@
 //! The scheduler only adds requests and the faults that the plan allows.
 
 use super::clients::Clients;
-use super::dice::Dice;
 use super::{FaultKind, SearchPlan};
 use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::random::Random;
 use crate::sim::action::Action;
 use crate::sim::swarm::trial::Trial;
 use crate::sim::world::World;
@@ -22,7 +22,7 @@ enum Disturbance {
 
 /// Chooses the requests and faults of one run.
 pub struct Timed {
-    dice: Dice,
+    random: Random,
     clients: Clients,
     /// The disturbances of this run, with their weights.
     menu: Vec<(Disturbance, u32)>,
@@ -31,24 +31,24 @@ pub struct Timed {
 }
 
 impl Timed {
-    pub fn new(plan: &SearchPlan, mut dice: Dice) -> Timed {
+    pub fn new(plan: &SearchPlan, mut random: Random) -> Timed {
         let mut menu = vec![(Disturbance::Heal, 3), (Disturbance::Restart, 6)];
         for (fault, disturbance) in [
             (FaultKind::Partition, Disturbance::Partition),
             (FaultKind::Loss, Disturbance::Cut),
             (FaultKind::Crash, Disturbance::Crash),
         ] {
-            menu.extend(plan.allows(fault).then(|| (disturbance, dice.one_of([1, 3, 6]))));
+            menu.extend(plan.allows(fault).then(|| (disturbance, random.pick(&[1, 3, 6]))));
         }
-        let clients = Clients::new(plan.requests, &mut dice);
-        Timed { pace: dice.one_of([4, 10, 20]), dice, clients, menu }
+        let clients = Clients::new(plan.requests, &mut random);
+        Timed { pace: random.pick(&[4, 10, 20]), random, clients, menu }
     }
 
     /// The options that make the network of a run lose and duplicate messages by itself.
-    pub fn network(plan: &SearchPlan, dice: &mut Dice) -> Vec<(String, String)> {
+    pub fn network(plan: &SearchPlan, random: &mut Random) -> Vec<(String, String)> {
         let options = [(FaultKind::Loss, "loss"), (FaultKind::Duplicate, "duplicate")];
         let allowed = options.into_iter().filter(|(fault, _)| plan.allows(*fault));
-        let drawn = allowed.map(|(_, option)| (option, dice.one_of([0, 10, 30, 50])));
+        let drawn = allowed.map(|(_, option)| (option, random.pick(&[0, 10, 30, 50])));
         let used = drawn.filter(|(_, percent)| *percent > 0);
         used.map(|(option, percent)| (option.to_string(), format!("{percent}%"))).collect()
     }
@@ -61,10 +61,10 @@ impl Timed {
             (None, true) => 15,
             (_, false) => 6,
         };
-        if self.dice.chance(self.pace) {
-            let leader = world.leader().filter(|_| self.dice.chance(60));
+        if self.random.chance(self.pace) {
+            let leader = world.leader().filter(|_| self.random.chance(60));
             self.disturb(trial, leader);
-        } else if self.clients.have_commands() && self.dice.chance(request) {
+        } else if self.clients.have_commands() && self.random.chance(request) {
             self.request(trial);
         } else {
             trial.advance();
@@ -73,11 +73,13 @@ impl Timed {
 
     fn request(&mut self, trial: &mut Trial<'_>) {
         let all = trial.world.cluster().running(None);
-        let Some(request) = self.clients.request(&trial.world, all, &mut self.dice) else { return };
+        let Some(request) = self.clients.request(&trial.world, all, &mut self.random) else {
+            return;
+        };
         trial.perform(&request);
         self.clients.observe(&trial.world);
         // A fault is most harmful while the new command is still in flight.
-        if trial.world.breaches().is_empty() && self.dice.chance(2 * self.pace) {
+        if trial.world.breaches().is_empty() && self.random.chance(2 * self.pace) {
             self.disturb(trial, request.nodes().iter().next());
         }
     }
@@ -86,22 +88,22 @@ impl Timed {
     fn disturb(&mut self, trial: &mut Trial<'_>, victim: Option<NodeId>) {
         let world = &trial.world;
         let all = world.cluster().running(None);
-        let Some(victim) = victim.or_else(|| self.dice.node(all)) else { return };
+        let Some(victim) = victim.or_else(|| self.random.node(all)) else { return };
         let heal = Action::Heal(world.links().cuts().collect());
         let down: NodeSet = all.iter().filter(|node| world.status(*node).is_none()).collect();
-        let actions = match self.dice.weighted(self.menu.iter().copied()) {
+        let actions = match self.random.weighted(self.menu.iter().copied()) {
             Some(Disturbance::Partition) if all.len() > 1 => {
-                let size = 1 + self.dice.below(all.len() as u32 / 2) as usize;
-                vec![heal, partition(world, self.dice.group(victim, all, size))]
+                let size = 1 + self.random.below(all.len() / 2);
+                vec![heal, partition(world, self.random.group(victim, all, size))]
             }
             Some(Disturbance::Cut) => {
-                let peer = self.dice.node(all - victim.into());
+                let peer = self.random.node(all - victim.into());
                 peer.map(|peer| Action::Cut(vec![(victim, peer)])).into_iter().collect()
             }
-            Some(Disturbance::Crash) if self.dice.chance(50) => vec![Action::Crash(victim)],
+            Some(Disturbance::Crash) if self.random.chance(50) => vec![Action::Crash(victim)],
             Some(Disturbance::Crash) => vec![Action::Crash(victim), Action::Restart(victim)],
             Some(Disturbance::Restart) => {
-                self.dice.node(down).map(Action::Restart).into_iter().collect()
+                self.random.node(down).map(Action::Restart).into_iter().collect()
             }
             _ => vec![heal],
         };

@@ -7,11 +7,11 @@
 //! mistake them for current ones.
 
 use super::clients::Clients;
-use super::dice::Dice;
 use super::odds::Odds;
 use super::{FaultKind, SearchPlan};
 use crate::protocol::NodeStatus;
 use crate::protocol::cluster::{NodeId, NodeSet};
+use crate::random::Random;
 use crate::sim::action::Action;
 use crate::sim::network::{Body, Packet};
 use crate::sim::swarm::trial::Trial;
@@ -54,7 +54,7 @@ impl Saved {
 
 /// Chooses the steps of one run.
 pub struct Untimed {
-    dice: Dice,
+    random: Random,
     odds: Odds,
     clients: Clients,
     /// The nodes whose messages to each other are delivered.
@@ -69,17 +69,17 @@ pub struct Untimed {
 }
 
 impl Untimed {
-    pub fn new(plan: &SearchPlan, world: &World, mut odds: Odds, mut dice: Dice) -> Untimed {
+    pub fn new(plan: &SearchPlan, world: &World, mut odds: Odds, mut random: Random) -> Untimed {
         if !plan.allows(FaultKind::Duplicate) {
             odds.duplicate = 0;
         }
         if !plan.allows(FaultKind::Crash) {
             odds.crash = 0;
         }
-        let clients = Clients::new(plan.requests, &mut dice);
+        let clients = Clients::new(plan.requests, &mut random);
         let group = world.cluster().running(None);
         Untimed {
-            dice,
+            random,
             odds,
             clients,
             group,
@@ -121,7 +121,7 @@ impl Untimed {
                 ends.iter().all(|end| end.node().is_none_or(|it| self.group.contains(it)));
             if packet.number > self.sorted {
                 self.sorted = packet.number;
-                if is_inside && !self.dice.chance(self.odds.hold) {
+                if is_inside && !self.random.chance(self.odds.hold) {
                     self.queue.push(packet.number);
                 }
             }
@@ -131,16 +131,16 @@ impl Untimed {
     fn proceed(&mut self, trial: &mut Trial<'_>) {
         let world = &trial.world;
         let syncing = nodes(world, |node| world.host(node).disk.syncing.is_some());
-        if !syncing.is_empty() && self.dice.chance(70) {
-            self.dice.node(syncing).map(|node| trial.perform(&Action::Sync(node)));
-        } else if self.dice.chance(self.odds.release)
+        if !syncing.is_empty() && self.random.chance(70) {
+            self.random.node(syncing).map(|node| trial.perform(&Action::Sync(node)));
+        } else if self.random.chance(self.odds.release)
             && let Some(number) = self.held_message(world)
         {
             self.deliver(trial, number);
-        } else if !self.queue.is_empty() && !self.dice.chance(self.odds.interrupt) {
-            let overtakes = self.dice.chance(25);
-            let at = if overtakes { self.dice.below(self.queue.len() as u32) } else { 0 };
-            let number = self.queue.remove(at as usize);
+        } else if !self.queue.is_empty() && !self.random.chance(self.odds.interrupt) {
+            let overtakes = self.random.chance(25);
+            let at = if overtakes { self.random.below(self.queue.len()) } else { 0 };
+            let number = self.queue.remove(at);
             self.deliver(trial, number);
         } else {
             self.prompt(trial);
@@ -154,17 +154,17 @@ impl Untimed {
         let is_led = !(leaders & self.group).is_empty();
         // Code without roles may be ready for a request at any time.
         let request = if is_led { 55 } else { 15 };
-        if self.dice.chance(self.odds.depose_when_idle) {
+        if self.random.chance(self.odds.depose_when_idle) {
             self.depose(trial);
-        } else if self.clients.have_commands() && self.dice.chance(request) {
+        } else if self.clients.have_commands() && self.random.chance(request) {
             self.request(trial);
-        } else if let Some(leader) = self.dice.node(leaders & self.group) {
+        } else if let Some(leader) = self.random.node(leaders & self.group) {
             // A heartbeat reaches further if the group changes, since some nodes have missed everything so far.
-            if self.dice.chance(50) {
+            if self.random.chance(50) {
                 self.regroup(world, leader);
             }
             self.fire(trial, leader);
-        } else if self.queue.is_empty() || self.dice.chance(30) {
+        } else if self.queue.is_empty() || self.random.chance(30) {
             self.depose(trial);
         }
     }
@@ -172,18 +172,18 @@ impl Untimed {
     /// Picks a new group around a node.
     fn regroup(&mut self, world: &World, center: NodeId) {
         let all = world.cluster().running(None);
-        let everyone = self.dice.chance(self.odds.everyone);
+        let everyone = self.random.chance(self.odds.everyone);
         let size = if everyone { all.len() } else { all.len() / 2 + 1 };
         // A group without the other leaders keeps them unaware that they are stale.
         let followers = nodes(world, |node| node == center || !leads(world, node));
-        let avoids_leaders = followers.len() >= size && self.dice.chance(25);
-        self.group = self.dice.group(center, if avoids_leaders { followers } else { all }, size);
+        let avoids_leaders = followers.len() >= size && self.random.chance(25);
+        self.group = self.random.group(center, if avoids_leaders { followers } else { all }, size);
     }
 
     /// Picks the node that begins the next reign.
     fn depose(&mut self, trial: &mut Trial<'_>) {
         let down = nodes(&trial.world, |node| trial.world.status(node).is_none());
-        if let Some(node) = self.dice.node(down).filter(|_| self.dice.chance(60)) {
+        if let Some(node) = self.random.node(down).filter(|_| self.random.chance(60)) {
             trial.perform(&Action::Restart(node));
         }
         let world = &trial.world;
@@ -194,7 +194,7 @@ impl Untimed {
             Some(_) => 12,
         };
         let weighted = world.cluster().nodes().map(|node| (node, weight(node)));
-        if let Some(node) = self.dice.weighted(weighted) {
+        if let Some(node) = self.random.weighted(weighted) {
             self.campaign(trial, node);
         }
     }
@@ -206,13 +206,13 @@ impl Untimed {
         let unread = world.in_flight().iter().filter(|it| self.queue.contains(&it.number));
         self.saved.extend(unread.filter_map(|packet| Saved::of(world, packet)));
         self.queue.clear();
-        if self.dice.chance(70) {
+        if self.random.chance(70) {
             let latest = self.group.iter().map(|member| term(&trial.world, member)).max();
             self.catch_up(trial, node, latest.unwrap_or_default());
         }
         self.fire(trial, node);
         self.recall(&trial.world, node);
-        self.cue = self.dice.chance(self.odds.rival).then_some(Cue::Rival(node));
+        self.cue = self.random.chance(self.odds.rival).then_some(Cue::Rival(node));
     }
 
     fn compete(&mut self, trial: &mut Trial<'_>, first: NodeId) {
@@ -222,7 +222,7 @@ impl Untimed {
         let before = term(world, first).saturating_sub(1);
         let weight = |node| if term(world, node) <= before { 10 } else { 1 };
         let weighted = others.iter().map(|node| (node, weight(node)));
-        let Some(rival) = self.dice.weighted(weighted) else { return };
+        let Some(rival) = self.random.weighted(weighted) else { return };
         self.catch_up(trial, rival, before);
         self.group.insert(rival);
         self.fire(trial, rival);
@@ -245,7 +245,7 @@ impl Untimed {
         for _ in 0..TICKS_MAX {
             let timers = trial.world.host(node).timers.iter().enumerate();
             let running = timers.map(|(index, timer)| (index, u32::from(timer.is_some())));
-            let Some(timer) = self.dice.weighted(running) else { return };
+            let Some(timer) = self.random.weighted(running) else { return };
             trial.perform(&Action::Fire(node, timer));
             if trial.world.sent() > sent || !trial.world.breaches().is_empty() {
                 return;
@@ -254,7 +254,7 @@ impl Untimed {
     }
 
     fn request(&mut self, trial: &mut Trial<'_>) {
-        let Some(request) = self.clients.request(&trial.world, self.group, &mut self.dice) else {
+        let Some(request) = self.clients.request(&trial.world, self.group, &mut self.random) else {
             return;
         };
         let sent = trial.world.sent();
@@ -263,9 +263,9 @@ impl Untimed {
         request.nodes().iter().for_each(|node| self.recall(&trial.world, node));
         let is_accepted =
             trial.world.sent() > sent || request.nodes().iter().any(|it| leads(&trial.world, it));
-        if self.dice.chance(self.odds.burst) {
+        if self.random.chance(self.odds.burst) {
             self.cue = Some(Cue::Request);
-        } else if is_accepted && self.dice.chance(self.odds.depose_on_append) {
+        } else if is_accepted && self.random.chance(self.odds.depose_on_append) {
             self.cue = Some(Cue::Depose);
         }
     }
@@ -273,7 +273,7 @@ impl Untimed {
     fn crash(&mut self, trial: &mut Trial<'_>, node: NodeId) {
         if trial.perform(&Action::Crash(node))
             && trial.world.breaches().is_empty()
-            && self.dice.chance(85)
+            && self.random.chance(85)
         {
             trial.perform(&Action::Restart(node));
         }
@@ -284,7 +284,7 @@ impl Untimed {
             !self.queue.contains(&number) && self.saved.iter().all(|it| it.number != number)
         };
         let held = world.in_flight().iter().filter(|packet| is_held(packet.number));
-        self.dice.weighted(held.map(|packet| (packet.number, danger(world, packet))))
+        self.random.weighted(held.map(|packet| (packet.number, danger(world, packet))))
     }
 
     fn deliver(&mut self, trial: &mut Trial<'_>, number: u64) {
@@ -297,9 +297,9 @@ impl Untimed {
         if to.is_some_and(|node| trial.world.status(node).is_none()) {
             return;
         }
-        if self.dice.chance(self.odds.duplicate) && trial.perform(&Action::Duplicate(number)) {
+        if self.random.chance(self.odds.duplicate) && trial.perform(&Action::Duplicate(number)) {
             self.sorted = trial.world.in_flight().last().map_or(self.sorted, |copy| copy.number);
-            if self.dice.chance(40) {
+            if self.random.chance(40) {
                 self.queue.push(self.sorted);
             }
         }
@@ -332,19 +332,19 @@ impl Untimed {
             false if now_written > written => self.odds.crash,
             false => self.odds.crash / 3,
         };
-        self.cue = if self.dice.chance(crash) {
+        self.cue = if self.random.chance(crash) {
             Some(Cue::Crash(node))
-        } else if is_elected && self.dice.chance(self.odds.eager_request) {
+        } else if is_elected && self.random.chance(self.odds.eager_request) {
             Some(Cue::Request)
-        } else if commits && self.dice.chance(self.odds.depose_on_commit) {
+        } else if commits && self.random.chance(self.odds.depose_on_commit) {
             Some(Cue::Depose)
-        } else if commits && leads && self.dice.chance(80) {
+        } else if commits && leads && self.random.chance(80) {
             Some(Cue::Announce(node))
         } else if follows_leader
             && now_written > written
-            && self.dice.chance(self.odds.depose_on_replicate)
+            && self.random.chance(self.odds.depose_on_replicate)
         {
-            Some(if self.dice.chance(50) { Cue::Campaign(node) } else { Cue::Depose })
+            Some(if self.random.chance(50) { Cue::Campaign(node) } else { Cue::Depose })
         } else {
             None
         };
@@ -367,7 +367,7 @@ impl Untimed {
             (true, true) => self.odds.save_reply,
             _ => self.odds.save_reply / 3,
         };
-        if !self.dice.chance(percent) {
+        if !self.random.chance(percent) {
             return;
         }
         self.sort_messages(world);
@@ -386,7 +386,7 @@ impl Untimed {
         let is_due = |it: &mut Saved| {
             it.to == node && it.status.role == now.role && it.status.epoch < now.epoch
         };
-        if self.dice.chance(80) {
+        if self.random.chance(80) {
             self.queue.splice(..0, self.saved.extract_if(.., is_due).map(|it| it.number));
         }
     }

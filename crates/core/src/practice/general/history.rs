@@ -2,7 +2,7 @@
 
 use crate::language::{in_english, tr};
 use crate::practice::play::Play;
-use crate::practice::random::Random;
+use crate::random::Random;
 
 const CLIENTS: usize = 3;
 

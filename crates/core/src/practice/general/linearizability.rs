@@ -4,7 +4,7 @@
 use super::history::{Call, Schedule, draft, order};
 use crate::language::{in_english, msg, tr};
 use crate::practice::problem::{Figure, Operation, Part, Problem, Reason, yes_if, yes_or_no};
-use crate::practice::random::Random;
+use crate::random::Random;
 use crate::session::facts::{LINEARIZE_BUDGET, is_linearizable};
 
 const LINEARIZABILITY: Reason = Reason {

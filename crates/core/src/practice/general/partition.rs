@@ -3,7 +3,7 @@
 use crate::language::{msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Node, Part, Problem, Reason, Side};
-use crate::practice::random::Random;
+use crate::random::Random;
 use crate::wording::and_list;
 
 const PARTS: usize = 3;

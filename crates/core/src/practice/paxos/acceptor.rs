@@ -5,7 +5,7 @@ use super::run::{Number, Proposal, VALUES, numbers, prepare, setup};
 use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
-use crate::practice::random::Random;
+use crate::random::Random;
 use crate::sim::network::Body;
 use crate::sim::world::queries::fields;
 use std::fmt;

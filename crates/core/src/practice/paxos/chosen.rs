@@ -5,7 +5,7 @@ use super::run::{NEWCOMER, Number, Past, VALUES, chosen, deliver, name, names, p
 use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
-use crate::practice::random::Random;
+use crate::random::Random;
 use crate::wording::and_list;
 
 const PARTS: usize = 3;

@@ -6,7 +6,7 @@ use super::run::{
 use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
-use crate::practice::random::Random;
+use crate::random::Random;
 use crate::wording::and_list;
 
 const PARTS: usize = 3;

@@ -1,7 +1,7 @@
 //! Runs of Basic Paxos in which a generator decides which messages arrive, and the real nodes decide everything else.
 
 use crate::practice::play::Play;
-use crate::practice::random::Random;
+use crate::random::Random;
 use crate::wording::and_list;
 use std::fmt;
 
@@ -162,7 +162,8 @@ impl Past {
     fn draw(&self, random: &mut Random, count: usize, percent_oldest: usize) -> Vec<usize> {
         let mut drawn: Vec<usize> = (0..self.acceptors).collect();
         random.shuffle(&mut drawn);
-        if random.chance(percent_oldest) {
+        // Unlike `chance`, this draws a number for 0% too, which the links to problems depend on.
+        if random.below(100) < percent_oldest {
             drawn.sort_by_key(|acceptor| self.accepted(*acceptor));
         }
         (0..self.acceptors).filter(|it| drawn[..count].contains(it)).collect()

@@ -7,8 +7,8 @@ use super::logs::{Log, number, row, shared, terms, written};
 use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Message, Part, Problem, Reason};
-use crate::practice::random::Random;
 use crate::protocol::value::Value;
+use crate::random::Random;
 
 /// The fields of an AppendEntries.
 struct Request {

@@ -5,8 +5,8 @@ use super::logs::{Log, drop_all, holders, name, names, number, row, setup, share
 use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
-use crate::practice::random::Random;
 use crate::protocol::value::Value;
+use crate::random::Random;
 
 const SERVERS: usize = 5;
 const MAJORITY: usize = 3;

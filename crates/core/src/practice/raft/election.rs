@@ -5,7 +5,7 @@ use super::logs::{Log, end, name, names, row, setup};
 use crate::language::{msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
-use crate::practice::random::Random;
+use crate::random::Random;
 use crate::wording::and_list;
 
 const SERVERS: usize = 5;

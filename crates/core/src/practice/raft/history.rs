@@ -2,7 +2,7 @@
 //! real nodes work out the answers.
 
 use super::logs::{Log, end, shared};
-use crate::practice::random::Random;
+use crate::random::Random;
 
 /// The logs of a cluster after some terms.
 #[derive(Clone)]
@@ -74,7 +74,7 @@ impl History {
         let source = self.logs[self.leader].clone();
         for log in &mut self.logs {
             let matching = shared(log, &source);
-            if matching < source.len() && random.chance(percent) {
+            if matching < source.len() && random.below(100) < percent {
                 *log = source[..random.within(matching + 1..=source.len())].to_vec();
             }
         }

@@ -6,7 +6,7 @@ use super::logs::{Log, end, has, holders, name, names, row, setup, terms};
 use crate::language::{msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason, yes_if, yes_or_no};
-use crate::practice::random::Random;
+use crate::random::Random;
 
 const SERVERS: usize = 5;
 const MAJORITY: usize = 3;

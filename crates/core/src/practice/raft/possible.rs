@@ -7,7 +7,7 @@ use super::logs::{HOLE, Log, end, opening, row, shared, written};
 use crate::language::tr;
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, yes_if, yes_or_no};
-use crate::practice::random::Random;
+use crate::random::Random;
 use crate::wording::and_list;
 use std::iter::repeat_n;
 

@@ -4,7 +4,7 @@ use super::ensemble::{Disk, QUORUM, SERVERS, for_each, name, names, others, run_
 use crate::language::{in_english, msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Part, Problem, Reason};
-use crate::practice::random::Random;
+use crate::random::Random;
 
 const PARTS: usize = 3;
 

@@ -2,8 +2,8 @@
 
 use crate::practice::play::Play;
 use crate::practice::problem::{Cell, LogRow};
-use crate::practice::random::Random;
 use crate::protocol::value::Value;
+use crate::random::Random;
 use crate::wording::and_list;
 use std::fmt;
 

@@ -5,9 +5,9 @@ use super::FleetSession;
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::{Fleet, StoreSet, store_name};
 use crate::protocol::time::Micros;
+use crate::random::Random;
 use crate::scenario::diagnostic::{Diagnostic, ErrorKind};
 use crate::scenario::parse::parse_statement;
-use crate::sim::random::{Source, Streams};
 
 /// The keys that clients use. There are only a few, so that requests conflict.
 const KEYS: [&str; 8] = ["b", "e", "h", "k", "n", "q", "t", "w"];
@@ -16,30 +16,23 @@ const KEYS: [&str; 8] = ["b", "e", "h", "k", "n", "q", "t", "w"];
 pub struct Run {
     /// The session so far.
     pub session: FleetSession,
-    dice: Dice,
+    generator: Generator,
 }
 
-struct Dice(Streams);
+/// Generates random clusters and statements.
+struct Generator(Random);
 
-impl Dice {
-    fn below(&mut self, bound: usize) -> usize {
-        self.0.below(Source::Choice, bound as u32) as usize
-    }
-
-    fn pick<T: Copy>(&mut self, all: &[T]) -> T {
-        all[self.below(all.len())]
-    }
-
+impl Generator {
     /// One of these stores, if there is one.
     fn store(&mut self, among: StoreSet) -> String {
-        store_name(among.iter().nth(self.below(among.len())).unwrap_or_default())
+        store_name(among.iter().nth(self.0.below(among.len())).unwrap_or_default())
     }
 
     fn set_up(&mut self, ranges: Option<u32>) -> String {
-        let stores = 3 + self.below(5);
+        let stores = 3 + self.0.below(5);
         let (replicas, zones) =
-            (self.pick(&[1, 3, 3, 3, 3, 3, 5]).min(stores), self.pick(&[1, 1, 3]));
-        let ranges = ranges.unwrap_or(self.pick(&[1, 2, 4, 8]));
+            (self.0.pick(&[1, 3, 3, 3, 3, 3, 5]).min(stores), self.0.pick(&[1, 1, 3]));
+        let ranges = ranges.unwrap_or(self.0.pick(&[1, 2, 4, 8]));
         let options: [(&str, &[&str]); 13] = [
             ("keepalive", &["range", "packed", "sleep", "store", "store"]),
             ("latency", &["0.5ms..1.5ms", "1ms..40ms", "1ms..300ms"]),
@@ -59,19 +52,19 @@ impl Dice {
             "cluster multi-raft stores={stores} ranges={ranges} replicas={replicas} zones={zones}\n"
         );
         options.iter().fold(cluster, |text, (name, values)| {
-            text + &format!("set {name} {}\n", self.pick(values))
+            text + &format!("set {name} {}\n", self.0.pick(values))
         })
     }
 
     /// A random statement, which may be impossible.
     fn statement(&mut self, fleet: &Fleet) -> String {
-        let letters: String = (0..2).map(|_| char::from(b'a' + self.below(26) as u8)).collect();
+        let letters: String = (0..2).map(|_| char::from(b'a' + self.0.below(26) as u8)).collect();
         let range: RangeId = fleet.locate(&letters);
         let voters = fleet.descriptor(range).map(|it| it.voters).unwrap_or_default();
         let all = fleet.all_stores();
         let (any, member, other) = (self.store(all), self.store(voters), self.store(all - voters));
-        let (key, client) = (self.pick(&KEYS), 1 + self.below(3));
-        match self.below(100) {
+        let (key, client) = (self.0.pick(&KEYS), 1 + self.0.below(3));
+        match self.0.below(100) {
             0..15 => format!("request {key}={} as c{client}", fleet.calls().len()),
             15..30 => format!("request get {key} as c{client}"),
             30..36 => format!("split {range} at {letters}"),
@@ -85,9 +78,9 @@ impl Dice {
             82..84 => format!("isolate {any}"),
             84..86 => format!("cut {any}->{member}"),
             86..91 => "heal".to_string(),
-            91..96 => format!("in {range} delay *->{member} all by {}s", self.pick(&[1, 5, 20])),
+            91..96 => format!("in {range} delay *->{member} all by {}s", self.0.pick(&[1, 5, 20])),
             96..98 => format!("in {range} timeout {member}"),
-            98 => format!("placer {}", self.pick(&["on", "off"])),
+            98 => format!("placer {}", self.0.pick(&["on", "off"])),
             _ => format!("add s{}", all.len() + 1),
         }
     }
@@ -97,12 +90,12 @@ impl Run {
     /// Creates a Multi-Raft cluster with a random size and random options, and adds `lines` to its setup.
     pub fn new(seed: u32, ranges: Option<u32>, lines: &str) -> Result<Run, Diagnostic> {
         // The seed is inverted because the cluster already uses the random streams of the original seed.
-        let mut dice = Dice(Streams::new(!seed));
+        let mut generator = Generator(Random::new(!seed));
         let session = FleetSession::run(
-            &format!("{}seed {seed}\n{lines}run 3s\n", dice.set_up(ranges)),
+            &format!("{}seed {seed}\n{lines}run 3s\n", generator.set_up(ranges)),
             None,
         )?;
-        Ok(Run { session, dice })
+        Ok(Run { session, generator })
     }
 
     /// Performs a line, unless it is impossible now. The error has the line that failed, and why.
@@ -120,11 +113,11 @@ impl Run {
     /// Tries this many random statements, with events or time between them.
     pub fn disturb(&mut self, statements: u64) -> Result<(), (String, String)> {
         for _ in 0..statements {
-            let statement = self.dice.statement(self.session.fleet());
+            let statement = self.generator.statement(self.session.fleet());
             self.attempt(&statement)?;
-            let wait = match self.dice.pick(&[0, 0, 0, 5, 50, 500, 5_000]) {
-                0 => format!("step {}", 1 + self.dice.below(12)),
-                most => format!("run {}", Micros(self.dice.below(most * 1_000) as u64)),
+            let wait = match self.generator.0.pick(&[0, 0, 0, 5, 50, 500, 5_000]) {
+                0 => format!("step {}", 1 + self.generator.0.below(12)),
+                most => format!("run {}", Micros(self.generator.0.below(most * 1_000) as u64)),
             };
             self.attempt(&wait)?;
         }

@@ -4,7 +4,7 @@
 use super::Step;
 use crate::language::tr;
 use crate::practice::raft::logs::{HOLE, Log, written};
-use crate::practice::random::Random;
+use crate::random::Random;
 
 const CHOICES: usize = 3;
 

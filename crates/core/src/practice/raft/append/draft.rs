@@ -5,7 +5,7 @@ use super::Request;
 use crate::practice::play::Play;
 use crate::practice::raft::history::History;
 use crate::practice::raft::logs::{Log, end, opening, shared, written};
-use crate::practice::random::Random;
+use crate::random::Random;
 use std::iter::repeat_n;
 
 /// The relation between the message and the follower's state.
