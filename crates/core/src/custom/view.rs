@@ -103,7 +103,15 @@ impl Node {
     fn log(&self) -> Vec<LogCell> {
         let cell = |index, term: u64, label, committed| {
             let number = if term == 0 { String::new() } else { term.to_string() };
-            LogCell { index, epoch: term.into(), number, label, committed }
+            LogCell {
+                index,
+                epoch: term.into(),
+                number,
+                label,
+                committed,
+                command: None,
+                origin: None,
+            }
         };
         if let Some(server) = &self.raft {
             let entry = |(index, Entry { term, command }): (u64, &Entry)| {

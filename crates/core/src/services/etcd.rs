@@ -24,7 +24,7 @@ mod client;
 pub mod command;
 mod design_choices;
 pub(crate) mod etcdctl;
-mod headlines;
+pub(crate) mod headlines;
 mod invariants;
 pub mod kubernetes;
 mod lessor;

@@ -62,6 +62,9 @@ pub struct Scene {
     pub code: Option<CodeKind>,
     /// The current state, in at most eight words.
     pub headline: String,
+    /// The English template of the headline, which identifies it in any language.
+    #[doc(hidden)]
+    pub headline_template: &'static str,
     /// How fast clients get replies, if there is a load or disk writes take time.
     pub speed: Option<String>,
     /// What the picture counts, which is usually what the headline counts.
@@ -344,6 +347,7 @@ fn members(nodes: &[NodeScene]) -> Option<MembersView> {
         };
         let own = titled(name, &members.groups);
         let others = others.iter().flat_map(|(name, other)| titled(name, &other.groups));
+        members.has_joint_groups = false;
         members.groups = own.into_iter().chain(others).take(GROUPS).collect();
         let voters = members.voters();
         members.learners.retain(|(learner, _)| !voters.contains(*learner));
@@ -395,6 +399,7 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
         is_fenced: world.cluster().has_programs()
             && world.settings().is_on(&recipe::resource::FENCING),
         headline: fill(says, &claim.facts),
+        headline_template: says,
         speed: speed(world),
         extras,
         ballots,

@@ -2,8 +2,8 @@
 
 use super::NodeStatus;
 use super::cluster::{ClientId, Cluster, NodeId, NodeSet};
-use super::command::NOOP;
-use super::command::{Command, Origin};
+use super::command::{Command, NOOP, Operation, Origin};
+use super::command::{Command, Operation, Origin};
 use super::digest::{Digest, Extension, UNUSED};
 use super::list::SharedList;
 use super::shared_map::SharedMap;
@@ -280,6 +280,9 @@ pub struct MembersView {
     pub says: String,
     /// The index, if it is an entry.
     pub entry: Option<u64>,
+    /// True if the groups are the old and the new members of one joint configuration.
+    #[doc(hidden)]
+    pub has_joint_groups: bool,
 }
 
 /// A group of members of which a majority is needed.
@@ -298,7 +301,7 @@ pub struct MemberGroup {
 impl MembersView {
     /// True while a change needs a majority of the old members and one of the new.
     pub fn is_joint(&self) -> bool {
-        self.groups.iter().any(|group| group.title == "Old members")
+        self.has_joint_groups
     }
 
     /// All voting members.
@@ -457,12 +460,24 @@ pub struct LogCell {
     pub label: String,
     /// True if this node itself knows it to be committed.
     pub committed: bool,
+    /// The command behind the label. A learner's own node has only labels.
+    #[doc(hidden)]
+    pub command: Option<Command>,
+    /// The zxid behind the number, in ZAB.
+    #[doc(hidden)]
+    pub origin: Option<Origin>,
 }
 
 impl LogCell {
     /// The command, or the number if the entry was given without a command.
     pub fn name(&self) -> &str {
         if self.label.is_empty() { &self.number } else { &self.label }
+    }
+
+    /// The operation of its command.
+    #[doc(hidden)]
+    pub fn operation(&self) -> Option<&Operation> {
+        self.command.as_ref().map(Command::operation)
     }
 
     /// True if the entry is a no-op.

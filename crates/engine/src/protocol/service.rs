@@ -121,6 +121,12 @@ impl Payload {
         self.0.value.downcast_ref()
     }
 
+    /// Its short form, if it has one besides its text.
+    #[doc(hidden)]
+    pub fn own_brief(&self) -> Option<&str> {
+        self.0.brief.as_deref()
+    }
+
     /// Its short form for sentences.
     pub fn brief(&self) -> &str {
         self.0.brief.as_ref().unwrap_or(&self.0.text)

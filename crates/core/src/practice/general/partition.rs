@@ -3,6 +3,7 @@
 use crate::language::{msg, tr};
 use crate::practice::play::Play;
 use crate::practice::problem::{Figure, Node, Part, Problem, Reason, Side};
+use crate::protocol::value::Value;
 use crate::random::Random;
 use crate::wording::and_list;
 
@@ -251,8 +252,9 @@ fn try_side(play: &mut Play, cluster: &Cluster, side: usize) -> Result<bool, Str
     }
     play.run(&format!("request x={number} as c{number} to {me}"))?;
     play.run("settle")?;
-    let committed = play.session().world().global("committed").map(|it| it.to_string());
-    let commits = committed.is_some_and(|it| it.contains(&format!("x={number}")));
+    let committed = play.session().world().global("committed");
+    let write = Value::Word(format!("x={number}"));
+    let commits = matches!(committed, Some(Value::List(commands)) if commands.contains(&write));
     play.note(&match commits {
         true => format!("{me} replicates x←{number} to {count} voters, including itself. That is a quorum, so the write is committed."),
         false => format!("{me} still acts as the leader, but x←{number} reaches only {count} of the {needed} voters that it needs. The write is not committed."),

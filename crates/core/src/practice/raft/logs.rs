@@ -49,7 +49,13 @@ pub(super) fn written(log: &[u64]) -> String {
 
 /// The number in a variable or a field, or the term of an entry.
 pub(super) fn number(value: &Value) -> u64 {
-    value.to_string().split(':').next().and_then(|it| it.parse().ok()).unwrap_or(0)
+    let number = match value {
+        Value::Number(number) => u64::try_from(*number).ok(),
+        // The scenario language writes an entry as `TERM:COMMAND`.
+        Value::Word(entry) => entry.split_once(':').and_then(|(term, _)| term.parse().ok()),
+        _ => None,
+    };
+    number.unwrap_or(0)
 }
 
 /// The terms of the entries in a variable or a field.

@@ -2,6 +2,7 @@
 
 use crate::practice::play::Play;
 use crate::practice::problem::{Cell, LogRow};
+use crate::protocol::command::Origin;
 use crate::protocol::value::Value;
 use crate::random::Random;
 use crate::wording::and_list;
@@ -17,15 +18,6 @@ const HISTORY_MAX: usize = 7;
 pub(super) struct Zxid {
     pub epoch: u64,
     counter: u64,
-}
-
-impl Zxid {
-    /// Reads the zxid of a transaction such as `1.2:x=1`.
-    fn of(transaction: &Value) -> Option<Zxid> {
-        let text = transaction.to_string();
-        let (epoch, counter) = text.split_once(':')?.0.split_once('.')?;
-        Some(Zxid { epoch: epoch.parse().ok()?, counter: counter.parse().ok()? })
-    }
 }
 
 impl fmt::Display for Zxid {
@@ -49,10 +41,12 @@ impl Disk {
         let [accepted, current, history] =
             ["acceptedEpoch", "currentEpoch", "history"].map(|variable| play.value(&me, variable));
         let given = format!("acceptedEpoch={accepted} currentEpoch={current} history={history}");
-        let (Value::Number(current), Value::List(history)) = (current, history) else {
-            return None;
-        };
-        let history = history.iter().map(Zxid::of).collect::<Option<_>>()?;
+        let Value::Number(current) = current else { return None };
+        let world = play.session().world();
+        let node = world.cluster().node(&me)?;
+        let log = world.node_view(node).or_else(|| world.disk_view(node))?.log;
+        let zxid = |Origin { epoch, counter }| Zxid { epoch, counter };
+        let history = log.iter().map(|entry| entry.origin.map(zxid)).collect::<Option<_>>()?;
         Some(Disk { current_epoch: current.unsigned_abs(), history, given })
     }
 

@@ -8,6 +8,7 @@ use crate::render::layout::{Layout, Port, count};
 use crate::render::target::Target;
 use crate::render::timeline::{Lane, Span};
 use crate::render::{Anchor, Form, Point, node, px};
+use crate::services::etcd::headlines::POD_COUNT;
 use crate::services::etcd::kubernetes::object::{Id, Kind, Object};
 use crate::services::etcd::kubernetes::status::ClusterStatus;
 use crate::services::etcd::kubernetes::{KUBELET, SCHEDULER};
@@ -225,17 +226,16 @@ pub(super) fn components(
         };
         pods(plan, status, name, lit.as_ref(), (x, y + 2, pitch), pen);
     }
-    let summary = status.summary();
     if !plan.is_small
         && !plan.is_stacked
         && status.desired() > 0
-        && !plan.scene.headline.starts_with(&summary)
+        && plan.scene.headline_template != POD_COUNT
     {
         pen.centred(
             "role now",
             columns(plan).0 + pitch * (in_row - 1),
             below + 2 * LINE + 48,
-            &summary,
+            &status.summary(),
         );
     }
 }

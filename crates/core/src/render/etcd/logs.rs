@@ -11,6 +11,7 @@ use crate::render::layout::{Rows, count};
 use crate::render::node::{self, latest_view};
 use crate::render::target::Target;
 use crate::render::{hue, px};
+use crate::services::etcd::command::Request;
 use crate::services::etcd::kubernetes::object::{Kind, ObjectWrite};
 use crate::session::scene::NodeScene;
 
@@ -101,7 +102,8 @@ fn short_label(entry: &LogCell, width: i32) -> String {
         let choices = [&two_words.join(" "), kind.name()];
         return fitted(choices.into_iter().find(|text| fits(text)).unwrap_or(name), width);
     }
-    match label.strip_prefix("txn ").and_then(|rest| rest.rsplit(' ').next()) {
+    let is_typed_txn = matches!(Request::in_entry(entry), Some((Request::Txn(_), None)));
+    match label.rsplit(' ').next().filter(|_| is_typed_txn) {
         Some(last) => fitted(&format!("txn … {last}"), width),
         None => fitted(&written(label), width),
     }

@@ -11,6 +11,9 @@ use crate::services::contract::{self, Headline, Text};
 
 type Moment<'w> = contract::Moment<'w, Etcd>;
 
+/// The headline that consists of the summary of the pods.
+pub(crate) const POD_COUNT: &str = "{count}.";
+
 pub const HEADLINES: &[Headline<Etcd>] = &[
     ("etcd has no quorum; pods keep running.", |now| {
         now.claim(now.with_quorum.is_empty() && status(now).running() > 0, &[])
@@ -35,7 +38,7 @@ pub const HEADLINES: &[Headline<Etcd>] = &[
         let status = kubectl(now).map(|_| status(now))?;
         now.claim(status.desired() + status.running() == 0, &[])
     }),
-    ("{count}.", |now| {
+    (POD_COUNT, |now| {
         let status = kubectl(now).map(|_| status(now))?;
         now.claim(true, facts![count = status.summary()])
     }),

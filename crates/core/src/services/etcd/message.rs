@@ -73,7 +73,13 @@ impl protocol::Message for Message {
     }
 
     fn is_reply(&self) -> bool {
-        self.kind().ends_with("Reply")
+        matches!(
+            self,
+            Message::Reply(..)
+                | Message::ApiReply(..)
+                | Message::ReadIndexReply(..)
+                | Message::LeaseRenewReply(..)
+        )
     }
 
     fn epoch(&self) -> Epoch {

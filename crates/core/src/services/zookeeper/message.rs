@@ -107,7 +107,13 @@ impl protocol::Message for Message {
     }
 
     fn is_reply(&self) -> bool {
-        self.kind().ends_with("Reply")
+        matches!(
+            self,
+            Message::ConnectReply(..)
+                | Message::Reply(..)
+                | Message::SyncReply(..)
+                | Message::RevalidateReply(..)
+        )
     }
 
     fn epoch(&self) -> Epoch {

@@ -165,6 +165,8 @@ fn cell(vote: &Vote, cluster: &Cluster, committed: bool) -> LogCell {
         number: vote.n.shown(cluster),
         label: vote.value.to_string(),
         committed,
+        command: Some(vote.value.clone()),
+        origin: None,
     }
 }
 

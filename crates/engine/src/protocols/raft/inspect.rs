@@ -260,6 +260,7 @@ fn members(server: &Raft, cluster: &Cluster) -> MembersView {
     let (config, log) = (server.config(), &server.stable.log);
     let (mut counted, mut subject) = (NodeSet::EMPTY, String::new());
     let mut view = MembersView {
+        has_joint_groups: config.is_joint(),
         groups: Vec::new(),
         learners: config.learners.iter().map(|learner| (learner, 0)).collect(),
         what: String::new(),
@@ -351,6 +352,8 @@ pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
             None => entry.command.operation().brief(),
         },
         committed: index <= server.commit_index,
+        command: Some(entry.command.clone()),
+        origin: None,
     };
     NodeView {
         doing,

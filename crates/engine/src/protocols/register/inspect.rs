@@ -47,6 +47,8 @@ pub fn node_view(node: &Register, _cluster: &Cluster) -> NodeView {
         number: stamp.counter.to_string(),
         label: command.to_string(),
         committed: true,
+        command: Some(Command::clone(command)),
+        origin: None,
     };
     NodeView {
         log: (1..).zip(writes.iter()).map(cell).collect(),

@@ -7,6 +7,7 @@ use super::vote::Vote;
 pub use crate::deprecated::inspect::zab::*;
 use crate::protocol::cluster::{Cluster, NodeSet};
 use crate::protocol::command::Command;
+use crate::protocol::command::Origin;
 use crate::protocol::given::HOLES;
 use crate::protocol::inspect::{
     DisplayList, Glyph, Inspect, LogCell, NodeView, PhaseState, PhaseView, Variable,
@@ -192,6 +193,8 @@ pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
         number: transaction.zxid.to_string(),
         label: transaction.command.to_string(),
         committed: index <= server.delivered,
+        command: Some(transaction.command.clone()),
+        origin: Some(Origin { epoch: transaction.zxid.epoch, counter: transaction.zxid.counter }),
     };
     shown.log = (1..).zip(disk.history.iter()).map(cell).collect();
     if let Role::Following(following) = &server.role

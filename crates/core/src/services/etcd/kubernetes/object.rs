@@ -4,6 +4,7 @@ use crate::protocol::inspect::LogCell;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
 use crate::services::contract::table;
+use crate::services::etcd::command::Request;
 use crate::services::etcd::store::KeyValue;
 use std::fmt;
 use std::rc::Rc;
@@ -92,10 +93,14 @@ pub(crate) struct ObjectWrite<'a> {
 impl ObjectWrite<'_> {
     /// The write that a log entry stands for, or `None` if the entry is not from the API server.
     pub fn of(entry: &LogCell) -> Option<ObjectWrite<'_>> {
-        let [verb, kind, name] = entry.label.split(' ').collect::<Vec<_>>()[..] else {
-            return None;
-        };
-        Some(ObjectWrite { verb, kind: Kind::ALL.into_iter().find(|it| it.name() == kind)?, name })
+        let (Request::Txn(txn), Some(brief)) = Request::in_entry(entry)? else { return None };
+        let key = &txn.compares.first()?.key;
+        let kind = Id::of_key(key)?.kind;
+        Some(ObjectWrite {
+            verb: brief.split(' ').next()?,
+            kind,
+            name: &key[kind.prefix().len()..],
+        })
     }
 }
 
