@@ -1,13 +1,6 @@
 //! Points from an error to the correction in `docs/upgrading.md` that may have caused it.
 
-use quorarium::scenario::diagnostic::{Diagnostic, ErrorKind};
-
-/// Parts of the messages about input that earlier releases accepted, with the subject of each correction.
-const OF_INPUT: [(&str, &str); 3] = [
-    ("can never hold", "the words in conditions"),
-    ("the given values contradict each other", "`given`"),
-    ("on every schedule, because", "`explore`"),
-];
+use quorarium::scenario::diagnostic::{Cause, Diagnostic, ErrorKind};
 
 /// A correction to a simulated system.
 struct Correction {
@@ -46,25 +39,28 @@ const OF_RUNS: [Correction; 10] = [
 
 /// A line to print below an error in a scenario or a lesson, if a correction can explain the error.
 pub fn note(text: &str, error: &Diagnostic) -> Option<String> {
-    let of_input = OF_INPUT.iter().find(|(part, _)| error.message.contains(part));
-    let (subject, section) = match of_input {
-        Some((_, subject)) => (*subject, "input"),
-        None if error.kind == ErrorKind::Invalid && !error.message.contains("was rejected") => {
-            return None;
-        }
-        None if error.kind == ErrorKind::Warning => return None,
-        None => {
+    match (error.cause, error.kind) {
+        (Some(Cause::ImpossibleWord), _) => Some(about_input("the words in conditions")),
+        (Some(Cause::ImpossibleState), _) => Some(about_input("`given`")),
+        (None, ErrorKind::Invalid) | (_, ErrorKind::Warning) => None,
+        _ => {
             let words = words_before(text, error.line);
             let has_any = |group: &&[&str]| group.iter().any(|word| words.contains(word));
-            OF_RUNS
-                .iter()
-                .find(|it| it.words.iter().all(has_any))
-                .map(|it| (it.subject, it.section))?
+            let correction = OF_RUNS.iter().find(|it| it.words.iter().all(has_any))?;
+            Some(pointer(correction.subject, correction.section))
         }
-    };
-    Some(format!(
+    }
+}
+
+/// The line to print below an error about input that earlier releases accepted.
+pub fn about_input(subject: &str) -> String {
+    pointer(subject, "input")
+}
+
+fn pointer(subject: &str, section: &str) -> String {
+    format!(
         "  note: if this worked in an earlier release, see the correction to {subject} in docs/upgrading.md#{section}"
-    ))
+    )
 }
 
 /// The words of the statements up to a line, from the last `cluster` line on, because a lesson can have several.

@@ -256,7 +256,7 @@ impl Explorer {
             ))
         })?;
         let watch = session.search_watch().map_err(|why| {
-            let note = corrections::note("", &Diagnostic::invalid(&why)).unwrap_or_default();
+            let note = corrections::about_input("`explore`");
             invalid(format!("{why}\n{note}"))
         })?;
         Ok(Explorer { watch, session, theory })

@@ -112,9 +112,8 @@ pub struct Check {
 pub fn check(session: &Session, condition: &str) -> ApiResult<Check> {
     let condition: Condition = measured(condition)?.parse()?;
     let checked = Vocabulary::new(session.facts(), None).check(&condition);
-    let holds = checked
-        .and_then(|()| condition.holds(session.facts()))
-        .map_err(|message| Diagnostic::at(0, message))?;
+    checked.map_err(|error| Diagnostic { column: 0, ..error })?;
+    let holds = condition.holds(session.facts()).map_err(|message| Diagnostic::at(0, message))?;
     Ok(Check { holds, because: condition.explain(session.facts()) })
 }
 

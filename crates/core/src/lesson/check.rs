@@ -287,5 +287,5 @@ fn placed(source: &Source, wrong: PlayError) -> Diagnostic {
         (Some(block), _) => block.begins,
         (None, part) => part.map_or(1, |part| part.heading),
     };
-    Diagnostic::of_line(line, wrong.error.message)
+    wrong.error.in_lesson(line)
 }

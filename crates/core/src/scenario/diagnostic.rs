@@ -13,6 +13,21 @@ pub struct Diagnostic {
     pub message: String,
     /// The kind of error.
     pub kind: ErrorKind,
+    /// What led to the error, if a front end has more to say about that.
+    #[doc(hidden)]
+    pub cause: Option<Cause>,
+}
+
+/// The causes of errors that front ends tell apart.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Cause {
+    /// A condition compares a variable with a word that it can never hold.
+    ImpossibleWord,
+    /// No run can lead to the state that the `given` lines describe.
+    ImpossibleState,
+    /// A request was rejected earlier in the run.
+    RejectedRequest,
 }
 
 /// The kinds of errors, by the exit code of the command line.
@@ -31,7 +46,13 @@ pub enum ErrorKind {
 impl Diagnostic {
     /// A text that is wrong from this column on.
     pub fn at(column: u32, message: impl Into<String>) -> Diagnostic {
-        Diagnostic { line: 0, column, message: message.into(), kind: ErrorKind::Invalid }
+        Diagnostic {
+            line: 0,
+            column,
+            message: message.into(),
+            kind: ErrorKind::Invalid,
+            cause: None,
+        }
     }
 
     /// A line that is wrong.
@@ -57,6 +78,17 @@ impl Diagnostic {
     /// The same as a warning.
     pub(crate) fn into_warning(self) -> Diagnostic {
         Diagnostic { kind: ErrorKind::Warning, ..self }
+    }
+
+    /// The same with a cause.
+    pub(crate) fn caused_by(self, cause: Cause) -> Diagnostic {
+        Diagnostic { cause: Some(cause), ..self }
+    }
+
+    /// The message and the cause, as an error in a line of the lesson that contains the failed text.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn in_lesson(self, line: u32) -> Diagnostic {
+        Diagnostic { cause: self.cause, ..Diagnostic::of_line(line, self.message) }
     }
 
     /// The same on a line.

@@ -2,7 +2,7 @@
 //! the same result, so a misspelled `never` would pass without checking anything.
 
 use super::condition::{Condition, Expr, Literal, Operator, Path, PathSegment};
-use super::diagnostic::Diagnostic;
+use super::diagnostic::{Cause, Diagnostic};
 use super::evaluate::{Facts, Quantifier};
 use super::parse::{first_word, parse_line};
 use super::section;
@@ -94,28 +94,31 @@ impl<'a> Vocabulary<'a> {
     pub fn check_statement(&self, statement: &Statement) -> Result<(), Diagnostic> {
         match statement {
             Statement::Check(_, condition) | Statement::RunUntil { condition, .. } => {
-                self.check(condition).map_err(Diagnostic::invalid)
+                self.check(condition)
             }
             _ => Ok(()),
         }
     }
 
-    pub fn check(&self, condition: &Condition) -> Result<(), String> {
+    pub fn check(&self, condition: &Condition) -> Result<(), Diagnostic> {
         self.condition(condition, false)
     }
 
-    fn condition(&self, condition: &Condition, in_count: bool) -> Result<(), String> {
+    fn condition(&self, condition: &Condition, in_count: bool) -> Result<(), Diagnostic> {
+        let check_term = |term| self.term(term, in_count).map_err(Diagnostic::invalid);
         match condition {
             Condition::And(parts) | Condition::Or(parts) => {
                 parts.iter().try_for_each(|part| self.condition(part, in_count))
             }
             Condition::Not(part) => self.condition(part, in_count),
-            Condition::Cited(rule) => self.facts.cited(&rule.text).map(drop),
-            Condition::Truth(term) => self.term(term, in_count),
+            Condition::Cited(rule) => {
+                self.facts.cited(&rule.text).map(drop).map_err(Diagnostic::invalid)
+            }
+            Condition::Truth(term) => check_term(term),
             Condition::Compare { left, operator, right } => {
-                self.term(left, in_count)?;
+                check_term(left)?;
                 if self.words(right, left, in_count).is_empty() {
-                    self.term(right, in_count)?;
+                    check_term(right)?;
                 }
                 for (variable, value) in [(left, right), (right, left)] {
                     let Expr::Path(path) = variable else { continue };
@@ -234,7 +237,12 @@ impl<'a> Vocabulary<'a> {
     }
 
     /// Checks that a variable can hold a word.
-    fn value(&self, variable: &Path, operator: Operator, literal: Literal) -> Result<(), String> {
+    fn value(
+        &self,
+        variable: &Path,
+        operator: Operator,
+        literal: Literal,
+    ) -> Result<(), Diagnostic> {
         let Value::Word(word) = literal.value() else { return Ok(()) };
         let is_null = NULLS.contains(&&*word);
         // Within a single word, `contains` looks for a substring.
@@ -270,11 +278,11 @@ impl<'a> Vocabulary<'a> {
             _ if known.is_empty() => ", because it is always none in this protocol".to_string(),
             _ => format!(": its values are {}", known.join(", ")),
         };
-        Err(format!("{variable} can never hold \"{word}\"{advice}"))
+        Err(impossible_word(variable, &word, &advice))
     }
 
     /// Checks that a word has the form of a variable's ballots, zxids or log entries.
-    fn numbered(&self, variable: &Path, operator: Operator, word: &str) -> Result<(), String> {
+    fn numbered(&self, variable: &Path, operator: Operator, word: &str) -> Result<(), Diagnostic> {
         let last = variable.tail.last().unwrap_or(&variable.head);
         let is_list = last.index.is_none()
             && (last.name == "terms" || matches!(self.domain(variable), Some(Domain::Entries(_))));
@@ -296,10 +304,17 @@ impl<'a> Vocabulary<'a> {
         }
         let form = numbering.form();
         Err(match number.split_once('.').filter(|_| numbering == Numbering::Ballot) {
-            Some((_, node)) if !self.is_node(node) => unknown("node", node, &self.names),
-            _ => format!("{variable} can never hold \"{word}\": write it as {form}{command}"),
+            Some((_, node)) if !self.is_node(node) => {
+                Diagnostic::invalid(unknown("node", node, &self.names))
+            }
+            _ => impossible_word(variable, word, &format!(": write it as {form}{command}")),
         })
     }
+}
+
+fn impossible_word(variable: &Path, word: &str, advice: &str) -> Diagnostic {
+    Diagnostic::invalid(format!("{variable} can never hold \"{word}\"{advice}"))
+        .caused_by(Cause::ImpossibleWord)
 }
 
 fn is_client(word: &str) -> bool {

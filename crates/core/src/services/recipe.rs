@@ -25,6 +25,9 @@ use rules::*;
 use std::fmt;
 use std::rc::Rc;
 
+/// The outcome that a client reports at once for a command to its recipe, whatever the recipe then does.
+pub(crate) const RECEIVED: &str = "told";
+
 /// The time between checking the lock and writing to the resource.
 pub static WORK: OptionSpec = OptionSpec {
     name: "work",

@@ -6,7 +6,7 @@ use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::erased::AnyStable;
 use crate::protocol::given::{GivenState, Stated};
 use crate::scenario::command::texts;
-use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::diagnostic::{Cause, Diagnostic};
 use crate::scenario::phrase::GivenValue;
 use crate::scenario::vocabulary::NULLS;
 use crate::scenario::word::Word;
@@ -93,7 +93,9 @@ pub(super) fn check_invariants(world: &World, lines: &[GivenLine]) -> Result<(),
 fn contradiction(reason: &str, lines: &[GivenLine]) -> Diagnostic {
     let message =
         format!("the given values contradict each other. {reason}, so change one of the values");
-    Diagnostic::invalid(message).on_line(lines.last().map_or(1, |(line, ..)| *line))
+    Diagnostic::invalid(message)
+        .caused_by(Cause::ImpossibleState)
+        .on_line(lines.last().map_or(1, |(line, ..)| *line))
 }
 
 /// Like [`give`], but also accepts `term` for `currentTerm` and `null` for `none`, unless the disk takes them as they are.

@@ -4,39 +4,16 @@ use super::Session;
 use crate::protocol::cluster::ClientId;
 use crate::protocol::command::{CallId, Reply};
 use crate::protocol::value::Value;
-use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::diagnostic::{Cause, Diagnostic};
 use crate::scenario::statement::{KUBECTL, Statement};
-use crate::services::recipe::rules::REFUSE;
+use crate::services::recipe::{self, rules::REFUSE};
+use crate::services::{etcd, zookeeper};
 use crate::sim::event::EventKind;
 use crate::sim::linearize::CallRecord;
 use std::collections::BTreeMap;
 
 /// The most rejections that one error names.
 const NAMED_MAX: usize = 3;
-
-/// The errors with which etcd and ZooKeeper reply to a client.
-pub(super) const SERVICE_ERRORS: [&str; 20] = [
-    "compacted",
-    "future revision",
-    "requested lease not found",
-    "lease already exists",
-    "duplicate key given in txn request",
-    "no leader",
-    "raft proposal dropped",
-    "request timed out",
-    "connection lost",
-    "deadline exceeded",
-    "rpc not supported for learner",
-    "NoNode",
-    "NodeExists",
-    "BadVersion",
-    "NotEmpty",
-    "NoChildrenForEphemerals",
-    "BadArguments",
-    "SessionExpired",
-    "SessionMoved",
-    "ConnectionLoss",
-];
 
 /// The lines of a scenario that have made a request.
 #[derive(Default)]
@@ -86,6 +63,7 @@ impl Requests {
             };
             let stop = if error.message.ends_with(['.', '?']) { "" } else { "." };
             error.message += &format!("{stop} Earlier, {request} was rejected: {reason}");
+            error.cause.get_or_insert(Cause::RejectedRequest);
         }
         error
     }
@@ -111,11 +89,11 @@ fn rejections(session: &Session) -> BTreeMap<u64, Rejection> {
         let id = CallId { client: call.client, sequence: call.sequence };
         let rejection = match &call.answered {
             None => redirects.get(&id).copied().map(Rejection::Step),
-            Some((_, Reply::Service(reply))) if SERVICE_ERRORS.contains(&&**reply) => {
+            Some((_, Reply::Service(reply))) if is_error_code(reply) => {
                 Some(Rejection::Error(reply.to_string()))
             }
             Some((step, Reply::Service(reply))) => {
-                let needs_replay = &**reply == "told" || call.client == ClientId::KUBECTL;
+                let needs_replay = &**reply == recipe::RECEIVED || call.client == ClientId::KUBECTL;
                 let is_error =
                     needs_replay && replays.next().is_some() && has_failed(session, call, *step);
                 is_error.then_some(Rejection::Step(*step))
@@ -125,6 +103,12 @@ fn rejections(session: &Session) -> BTreeMap<u64, Rejection> {
         all.extend(rejection.map(|rejection| (call.invoked, rejection)));
     }
     all
+}
+
+/// True if a reply is exactly one of the errors of etcd or ZooKeeper.
+fn is_error_code(reply: &str) -> bool {
+    etcd::command::Error::ALL.iter().any(|error| error.text() == reply)
+        || zookeeper::command::Error::ALL.iter().any(|error| error.text() == reply)
 }
 
 /// True if `kubectl` printed an error in a step, or a recipe ignored its command.

@@ -22,7 +22,7 @@ impl Complaint {
 }
 
 impl From<Diagnostic> for Complaint {
-    fn from(Diagnostic { line, column, message, kind }: Diagnostic) -> Complaint {
+    fn from(Diagnostic { line, column, message, kind, .. }: Diagnostic) -> Complaint {
         let line = (line > 0).then_some(line);
         let column = (column > 0 && kind == ErrorKind::Invalid).then_some(column);
         Complaint { message, kind, line, column }

@@ -124,7 +124,10 @@ fn compile(source: &str, origin: &CodeOrigin) -> Result<NodeCode, Diagnostic> {
 
 /// Plays a scenario whose text is below a line of the lesson.
 fn ending(text: &str, line: u32, code: &NodeCode) -> Result<Ending, Diagnostic> {
-    let played = play(text, code).map_err(|it| Diagnostic::of_line(line + it.line, it.message))?;
+    let played = play(text, code).map_err(|error| {
+        let line = line + error.line;
+        error.in_lesson(line)
+    })?;
     Ok(played.ending)
 }
 

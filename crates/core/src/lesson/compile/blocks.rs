@@ -300,7 +300,10 @@ impl Reader<'_> {
         };
         match opened {
             Ok(cluster) => (self.names, self.cluster) = (cluster.facts().names(), Some(cluster)),
-            Err(error) => self.complain(line + error.line, error.message),
+            Err(error) => {
+                let line = line + error.line;
+                self.wrong.push(error.in_lesson(line));
+            }
         }
         scenario.statements().for_each(|(at, statement)| self.check_words(statement, line + at));
     }
@@ -326,7 +329,7 @@ impl Reader<'_> {
         let Some(cluster) = &self.cluster else { return };
         let vocabulary = Vocabulary::new(cluster.facts(), Some(&self.introduced));
         if let Err(error) = vocabulary.check_statement(statement) {
-            self.complain(line, error.message);
+            self.wrong.push(error.in_lesson(line));
         }
     }
 

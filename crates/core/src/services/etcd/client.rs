@@ -99,7 +99,7 @@ impl Client {
     pub(super) fn send(&mut self, instruction: Instruction, out: &mut Outbox) {
         self.transcript.command(&instruction);
         if let Some(command) = recipe::Command::of(&instruction.operation) {
-            out.report(&instruction, "told");
+            out.report(&instruction, recipe::RECEIVED);
             return self.mutex.obey(command, instruction.to, &mut self.calls, out);
         }
         let Some(command) = parse::from_operation(&instruction.operation) else { return };

@@ -235,6 +235,21 @@ pub enum Error {
 }
 
 impl Error {
+    /// One error of each kind.
+    pub(crate) const ALL: [Error; 11] = [
+        Error::Compacted(0),
+        Error::FutureRevision,
+        Error::LeaseNotFound,
+        Error::LeaseExists,
+        Error::DuplicateKey,
+        Error::NoLeader,
+        Error::ProposalDropped,
+        Error::TimedOut,
+        Error::ConnectionLost,
+        Error::DeadlineExceeded,
+        Error::NotSupportedForLearner,
+    ];
+
     /// Its words.
     pub fn text(self) -> &'static str {
         match self {

@@ -124,7 +124,7 @@ impl Client {
         self.take(notices, out);
         let Some(handle) = &mut self.handle else { return };
         if let Some(command) = Command::of(&instruction.operation) {
-            out.report(&instruction, "told");
+            out.report(&instruction, crate::services::recipe::RECEIVED);
             self.heard = None;
             if !self.program.belief.is_working() {
                 self.work_session = Some(handle.session);

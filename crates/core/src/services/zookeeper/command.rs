@@ -140,6 +140,25 @@ pub enum Error {
     ConnectionLoss,
 }
 
+impl Error {
+    pub(crate) const ALL: [Error; 9] = [
+        Error::NoNode,
+        Error::NodeExists,
+        Error::BadVersion,
+        Error::NotEmpty,
+        Error::NoChildrenForEphemerals,
+        Error::BadArguments,
+        Error::SessionExpired,
+        Error::SessionMoved,
+        Error::ConnectionLoss,
+    ];
+
+    /// The name of its exception.
+    pub(crate) fn text(self) -> String {
+        format!("{self:?}")
+    }
+}
+
 impl Outcome {
     /// The node that it tells of.
     pub fn stat(&self) -> Option<&Znode> {
@@ -162,7 +181,7 @@ impl Outcome {
             Outcome::Children(paths) => list(&mut paths.iter().map(|it| name_of(it).to_string())),
             Outcome::Subtree(paths) => list(&mut paths.iter().map(|it| it.to_string())),
             Outcome::Multi(all) => Value::List(all.iter().map(Outcome::value).collect()),
-            Outcome::Error(error) => Value::Word(format!("{error:?}")),
+            Outcome::Error(error) => Value::Word(error.text()),
         }
     }
 }

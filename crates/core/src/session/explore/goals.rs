@@ -50,7 +50,7 @@ impl Session {
         // A search adds no nodes, so an unknown name is always a mistake.
         let introduced = Introduced::default();
         let vocabulary = Vocabulary::new(self.facts(), Some(&introduced));
-        vocabulary.check(&condition).map_err(Diagnostic::invalid)?;
+        vocabulary.check(&condition)?;
         if let Some(term) = untracked(self.world(), &condition) {
             return Err(Diagnostic::invalid(format!(
                 "cannot search for {term}, because it depends on timing or on the history, and the search keeps only the state of the nodes"

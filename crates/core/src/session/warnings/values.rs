@@ -10,7 +10,7 @@ use crate::scenario::section::SectionKind;
 use crate::scenario::spelling::command::assignment;
 use crate::scenario::spelling::quantity;
 use crate::scenario::word::did_you_mean;
-use crate::session::rejections::SERVICE_ERRORS;
+use crate::services::{etcd, zookeeper};
 
 /// Words that people use for the reply to a successful write.
 const SUCCESS: [&str; 6] = ["done", "ok", "success", "ack", "committed", "true"];
@@ -205,20 +205,26 @@ impl Linter<'_> {
 
     fn check_service_reply(&self, literal: &Literal) -> Result<(), String> {
         let (text, is_etcd) = (&*literal.text, self.system == "etcd");
-        let errors =
-            SERVICE_ERRORS.iter().filter(|it| it.starts_with(char::is_lowercase) == is_etcd);
-        let known =
-            || errors.clone().chain(if is_etcd { &["ok", "watching"] } else { &["ok", "exists"] });
+        let (mut known, successes) = match is_etcd {
+            true => (
+                etcd::command::Error::ALL.map(|it| it.text().to_string()).to_vec(),
+                ["ok", "watching"],
+            ),
+            false => {
+                (zookeeper::command::Error::ALL.map(|it| it.text()).to_vec(), ["ok", "exists"])
+            }
+        };
+        known.extend(successes.map(String::from));
         let is_data = !is_etcd && (text.starts_with('/') || self.is_written(text));
         if is_data
-            || known().any(|it| *it == text)
+            || known.iter().any(|it| it == text)
             || text.starts_with("deleted ")
             || is_duration(text)
         {
             return Ok(());
         }
         require(!is_success(text), || "the reply to a write is `ok`".to_string())?;
-        let meant = did_you_mean(text, known());
+        let meant = did_you_mean(text, &known);
         require(meant.is_empty(), || format!("no reply is {literal}{meant}"))?;
         match is_etcd {
             // Every other error has several words.
