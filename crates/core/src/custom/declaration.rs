@@ -20,8 +20,9 @@ const DECLARATIONS_MAX: usize = 2_000;
 
 /// The protocol with this name, before any code has declared its messages and timers.
 pub fn undeclared(name: &str) -> Option<&'static dyn AnyProtocol> {
-    static FIGURE_2: Custom = Custom { is_raft: true, kinds: &RAFT_MESSAGES, timers: &RAFT_TIMERS };
-    static NOTHING: Custom = Custom { is_raft: false, kinds: &[], timers: &[] };
+    static FIGURE_2: Custom =
+        Custom { is_raft: true, has_views: false, kinds: &RAFT_MESSAGES, timers: &RAFT_TIMERS };
+    static NOTHING: Custom = Custom { is_raft: false, has_views: false, kinds: &[], timers: &[] };
     match name {
         RAFT => Some(&FIGURE_2),
         ANY => Some(&NOTHING),
@@ -54,6 +55,11 @@ impl Declaration {
         read().map_err(|message| Fault::new(message, None))
     }
 
+    /// True if a message is named after views, as in Viewstamped Replication and PBFT. `docs/write.md` states this convention.
+    fn has_views(&self) -> bool {
+        self.messages.iter().any(|name| name.contains("View"))
+    }
+
     pub fn protocol(&self, name: &str) -> Result<&'static dyn AnyProtocol, String> {
         thread_local! {
             static MADE: RefCell<Vec<&'static Custom>> = const { RefCell::new(Vec::new()) };
@@ -77,7 +83,7 @@ impl Declaration {
                     "The limit of {DECLARATIONS_MAX} different declarations has been reached. Reload the page or restart the program."
                 ));
             }
-            let new = Box::leak(Box::new(Custom { is_raft, kinds: leaked(&kinds), timers: leaked(&timers) }));
+            let new = Box::leak(Box::new(Custom { is_raft, has_views: self.has_views(), kinds: leaked(&kinds), timers: leaked(&timers) }));
             made.push(new);
             Ok(new as &dyn AnyProtocol)
         })

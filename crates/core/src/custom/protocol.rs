@@ -69,6 +69,8 @@ static RAFT_PROFILE: Profile = Profile {
 
 pub struct Custom {
     pub is_raft: bool,
+    /// True if the protocol calls its epochs views.
+    pub has_views: bool,
     pub kinds: &'static [&'static str],
     pub timers: &'static [&'static str],
 }
@@ -91,7 +93,7 @@ impl AnyProtocol for Custom {
     fn profile(&self) -> &'static Profile {
         match self.is_raft {
             true => &RAFT_PROFILE,
-            false if self.kinds.iter().any(|kind| kind.contains("View")) => &VIEW_PROFILE,
+            false if self.has_views => &VIEW_PROFILE,
             false => &ANY_PROFILE,
         }
     }

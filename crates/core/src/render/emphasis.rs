@@ -4,7 +4,6 @@ use super::node::latest_view;
 use crate::fleet::descriptor::RangeId;
 use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::Operation;
 use crate::protocol::command::{Operation, written};
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::LogCell;

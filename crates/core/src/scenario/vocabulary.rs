@@ -105,7 +105,10 @@ impl<'a> Vocabulary<'a> {
     }
 
     fn condition(&self, condition: &Condition, in_count: bool) -> Result<(), Diagnostic> {
-        let check_term = |term| self.term(term, in_count).map_err(Diagnostic::invalid);
+        let check_term = |term: &Expr| match term {
+            Expr::Count(condition) => self.condition(condition, true),
+            _ => self.term(term, in_count).map_err(Diagnostic::invalid),
+        };
         match condition {
             Condition::And(parts) | Condition::Or(parts) => {
                 parts.iter().try_for_each(|part| self.condition(part, in_count))
@@ -155,12 +158,11 @@ impl<'a> Vocabulary<'a> {
         name == LEADER || is_variable || self.facts.global(name).is_some()
     }
 
-    /// Checks that everything that a term names exists.
+    /// Checks that everything that a term names exists. The caller checks the condition inside a `count`.
     fn term(&self, term: &Expr, in_count: bool) -> Result<(), String> {
         let path = match term {
-            Expr::Count(condition) => return self.condition(condition, true),
             Expr::Holds(property) => return self.facts.holds(property).map(drop),
-            Expr::Literal(_) | Expr::List(_) => return Ok(()),
+            Expr::Count(_) | Expr::Literal(_) | Expr::List(_) => return Ok(()),
             Expr::Path(path) => path,
         };
         let (head, second) = (&*path.head.name, path.tail.first().map(|it| &*it.name));

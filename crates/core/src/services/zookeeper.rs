@@ -18,7 +18,7 @@
 //! `design_choices` lists what is left out, and the page shows that list.
 
 mod client;
-mod command;
+pub(crate) mod command;
 mod connection;
 mod design_choices;
 mod handle;

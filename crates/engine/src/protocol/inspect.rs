@@ -3,7 +3,6 @@
 use super::NodeStatus;
 use super::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use super::command::{Command, NOOP, Operation, Origin};
-use super::command::{Command, Operation, Origin};
 use super::digest::{Digest, Extension, UNUSED};
 use super::list::SharedList;
 use super::shared_map::SharedMap;
