@@ -5,6 +5,7 @@ use super::{Form, Line, LineKind, Plan, Terminal};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::scenario::word::unknown;
+use crate::services::words::without_usage;
 
 /// A command with its arguments and flags.
 #[derive(Default)]
@@ -64,12 +65,7 @@ impl Call {
         let mut words = words.to_vec();
         words.extend(options.iter().filter(|it| !it.is_empty()));
         // The error of a scenario ends with the scenario's syntax, but the console shows the tool's.
-        terminal.request(&words, self).map_err(|(_, message)| {
-            match message.rsplit_once(" (usage: ") {
-                Some((message, _)) => message.to_string(),
-                None => message,
-            }
-        })
+        terminal.request(&words, self).map_err(|(_, error)| without_usage(&error).to_string())
     }
 
     /// The arguments, after a verb.

@@ -12,6 +12,14 @@ pub type Parsed<T> = Result<T, (usize, String)>;
 /// Follows a key or a value that would otherwise have a special meaning, as in `get a* literal`.
 pub(super) const LITERAL: &str = "literal";
 
+/// Separates an error from the usage that follows it. The public type [`Parsed`] has no field for the usage.
+const USAGE: &str = " (usage: ";
+
+/// An error of [`Words`] without the command's usage.
+pub(crate) fn without_usage(error: &str) -> &str {
+    error.rsplit_once(USAGE).map_or(error, |(error, _)| error)
+}
+
 /// The words of a command, which are consumed in order. An error shows the command's usage.
 #[derive(Clone)]
 pub(super) struct Words<'a> {
@@ -34,10 +42,8 @@ impl<'a> Words<'a> {
     pub fn wanted(&self, what: &str) -> (usize, String) {
         let usage = self.usage;
         match self.words.get(self.at) {
-            Some(word) => {
-                (self.at, format!("expected {what} but found \"{word}\" (usage: {usage})"))
-            }
-            None => (self.at, format!("{what} is missing (usage: {usage})")),
+            Some(word) => (self.at, format!("expected {what} but found \"{word}\"{USAGE}{usage})")),
+            None => (self.at, format!("{what} is missing{USAGE}{usage})")),
         }
     }
 
