@@ -143,13 +143,16 @@ fn rounded(mut state: State) -> State {
     state
 }
 
+/// Rounds each integer that JavaScript cannot represent exactly.
 fn round(value: &mut Json) {
-    const SAFE: u64 = (1 << 53) - 1;
+    const MAX_SAFE_INTEGER: u64 = (1 << 53) - 1;
     match value {
         Json::Array(items) => items.iter_mut().for_each(round),
         Json::Object(table) => table.values_mut().for_each(round),
         Json::Number(number) => match number.as_i64() {
-            Some(whole) if whole.unsigned_abs() > SAFE => *value = Json::from(whole as f64),
+            Some(whole) if whole.unsigned_abs() > MAX_SAFE_INTEGER => {
+                *value = Json::from(whole as f64)
+            }
             _ => {}
         },
         _ => {}

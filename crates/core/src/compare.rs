@@ -159,7 +159,7 @@ impl Comparison {
             opened.push(column.open().map_err(|error| vec![error])?);
         }
         check_words(&scenario, &opened).map_err(|error| vec![error])?;
-        let script = play(&scenario, &mut opened).map_err(|error| vec![error])?;
+        let script = run_columns(&scenario, &mut opened).map_err(|error| vec![error])?;
         let end = opened.first().map_or(Micros::ZERO, |(_, session)| session.now());
         let watched = scenario.statements().find_map(|(_, statement)| match statement {
             Statement::Watch(command) => Some(command.to_string()),
@@ -276,7 +276,10 @@ struct Script {
 }
 
 /// Runs the script on every column.
-fn play(scenario: &Scenario, opened: &mut [(Column, Session)]) -> Result<Script, Diagnostic> {
+fn run_columns(
+    scenario: &Scenario,
+    opened: &mut [(Column, Session)],
+) -> Result<Script, Diagnostic> {
     let mut script = Script::default();
     for (line, statement) in setup::after_setup(scenario) {
         if matches!(statement, Statement::Branch { .. } | Statement::Switch { .. }) {

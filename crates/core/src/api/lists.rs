@@ -81,23 +81,23 @@ pub struct TimelineEvent {
     pub time_us: u64,
     /// Its kind, by its name in `--json`.
     pub event: &'static str,
-    /// The node that it happened to.
+    /// The node at which the step happened.
     pub node: Option<String>,
-    /// The node that leads after it.
+    /// The leader after the step.
     pub leader: Option<String>,
-    /// The term, ballot round or epoch of its node after it.
+    /// The term, ballot round or epoch of the step's node after the step.
     pub epoch: u16,
-    /// The step that caused it; none for a move and for what the set-up began.
+    /// The step that caused this one. Statements and the events that the setup scheduled have none.
     pub cause: Option<u32>,
-    /// True if a statement brought it about, and not the course of things.
+    /// True if a statement caused the step, and false if the simulation did.
     pub by_hand: bool,
-    /// True if a node became leader in it.
+    /// True if a node became the leader in this step.
     pub elected: bool,
-    /// True if a command was committed in it that nobody had committed before.
+    /// True if this step committed a command that no node had committed before.
     pub committed: bool,
-    /// True if it is an intervention: a fault or a request that somebody brought about.
+    /// True if the step is an intervention: an injected fault or a request.
     pub act: bool,
-    /// True if it broke an invariant.
+    /// True if the step violated an invariant.
     pub broke: bool,
 }
 

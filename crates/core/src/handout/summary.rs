@@ -125,14 +125,14 @@ impl Writer<'_, '_> {
                 html.extend(group.map(|title| format!("<h3>{}</h3>", escaped(title))));
                 html += "<ul>\n";
             }
-            let words = self.words(line, rule)?;
+            let words = self.text_of_line(line, rule)?;
             html += &format!("<li><a href=\"{}\">{words}</a></li>\n", escaped(&found.address));
             self.links.push((found.address, evidence));
         }
         Ok(html + "</ul></section>\n")
     }
 
-    fn words(&self, line: &Line, rule: Option<&Rule>) -> Result<String, String> {
+    fn text_of_line(&self, line: &Line, rule: Option<&Rule>) -> Result<String, String> {
         let says = line.says.as_deref().map(escaped);
         Ok(match (line, says, rule) {
             (Line { guarantee: Some(name), .. }, None, _) => {

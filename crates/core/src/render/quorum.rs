@@ -28,7 +28,7 @@ pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> 
         let others: Vec<Point> = others.map(|node| layout.places[node]).collect();
         let form = Form::Path { data: around(&places, &others, distance) };
         let shape = Shape::new(format!("quorum{number}"), class(number), Point::default(), form);
-        all.push(shape.labelled("img", words(scene, quorum)));
+        all.push(shape.labelled("img", description(scene, quorum)));
     }
     let meeting = meeting(quorums);
     for node in &meeting {
@@ -37,7 +37,7 @@ pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> 
         all.push(Shape::new(format!("meets{node}"), "meets", at, form));
     }
     let mut lines: Vec<(&str, String)> =
-        quorums.iter().enumerate().map(|(at, it)| (class(at), words(scene, it))).collect();
+        quorums.iter().enumerate().map(|(at, it)| (class(at), description(scene, it))).collect();
     if !meeting.is_empty() {
         lines.push(("meets", tr!("in both: {nodes}", nodes = names(scene, &meeting))));
     }
@@ -61,7 +61,7 @@ fn class(number: usize) -> &'static str {
 }
 
 /// Describes a quorum, such as "committed 5: A, D, E".
-fn words(scene: &Scene, quorum: &Quorum) -> String {
+fn description(scene: &Scene, quorum: &Quorum) -> String {
     format!("{}: {}", quorum.decided, names(scene, &quorum.nodes))
 }
 

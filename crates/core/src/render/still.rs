@@ -49,7 +49,7 @@ pub fn picture(session: &Session, width: u32, style: &str) -> String {
     let letters = usize::try_from((across - 2 * MARGIN) / 8).unwrap_or_default();
     let stage_height = STAGE.min(STAGE / 2 + across / 4);
     let scene = session.scene();
-    let mut words = words(session, letters);
+    let mut words = caption_lines(session, letters);
     words.extend(warnings(&scene, letters));
     let head = wrapped(&heading_and_place(session, &scene), letters);
     let line_y = |line: usize| LINE * i32::try_from(line).unwrap_or_default();
@@ -137,7 +137,7 @@ pub fn text(session: &Session) -> String {
         }
     }
     all.push('\n');
-    for (_, line) in words(session, COLUMNS) {
+    for (_, line) in caption_lines(session, COLUMNS) {
         let _ = writeln!(all, "{line}");
     }
     all
@@ -194,7 +194,7 @@ fn row(node: &NodeScene, vocabulary: Vocabulary) -> String {
 }
 
 /// The sentence of the step, its reason and its section, in lines; each with the class that styles it.
-fn words(session: &Session, letters: usize) -> Vec<(&'static str, String)> {
+fn caption_lines(session: &Session, letters: usize) -> Vec<(&'static str, String)> {
     let step = session.position();
     let Some(TraceLine { says, why, section, .. }) = session.tell(step, step).pop() else {
         return vec![("says", lookup(NOTHING_YET).to_string())];

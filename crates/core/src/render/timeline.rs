@@ -219,7 +219,7 @@ impl TimelineData<'_> {
                 Form::Rect { width: Length(width), height: Length(height), corner: Length(corner) },
             )];
             if !is_narrow && self.has_leaders {
-                let texts = self.words(&stretch);
+                let texts = self.span_labels(&stretch);
                 let fits = |text: &&String| 62 * text.chars().count() as i32 + 100 <= width;
                 if let Some(text) = texts.iter().find(fits) {
                     let (at, anchor) = match stretch.leader {
@@ -279,7 +279,7 @@ impl TimelineData<'_> {
         }
     }
 
-    fn words(&self, stretch: &LeaderSpan) -> Vec<String> {
+    fn span_labels(&self, stretch: &LeaderSpan) -> Vec<String> {
         match self.names.get(usize::from(stretch.leader)) {
             Some(name) => {
                 let number = self.vocabulary.number(u64::from(stretch.epoch), name);

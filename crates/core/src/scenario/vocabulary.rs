@@ -120,12 +120,12 @@ impl<'a> Vocabulary<'a> {
             Condition::Truth(term) => check_term(term),
             Condition::Compare { left, operator, right } => {
                 check_term(left)?;
-                if self.words(right, left, in_count).is_empty() {
+                if self.literals(right, left, in_count).is_empty() {
                     check_term(right)?;
                 }
                 for (variable, value) in [(left, right), (right, left)] {
                     let Expr::Path(path) = variable else { continue };
-                    for word in self.words(value, variable, in_count) {
+                    for word in self.literals(value, variable, in_count) {
                         self.value(path, *operator, word)?;
                     }
                 }
@@ -135,7 +135,7 @@ impl<'a> Vocabulary<'a> {
     }
 
     /// The words that one side of a comparison consists of. Empty if that side is a variable.
-    fn words(&self, side: &Expr, other: &Expr, in_count: bool) -> Vec<Literal> {
+    fn literals(&self, side: &Expr, other: &Expr, in_count: bool) -> Vec<Literal> {
         match side {
             Expr::Literal(literal) => vec![literal.clone()],
             Expr::List(items) => items.clone(),

@@ -92,7 +92,7 @@ impl fmt::Display for Word {
     }
 }
 
-/// An enum of fixed words, described once: the same table reads and prints them.
+/// Defines an enum of keywords. One table both parses and prints them.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! worded {

@@ -194,7 +194,7 @@ impl Ledger {
 
     /// The step in which a node sent the reply that a client received in step `heard`. The two differ if the reply crossed
     /// the network.
-    fn answered_in(&self, heard: u64) -> u64 {
+    fn step_of_reply(&self, heard: u64) -> u64 {
         match self.entry(heard) {
             Some(Entry { node: None, message: Some(message), .. }) => {
                 self.messages[*message].made_in
@@ -205,7 +205,7 @@ impl Ledger {
 
     /// Walks forward from the request, and counts everything that it caused.
     fn count_what_follows(&self, asked: u64, heard: Option<u64>, cost: &mut Cost) {
-        let answer = heard.map(|heard| self.answered_in(heard));
+        let answer = heard.map(|heard| self.step_of_reply(heard));
         let answerer = answer.and_then(|step| self.entry(step)?.node);
         let first = usize::try_from(asked.max(1) - 1).unwrap_or(usize::MAX);
         let mut owed: Vec<Owed> = Vec::new();

@@ -211,7 +211,7 @@ impl Untimed {
             self.catch_up(trial, node, latest.unwrap_or_default());
         }
         self.fire(trial, node);
-        self.recall(&trial.world, node);
+        self.deliver_stale_replies(&trial.world, node);
         self.cue = self.random.chance(self.odds.rival).then_some(Cue::Rival(node));
     }
 
@@ -260,7 +260,7 @@ impl Untimed {
         let sent = trial.world.sent();
         trial.perform(&request);
         self.clients.observe(&trial.world);
-        request.nodes().iter().for_each(|node| self.recall(&trial.world, node));
+        request.nodes().iter().for_each(|node| self.deliver_stale_replies(&trial.world, node));
         let is_accepted =
             trial.world.sent() > sent || request.nodes().iter().any(|it| leads(&trial.world, it));
         if self.random.chance(self.odds.burst) {
@@ -324,7 +324,7 @@ impl Untimed {
         self.save_reply(trial);
         let (is_elected, commits) = (leads && !led, now_committed > committed);
         if is_elected {
-            self.recall(&trial.world, node);
+            self.deliver_stale_replies(&trial.world, node);
         }
         // A node that should have written to its disk may have failed to, so a crash can follow any message.
         let crash = match is_contested {
@@ -380,8 +380,9 @@ impl Untimed {
         }
     }
 
-    /// Sometimes lets a node's saved replies arrive next, if it has the role that it had in their term.
-    fn recall(&mut self, world: &World, node: NodeId) {
+    /// Sometimes delivers the delayed replies to a node that has regained its role in a later term, because it may mistake them
+    /// for current ones.
+    fn deliver_stale_replies(&mut self, world: &World, node: NodeId) {
         let Some(now) = world.status(node) else { return };
         let is_due = |it: &mut Saved| {
             it.to == node && it.status.role == now.role && it.status.epoch < now.epoch

@@ -1,4 +1,4 @@
-//! The rules of etcd, each with the file of its source in which it stands.
+//! The rules of etcd, each with the file of etcd's source code that implements it.
 
 use crate::protocol::rule::{Switch, rules, safety};
 

@@ -138,8 +138,8 @@ impl MultiPaxos {
     fn missing_at(&mut self, follower: NodeId, executed: u64, most: u64) -> Slots<Decree> {
         let mut missing = Slots::default();
         let Role::Leader(leading) = &mut self.role else { return missing };
-        // The follower may have executed, under an earlier leader, slots that this one has not: then it still owes an
-        // answer.
+        // Under an earlier leader, the follower may have executed slots that this leader has not. This leader still needs the
+        // follower's replies for those slots.
         let first = executed.min(self.executed) + 1;
         let end = leading.out_for_long.min(first.saturating_add(most));
         for slot in first..end {

@@ -27,7 +27,7 @@ pub const CLIENT: ClientId = ClientId(5);
 pub const PROBE_WRITE: (&str, &str) = ("healed", "yes");
 
 /// The time after which a waiting client retries.
-const ASK_AGAIN: &str = "100ms";
+const RETRY_AFTER: &str = "100ms";
 
 /// The missing part of a recovery that did not come in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -287,7 +287,7 @@ impl RecoveryRun<'_, '_> {
     }
 
     fn ask(&mut self, leader: NodeId) -> Option<Missing> {
-        self.set(&network::CLIENT_RETRY, ASK_AGAIN);
+        self.set(&network::CLIENT_RETRY, RETRY_AFTER);
         let (key, value) = (PROBE_WRITE.0.to_string(), PROBE_WRITE.1.to_string());
         let operation = Operation::Put { key, value };
         self.act(Action::Request { client: CLIENT, operation, to: leader });

@@ -351,7 +351,7 @@ impl World {
                 leader = cluster.name(leader)
             )
         });
-        self.connect_anew(&named);
+        self.reconnect(&named);
         for node in named {
             self.scratch.inputs.push_back((node, Input::Elect(leader)));
         }

@@ -133,7 +133,7 @@ impl World {
     }
 
     /// Drops the connections among these nodes, and opens new ones at once: no message that was in flight arrives.
-    pub(super) fn connect_anew(&mut self, nodes: &[NodeId]) {
+    pub(super) fn reconnect(&mut self, nodes: &[NodeId]) {
         if !self.has_connections() {
             return;
         }

@@ -50,7 +50,7 @@ pub struct Kubectl {
     /// The last command, and when it was run.
     pub last: Option<(Instruction, Micros)>,
     /// The output of that command.
-    pub printed: Option<Printed>,
+    pub printed: Option<CommandOutput>,
     pub(super) transcript: Transcript,
 }
 
@@ -63,7 +63,7 @@ pub(super) struct Output {
 
 /// The output of a command.
 #[derive(Clone)]
-pub struct Printed {
+pub struct CommandOutput {
     pub text: String,
     pub is_error: bool,
     pub after: Micros,
@@ -189,7 +189,7 @@ impl Kubectl {
         if let Some((_, since)) =
             self.last.as_ref().filter(|(last, _)| last.sequence == instruction.sequence)
         {
-            self.printed = Some(Printed {
+            self.printed = Some(CommandOutput {
                 text,
                 is_error: response.is_err(),
                 after: out.now().saturating_sub(*since),
