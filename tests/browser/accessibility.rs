@@ -38,7 +38,7 @@ const STEPS: &str = "
     setTimeout(() => { document.querySelector('.play').click(); done(seen) }, 3300);";
 
 #[test]
-fn with_less_motion_a_step_is_a_cut() {
+fn reduced_motion_skips_the_animation_of_a_step() {
     in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
         page.lab_of(lab.name, &lab.on_its_way()).await?;
@@ -62,7 +62,7 @@ fn with_less_motion_a_step_is_a_cut() {
 }
 
 #[test]
-fn at_200_percent_nothing_is_lost() {
+fn zooming_to_200_percent_hides_no_content() {
     in_two_labs(async |page, lab| {
         let size = json!({ "width": 720, "height": 450, "deviceScaleFactor": 2, "mobile": false });
         page.devtools("Emulation.setDeviceMetricsOverride", size).await?;
@@ -107,7 +107,7 @@ const SPOKEN: &str = "
     setTimeout(() => { document.querySelector('.play').click(); done(said) }, seconds * 1000);";
 
 #[test]
-fn what_happens_is_spoken() {
+fn steps_are_announced_to_screen_readers() {
     in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
         lab.open(page).await?;
@@ -164,7 +164,7 @@ fn what_happens_is_spoken() {
 
 /// With a rule switched off, a scenario breaks an invariant.
 #[test]
-fn a_broken_invariant_is_spoken_at_once() {
+fn a_violation_is_announced_to_screen_readers_at_once() {
     in_two_labs(async |page, lab| {
         let file = format!("tests/data/scenarios/mutants/{}/{}.scenario", lab.name, lab.mutant);
         let scenario = fs::read_to_string(site::root().join(file))?;
@@ -227,7 +227,7 @@ const CONTRASTS: &str = "
     return found;";
 
 #[test]
-fn shapes_and_numbers_stay_in_other_colours() {
+fn the_picture_is_readable_without_its_colors() {
     in_raft_lab(async |page, lab| {
         for scheme in ["light", "dark"] {
             for feature in [("prefers-contrast", "more"), ("forced-colors", "active")] {

@@ -198,7 +198,7 @@ fn a_state_that_a_host_kept_from_958bf616_earns_its_score() {
 }
 
 #[test]
-fn a_package_of_scorm_keeps_its_score_and_its_place() {
+fn a_scorm_package_keeps_its_score_and_its_position() {
     let Some(browser) = Browser::open_at(base, &[]) else { return };
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("authors/scorm");
     let zip = folder.with_extension("zip").to_string_lossy().into_owned();

@@ -109,17 +109,17 @@ impl Page {
 }
 
 #[test]
-fn an_automatic_check_finds_nothing_in_the_light() {
+fn axe_finds_no_violation_in_the_light_theme() {
     in_every_lab(async |page, lab| page.check_lab(lab, "light").await);
 }
 
 #[test]
-fn an_automatic_check_finds_nothing_in_the_dark() {
+fn axe_finds_no_violation_in_the_dark_theme() {
     in_two_labs(async |page, lab| page.check_lab(lab, "dark").await);
 }
 
 #[test]
-fn an_automatic_check_finds_nothing_where_no_lab_is() {
+fn axe_finds_no_violation_on_the_start_and_error_pages() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         let mut found = Vec::new();
@@ -144,7 +144,7 @@ fn an_automatic_check_finds_nothing_where_no_lab_is() {
 
 /// The check itself is checked.
 #[test]
-fn an_automatic_check_finds_what_is_wrong() {
+fn axe_reports_a_planted_violation() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.lab_of(LABS[0].name, "").await?;
@@ -161,7 +161,7 @@ fn an_automatic_check_finds_what_is_wrong() {
 }
 
 #[test]
-fn nothing_leaves_the_folder_on_any_route() {
+fn no_route_requests_a_file_outside_the_sites_folder() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         for address in ["", "#/nowhere"] {

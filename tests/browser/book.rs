@@ -17,7 +17,7 @@ const STEPPED: &str = "
     })().catch(error => done([error.message]));";
 
 #[test]
-fn the_embeds_of_the_example_book_are_alive() {
+fn the_embeds_of_the_example_book_are_interactive() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         for (chapter, embeds) in [("majority.html", 2), ("order.html", 2)] {

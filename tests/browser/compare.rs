@@ -193,7 +193,7 @@ fn playing_moves_the_clock_to_the_end() {
 }
 
 #[test]
-fn the_numbers_are_a_table_of_what_commands_cost() {
+fn a_table_shows_the_cost_of_each_command() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.compare("one-command").await?;
@@ -282,7 +282,7 @@ fn another_seed_runs_again_and_a_wrong_address_leads_to_the_list() {
 }
 
 #[test]
-fn code_that_does_not_come_can_be_asked_for_again() {
+fn a_failed_download_of_the_compare_page_can_be_retried() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         let cut_off = "window.fetched ??= window.fetch;
@@ -336,7 +336,7 @@ fn nothing_overlaps_or_is_cut_off_while_the_clock_moves() {
 }
 
 #[test]
-fn an_automatic_check_finds_nothing_in_the_comparisons() {
+fn axe_finds_no_violation_in_the_comparisons() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         let mut found = Vec::new();
@@ -374,7 +374,7 @@ fn an_automatic_check_finds_nothing_in_the_comparisons() {
 
 /// On a touch screen every control is large enough, and the columns are swiped.
 #[test]
-fn a_thumb_reaches_everything() {
+fn a_comparison_can_be_used_by_touch() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         let touch = json!({ "enabled": true, "maxTouchPoints": 1 });

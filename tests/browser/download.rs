@@ -29,7 +29,7 @@ fn every_lab_and_the_fonts_stay_under_their_caps() {
 }
 
 #[test]
-fn the_script_for_pages_of_others_stays_under_its_cap() {
+fn the_embed_script_stays_under_its_cap() {
     let weights = weights();
     let embed = size::totals(weights).embed;
     assert!((1..=EMBED_CAP).contains(&embed), "{}", size::report(weights));
@@ -109,7 +109,7 @@ async fn fetched<'a>(page: &Page, weights: &'a [Weight]) -> WebDriverResult<Vec<
 }
 
 #[test]
-fn code_that_does_not_come_can_be_asked_for_again() {
+fn a_failed_download_of_a_chunk_can_be_retried() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("#/lab/raft").await?;
@@ -138,7 +138,7 @@ fn code_that_does_not_come_can_be_asked_for_again() {
 }
 
 #[test]
-fn a_protocol_that_does_not_come_can_be_asked_for_again() {
+fn a_failed_download_of_a_protocol_can_be_retried() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("").await?;

@@ -54,7 +54,7 @@ async fn value(page: &Page, expression: &str) -> WebDriverResult<Value> {
 const READY: &str = "happened('ready')";
 
 #[test]
-fn an_address_is_made_of_the_attributes_and_every_call_is_a_message() {
+fn attributes_set_the_address_and_each_call_posts_a_message() {
     let attributes = "scenario='raft/figure-8' step=50 theme=dark panels='logs,caption' faults=off \
         controls=step view=space-time";
     with_element(attributes, async |page| {
@@ -108,7 +108,7 @@ fn an_address_is_made_of_the_attributes_and_every_call_is_a_message() {
 }
 
 #[test]
-fn what_is_said_in_a_wrong_way_changes_nothing() {
+fn malformed_messages_are_ignored() {
     with_element("scenario=raft", async |page| {
         page.until("ready", READY).await?;
         // The host's own window is no embed of it, nor is one beside it.
@@ -165,7 +165,7 @@ fn what_is_said_in_a_wrong_way_changes_nothing() {
 }
 
 #[test]
-fn the_fallback_stays_until_the_embed_is_there() {
+fn the_fallback_is_shown_until_the_embed_has_loaded() {
     with_element("scenario=silent", async |page| {
         page.until("its request", "frame().src").await?;
         let seen = "[isSeen(stage.querySelector('a')), isSeen(frame())]";
@@ -196,7 +196,7 @@ fn the_fallback_stays_until_the_embed_is_there() {
 }
 
 #[test]
-fn an_element_that_lacks_something_says_what() {
+fn an_incomplete_element_reports_what_is_missing() {
     with_element("", async |page| {
         let needs =
             "<quorarium-stage> needs either scenario=\"raft/figure-8\" or lesson=\"raft-roles/2\".";
@@ -220,7 +220,7 @@ fn an_element_that_lacks_something_says_what() {
 }
 
 #[test]
-fn a_height_that_follows_itself_ends() {
+fn automatic_resizing_stops_when_it_feeds_back_on_itself() {
     with_element("scenario=growing", async |page| {
         page.until("a height that it did not have", "frame().height !== '420'").await?;
         // It would grow by ten pixels in every frame that is drawn.

@@ -88,7 +88,7 @@ fn in_browser(test: impl AsyncFnOnce(&Page) -> WebDriverResult<()>) {
 }
 
 #[test]
-fn embeds_come_when_they_are_near_and_ask_for_nothing() {
+fn embeds_load_near_the_viewport_and_request_nothing_else() {
     in_browser(async |page| {
         page.notes(&[]).await?;
         page.a_while().await?;
@@ -121,7 +121,7 @@ fn embeds_come_when_they_are_near_and_ask_for_nothing() {
 }
 
 #[test]
-fn axe_finds_nothing_in_the_host_nor_in_its_embeds() {
+fn axe_finds_no_violation_in_the_host_or_its_embeds() {
     in_browser(async |page| {
         page.notes(&["figure", "lesson", "epoch"]).await?;
         for (id, _) in STAGES {
@@ -201,7 +201,7 @@ fn the_theme_follows_the_host() {
 }
 
 #[test]
-fn messages_go_both_ways_and_each_embed_is_its_own() {
+fn messages_go_both_ways_and_embeds_are_independent() {
     in_browser(async |page| {
         page.notes(&["figure", "epoch"]).await?;
         let before = page.stands("epoch").await?;

@@ -56,7 +56,7 @@ fn created_is_never_on_the_screen_before_its_entry_is_committed() {
 }
 
 #[test]
-fn one_types_in_the_console_and_looks_at_an_old_revision() {
+fn the_console_runs_commands_and_an_old_revision_can_be_viewed() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.viewport(1440, 900).await?;

@@ -158,7 +158,7 @@ impl Page {
 }
 
 #[test]
-fn what_can_happen_to_a_node() {
+fn every_node_fault_can_be_injected() {
     in_raft_lab(async |page, lab| page.suffer_all(lab, OF_NODES).await);
 }
 
@@ -168,12 +168,12 @@ fn each_protocol_shows_the_faults_of_its_nodes_in_its_own_way() {
 }
 
 #[test]
-fn what_can_happen_to_a_message() {
+fn every_message_fault_can_be_injected() {
     in_two_labs(async |page, lab| page.suffer_all(lab, lab.messages).await);
 }
 
 #[test]
-fn what_can_happen_to_a_link() {
+fn every_link_fault_can_be_injected() {
     in_raft_lab(async |page, lab| {
         page.suffer_all(lab, OF_LINKS).await?;
         // Its letter goes to the first link, and Space shows what can be done to it.

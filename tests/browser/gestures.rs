@@ -50,7 +50,7 @@ fn a_clock_is_set_with_the_pointer_and_with_the_keyboard() {
 
 /// A request by the node's button, and by its letter with the keyboard alone.
 #[test]
-fn a_node_is_asked() {
+fn a_request_is_sent_to_a_node_by_button_and_by_key() {
     in_every_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab_of(lab.name, "").await?;
@@ -89,7 +89,7 @@ fn a_node_is_asked() {
 
 /// With Shift a line drawn around nodes makes a partition.
 #[test]
-fn a_line_around_nodes_parts_them() {
+fn drawing_a_line_around_nodes_partitions_them() {
     in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab_of(lab.name, &lab.ready.join("\n")).await?;
@@ -152,7 +152,7 @@ impl Page {
 
 /// A message that is dragged off its way is dropped, along its way it is delayed, and at its end it arrives.
 #[test]
-fn a_capsule_can_be_dragged() {
+fn a_message_can_be_dragged() {
     in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab_of(lab.name, "").await?;

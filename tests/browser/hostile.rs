@@ -70,7 +70,7 @@ fn is_wrong(fragment: &str) -> bool {
 }
 
 #[test]
-fn addresses_do_no_harm() {
+fn malicious_addresses_do_no_harm() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
@@ -133,7 +133,7 @@ const ASKED: &str = "
     wait()";
 
 #[test]
-fn messages_do_no_harm() {
+fn malicious_messages_do_no_harm() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("#/learn").await?;
@@ -178,6 +178,6 @@ fn messages_do_no_harm() {
 }
 
 #[test]
-fn it_is_two_hundred() {
+fn there_are_200_malicious_inputs() {
     assert_eq!(LINKS + FRAMES + PLACED + MESSAGES, 200);
 }

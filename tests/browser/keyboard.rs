@@ -78,7 +78,7 @@ fn the_tab_key_goes_through_the_page_in_order() {
 }
 
 #[test]
-fn arrows_go_from_thing_to_thing() {
+fn arrow_keys_move_the_focus_within_the_picture() {
     in_two_labs(async |page, lab| {
         lab.open_full(page).await?;
         let [nodes, messages, clients] = [
@@ -139,7 +139,7 @@ fn arrows_go_from_thing_to_thing() {
 
 /// A panel or a sheet takes the focus, and Esc gives it back to where it was.
 #[test]
-fn what_opens_takes_the_keyboard_and_gives_it_back() {
+fn a_dialog_takes_the_focus_and_returns_it() {
     in_raft_lab(async |page, lab| {
         lab.open_full(page).await?;
         page.keys("2").await?;
@@ -305,7 +305,7 @@ fn single_keys_can_be_switched_off() {
 
 /// A text field keeps its letters, a button its Space, and the timeline its arrows.
 #[test]
-fn what_has_the_keyboard_keeps_its_own_keys() {
+fn shortcuts_leave_a_focused_controls_keys_alone() {
     in_raft_lab(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         lab.open(page).await?;

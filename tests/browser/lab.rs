@@ -36,7 +36,7 @@ impl Page {
 }
 
 #[test]
-fn it_plays_and_stops() {
+fn the_lab_plays_and_pauses() {
     in_every_lab(async |page, lab| {
         lab.open(page).await?;
         let start = page.step().await?;
@@ -141,7 +141,7 @@ fn a_request_is_committed_in_every_log() {
 
 /// Typed as people do it: they open the form, and type.
 #[test]
-fn what_is_typed_is_asked_or_refused_beside_the_form() {
+fn a_typed_request_is_sent_or_rejected_beside_the_form() {
     in_two_labs(async |page, lab| {
         page.lab_of(lab.name, &lab.ready.join("\n")).await?;
         let has_keys = format!("document.activeElement.name === '{}'", lab.form.asked);
@@ -187,7 +187,7 @@ fn acting_in_the_past_opens_a_branch() {
 }
 
 #[test]
-fn the_events_go_further_back_when_asked() {
+fn the_list_of_events_loads_earlier_steps_on_request() {
     in_labs(first_and(0, Lab::with_leaders()), async |page, lab| {
         lab.open(page).await?;
         page.act("do step 90").await?;
@@ -212,7 +212,7 @@ fn the_events_go_further_back_when_asked() {
 }
 
 #[test]
-fn an_address_without_a_lab_says_so_and_leads_on() {
+fn an_unknown_lab_shows_an_error_with_a_way_out() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         for (address, words) in [("#/lab/nothing", "Unknown protocol"), ("#/nowhere", "no page at")]
@@ -227,7 +227,7 @@ fn an_address_without_a_lab_says_so_and_leads_on() {
 }
 
 #[test]
-fn it_says_why_and_shows_our_source() {
+fn the_why_panel_explains_a_step_and_shows_its_source_code() {
     in_two_labs(async |page, lab| {
         lab.open(page).await?;
         if lab.ready.is_empty() {
@@ -257,7 +257,7 @@ fn it_says_why_and_shows_our_source() {
 }
 
 #[test]
-fn a_size_counts_what_a_cluster_line_counts() {
+fn the_size_setting_counts_the_same_nodes_as_a_cluster_line() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         for (lab, what, sizes, made_of) in [

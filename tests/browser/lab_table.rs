@@ -251,7 +251,7 @@ pub fn in_labs<'l>(
 }
 
 #[test]
-fn every_protocol_is_asked() {
+fn the_table_has_a_lab_for_every_protocol() {
     let named: Vec<&str> = LABS.iter().map(|lab| lab.name).collect();
     for entry in &PROTOCOLS {
         assert!(named.contains(&entry.name), "nobody opens the lab of {}", entry.title);

@@ -148,7 +148,7 @@ fn nothing_overlaps_is_cut_off_or_moves_in_any_lab() {
 
 /// A second branch of the history moves nothing during steps on either, and the first step in it moves no node.
 #[test]
-fn a_branch_moves_nothing_while_one_steps() {
+fn stepping_on_a_branch_does_not_shift_the_layout() {
     in_raft_lab(async |page, lab| {
         let mut found = Vec::new();
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
@@ -167,7 +167,7 @@ fn a_branch_moves_nothing_while_one_steps() {
 
 /// The check itself is checked: a misplaced element is found.
 #[test]
-fn what_is_in_the_wrong_place_is_found() {
+fn the_layout_check_reports_a_planted_mistake() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.viewport(1440, 900).await?;

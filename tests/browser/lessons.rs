@@ -207,7 +207,7 @@ fn every_lesson_opens_in_the_state_that_the_player_computes() {
 }
 
 #[test]
-fn a_lesson_page_is_for_everybody_at_every_size() {
+fn lesson_pages_are_accessible_at_every_size() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
@@ -263,7 +263,7 @@ async fn serve(page: &Page, name: &str, bytes: &[u8]) -> WebDriverResult<()> {
 }
 
 #[test]
-fn a_lesson_of_somebody_elses_opens_and_can_do_no_harm() {
+fn a_third_party_lesson_opens_and_can_do_no_harm() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("#/learn").await?;

@@ -10,7 +10,7 @@ use crate::page::Page;
 use crate::site;
 
 #[test]
-fn the_page_wakes_without_a_console_error() {
+fn the_page_starts_without_a_console_error() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("").await?;
@@ -23,7 +23,7 @@ fn the_page_wakes_without_a_console_error() {
 
 /// The check itself is checked: were the console not read, every page would pass.
 #[test]
-fn errors_on_the_console_are_seen() {
+fn the_harness_detects_console_errors() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("").await?;
@@ -60,7 +60,7 @@ fn a_reused_browser_forgets_what_the_last_test_did() {
 }
 
 #[test]
-fn the_size_and_the_wishes_of_the_reader_are_emulated() {
+fn the_harness_emulates_the_viewport_and_media_preferences() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.viewport(320, 640).await?;
@@ -113,7 +113,7 @@ impl Page {
 }
 
 #[test]
-fn whatever_the_first_load_loses_the_page_says_so_and_leads_on() {
+fn a_file_that_fails_in_the_first_load_gets_an_error_with_a_way_out() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.open("").await?;

@@ -75,7 +75,7 @@ impl Page {
 }
 
 #[test]
-fn every_lab_is_legible_from_the_back_and_nothing_is_cut_off() {
+fn every_presented_lab_has_large_text_and_nothing_is_clipped() {
     in_two_labs(async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         lab.open_full(page).await?;
@@ -103,7 +103,7 @@ fn every_lab_is_legible_from_the_back_and_nothing_is_cut_off() {
 }
 
 #[test]
-fn long_sentences_are_smaller_and_whole() {
+fn long_sentences_shrink_to_fit() {
     let Some(browser) = Browser::open() else { return };
     for (protocol, name) in sample(
         1,
@@ -145,7 +145,7 @@ fn longest_questions() -> Vec<(String, usize)> {
 }
 
 #[test]
-fn the_longest_questions_and_answers_are_whole() {
+fn the_longest_questions_and_answers_are_not_clipped() {
     let Some(browser) = Browser::open() else { return };
     for (id, part) in first_and(0, longest_questions()) {
         println!("{id}/{part}");
@@ -172,7 +172,7 @@ fn the_longest_questions_and_answers_are_whole() {
 }
 
 #[test]
-fn a_clicker_steps_blackens_and_opens_accidents() {
+fn a_clicker_steps_blanks_the_screen_and_opens_scenarios() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.present("#/lab/raft?scenario=figure-8&k=30&present=1").await?;
@@ -219,7 +219,7 @@ fn a_clicker_steps_blackens_and_opens_accidents() {
 }
 
 #[test]
-fn what_is_explored_leaves_the_lecture_as_it_was() {
+fn a_detour_leaves_the_presented_run_unchanged() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.present("#/lab/raft?scenario=figure-8&k=30&present=1").await?;
@@ -246,7 +246,7 @@ fn what_is_explored_leaves_the_lecture_as_it_was() {
 }
 
 #[test]
-fn notes_stand_in_a_window_of_their_own_while_the_picture_stands_still() {
+fn speaker_notes_open_in_their_own_window_without_moving_the_picture() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.present("#/lab/raft?scenario=figure-8&k=30&present=1").await?;

@@ -33,7 +33,7 @@ async fn measured(page: &Page) -> WebDriverResult<()> {
 }
 
 #[test]
-fn a_fourth_file_is_a_fourth_plot_and_all_can_be_read_and_turned() {
+fn an_added_experiment_gets_a_plot_and_every_plot_is_interactive() {
     let Some(browser) = Browser::open_at(|| site::with_experiment("4-zab.scenario", FOURTH), &[])
     else {
         return;

@@ -64,7 +64,7 @@ impl Page {
 }
 
 #[test]
-fn what_is_chosen_is_seen_and_copied() {
+fn the_chosen_options_appear_in_the_preview_and_the_snippet() {
     let Some(browser) = Browser::open() else { return };
     let text = presets::named("raft", "figure-8").unwrap().text;
     let last = end_of_scenario(text, "figure-8").ok().unwrap().last_step();
@@ -186,7 +186,7 @@ fn snippets_are_in_the_language_of_the_studio_unless_another_is_chosen() {
 }
 
 #[test]
-fn a_lab_hands_its_moment_on_to_the_studio() {
+fn a_lab_opens_the_studio_at_its_current_step() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.viewport(390, 844).await?;

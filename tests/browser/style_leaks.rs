@@ -95,7 +95,7 @@ fn differences(place: &str, fresh: &[String], now: &[String]) -> Vec<String> {
 }
 
 #[test]
-fn a_place_looks_the_same_after_all_others() {
+fn a_pages_styles_do_not_depend_on_the_pages_visited_before() {
     let Some(browser) = Browser::open() else { return };
     // A lab with a preset opens in the middle of it, with most sorts of elements on the screen.
     let labs = first_and(0, &LABS).into_iter().map(|Lab { name, preset, .. }| match preset {

@@ -46,7 +46,7 @@ fn up() -> Value {
 }
 
 #[test]
-fn a_finger_asks_and_steps() {
+fn requests_and_steps_work_by_touch() {
     in_raft_lab(async |page, lab| {
         page.viewport(460, 844).await?;
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
