@@ -11,19 +11,22 @@ const { argv } = Reflect.get(globalThis, "process");
  * @type {Record<string, import("esbuild").BuildOptions>}
  */
 const BUNDLES = {
-  "codemirror": { entryPoints: ["src/scenario.js"], globalName: "quorariumCodeMirror" },
-  "codemirror-js": { entryPoints: ["src/javascript.js"], globalName: "quorariumCodeMirrorJs" },
+  "codemirror": { entryPoints: ["codemirror/scenario.js"], globalName: "quorariumCodeMirror" },
+  "codemirror-js": { entryPoints: ["codemirror/javascript.js"], globalName: "quorariumCodeMirrorJs" },
   // The JavaScript editor calls this function with its own copies of the external modules.
   "codemirror-tools": {
-    entryPoints: ["src/tools.js"],
+    entryPoints: ["codemirror/tools.js"],
     format: "cjs",
     external: ["@codemirror/lang-javascript", "@codemirror/language", "@codemirror/state", "@codemirror/view", "@lezer/common"],
     banner: { js: "var quorariumCodeMirrorTools = require => { const module = {};" },
     footer: { js: "return module.exports; };" },
   },
+  // It has no imports or exports, so a worker can import it too.
+  "quickjs": { entryPoints: ["quickjs/interpreter.js"] },
 };
 
 const { outputFiles = [] } = buildSync({ bundle: true, minify: true, format: "iife", target: "es2022", write: false, ...BUNDLES[argv[2]] });
-// Terser saves another 3 KB after compression.
-const { code } = await minify(outputFiles.map(file => file.text).join(""), { ecma: 2020, compress: { passes: 2 } });
+const bundled = outputFiles.map(file => file.text).join("");
+// Terser saves another 3 KB of an editor after compression. The release build reads the interpreter's script as esbuild writes it.
+const { code } = argv[2] === "quickjs" ? { code: bundled } : await minify(bundled, { ecma: 2020, compress: { passes: 2 } });
 console.log(code);

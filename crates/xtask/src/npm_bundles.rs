@@ -13,12 +13,36 @@ use crate::install::{self, Tool};
 use crate::output::{self, Output};
 use crate::project::{Project, on_path, printed};
 
+/// The folder with the sources, their `package.json`, and a `build.js` that prints the bundle whose name it is given.
+pub const FOLDER: &str = "bundles";
+
+/// The third-party code in a bundle. Each library has its own file of licenses.
+#[derive(Clone, Copy, PartialEq)]
+enum Library {
+    CodeMirror,
+    QuickJs,
+}
+
+impl Library {
+    /// The library that an npm package belongs to. The editors use every package except QuickJS's.
+    fn of_package(name: &str) -> Library {
+        if name.starts_with("@jitl/") { Library::QuickJs } else { Library::CodeMirror }
+    }
+
+    /// The file in `dist/` with the licenses of its packages.
+    fn license_file(self) -> &'static str {
+        match self {
+            Library::CodeMirror => "codemirror-LICENSE.txt",
+            Library::QuickJs => "quickjs-LICENSE.txt",
+        }
+    }
+}
+
 /// A script that is bundled from npm packages.
 pub struct Package {
     /// The name of the bundle's files, and of the `meta` tag that tells the page where the bundle is.
     pub name: &'static str,
-    /// A folder with a `package.json`, and a `build.js` that prints the bundle whose name it is given.
-    pub folder: &'static str,
+    library: Library,
     /// What the page lacks without the bundle.
     without: &'static str,
     /// A wasm file in the folder that the bundle needs. Its address replaces `{{wasm}}` in the script.
@@ -28,25 +52,25 @@ pub struct Package {
 pub const PACKAGES: [Package; 4] = [
     Package {
         name: "codemirror",
-        folder: "codemirror",
+        library: Library::CodeMirror,
         without: "the scenario editor will be a plain text area",
         wasm: None,
     },
     Package {
         name: "codemirror-js",
-        folder: "codemirror",
+        library: Library::CodeMirror,
         without: "the JavaScript editor will be a plain text area",
         wasm: None,
     },
     Package {
         name: "codemirror-tools",
-        folder: "codemirror",
+        library: Library::CodeMirror,
         without: "the JavaScript editor will have no completions and no search",
         wasm: None,
     },
     Package {
         name: "quickjs",
-        folder: "quickjs",
+        library: Library::QuickJs,
         without: "the page will not run a learner's code",
         wasm: Some(
             "node_modules/@jitl/quickjs-ng-wasmfile-release-sync/dist/emscripten-module.wasm",
@@ -78,7 +102,7 @@ pub fn write(project: &Project, output: &mut Output, shrink: Option<Shrink>) -> 
     let mut addresses = Addresses::default();
     for package in &PACKAGES {
         let Some(mut bundle) = package.bundle(project)? else { continue };
-        output.write(&package.license_file(), bundle.licenses.as_bytes())?;
+        output.write(package.library.license_file(), bundle.licenses.as_bytes())?;
         let (name, stem) = (package.name, format!("later/{}", package.name));
         if let Some(wasm) = &bundle.wasm {
             let shrunk = shrink.map(|shrink| shrink(wasm, &bundle.script)).transpose()?;
@@ -105,32 +129,27 @@ pub fn install_node() {
 }
 
 impl Package {
-    /// The file in `dist/` with the licenses of the bundled packages.
-    fn license_file(&self) -> String {
-        format!("{}-LICENSE.txt", self.folder)
-    }
-
     /// Builds the bundle, or warns and returns `None` if its tools are not available. With `CI=true` that is an error, so that no
     /// release or deployment lacks a bundle.
     fn bundle(&self, project: &Project) -> Result<Option<Bundle>> {
-        let Package { name, folder: source, without, wasm } = self;
-        let folder = project.root.join(source);
+        let Package { name, library, without, wasm } = self;
+        let folder = project.root.join(FOLDER);
         let node = on_path("node").context("Node.js is not on the PATH");
         let node = match node.and_then(|node| install_packages(&folder).map(|()| node)) {
             Ok(node) => node,
             Err(error) if env::var("CI").is_ok_and(|it| it == "true") => return Err(error),
             Err(error) => {
                 eprintln!(
-                    "warning: {without}, because {source}/ could not be bundled: {error:#}.\n\
+                    "warning: {without}, because {FOLDER}/ could not be bundled: {error:#}.\n\
                      To fix this, install Node.js 18 or later with npm (https://nodejs.org), \
-                     check that `npm ci` works in {source}/, and run this command again."
+                     check that `npm ci` works in {FOLDER}/, and run this command again."
                 );
                 return Ok(None);
             }
         };
         let code = printed(Command::new(node).args(["build.js", name]).current_dir(&folder))
-            .with_context(|| format!("could not bundle {source}/src: see above"))?;
-        let licenses = licenses(&folder)?;
+            .with_context(|| format!("could not bundle {name}: see above"))?;
+        let licenses = licenses(&folder, *library)?;
         let wasm = wasm.map(|path| output::read(&folder.join(path))).transpose()?;
         Ok(Some(Bundle { script: format!("/*!\n{licenses}*/\n{code}"), wasm, licenses }))
     }
@@ -147,17 +166,20 @@ fn install_packages(folder: &Path) -> Result<()> {
 
 /// True if the page in `dist/` was built with all bundles.
 pub fn are_in_page(project: &Project) -> bool {
-    PACKAGES.iter().all(|package| project.dist().join(package.license_file()).is_file())
+    PACKAGES.iter().all(|package| project.dist().join(package.library.license_file()).is_file())
 }
 
-/// The licenses of the npm packages that a folder's lock file lists, except for its build tools, as one text.
-fn licenses(folder: &Path) -> Result<String> {
+/// The licenses of a library's npm packages, as one text. The folder's lock file lists the packages.
+fn licenses(folder: &Path, library: Library) -> Result<String> {
     let lock: Value = serde_json::from_slice(&output::read(&folder.join("package-lock.json"))?)?;
     let packages = lock["packages"].as_object().context("the lock file lists no packages")?;
     let mut text = String::new();
     for (path, package) in packages.iter().filter(|(_, package)| package["dev"] != true) {
         // The entry without a path is the folder's own package.
         let Some((_, name)) = path.rsplit_once("node_modules/") else { continue };
+        if Library::of_package(name) != library {
+            continue;
+        }
         let license = String::from_utf8(output::read(&folder.join(path).join("LICENSE"))?)?;
         let version = package["version"].as_str().unwrap_or_default();
         text += &format!("{name} {version}\n\n{}\n\n", license.trim().replace('\r', ""));
@@ -172,11 +194,11 @@ mod tests {
     #[test]
     fn every_bundled_npm_package_needs_its_license() {
         let folder = std::env::temp_dir().join(format!("quorarium-npm-{}", std::process::id()));
-        let lock = r#"{"packages": {"": {}, "node_modules/@a/b": {"version": "1.2.3"}, "node_modules/tool": {"dev": true}}}"#;
+        let lock = r#"{"packages": {"": {}, "node_modules/@a/b": {"version": "1.2.3"}, "node_modules/@jitl/c": {}, "node_modules/tool": {"dev": true}}}"#;
         output::write_into(&folder, "package-lock.json", lock.as_bytes()).unwrap();
-        let without = licenses(&folder);
+        let without = licenses(&folder, Library::CodeMirror);
         output::write_into(&folder, "node_modules/@a/b/LICENSE", b"MIT\r\n").unwrap();
-        let with = licenses(&folder);
+        let with = licenses(&folder, Library::CodeMirror);
         std::fs::remove_dir_all(&folder).unwrap();
         assert!(without.is_err());
         assert_eq!(with.unwrap(), "@a/b 1.2.3\n\nMIT\n\n");

@@ -9,12 +9,10 @@ use std::time::SystemTime;
 
 /// The files and folders of the workspace that affect the page.
 const SOURCES: &[&str] = &[
-    "codemirror/src",
-    "codemirror/build.js",
-    "codemirror/package-lock.json",
-    "quickjs/src",
-    "quickjs/build.js",
-    "quickjs/package-lock.json",
+    "bundles/codemirror",
+    "bundles/build.js",
+    "bundles/package-lock.json",
+    "bundles/quickjs",
     "crates/core/src",
     "crates/core/build.rs",
     "crates/core/Cargo.toml",

@@ -7,26 +7,24 @@ use std::process::Command;
 
 use anyhow::{Context, Result, bail};
 
-use crate::npm_bundles::PACKAGES;
 use crate::output::{self, read_text};
 use crate::project::{Project, on_path, run};
-use crate::{dist, install};
+use crate::{dist, install, npm_bundles};
 
 /// The files of the project; its compiler is installed beside them.
 const FOLDER: &str = "tests/types";
 const FILES: [&str; 4] = ["example.ts", "element.ts", "package.json", "tsconfig.json"];
 
 /// The page's scripts that have JSDoc types. The compiler also checks what they import.
-const TYPED_SCRIPTS: [&str; 10] = [
+const TYPED_SCRIPTS: &[&str] = &[
     "crates/xtask/src/first_screen.js",
     "crates/xtask/dist/src/prefetch.js",
-    "codemirror/build.js",
-    "codemirror/src/javascript.js",
-    "codemirror/src/scenario.js",
-    "codemirror/src/tools.js",
-    "quickjs/build.js",
-    "quickjs/src/context.js",
-    "quickjs/src/interpreter.js",
+    "bundles/build.js",
+    "bundles/codemirror/javascript.js",
+    "bundles/codemirror/scenario.js",
+    "bundles/codemirror/tools.js",
+    "bundles/quickjs/context.js",
+    "bundles/quickjs/interpreter.js",
     "src/web/storage/local.js",
 ];
 
@@ -43,9 +41,7 @@ pub fn check(project: &Project, program: Option<&Path>) -> Result<()> {
     let node = on_path("node").context("node is not on the PATH: install Node.js and npm")?;
     let from = project.root.join(FOLDER);
     install::packages(&from)?;
-    for package in &PACKAGES {
-        install::packages(&project.root.join(package.folder))?;
-    }
+    install::packages(&project.root.join(npm_bundles::FOLDER))?;
     let here = project.root.join("target/types");
     let package = here.join("node_modules/quorarium");
     let mut npm = dist::command(project)?;
@@ -69,7 +65,7 @@ pub fn check(project: &Project, program: Option<&Path>) -> Result<()> {
     run(Command::new(&node)
         .arg(from.join("node_modules/eslint/bin/eslint.js"))
         .args(["--max-warnings", "0", "--config", &config, &config, HARNESS])
-        .args(PACKAGES.map(|package| package.folder))
+        .arg(npm_bundles::FOLDER)
         .args(TYPED_SCRIPTS)
         .args(NODE_FOLDERS)
         .current_dir(&project.root))?;

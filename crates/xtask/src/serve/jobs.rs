@@ -44,8 +44,7 @@ const RULES: &[(&str, &[Job], &[Rust])] = &[
     ("lessons/", &[Job::Data(Data::Lessons)], &[]),
     ("static/", &[Job::Shell], &[]),
     ("index.html", &[Job::Shell], &[]),
-    ("codemirror/", &[Job::NpmBundles, Job::Shell], &[]),
-    ("quickjs/", &[Job::NpmBundles, Job::Shell], &[]),
+    ("bundles/", &[Job::NpmBundles, Job::Shell], &[]),
     ("content/scenarios/compare/", &[Job::Shell], &[]),
     ("content/scenarios/multi-raft/", &[Job::Shell], &[]),
     (

@@ -1,4 +1,4 @@
-//! Downloads a CodeMirror bundle and creates an editor from it. The other side of this interface is in `codemirror/src`.
+//! Downloads a CodeMirror bundle and creates an editor from it. The other side of this interface is in `bundles/codemirror`.
 
 use super::annotations::{Annotated, Mark, Problem};
 use crate::bundle;

@@ -1,5 +1,5 @@
 //! The interpreter in the page and its workers: QuickJS's own wasm build, which is downloaded when code first has to run. The
-//! other side of this interface is `quickjs/src/interpreter.js`.
+//! other side of this interface is `bundles/quickjs/interpreter.js`.
 
 use super::{HARNESS, MEMORY_BYTES_MAX, MILLISECONDS_MAX, Stop, Stopped, line_in};
 use crate::bundle;
