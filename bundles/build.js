@@ -26,7 +26,6 @@ const BUNDLES = {
 };
 
 const { outputFiles = [] } = buildSync({ bundle: true, minify: true, format: "iife", target: "es2022", write: false, ...BUNDLES[argv[2]] });
-const bundled = outputFiles.map(file => file.text).join("");
-// Terser saves another 3 KB of an editor after compression. The release build reads the interpreter's script as esbuild writes it.
-const { code } = argv[2] === "quickjs" ? { code: bundled } : await minify(bundled, { ecma: 2020, compress: { passes: 2 } });
+// Terser saves another 3 KB of an editor after compression.
+const { code } = await minify(outputFiles.map(file => file.text).join(""), { ecma: 2020, compress: { passes: 2 } });
 console.log(code);
