@@ -8,6 +8,7 @@ use super::node::Node;
 use crate::language::tr;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::command::Command;
+use crate::protocol::command::CommandKind;
 use crate::protocol::erased::AnyNode;
 use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
 use crate::protocol::{NodeStatus, Stable};
@@ -109,7 +110,7 @@ impl Node {
                 number,
                 label,
                 committed,
-                command: None,
+                kind: CommandKind::Other,
                 origin: None,
             }
         };

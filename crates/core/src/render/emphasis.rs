@@ -4,7 +4,7 @@ use super::node::latest_view;
 use crate::fleet::descriptor::RangeId;
 use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::command::{Operation, written};
+use crate::protocol::command::{CommandKind, Operation, written};
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::LogCell;
 use crate::session::scene::{NodeScene, Scene};
@@ -229,8 +229,7 @@ fn replicas(scene: &Scene, entry: &LogCell) -> Count {
         disk.is_some_and(|disk| disk.covered >= entry.index || disk.log.iter().any(is_entry))
     });
     // The label of a configuration entry is a list of nodes, which would not read as an entry.
-    let is_write = matches!(entry.operation(), Some(Operation::Put { .. } | Operation::Service(_)));
-    let is_unnamed = entry.is_noop() || (scene.members.is_some() && !is_write);
+    let is_unnamed = entry.is_noop() || (scene.members.is_some() && entry.kind != CommandKind::Put);
     let what = match written(&entry.label) {
         command if is_unnamed || command.is_empty() || command.chars().count() > SHORT => {
             tr!("entry {index}", index = entry.index)

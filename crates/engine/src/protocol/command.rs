@@ -8,6 +8,7 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 use std::str::FromStr;
+use std::sync::Arc;
 
 /// An operation on the replicated state machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -49,10 +50,34 @@ impl Operation {
         }
     }
 
+    /// Its kind, for pictures.
+    #[doc(hidden)]
+    pub fn kind(&self) -> CommandKind {
+        match self {
+            Operation::Put { .. } => CommandKind::Put,
+            Operation::Service(command) => command.kind().clone(),
+            _ => CommandKind::Other,
+        }
+    }
+
     /// True if it only reads.
     pub fn is_read(&self) -> bool {
         matches!(self, Operation::Get { .. })
     }
+}
+
+/// What a picture needs to know about a command besides its label. Unlike the command, it can be sent to another thread.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CommandKind {
+    /// A write of one key, labeled `key=value`.
+    Put,
+    /// A service's transaction, labeled with its whole text.
+    Transaction,
+    /// A program's conditional write of this key, labeled with what the program means by it.
+    ConditionalWrite(Arc<str>),
+    /// Any other command.
+    Other,
 }
 
 /// The text of [`Operation::Noop`].

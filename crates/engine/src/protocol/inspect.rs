@@ -2,7 +2,7 @@
 
 use super::NodeStatus;
 use super::cluster::{ClientId, Cluster, NodeId, NodeSet};
-use super::command::{Command, NOOP, Operation, Origin};
+use super::command::{Command, CommandKind, NOOP, Origin};
 use super::digest::{Digest, Extension, UNUSED};
 use super::list::SharedList;
 use super::shared_map::SharedMap;
@@ -459,9 +459,9 @@ pub struct LogCell {
     pub label: String,
     /// True if this node itself knows it to be committed.
     pub committed: bool,
-    /// The command behind the label. A learner's own node has only labels.
+    /// The kind of command behind the label.
     #[doc(hidden)]
-    pub command: Option<Command>,
+    pub kind: CommandKind,
     /// The zxid behind the number, in ZAB.
     #[doc(hidden)]
     pub origin: Option<Origin>,
@@ -471,12 +471,6 @@ impl LogCell {
     /// The command, or the number if the entry was given without a command.
     pub fn name(&self) -> &str {
         if self.label.is_empty() { &self.number } else { &self.label }
-    }
-
-    /// The operation of its command.
-    #[doc(hidden)]
-    pub fn operation(&self) -> Option<&Operation> {
-        self.command.as_ref().map(Command::operation)
     }
 
     /// True if the entry is a no-op.

@@ -5,7 +5,7 @@
 //! durable state, and always uses connections, whatever transport the protocol uses.
 
 use super::cluster::{ClientId, NodeId};
-use super::command::Operation;
+use super::command::{CommandKind, Operation};
 use super::consequence::Consequence;
 use super::erased::{AnyGhost, AnyMessage, AnyNode, Witness};
 use super::time::Micros;
@@ -107,24 +107,36 @@ pub struct Payload(Rc<Content<dyn Any>>);
 struct Content<T: ?Sized> {
     text: Box<str>,
     brief: Option<Box<str>>,
+    kind: CommandKind,
     value: T,
 }
 
 impl Payload {
     /// A value with its text, and with a few words for sentences if the text is too long for them.
     pub fn new(value: impl Any, text: String, brief: Option<String>) -> Payload {
-        Payload(Rc::new(Content { text: text.into(), brief: brief.map(Into::into), value }))
+        Payload::of_kind(value, text, brief, CommandKind::Other)
+    }
+
+    /// Like [`Payload::new`], for a command that pictures treat in a special way.
+    #[doc(hidden)]
+    pub fn of_kind(
+        value: impl Any,
+        text: String,
+        brief: Option<String>,
+        kind: CommandKind,
+    ) -> Payload {
+        Payload(Rc::new(Content { text: text.into(), brief: brief.map(Into::into), kind, value }))
+    }
+
+    /// The kind that it was created with.
+    #[doc(hidden)]
+    pub fn kind(&self) -> &CommandKind {
+        &self.0.kind
     }
 
     /// The value, if it has this type.
     pub fn open<T: Any>(&self) -> Option<&T> {
         self.0.value.downcast_ref()
-    }
-
-    /// Its short form, if it has one besides its text.
-    #[doc(hidden)]
-    pub fn own_brief(&self) -> Option<&str> {
-        self.0.brief.as_deref()
     }
 
     /// Its short form for sentences.

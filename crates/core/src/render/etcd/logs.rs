@@ -3,7 +3,7 @@
 
 use super::{LINE, Pen, Plan, fitted, id};
 use crate::language::tr;
-use crate::protocol::command::written;
+use crate::protocol::command::{CommandKind, written};
 use crate::protocol::headline::{capitalised, in_words};
 use crate::protocol::inspect::{LogCell, NodeView};
 use crate::render::count::bracket;
@@ -11,7 +11,6 @@ use crate::render::layout::{Rows, count};
 use crate::render::node::{self, latest_view};
 use crate::render::target::Target;
 use crate::render::{hue, px};
-use crate::services::etcd::command::Request;
 use crate::services::etcd::kubernetes::object::{Kind, ObjectWrite};
 use crate::session::scene::NodeScene;
 
@@ -102,8 +101,7 @@ fn short_label(entry: &LogCell, width: i32) -> String {
         let choices = [&two_words.join(" "), kind.name()];
         return fitted(choices.into_iter().find(|text| fits(text)).unwrap_or(name), width);
     }
-    let is_typed_txn = matches!(Request::in_entry(entry), Some((Request::Txn(_), None)));
-    match label.rsplit(' ').next().filter(|_| is_typed_txn) {
+    match label.rsplit(' ').next().filter(|_| entry.kind == CommandKind::Transaction) {
         Some(last) => fitted(&format!("txn … {last}"), width),
         None => fitted(&written(label), width),
     }

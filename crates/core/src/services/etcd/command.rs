@@ -1,8 +1,6 @@
 //! What can be asked of etcd, and what it answers.
 
 use super::store::KeyValue;
-use crate::protocol::command::Operation;
-use crate::protocol::inspect::LogCell;
 use crate::protocol::service::Payload;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
@@ -137,12 +135,6 @@ impl Request {
     /// The request in a command that [`super::parse`] has made.
     pub fn of(command: &Payload) -> &Request {
         command.open().unwrap_or_else(|| unreachable!("etcd was sent a command of another service"))
-    }
-
-    /// The request in an entry of etcd's log, with the short form that a program has given it.
-    pub(crate) fn in_entry(entry: &LogCell) -> Option<(&Request, Option<&str>)> {
-        let Operation::Service(command) = entry.operation()? else { return None };
-        Some((command.open()?, command.own_brief()))
     }
 
     fn has_only(&self, is: fn(&Op) -> bool) -> bool {

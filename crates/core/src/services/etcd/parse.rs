@@ -1,7 +1,7 @@
 //! Reads the words of a command. What is no command is refused here, before any member sees it.
 
 use super::command::{Compare, Field, Keys, Op, Request, Txn, Watch};
-use crate::protocol::command::Operation;
+use crate::protocol::command::{CommandKind, Operation};
 use crate::protocol::service::Payload;
 use crate::scenario::command::joined;
 use crate::scenario::word::did_you_mean;
@@ -41,7 +41,15 @@ pub fn command(words: &[&str], brief: Option<String>) -> Parsed<Payload> {
         }
         _ => request(words)?,
     };
-    Ok(Payload::new(request, joined(words), brief))
+    let kind = match (&request, words) {
+        (Request::Txn(_), _) if brief.is_none() => CommandKind::Transaction,
+        (Request::Txn(txn), _) if let [compare] = &txn.compares[..] => {
+            CommandKind::ConditionalWrite((*compare.key).into())
+        }
+        (Request::Op(Op::Put { .. }), [_]) => CommandKind::Put,
+        _ => CommandKind::Other,
+    };
+    Ok(Payload::of_kind(request, joined(words), brief, kind))
 }
 
 /// The command in an operation, also in `x=1` and `get x` as the map has them.

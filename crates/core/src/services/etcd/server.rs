@@ -221,10 +221,11 @@ impl Server {
             }
             _ => return operation,
         };
-        Operation::Service(Payload::new(
+        Operation::Service(Payload::of_kind(
             prepared,
             command.to_string(),
             Some(command.brief().to_string()),
+            command.kind().clone(),
         ))
     }
 

@@ -122,7 +122,7 @@ pub fn node_view(node: &MultiPaxos, cluster: &Cluster) -> NodeView {
             number: vote.map_or(String::new(), |vote| vote.ballot.shown(cluster)),
             label: decree.command.to_string(),
             committed: known.is_some(),
-            command: Some(decree.command.clone()),
+            kind: decree.command.operation().kind(),
             origin: None,
         })
     };

@@ -165,7 +165,7 @@ fn cell(vote: &Vote, cluster: &Cluster, committed: bool) -> LogCell {
         number: vote.n.shown(cluster),
         label: vote.value.to_string(),
         committed,
-        command: Some(vote.value.clone()),
+        kind: vote.value.operation().kind(),
         origin: None,
     }
 }

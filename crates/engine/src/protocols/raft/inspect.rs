@@ -352,7 +352,7 @@ pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
             None => entry.command.operation().brief(),
         },
         committed: index <= server.commit_index,
-        command: Some(entry.command.clone()),
+        kind: entry.command.operation().kind(),
         origin: None,
     };
     NodeView {

@@ -47,7 +47,7 @@ pub fn node_view(node: &Register, _cluster: &Cluster) -> NodeView {
         number: stamp.counter.to_string(),
         label: command.to_string(),
         committed: true,
-        command: Some(Command::clone(command)),
+        kind: command.operation().kind(),
         origin: None,
     };
     NodeView {

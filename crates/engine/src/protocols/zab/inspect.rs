@@ -193,7 +193,7 @@ pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
         number: transaction.zxid.to_string(),
         label: transaction.command.to_string(),
         committed: index <= server.delivered,
-        command: Some(transaction.command.clone()),
+        kind: transaction.command.operation().kind(),
         origin: Some(Origin { epoch: transaction.zxid.epoch, counter: transaction.zxid.counter }),
     };
     shown.log = (1..).zip(disk.history.iter()).map(cell).collect();

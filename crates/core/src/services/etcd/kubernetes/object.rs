@@ -1,10 +1,10 @@
 //! The objects of Kubernetes, and how they are stored in etcd.
 
+use crate::protocol::command::CommandKind;
 use crate::protocol::inspect::LogCell;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
 use crate::services::contract::table;
-use crate::services::etcd::command::Request;
 use crate::services::etcd::store::KeyValue;
 use std::fmt;
 use std::rc::Rc;
@@ -93,11 +93,10 @@ pub(crate) struct ObjectWrite<'a> {
 impl ObjectWrite<'_> {
     /// The write that a log entry stands for, or `None` if the entry is not from the API server.
     pub fn of(entry: &LogCell) -> Option<ObjectWrite<'_>> {
-        let (Request::Txn(txn), Some(brief)) = Request::in_entry(entry)? else { return None };
-        let key = &txn.compares.first()?.key;
+        let CommandKind::ConditionalWrite(key) = &entry.kind else { return None };
         let kind = Id::of_key(key)?.kind;
         Some(ObjectWrite {
-            verb: brief.split(' ').next()?,
+            verb: entry.label.split(' ').next()?,
             kind,
             name: &key[kind.prefix().len()..],
         })
