@@ -9,9 +9,8 @@ use crate::render::Frame;
 use crate::render::flow::{BODY, Flow, MARGIN, MUTED, SMALL, STRONG, TITLE};
 use crate::render::layout::Beside;
 use crate::render::stage::StageParams;
-use crate::render::stylesheet::timeline_rules;
 
-const STYLE: &str = style_sheets!("compare-pictures.css");
+const STYLE: &str = style_sheets!("timeline-pictures.css", "compare-pictures.css");
 
 /// The smallest width at which a cluster is legible, and its height, in pixels.
 const CLUSTER: (i32, u32) = (360, 320);
@@ -39,7 +38,7 @@ pub fn picture(
     flow.height += 8;
     let script = picture::script(comparison, at, width);
     flow.picture("script", -MARGIN, script, picture::SCRIPT_HEIGHT as i32);
-    flow.finish("", &caption(comparison, at), style, &[timeline_rules(), STYLE].concat())
+    flow.finish("", &caption(comparison, at), style, STYLE)
 }
 
 /// Describes the same picture in a line, for readers who do not see it.

@@ -2,24 +2,21 @@
 
 use super::File;
 use crate::language::{ENGLISH, tr};
-use crate::live::{current_styles, style_sheets};
+use crate::live::style_sheets;
 use crate::render::stylesheet;
 use crate::text::escaped;
 
 pub const STYLE: &str = "style.css";
 pub const HANDOUT_STYLE: &str = "reference.css";
 
-const OWN: &str = style_sheets!("static-pages.css");
-
 /// The style sheet of the lessons. It is not inline, because a host's content security policy may forbid inline styles.
 pub fn style() -> File {
-    sheet(STYLE, OWN)
+    sheet(STYLE, style_sheets!("static-header.css", "static-pages.css"))
 }
 
 /// The style sheet of the reference pages: that of the header, and the one that they have in the web app.
 pub fn handout_style() -> File {
-    let header = current_styles(OWN).split("/* ---- text").next().unwrap_or_default();
-    sheet(HANDOUT_STYLE, &[header, style_sheets!("handout.css")].concat())
+    sheet(HANDOUT_STYLE, style_sheets!("static-header.css", "handout.css"))
 }
 
 fn sheet(name: &str, own: &str) -> File {

@@ -1,7 +1,8 @@
 //! Tests of the cascade, and that the page's picture styles stay within what it supports.
 
 use super::*;
-use crate::render::stylesheet::{Theme, stylesheet, timeline_rules};
+use crate::live::style_sheets;
+use crate::render::stylesheet::{Theme, stylesheet};
 use crate::render::{fleet, still};
 
 /// The attributes of the innermost element of a path such as `g.node.leader text.nm`, below the root.
@@ -63,15 +64,14 @@ fn the_font_shorthand_takes_part_in_the_cascade() {
 /// A rule that is skipped here would style the page and be missing from its stills.
 #[test]
 fn the_styles_of_pictures_stay_within_the_supported_subset() {
-    let pages = [
-        timeline_rules(),
-        include_str!(concat!(env!("QUORARIUM_FILES"), "/static/compare-pictures.css")),
-        include_str!(concat!(env!("QUORARIUM_FILES"), "/static/find-pictures.css")),
-        include_str!(concat!(env!("QUORARIUM_FILES"), "/static/speed-pictures.css")),
-    ];
-    assert!(timeline_rules().contains(".playhead"));
-    let text =
-        compact(&[&stylesheet(Theme::Auto), still::STYLE, fleet::STYLE, &pages.concat()].concat());
+    let pages = style_sheets!(
+        "compare-pictures.css",
+        "find-pictures.css",
+        "practice-pictures.css",
+        "speed-pictures.css",
+        "timeline-pictures.css"
+    );
+    let text = compact(&[&stylesheet(Theme::Auto), still::STYLE, fleet::STYLE, pages].concat());
     assert_eq!(text.matches('@').count(), 1, "the dark colors are the only at-rule");
     for (prelude, ..) in rules(&text) {
         for selector in split(prelude, ',') {
