@@ -9,10 +9,19 @@ use crate::install;
 use crate::project::{Project, WASM, run};
 use crate::test_build::{self, Build};
 
+const PRETTIER: &str = "tests/types/node_modules/prettier/bin/prettier.cjs";
+
+/// Checks the Rust sources with rustfmt, and the style sheets with Prettier.
 pub fn format(project: &Project) -> Result<()> {
     install::component(project, "rustfmt", "fmt")?;
     run(project.cargo().args(["fmt", "--all", "--check"]))
-        .context("run `cargo fmt --all` to fix the formatting")
+        .context("run `cargo fmt --all` to fix the formatting")?;
+    install::tools(&[install::Tool::Node, install::Tool::Npm])?;
+    install::packages(&project.root.join("tests/types"))?;
+    let mut prettier = Command::new("node");
+    prettier.args([PRETTIER, "--check", "**/*.css"]).current_dir(&project.root);
+    run(&mut prettier)
+        .with_context(|| format!("run `node {PRETTIER} --write '**/*.css'` to fix the formatting"))
 }
 
 /// The npm package of actionlint is a library, so a script calls it.

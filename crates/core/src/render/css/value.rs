@@ -66,7 +66,11 @@ pub(super) fn longhands(property: &str, value: Option<String>) -> Vec<(&str, Opt
         }
         "font-weight" => vec![(property, value.as_deref().map(weight))],
         _ if value.as_deref() == Some("transparent") => vec![(property, Some("none".to_string()))],
-        _ => vec![(property, value)],
+        // Stills spell every color in capitals, because the names of their dark classes contain it.
+        _ => vec![(
+            property,
+            value.map(|it| if it.starts_with('#') { it.to_uppercase() } else { it }),
+        )],
     }
 }
 
