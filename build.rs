@@ -5,7 +5,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 fn main() {
-    println!("cargo::rustc-env=QUORARIUM_FILES={}", env!("CARGO_MANIFEST_DIR"));
+    let styles = env::var("DEP_QUORARIUM_CORE_STYLES").expect("quorarium-core names the folder");
+    println!("cargo::rustc-env=QUORARIUM_STYLES={styles}");
     let page = page().map_or("None".to_string(), |zip| format!("Some(include_bytes!({zip:?}))"));
     let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default()).join("page.rs");
     fs::write(&out, page).unwrap_or_else(|error| panic!("{}: {error}", out.display()));

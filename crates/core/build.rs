@@ -1,5 +1,5 @@
 //! Writes down the course and the languages in `OUT_DIR`, so that the page knows them without fetching a list. For the command
-//! line, it adds the experiments.
+//! line, it adds the experiments. It also minifies the style sheets.
 //!
 //! The files in `lists/` are the only ones that the page compiles in from the content. The development server compares them to
 //! decide whether an edit needs a Rust build.
@@ -15,6 +15,7 @@ const LESSONS: &str = "lessons";
 const LANGUAGES: &str = "content/languages";
 const EXERCISES: &str = "content/exercises";
 const EXPERIMENTS: &str = "content/experiments";
+const STYLES: &str = "static";
 const HARNESS: &str = "src/custom/quickjs";
 
 /// The ids of the lessons in `content/exercises/`, in the order in which a learner takes them.
@@ -22,6 +23,9 @@ const EXERCISE_LESSONS: &[&str] = &["fix-raft", "write-raft", "own-protocol"];
 
 fn main() {
     println!("cargo::rustc-env=QUORARIUM_FILES={}", root().display());
+    let styles = style_sheets();
+    println!("cargo::rustc-env=QUORARIUM_STYLES={}", styles.display());
+    println!("cargo::metadata=styles={}", styles.display());
     let folder = watched(LESSONS);
     let text = fs::read_to_string(folder.join("course.toml")).unwrap_or_default();
     let course: toml::Table = text.parse().unwrap_or_default();
@@ -103,6 +107,20 @@ fn watched(folder: &str) -> PathBuf {
     let path = root().join(folder);
     println!("cargo::rerun-if-changed={}", path.display());
     path
+}
+
+/// The folder of the style sheets that are compiled in. They are minified, because the page downloads them. The development
+/// server replaces them at run time, so its build takes the originals and does not watch them.
+fn style_sheets() -> PathBuf {
+    if env::var_os("CARGO_FEATURE_LIVE").is_some() {
+        return root().join(STYLES);
+    }
+    for (name, text) in texts(&watched(STYLES), &[""]).iter().filter(|it| it.0.ends_with(".css")) {
+        let minified = minifier::css::minify(text)
+            .unwrap_or_else(|error| panic!("could not minify {STYLES}/{name}: {error}"));
+        write(&format!("{STYLES}/{name}"), minified.to_string().trim());
+    }
+    PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default()).join(STYLES)
 }
 
 fn slices(lists: impl Iterator<Item = Vec<usize>>) -> String {

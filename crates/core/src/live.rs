@@ -3,13 +3,13 @@
 
 /// The text of these files of `static/`, joined. Pass it through [`current_styles`] when it is used.
 ///
-/// The calling crate's build script sets `QUORARIUM_FILES` to the folder that holds `static/`.
+/// The calling crate's build script sets `QUORARIUM_STYLES` to the folder of the minified files.
 #[cfg(not(feature = "live"))]
 #[doc(hidden)]
 #[macro_export]
 macro_rules! style_sheets {
     ($($name:literal),+) => {
-        concat!($(include_str!(concat!(env!("QUORARIUM_FILES"), "/static/", $name))),+)
+        concat!($(include_str!(concat!(env!("QUORARIUM_STYLES"), "/", $name))),+)
     };
 }
 
@@ -21,7 +21,7 @@ macro_rules! style_sheets {
     ($($name:literal),+) => {
         concat!($(
             "/*file static/", $name, "*/",
-            include_str!(concat!(env!("QUORARIUM_FILES"), "/static/", $name)),
+            include_str!(concat!(env!("QUORARIUM_STYLES"), "/", $name)),
             "/*end of file*/"
         ),+)
     };

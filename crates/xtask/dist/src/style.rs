@@ -21,6 +21,8 @@ pub fn merged(sheets: &[(PathBuf, String)]) -> Result<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::archive::{self, Entry};
+    use xtask::project::Project;
 
     fn sheet(name: &str, text: &str) -> (PathBuf, String) {
         (PathBuf::from(name), text.to_string())
@@ -31,6 +33,25 @@ mod tests {
         let sheets =
             [sheet("a.css", "/* first */\na { color : red }\n"), sheet("b.css", "a{color:#00f}")];
         assert_eq!(merged(&sheets).unwrap(), "a{color:red}a{color:#00f}");
+    }
+
+    /// The sheets that are compiled into the program go through a simpler minifier, which does not parse them.
+    #[test]
+    fn the_minifier_of_the_compiled_in_sheets_keeps_their_meaning() {
+        let parsed = |name: &str, text: &str| {
+            let text = merged(&[sheet(name, text)]).unwrap();
+            // Values that contain `var()` keep their optional spaces.
+            text.replace(", ", ",").replace(" / ", "/").replace(" * ", "*")
+        };
+        let folder = Project::find().unwrap().root.join("static");
+        let mut sheets = archive::entries(&folder, "").unwrap();
+        sheets.retain(|file| file.name.ends_with(".css"));
+        assert!(!sheets.is_empty());
+        for Entry { name, bytes, .. } in sheets {
+            let text = String::from_utf8(bytes).unwrap();
+            let minified = minifier::css::minify(&text).unwrap().to_string();
+            assert_eq!(parsed(&name, &minified), parsed(&name, &text), "{name}");
+        }
     }
 
     #[test]
