@@ -17,9 +17,12 @@
   await document.fonts.ready;
   const lesson = `learn/${script.dataset.lesson}`;
   const own = ["learn", lesson, `lang=${document.documentElement.lang}/${lesson}`];
-  const needed = Object.keys(lessons).filter(address => own.includes(address) || address.startsWith(`${lesson}/`));
-  for (const file of new Set(["", ...program, ...needed.flatMap(address => lessons[address])])) {
-    // A download that nobody reads stalls. If one fails, the web app downloads the file again when it needs it.
+  const first = new Set(["", ...program, ...own.flatMap(address => lessons[address] ?? [])]);
+  const later = Object.keys(lessons).filter(address => address.startsWith(`${lesson}/`)).flatMap(address => lessons[address]);
+  // A download that nobody reads stalls. If one fails, the web app downloads the file again when it needs it.
+  const download = (/** @type {string} */ file) =>
     fetch(new URL(`../${file}`, script.src), { priority: "low" }).then(response => response.blob()).catch(() => {});
-  }
+  await Promise.all([...first].map(download));
+  // The files of later parts would have competed with those of the first.
+  new Set(later.filter(file => !first.has(file))).forEach(download);
 })();
