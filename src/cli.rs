@@ -2,6 +2,7 @@
 
 mod compare;
 mod corrections;
+mod early_pictures;
 mod encoding;
 mod explore;
 mod first_screens;
@@ -113,6 +114,9 @@ enum Command {
     /// Print the picture of the cluster that index.html shows while the web app loads.
     #[command(hide = true)]
     FirstPicture,
+    /// Print the pictures that labs and lessons show while the web app loads, given its folder.
+    #[command(hide = true)]
+    EarlyPictures { page: PathBuf },
     /// Print the files that the first screen of each address needs, given the folder of the web app.
     #[command(hide = true)]
     FirstScreens { page: PathBuf },
@@ -188,6 +192,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::Render(arguments) => print(render::render(&arguments, limits)?),
         Command::Explore(arguments) => explore::run(&arguments, limits),
         Command::FirstPicture => print(hero::first_picture().map_err(Failure::invalid)? + "\n"),
+        Command::EarlyPictures { page } => print(early_pictures::list(&page)?),
         Command::FirstScreens { page } => print(first_screens::list(&page)?),
         Command::Swarm(arguments) => swarm::run(&arguments),
         Command::Completions { shell } => {

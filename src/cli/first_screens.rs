@@ -31,9 +31,7 @@ impl Screens {
     }
 
     fn add_lesson(&mut self, id: &str, page: &Path) -> Result<(), String> {
-        let file = lesson_file(id, None);
-        let bytes = fs::read(page.join(&file)).map_err(|error| format!("{file}: {error}"))?;
-        let lesson = Lesson::from_bytes(&bytes).map_err(|error| format!("{file}: {error}"))?;
+        let (file, lesson) = (lesson_file(id, None), compiled_lesson(id, page)?);
         let first = lesson.order(|_| false).first().copied().unwrap_or_default();
         let (own, usual) = (["learn", &file], chunks_of_part(&lesson, first));
         self.add(&format!("learn/{id}"), &lesson.title, &own, &usual);
@@ -125,6 +123,13 @@ pub fn list(page: &Path) -> Result<String, Failure> {
         screens.add(&format!("lang={tag}"), "", &[], &language_files(tag));
     }
     Ok(format!("{}\n", Value::Object(screens.0)))
+}
+
+/// Reads a lesson from the folder of the web app.
+pub fn compiled_lesson(id: &str, page: &Path) -> Result<Lesson, String> {
+    let file = lesson_file(id, None);
+    let bytes = fs::read(page.join(&file)).map_err(|error| format!("{file}: {error}"))?;
+    Lesson::from_bytes(&bytes).map_err(|error| format!("{file}: {error}"))
 }
 
 fn lesson_file(id: &str, translation: Option<&str>) -> String {

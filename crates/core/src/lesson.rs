@@ -122,7 +122,6 @@ impl Part {
     }
 
     /// True if its picture shows the latency breakdown at some point.
-    #[cfg(target_arch = "wasm32")]
     #[doc(hidden)]
     pub fn shows_latency(&self) -> bool {
         self.blocks.iter().any(|block| matches!(block, Block::Picture(it) if it.shows_latency()))

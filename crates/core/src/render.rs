@@ -188,7 +188,8 @@ pub struct Label {
 
 impl Shape {
     /// Keeps only the visible parts of a shape, dropping click areas, focus rings and screen reader labels.
-    pub(crate) fn inert(mut self) -> Option<Shape> {
+    #[doc(hidden)]
+    pub fn inert(mut self) -> Option<Shape> {
         if ["hit", "focusring"].contains(&&*self.class) {
             return None;
         }

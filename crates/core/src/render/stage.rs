@@ -65,6 +65,16 @@ pub(super) fn describe_service(scene: &Scene) -> String {
     scene.service.as_ref().map_or_else(String::new, ToString::to_string)
 }
 
+/// The CSS classes of the headline above the stage. On a phone, a longer headline gets smaller letters.
+#[doc(hidden)]
+pub fn headline_class(headline: &str) -> &'static str {
+    match headline.chars().count() {
+        ..=22 => "headline",
+        23..=30 => "headline long",
+        _ => "headline longer",
+    }
+}
+
 /// Picks the stage for a scene: a service's stage, the ballot stage, or a stage for nodes without member roles.
 pub fn of(scene: &Scene) -> &'static Stage {
     if scene.service.is_some() {

@@ -1,0 +1,161 @@
+//! Draws the first frame of each lab and each lesson as HTML, which the page shows until the program has arrived.
+//!
+//! The markup repeats the part of the web app's markup that decides where the stage and the controls are. A control has its
+//! `data-do` text in `data-early`. The browser test `early_picture` compares the result with the program's first frame.
+
+mod frame;
+mod stage;
+mod story;
+
+use super::Failure;
+use super::first_screens::compiled_lesson;
+use quorarium::catalog::entries;
+use quorarium::lesson::course::lessons;
+use quorarium::lesson::player::{Pending, Player};
+use quorarium::lesson::{Detail, Lesson};
+use quorarium::protocols::ProtocolEntry;
+use quorarium::render::layout::Beside;
+use quorarium::web::lab::state::{LabState, SEED};
+use quorarium_core::live::style_sheets;
+use serde_json::{Map, Value, json};
+use stage::{Grid, View};
+use std::path::Path;
+use std::rc::Rc;
+
+/// The ranges of window widths that have a file each. `early_fetch.js` has their media queries, and every list of grids has this
+/// order.
+const LAYOUTS: [&str; 4] = ["phone", "tablet", "laptop", "desktop"];
+
+const LAB: [Grid; 4] = [
+    Grid { widths: &[340, 639], heights: &[340, 500, 640] },
+    Grid { widths: &[690, 859, 860, 1099], heights: &[340, 531, 900] },
+    Grid { widths: &[1180, 1400, 1620], heights: &[330, 390, 531, 900] },
+    Grid { widths: &[1620, 2560], heights: &[400, 531, 620, 1000] },
+];
+
+/// The console takes a part of a service's stage.
+const SERVICE_LAB: [Grid; 4] = [
+    Grid { widths: &[340, 430, 639], heights: &[380, 480] },
+    Grid { widths: &[390, 639, 640, 860], heights: &[340, 600, 800] },
+    Grid { widths: &[820, 1010, 1180], heights: &[340, 440, 600, 800] },
+    Grid { widths: &[1180, 1480, 2120], heights: &[440, 600, 800] },
+];
+
+const LESSON: [Grid; 4] = [
+    Grid { widths: &[340, 430, 639], heights: &[207, 291] },
+    Grid { widths: &[690, 859, 860, 1099], heights: &[340, 490] },
+    Grid { widths: &[700, 859, 860, 1099], heights: &[400, 531, 700] },
+    Grid { widths: &[1100, 1400, 2040], heights: &[531, 640, 900] },
+];
+
+/// The first frame of one address.
+struct Picture {
+    state: LabState,
+    view: View,
+    grids: &'static [Grid; 4],
+    /// The page with an empty stage.
+    html: String,
+    /// The rules that the page's own style sheet lacks.
+    style: &'static str,
+    /// The lessons whose readers get a review question before the first part.
+    recalls: Vec<String>,
+}
+
+/// A JSON object that maps each address without its `#/` to its picture in each layout. `page` is the folder of the web app,
+/// which must already contain the compiled lessons.
+pub fn list(page: &Path) -> Result<String, Failure> {
+    let mut all = Map::new();
+    for entry in entries() {
+        all.insert(format!("lab/{}", entry.name), lab(entry).map_err(Failure::invalid)?.json());
+    }
+    for entry in lessons() {
+        let lesson = compiled_lesson(entry.id, page).map_err(Failure::invalid)?;
+        // Multi-Raft has a page of its own, which keeps the plain loading screen.
+        if !lesson.has_fleet(0) {
+            let picture = first_part(Rc::new(lesson)).map_err(Failure::invalid)?;
+            all.insert(format!("learn/{}", entry.id), picture.json());
+        }
+    }
+    Ok(format!("{}\n", Value::Object(all)))
+}
+
+fn lab(entry: &ProtocolEntry) -> Result<Picture, String> {
+    let protocol = entry.protocol().ok_or_else(|| format!("{} has no code", entry.name))?;
+    let state = LabState::fresh(protocol, SEED, &[])?;
+    let has_console = state.run.shown.scene.service.is_some();
+    let html = format!(
+        "<div class=\"early app lab\">{}{}{}</div>",
+        frame::lab_header(entry.title),
+        frame::stagebox(&state, has_console),
+        frame::dock(&state, true, true)
+    );
+    Ok(Picture {
+        view: View { has_console, ..View::default() },
+        grids: if has_console { &SERVICE_LAB } else { &LAB },
+        style: style_sheets!("early-picture.css"),
+        recalls: Vec::new(),
+        state,
+        html,
+    })
+}
+
+fn first_part(lesson: Rc<Lesson>) -> Result<Picture, String> {
+    let (player, session) = Player::enter(lesson.clone(), 0)
+        .map_err(|wrong| format!("{}: {}", lesson.id, wrong.error.message))?;
+    let (part, emphasis) = (&lesson.parts[0], player.emphasis());
+    let hides = |detail| part.hides.contains(&detail);
+    let view = View {
+        beside: if hides(Detail::Count) || emphasis.hides_count() {
+            Beside::Logs
+        } else {
+            Beside::All
+        },
+        focus: player.focus(&session),
+        quorums: if player.outlines_quorums() { session.quorums() } else { Vec::new() },
+        has_console: false,
+        emphasis,
+    };
+    let mut class = session.protocol().to_string();
+    class.extend(part.hides.iter().map(|detail| format!(" no-{}", detail.name())));
+    class.extend(matches!(player.pending(), Pending::Question(_)).then_some(" asking unanswered"));
+    class.extend(player.goals().next().map(|_| " acting"));
+    let mut state = LabState::new(session);
+    state.asked_for = player.asked_for();
+    let mut html = format!(
+        "<div class=\"early app lab led {class}\">{}{}{}",
+        frame::lesson_header(&lesson.title),
+        story::story(&player),
+        frame::stagebox(&state, false)
+    );
+    html.extend(part.shows_latency().then_some("<div class=\"breakdown wide\"></div>"));
+    if !hides(Detail::Clock) {
+        html += &frame::dock(&state, part.goals() > 0, !hides(Detail::Timeline));
+    }
+    Ok(Picture {
+        html: html + "</div>",
+        grids: &LESSON,
+        style: style_sheets!("learn.css", "lesson-pictures.css", "early-picture.css"),
+        recalls: lesson.recalls.clone(),
+        state,
+        view,
+    })
+}
+
+impl Picture {
+    /// For each layout, the `Picture` that `early_picture.js` reads.
+    fn json(&self) -> Value {
+        let file = |(layout, grid): (&str, &Grid)| {
+            let picture = json!({
+                "fingerprint": format!("{:016x}", self.state.run.shown.fingerprint),
+                "recalls": self.recalls,
+                "style": self.style,
+                "html": self.html,
+                "widths": grid.widths,
+                "heights": grid.heights,
+                "stages": self.view.draw(&self.state, grid),
+            });
+            (layout.to_string(), picture)
+        };
+        Value::Object(LAYOUTS.into_iter().zip(self.grids).map(file).collect())
+    }
+}

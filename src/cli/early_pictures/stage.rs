@@ -1,0 +1,83 @@
+//! The stage of an early picture. Its layout depends on the window, so it is drawn in several sizes, and the page interpolates
+//! between them.
+
+use quorarium::render::emphasis::Emphasis;
+use quorarium::render::layout::Beside;
+use quorarium::render::stage::{self, Seen, StageParams};
+use quorarium::render::target::Target;
+use quorarium::render::{Form, Frame, Shape, quorum, svg};
+use quorarium::session::scene::Scene;
+use quorarium::session::why::Quorum;
+use quorarium::text::escaped;
+use quorarium::web::lab::state::LabState;
+
+/// The sizes in which a stage is drawn. Interpolation is exact where the layout is linear, so the inner values are the sizes
+/// at which the nodes stop moving apart. Two adjacent widths enclose a step at which the layout changes.
+pub struct Grid {
+    pub widths: &'static [u32],
+    pub heights: &'static [u32],
+}
+
+/// How a lab or a lesson shows its state.
+#[derive(Default)]
+pub struct View {
+    pub beside: Beside,
+    pub emphasis: Emphasis,
+    /// The targets that stay bright while all others are dimmed.
+    pub focus: Vec<Target>,
+    pub quorums: Vec<Quorum>,
+    pub has_console: bool,
+}
+
+impl View {
+    /// The contents of the `svg` element, by width and then by height.
+    pub fn draw(&self, state: &LabState, grid: &Grid) -> Vec<Vec<String>> {
+        let shown = &state.run.shown;
+        let (mut scene, mut before) =
+            (Scene::clone(&shown.scene), shown.before.as_deref().cloned());
+        before.iter_mut().chain([&mut scene]).for_each(|scene| self.emphasis.apply(scene));
+        let stage =
+            if self.has_console { stage::beside_console(&scene) } else { stage::of(&scene) };
+        let (beside, clock) = (self.beside, state.on_stage().1);
+        let draw = |frame| {
+            let layout = (stage.layout)(&scene, frame, beside);
+            let mut shapes = quorum::shapes(&scene, &self.quorums, &layout);
+            let seen = Seen { selected: None, before: before.as_ref() };
+            let params = StageParams { frame, clock, selected: None, beside };
+            shapes.extend(stage.picture(&scene, seen, params));
+            shapes.into_iter().filter_map(|shape| self.markup(shape)).collect()
+        };
+        let column =
+            |&width| grid.heights.iter().map(|&height| draw(Frame { width, height })).collect();
+        grid.widths.iter().map(column).collect()
+    }
+
+    fn markup(&self, mut shape: Shape) -> Option<String> {
+        let target = Target::shown_by(&shape.key);
+        if !self.focus.is_empty() && target.is_some_and(|it| !self.focus.contains(&it)) {
+            shape.class.push_str(" dimmed");
+        }
+        let is_node = matches!(shape.key.parse(), Ok(Target::Node(_)));
+        let action = if is_node { format!(" data-early=\"{}\"", shape.key) } else { String::new() };
+        Some(element(&shape.inert()?, &action))
+    }
+}
+
+/// Attributes that have their default value, and would only add to the download.
+const DEFAULTS: [(&str, &str); 4] =
+    [("transform", "translate(0 0)"), ("text-anchor", "start"), ("cx", "0"), ("cy", "0")];
+
+fn element(shape: &Shape, more: &str) -> String {
+    let mut attributes = svg::attributes(shape);
+    attributes.retain(|(name, value)| !DEFAULTS.contains(&(name, value)));
+    let attribute = |(name, value): (_, String)| format!(" {name}=\"{}\"", escaped(&value));
+    let attributes: String = attributes.into_iter().map(attribute).collect();
+    let tag = svg::tag(&shape.form);
+    let content = match &shape.form {
+        Form::Group { parts } if parts.is_empty() => return String::new(),
+        Form::Group { parts } => parts.iter().map(|part| element(part, "")).collect(),
+        Form::Text { text, .. } => escaped(text),
+        _ => return format!("<{tag}{more}{attributes}/>"),
+    };
+    format!("<{tag}{more}{attributes}>{content}</{tag}>")
+}
