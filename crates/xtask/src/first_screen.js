@@ -1,5 +1,6 @@
 // Runs after boot.js, while the program is still on its way. It starts the other downloads that the address needs, shows
 // that address's loading screen, and records a click on "Crash" for the program to apply.
+/* global earlyPicture */
 {
   /**
    * The title and the files of each address, which the build takes from `quorarium first-screens`.
@@ -64,13 +65,16 @@
     const { isEmbed } = visited();
     const app = find("#app");
     app.after(/** @type {HTMLTemplateElement} */ (find("#opening")).content);
-    if (!isEmbed) find(".opening").prepend(find(".top"));
+    const screen = find(".opening");
+    if (!isEmbed) screen.prepend(find(".top"));
     app.replaceChildren();
     new MutationObserver((_, observer) => {
       if (!app.querySelector(":scope > :not(.shell[aria-busy])")) return;
       observer.disconnect();
-      find(".opening").remove();
+      screen.remove();
+      screen.dispatchEvent(new Event("close"));
     }).observe(app, { childList: true, subtree: true, attributeFilter: ["aria-busy"] });
+    earlyPicture.addTo(screen);
     showTitle();
     addEventListener("hashchange", showTitle);
   };
@@ -104,11 +108,14 @@
   };
 
   // Fonts wait for the program so that they do not compete with it. If this script came from the cache, so will they.
-  const [own] = performance.getEntriesByName(document.querySelector("script")?.src ?? "");
-  root.classList.toggle("uncached", own instanceof PerformanceResourceTiming && own.transferSize > 0);
+  const [own] = performance.getEntriesByName(/** @type {HTMLScriptElement | null} */ (document.currentScript)?.src ?? "");
+  const isUncached = own instanceof PerformanceResourceTiming && own.transferSize > 0;
+  root.classList.toggle("uncached", isUncached);
   const { isEmbed, theme } = visited();
   if (isEmbed && (theme === "dark" || theme === "light")) root.dataset.theme = theme;
-  preload();
+  // The program keeps the connection busy anyway, so the other files lose nothing by letting the picture go first.
+  if (isUncached) earlyPicture.download.then(preload);
+  else preload();
   // This must happen before DOMContentLoaded, when boot.js may write an error into the screen.
   const prepare = root.classList.contains("elsewhere") ? showLoadingScreen : offerCrash;
   if (document.readyState === "loading") document.addEventListener("readystatechange", prepare, { once: true });

@@ -17,7 +17,9 @@ const FILES: [&str; 4] = ["example.ts", "element.ts", "package.json", "tsconfig.
 
 /// The page's scripts that have JSDoc types. The compiler also checks what they import.
 const TYPED_SCRIPTS: &[&str] = &[
+    "crates/xtask/src/early_picture.js",
     "crates/xtask/src/first_screen.js",
+    "crates/xtask/dist/src/early_fetch.js",
     "crates/xtask/dist/src/prefetch.js",
     "bundles/build.js",
     "bundles/codemirror/javascript.js",

@@ -1,0 +1,169 @@
+// Shows the first frame of a lab or a lesson on the loading screen, and passes the reader's clicks on to the program.
+// `src/cli/early_pictures.rs` draws the picture, and `early_fetch.js` starts its download.
+/* exported earlyPicture */
+
+/**
+ * @typedef {object} Picture
+ * @property {string} fingerprint The state that it shows.
+ * @property {string[]} recalls The lessons whose readers get a review question before the first part.
+ * @property {string} style
+ * @property {string} html The page with an empty stage.
+ * @property {number[]} widths
+ * @property {number[]} heights
+ * @property {string[][]} stages The contents of the stage, by width and then by height.
+ */
+
+/** Downloads this address's picture, if it has one, and shows it on the loading screen once that is there. */
+const earlyPicture = (() => {
+  /**
+   * The indexes of the two sizes around a length, each with its weight.
+   * @param {number[]} sizes
+   * @param {number} length
+   */
+  const around = (sizes, length) => {
+    const at = sizes.slice(1, -1).filter(size => size <= length).length;
+    const share = (length - sizes[at]) / (sizes[at + 1] - sizes[at]);
+    return [[at, 1 - share], [at + 1, share]];
+  };
+
+  /**
+   * The element that shows the same shape as `shape` among the children of `parent`, which is drawn in another size.
+   * @param {Element} shape
+   * @param {Element} parent
+   */
+  const counterpart = (shape, parent) => {
+    const both = [/** @type {Element} */ (shape.parentNode), parent].map(it => [...it.children]);
+    const alike = both.map(all => all.filter(it => it.tagName === shape.tagName && it.classList[0] === shape.classList[0]));
+    // If one size has room for more shapes of this kind, their text tells them apart.
+    const [own, other] = alike.map(all => all.filter(it => alike[0].length === alike[1].length || it.textContent === shape.textContent));
+    return other[own.indexOf(shape)] ?? shape;
+  };
+
+  /**
+   * Sets the coordinates of the first element and of its descendants to the weighted sum of those of all elements.
+   * @param {Element[]} elements One shape in several sizes.
+   * @param {number[]} weights
+   */
+  const interpolate = (elements, weights) => {
+    for (const attribute of elements[0].attributes) {
+      const texts = elements.map(it => (it.getAttribute(attribute.name) ?? "").split(/(-?\d*\.?\d+)/));
+      if (/^(class|data)/.test(attribute.name) || texts.some(it => it.length !== texts[0].length)) continue;
+      const sum = (/** @type {number} */ at) => texts.reduce((sum, it, index) => sum + Number(it[at]) * weights[index], 0);
+      // In a path, a minus sign may be all that separates two numbers.
+      const parts = texts[0].map((part, at) => (at % 2 && texts.some(it => it[at] !== part) ? ` ${sum(at).toFixed(1)}` : part));
+      attribute.value = parts.join("").trim();
+    }
+    for (const child of elements[0].children) interpolate(elements.map(it => counterpart(child, it)), weights);
+  };
+
+  /**
+   * Draws the stage in its current size. The nearest size that the build has drawn decides which shapes there are.
+   * @param {Element} stage
+   * @param {Picture} picture
+   */
+  const draw = (stage, { widths, heights, stages }) => {
+    const svg = stage.children[0];
+    const corners = around(widths, stage.clientWidth)
+      .flatMap(([x, across]) => around(heights, stage.clientHeight).map(([y, down]) => ({ html: stages[x][y], weight: across * down })))
+      .sort((a, b) => b.weight - a.weight);
+    const elements = corners.map(({ html }) => Object.assign(/** @type {Element} */ (svg.cloneNode()), { innerHTML: html }));
+    interpolate(elements, corners.map(it => it.weight));
+    svg.replaceWith(elements[0]);
+  };
+
+  /**
+   * Clicks the program's controls, provided that it has started in the state that the reader saw.
+   * @param {string[]} actions The `data-do` of each control, or the `data-key` of a node.
+   * @param {string} fingerprint
+   */
+  const replay = async (actions, fingerprint) => {
+    if (!document.querySelector(`#app [data-fingerprint="${fingerprint}"]`)) return;
+    for (const action of actions.map(it => CSS.escape(it))) {
+      // The previous click may still be downloading code.
+      do await new Promise(requestAnimationFrame);
+      while (document.querySelector("#app [aria-busy=true]"));
+      const control = document.querySelector(`#app :is([data-do=${action}], [data-key=${action}])`);
+      control?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
+    }
+  };
+
+  /**
+   * False if the lesson opens with a review question, because the reader has started a lesson that it recalls.
+   * @param {Picture} picture
+   */
+  const isCurrent = ({ recalls }) =>
+    location.hash.endsWith("/1") || !recalls.some(id => localStorage.getItem("quorarium-progress")?.includes(`~${id}.`));
+
+  /**
+   * Adds a picture to the loading screen until `signal` aborts.
+   * @param {HTMLElement} screen
+   * @param {Picture} picture
+   * @param {AbortSignal} signal
+   */
+  const show = (screen, picture, signal) => {
+    const find = (/** @type {string} */ selector) => /** @type {HTMLElement} */ (screen.querySelector(selector));
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(picture.style);
+    document.adoptedStyleSheets.push(sheet);
+    screen.insertAdjacentHTML("beforeend", picture.html);
+    find(".early .site").append(find(".brand").cloneNode(true));
+    const [page, stage, status] = [".early", ".stage", "#boot-status > span"].map(find);
+    const waiting = status.textContent;
+    const sizes = new ResizeObserver(() => draw(stage, picture));
+    sizes.observe(stage);
+    /** @type {string[]} */
+    let actions = [];
+    page.onclick = ({ target }) => {
+      const control = /** @type {Element} */ (target).closest("[data-early]");
+      const action = control?.getAttribute("data-early");
+      if (!control || !action) return;
+      // A reader who clicks again because nothing has happened does not mean to undo the click. Steps do add up.
+      actions = [...actions.filter(it => it !== action || it === "step"), action];
+      control.classList.add("pending");
+      status.textContent = "Loading… Your click is queued.";
+    };
+    const playOnSpace = (/** @type {KeyboardEvent} */ event) => {
+      if (event.key !== " " || event.target !== document.body || !find(".play")) return;
+      event.preventDefault();
+      find(".play").click();
+    };
+    addEventListener("keydown", playOnSpace, { signal });
+    screen.addEventListener("close", () => replay(actions, picture.fingerprint), { signal });
+    signal.onabort = () => {
+      sizes.disconnect();
+      page.remove();
+      status.textContent = waiting;
+      document.adoptedStyleSheets = document.adoptedStyleSheets.filter(it => it !== sheet);
+    };
+  };
+
+  const link = /** @type {HTMLLinkElement | null} */ (document.getElementById("early-picture"));
+  /** @type {Promise<Picture | null>} */
+  const download = link ? fetch(link.href).then(it => it.json()).catch(() => null) : Promise.resolve(null);
+
+  /** @param {HTMLElement} screen The loading screen. It gets the event `close` when the program takes over. */
+  const addTo = async screen => {
+    // The pictures are in English.
+    if (!link || !/^en\b/.test(document.documentElement.dataset.lang ?? "en")) return;
+    const shown = new AbortController();
+    const hide = () => {
+      screen.classList.remove("pictured");
+      shown.abort();
+    };
+    screen.classList.add("pictured");
+    addEventListener("hashchange", hide);
+    matchMedia(link.media).onchange = hide;
+    // The picture's own listener has to run first.
+    screen.addEventListener("close", () => queueMicrotask(hide));
+    try {
+      const picture = await download;
+      const isWanted = !shown.signal.aborted && !document.documentElement.classList.contains("failed");
+      if (picture && isWanted && isCurrent(picture)) return show(screen, picture, shown.signal);
+    } catch {
+      // Storage is blocked, so the first frame is unknown.
+    }
+    hide();
+  };
+
+  return { download, addTo };
+})();
