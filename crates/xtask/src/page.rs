@@ -113,7 +113,7 @@ impl Program<'_> {
     /// The script that starts the program in the page. `screens` is a JSON object with the title and the files of each address.
     pub fn boot_script(&self, screens: &str) -> String {
         let first_screen = include_str!("first_screen.js").replace("{/* screens */}", screens);
-        self.linked(include_str!("boot.js")) + &first_screen
+        self.linked(include_str!("boot.js")) + include_str!("early_picture.js") + &first_screen
     }
 
     /// The script that starts the program in a worker.
@@ -136,9 +136,10 @@ pub fn with_policy(page: &str, policy: &str) -> Result<String> {
     Ok(page.replacen("<head>", &meta, 1))
 }
 
-/// The start page for a package without the static pages. index.html has each reference to them on a line of its own.
-pub fn unlinked(page: &str) -> String {
-    let reference = format!("=\"./{STATIC_PAGES}");
+/// The start page for a package without the files whose paths start with `prefix`. Each reference to the static pages and to the
+/// early pictures is on a line of its own.
+pub fn unlinked(page: &str, prefix: &str) -> String {
+    let reference = format!("=\"./{prefix}");
     page.split_inclusive('\n').filter(|line| !line.contains(&reference)).collect()
 }
 
@@ -152,8 +153,8 @@ mod tests {
         let names =
             |page: &str| tags(page).unwrap().into_iter().map(|tag| tag.name).collect::<Vec<_>>();
         let page = include_str!("../../../index.html");
-        let references = page.lines().filter(|line| !unlinked(page).contains(line));
+        let references = page.lines().filter(|line| !unlinked(page, STATIC_PAGES).contains(line));
         assert_eq!(names(&references.collect::<String>()), ["meta", "link", "a", "/a"]);
-        assert!(!unlinked(page).contains(STATIC_PAGES));
+        assert!(!unlinked(page, STATIC_PAGES).contains(STATIC_PAGES));
     }
 }

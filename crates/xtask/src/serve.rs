@@ -30,7 +30,8 @@ static VERSION: AtomicU64 = AtomicU64::new(1);
 /// Writes a development build into `dist/`.
 pub fn build_for_debugging(project: &Project) -> Result<()> {
     DevPage::build_labs(project, project.dist())?.build_content()?;
-    let page = unlinked(&read_text(&project.dist().join("index.html"))?) + sources::DEBUG_MARK;
+    let page = unlinked(&read_text(&project.dist().join("index.html"))?, STATIC_PAGES)
+        + sources::DEBUG_MARK;
     write_into(&project.dist(), "index.html", page.as_bytes())?;
     println!("built dist/ for debugging; sizes are reported only for release builds");
     Ok(())

@@ -16,7 +16,7 @@ use xtask::project::Project;
 use xtask::{data, install, npm_bundles, progress, sources};
 
 use crate::split::{self, LOADER};
-use crate::{bundles, first_screen, function_order, single, static_pages, style};
+use crate::{bundles, early_pictures, first_screen, function_order, single, static_pages, style};
 
 /// Makes a release build of the page, unless `dist/` is up to date.
 pub fn build_unless_fresh(project: &Project) -> Result<()> {
@@ -40,7 +40,10 @@ pub fn build(project: &Project) -> Result<()> {
     let mut dist = Output::new(project.dist());
     // The data comes first, because the boot script lists some of its files.
     dist.written.extend(data::write(project, &generator, &dist.folder)?);
-    let styles = &style(&template, &mut dist)?;
+    let early = progress::step("drawing the early pictures", || {
+        early_pictures::write(&generator, &mut dist)
+    })?;
+    let styles = &(early + &style(&template, &mut dist)?);
     let bundles = npm_bundles::write(project, &mut dist, Some(function_order::used_by))?;
     let program = &progress::step("splitting the web app", || {
         program(&generator, web_app.bin, &compiled, &bundles, &mut dist)

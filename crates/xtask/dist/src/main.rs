@@ -7,6 +7,7 @@ mod archive;
 mod build;
 mod bundles;
 mod digest;
+mod early_pictures;
 mod first_screen;
 mod function_order;
 mod join_scripts;

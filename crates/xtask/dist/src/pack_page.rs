@@ -8,7 +8,7 @@ use xtask::output;
 use xtask::project::{Project, printed, run};
 
 use crate::archive::Entry;
-use crate::{archive, build, licenses, single};
+use crate::{archive, build, licenses, package, single};
 
 /// The largest crate that crates.io accepts, in bytes.
 const REGISTRY_LIMIT: u64 = 10 * 1024 * 1024;
@@ -26,6 +26,8 @@ pub fn pack_page(project: &Project) -> Result<PathBuf> {
     // Nothing shows a link preview of a page on 127.0.0.1.
     files.retain(|file| !file.name.starts_with(&format!("{}preview", size::STATIC_PAGES)));
     files.retain(|file| file.name != size::OFFLINE);
+    // The program arrives at once there, too.
+    package::leave_out(&mut files, size::EARLY);
     files.push(Entry::new(single::offline::TEMPLATE, single::template(&project.dist())?));
     files.extend(licenses::entries(project, "")?);
     output::write_into(&project.root, "page.zip.br", &archive::zip_br(&files)?)

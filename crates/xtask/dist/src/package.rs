@@ -26,6 +26,9 @@ use crate::public_links::{is_listed, sitemap, with_public_urls};
 /// The script for pages that embed this one. It keeps its name, since other people's pages name it.
 const EMBED: &str = "embed.js";
 
+/// What is appended to the name of a file for its precompressed copy.
+pub const BROTLI: &str = ".br";
+
 /// Builds the page unless it is there, and writes it into a folder as a host wants it. `site` is the URL at which
 /// the folder will be published.
 pub fn package(
@@ -59,6 +62,10 @@ pub fn package(
     }
     package.check(base)?;
     package.link_publicly(base, site)?;
+    // This comes after all edits. Measuring the download has already compressed the unedited files.
+    for weight in &weights {
+        package.precompress(&weight.path, &project.root.join(size::CACHE))?;
+    }
     package.write(size::OFFLINE, &read(&project.dist().join(size::OFFLINE))?)?;
     let (count, place) = (package.written.len(), out.display());
     match base {
@@ -75,6 +82,14 @@ pub fn entries(project: &Project, prefix: &str) -> Result<Vec<Entry>> {
     let _ = fs::remove_dir_all(&folder);
     package(project, None, None, &folder)?;
     archive::entries(&folder, prefix)
+}
+
+/// Removes the files whose paths start with `prefix`, and the start page's references to them.
+pub fn leave_out(files: &mut Vec<Entry>, prefix: &str) {
+    files.retain(|file| !file.name.starts_with(prefix));
+    for page in files.iter_mut().filter(|file| file.name == "index.html") {
+        page.bytes = page::unlinked(&String::from_utf8_lossy(&page.bytes), prefix).into_bytes();
+    }
 }
 
 /// Refuses a folder that holds something else than a page of ours.
@@ -103,6 +118,16 @@ impl Package {
     fn read(&self, name: &str) -> Result<String> {
         let bytes = read(&self.folder.join(name))?;
         String::from_utf8(bytes).with_context(|| format!("{name} is not UTF-8"))
+    }
+
+    /// Writes a file's copy for servers such as nginx with `brotli_static`. Fonts and PNG pictures are compressed already.
+    fn precompress(&mut self, name: &str, cache: &Path) -> Result<()> {
+        if name.ends_with(".woff2") || name.ends_with(".png") {
+            return Ok(());
+        }
+        let compressed = size::cached_brotli(name, &read(&self.folder.join(name))?, cache)
+            .with_context(|| format!("could not compress {name}"))?;
+        self.write(&format!("{name}{BROTLI}"), &compressed)
     }
 
     /// Writes the digest by which pages of other hosts can check the script that they load.
@@ -230,6 +255,23 @@ mod tests {
         }
         let urls = sitemap.split("<loc>").skip(1).filter_map(|it| it.split("</loc>").next());
         assert_eq!(urls.collect::<Vec<_>>(), ["https://h/q/", "https://h/q/learn/a/de/"]);
+    }
+
+    #[test]
+    fn a_precompressed_copy_follows_its_file() {
+        let folder = env::temp_dir().join(format!("quorarium-brotli-{}", process::id()));
+        let mut package = Package { folder: folder.clone(), written: BTreeSet::new() };
+        let mut copy_of = |name: &str, text: &str| {
+            package.write(name, text.as_bytes()).unwrap();
+            package.precompress(name, &folder.join("cache")).unwrap();
+            fs::read(folder.join(format!("{name}.br"))).ok()
+        };
+        let texts = ["<p>old</p>", "<p>new</p>", "<p>old</p>"];
+        let copies = texts.map(|text| copy_of("index.html", text));
+        let of_font = copy_of("a.woff2", "font");
+        fs::remove_dir_all(&folder).unwrap();
+        assert_eq!(copies, texts.map(|text| size::brotli(text.as_bytes()).ok()));
+        assert_eq!(of_font, None);
     }
 
     #[test]

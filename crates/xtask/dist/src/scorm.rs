@@ -7,7 +7,6 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context, Result, ensure};
 use xtask::generator::Generator;
 use xtask::output;
-use xtask::page;
 use xtask::project::{Project, run};
 
 use crate::archive::{self, Entry};
@@ -33,11 +32,11 @@ pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()
     let front = FrontMatter::read(&text)?;
     // The offline copy stays in: "Open" leads from the lesson to the full page, where Share links to it.
     files.extend(package::entries(project, "")?);
-    // A score needs scripts, so the static pages would only add weight.
-    files.retain(|file| !file.name.starts_with('.') && !file.name.starts_with(size::STATIC_PAGES));
-    for page in files.iter_mut().filter(|file| file.name == "index.html") {
-        page.bytes = page::unlinked(&String::from_utf8_lossy(&page.bytes)).into_bytes();
+    // A score needs scripts, and an embed has no early picture. A course system never sends precompressed files.
+    for prefix in [size::STATIC_PAGES, size::EARLY] {
+        package::leave_out(&mut files, prefix);
     }
+    files.retain(|file| !file.name.starts_with('.') && !file.name.ends_with(package::BROTLI));
     add_scorm_files(&mut files, &front, is_own);
     let out = out.unwrap_or_else(|| format!("{}-scorm.zip", front.id).into());
     fs::write(&out, archive::zip(&files)?)

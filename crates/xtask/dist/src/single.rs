@@ -14,7 +14,7 @@ use anyhow::{Context, Result, bail};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::json;
-use size::{LATER, OFFLINE};
+use size::{EARLY, LATER, OFFLINE, STATIC_PAGES};
 use xtask::files;
 use xtask::npm_bundles::PACKAGES;
 use xtask::output;
@@ -51,7 +51,8 @@ pub fn of_folder(dist: &Path) -> Result<String> {
 
 /// The same with only the names of the files that its scripts fetch.
 pub fn template(dist: &Path) -> Result<String> {
-    let html = page::unlinked(&read_text(dist, "index.html")?);
+    let html =
+        page::unlinked(&page::unlinked(&read_text(dist, "index.html")?, STATIC_PAGES), EARLY);
     let mut inlined = Inlined { page: String::new(), policy: Vec::new(), scripts: Vec::new() };
     let mut at = 0;
     for tag in tags(&html)? {

@@ -8,6 +8,7 @@ use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io::{self, Write};
 use std::path::Path;
+use std::{process, thread};
 
 use flate2::Compression;
 use flate2::write::GzEncoder;
@@ -45,6 +46,10 @@ pub const LATER: [&str; 8] = [
     "handouts/",
 ];
 
+/// The name of the folder of the pictures that labs and lessons show while the program is downloading. The name of the script
+/// that fetches them starts with it too.
+pub const EARLY: &str = "early";
+
 /// The page in one file. It lies in the folder to be downloaded, and is no part of the page's weight.
 pub const OFFLINE: &str = "quorarium.html";
 
@@ -79,7 +84,9 @@ impl Weight {
             [".txt", ".md", ".d.ts", "reference.html", "reference.css", "-extended.woff2"]
                 .iter()
                 .any(|end| self.path.ends_with(end));
-        is_to_read || LATER.iter().any(|folder| self.path.starts_with(folder))
+        is_to_read
+            || self.path.starts_with(&format!("{EARLY}/"))
+            || LATER.iter().any(|folder| self.path.starts_with(folder))
     }
 }
 
@@ -88,7 +95,6 @@ pub const CACHE: &str = "target/weights";
 
 /// Weighs all files under `dist`, in the order of their paths. Compressing is slow, so the results are kept in the folder `cache`.
 pub fn weigh(dist: &Path, cache: &Path) -> io::Result<Vec<Weight>> {
-    fs::create_dir_all(cache)?;
     let mut paths = Vec::new();
     list_files(dist, "", &mut paths)?;
     paths.sort();
@@ -123,13 +129,14 @@ fn cap(lab: &str) -> u64 {
 }
 
 /// For every protocol the bytes that are fetched until its lab can be acted in: the program, the protocol's own
-/// file, and the longest of its scenarios. A service also needs the protocol below it and the console.
+/// file, and the longest of its scenarios and early pictures. A service also needs the protocol below it and the console.
 pub fn labs(weights: &[Weight]) -> Vec<(&str, u64)> {
     let first = totals(weights).first;
     let own = |name: &str| chunk(weights, name);
+    // An address has either a scenario or an early picture.
     let scenario = |name: &str| {
-        let all =
-            weights.iter().filter(|weight| weight.path.starts_with(&format!("scenarios/{name}.")));
+        let starts = [format!("scenarios/{name}."), format!("{EARLY}/lab/{name}.")];
+        let all = weights.iter().filter(|it| starts.iter().any(|start| it.path.starts_with(start)));
         all.map(|weight| weight.brotli).max().unwrap_or_default()
     };
     let console = |name: &str| own(&format!("console_after_{name}"));
@@ -219,21 +226,28 @@ fn list_files(folder: &Path, inside: &str, paths: &mut Vec<String>) -> io::Resul
 
 fn weigh_file(dist: &Path, path: String, cache: &Path) -> io::Result<Weight> {
     let bytes = fs::read(dist.join(&path))?;
-    let brotli = brotli_size(&bytes, cache)?;
+    let brotli = cached_brotli(&path, &bytes, cache)?.len() as u64;
     let gzip = if path == EMBED { Some(gzipped(&bytes)?) } else { None };
     Ok(Weight { path, raw: bytes.len() as u64, brotli, gzip })
 }
 
-fn brotli_size(bytes: &[u8], cache: &Path) -> io::Result<u64> {
+/// The file of `dist/` with this path and these bytes under brotli. The result is kept in the folder `cache`.
+pub fn cached_brotli(path: &str, bytes: &[u8], cache: &Path) -> io::Result<Vec<u8>> {
+    // The lessons' pictures add up to many megabytes. The best quality would take four times as long and save 5%.
+    let quality = if path.starts_with(&format!("{EARLY}/learn/")) { 10 } else { 11 };
     let mut hasher = DefaultHasher::new();
-    bytes.hash(&mut hasher);
-    let entry = cache.join(format!("{:016x}", hasher.finish()));
-    if let Some(size) = fs::read_to_string(&entry).ok().and_then(|text| text.parse().ok()) {
-        return Ok(size);
+    (bytes, quality).hash(&mut hasher);
+    let entry = cache.join(format!("{:016x}.br", hasher.finish()));
+    if let Ok(compressed) = fs::read(&entry) {
+        return Ok(compressed);
     }
-    let size = brotli(bytes)?.len() as u64;
-    fs::write(entry, size.to_string())?;
-    Ok(size)
+    let compressed = compress(bytes, quality, 22)?;
+    fs::create_dir_all(cache)?;
+    // The entries are published, so no other thread or later build may find one that is half written.
+    let own = entry.with_extension(format!("{}-{:?}", process::id(), thread::current().id()));
+    fs::write(&own, &compressed)?;
+    fs::rename(own, entry)?;
+    Ok(compressed)
 }
 
 /// Compresses a file as a host would, with brotli at its best.
