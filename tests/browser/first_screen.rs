@@ -14,14 +14,14 @@ use crate::site::{self, files};
 
 /// Makes a server hold back the program until a test releases it.
 #[derive(Default)]
-struct Gate {
+pub struct Gate {
     is_closed: Mutex<bool>,
     changed: Condvar,
 }
 
 impl Gate {
     /// A browser whose page comes from a server with a gate.
-    fn with_browser() -> Option<(Arc<Gate>, Browser)> {
+    pub fn with_browser() -> Option<(Arc<Gate>, Browser)> {
         let gate = Arc::new(Gate::default());
         let (shared, folder) = (gate.clone(), site::built_page());
         let base = site::served_by("/", move |request, path| {
@@ -34,14 +34,14 @@ impl Gate {
     }
 
     /// Opens an address, and holds back its program.
-    async fn hold(&self, page: &Page, address: &str) -> WebDriverResult<()> {
+    pub async fn hold(&self, page: &Page, address: &str) -> WebDriverResult<()> {
         page.goto("about:blank").await?;
         *self.is_closed.lock().unwrap() = true;
         page.goto(format!("{}{address}", page.base())).await
     }
 
     /// Sends the program, and waits until the page is ready.
-    async fn release(&self, page: &Page) -> WebDriverResult<()> {
+    pub async fn release(&self, page: &Page) -> WebDriverResult<()> {
         *self.is_closed.lock().unwrap() = false;
         self.changed.notify_all();
         page.until("the program", IS_READY).await
@@ -97,6 +97,9 @@ fn an_address_shows_its_own_title_and_downloads_its_files_alongside_the_program(
         for (address, title) in sample(10, ADDRESSES) {
             println!("{address}");
             gate.hold(page, address).await?;
+            // The other files are requested once an early picture has arrived.
+            page.until("the picture", "!document.querySelector('.pictured:not(:has(.early))')")
+                .await?;
             page.until("the other files", &format!("{preloads}.every({arrivals})")).await?;
             page.sees("h1", title).await?;
             let is_start_page = page.text("body").await?.contains("An interactive guide");

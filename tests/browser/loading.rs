@@ -93,8 +93,8 @@ const IS_WHOLE: &str =
 const AGAIN: &str =
     "[...document.querySelectorAll('button')].find(it => it.textContent === 'Try again')";
 
-/// Fonts and pictures, without which the page looks different and works.
-const DISPENSABLE: [&str; 2] = [".woff2", ".svg"];
+/// Fonts, pictures and the script that fetches early pictures. Without them, the page looks different but works.
+const DISPENSABLE: [&str; 3] = [".woff2", ".svg", "/early-"];
 
 impl Page {
     /// From now on these files do not come.
@@ -122,8 +122,10 @@ fn a_file_that_fails_in_the_first_load_gets_an_error_with_a_way_out() {
         files.retain(|file| file != page.base());
         files.sort();
         files.dedup();
-        let first: String =
-            page.evaluate("return document.querySelector('script').src").await?.convert()?;
+        let first: String = page
+            .evaluate("return document.querySelector('script[src*=boot]').src")
+            .await?
+            .convert()?;
         assert!(files.contains(&first) && files.len() > 8, "{files:#?}");
         for file in &files {
             println!("{file}");
@@ -137,7 +139,7 @@ fn a_file_that_fails_in_the_first_load_gets_an_error_with_a_way_out() {
                 page.until("a sentence", says).await?;
                 page.lose(&[]).await?;
                 page.refresh().await?;
-            } else if DISPENSABLE.iter().any(|end| file.ends_with(end)) {
+            } else if DISPENSABLE.iter().any(|part| file.contains(part)) {
                 page.until("the start page without it", IS_WHOLE).await?;
                 assert!(!page.is_true(AGAIN).await?);
             } else {

@@ -28,6 +28,7 @@ mod course;
 mod dev_server;
 mod download;
 mod drawn;
+mod early_picture;
 mod editor;
 mod element;
 mod embed;
