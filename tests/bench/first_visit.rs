@@ -27,12 +27,25 @@ type Milestone = (&'static str, &'static str);
 const PICTURE: Milestone = ("RaftScope, first picture", "has('#servers .server')");
 const CONTROLS: Milestone = ("RaftScope, controls", "has('#timeSlider') && has('#speedSlider')");
 
-/// Our pages, each with the milestone of RaftScope that it is compared with. Only the running program sets a fingerprint.
-const OURS: [(&str, Milestone, Milestone); 3] = [
-    ("#/lab/raft", ("Raft lab, usable", IS_RUNNING), CONTROLS),
-    ("#/learn/raft-roles", ("live lesson, usable", IS_RUNNING), CONTROLS),
-    ("learn/raft-roles/", ("static lesson, readable with its picture", IS_READABLE), PICTURE),
+/// Our pages with their milestones, each beside that of RaftScope. Only the running program sets a fingerprint.
+const OURS: [(&str, &[(Milestone, Milestone)]); 3] = [
+    (
+        "#/lab/raft",
+        &[
+            (("Raft lab, first picture", IS_PICTURED), PICTURE),
+            (("Raft lab, usable", IS_RUNNING), CONTROLS),
+        ],
+    ),
+    (
+        "#/learn/raft-roles",
+        &[
+            (("live lesson, first picture", IS_PICTURED), PICTURE),
+            (("live lesson, usable", IS_RUNNING), CONTROLS),
+        ],
+    ),
+    ("learn/raft-roles/", &[(("static lesson, readable with its picture", IS_READABLE), PICTURE)]),
 ];
+const IS_PICTURED: &str = "has(':is(.early, main[data-fingerprint]) .stage .node')";
 const IS_RUNNING: &str =
     "has('main[data-fingerprint]:not([aria-busy]) .stage .node') && !has('#boot-status')";
 const IS_READABLE: &str = "document.readyState !== 'loading'
@@ -123,7 +136,9 @@ fn first_visits() {
         Ok(address) => pages.push((address, vec![PICTURE, CONTROLS])),
         Err(_) => println!("RAFTSCOPE_URL is not set, so the comparison with RaftScope is skipped"),
     }
-    pages.extend(OURS.map(|(address, own, _)| (format!("{base}{address}"), vec![own])));
+    pages.extend(OURS.map(|(address, pairs)| {
+        (format!("{base}{address}"), pairs.iter().map(|it| it.0).collect())
+    }));
     // These loads are not counted, because the servers compress each file on its first request.
     for (address, milestones) in &pages {
         load(address, milestones, CONNECTIONS[0]);
@@ -132,8 +147,8 @@ fn first_visits() {
         let Some(loads) = measure(&pages, (rate, latency)) else { return };
         println!("\nfirst visit at {rate} Mbit/s and {latency} ms, medians of {LOADS} loads");
         let theirs = [PICTURE, CONTROLS].map(|(name, _)| (name, ""));
-        for (name, other) in theirs.into_iter().chain(OURS.map(|(_, own, other)| (own.0, other.0)))
-        {
+        let ours = OURS.iter().flat_map(|(_, pairs)| *pairs).map(|(own, other)| (own.0, other.0));
+        for (name, other) in theirs.into_iter().chain(ours) {
             let Some(all) = loads.get(name) else { continue };
             let ([time, end, kb], least, most) = (all[LOADS / 2], all[0][0], all[LOADS - 1][0]);
             let ratio = loads.get(other).map(|it| time / it[LOADS / 2][0]);
