@@ -23,6 +23,9 @@ pub struct Extras {
     pub timeouts: bool,
     /// An index of the logs that must stay in view.
     pub index: Option<u64>,
+    /// The English template of the headline, so that a picture can avoid repeating it.
+    #[doc(hidden)]
+    pub headline_template: &'static str,
 }
 
 /// The replies that elect a leader.

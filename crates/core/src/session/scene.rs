@@ -62,9 +62,6 @@ pub struct Scene {
     pub code: Option<CodeKind>,
     /// The current state, in at most eight words.
     pub headline: String,
-    /// The English template of the headline, which identifies it in any language.
-    #[doc(hidden)]
-    pub headline_template: &'static str,
     /// How fast clients get replies, if there is a load or disk writes take time.
     pub speed: Option<String>,
     /// What the picture counts, which is usually what the headline counts.
@@ -373,7 +370,8 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
         world.cluster().nodes().map(|node| node_scene(world, node)).collect();
     let consequences = Consequences::of(world);
     let extras = Extras::of(world, &nodes, quorum_size(&consequences.rules_off));
-    let extras = Extras { index: consequences.overwritten_index(), ..extras };
+    let extras =
+        Extras { index: consequences.overwritten_index(), headline_template: says, ..extras };
     Scene {
         count: extras.default_count(claim.count, &nodes).filter(|_| !consequences.holds_headline),
         consequences,
@@ -399,7 +397,6 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
         is_fenced: world.cluster().has_programs()
             && world.settings().is_on(&recipe::resource::FENCING),
         headline: fill(says, &claim.facts),
-        headline_template: says,
         speed: speed(world),
         extras,
         ballots,

@@ -229,7 +229,7 @@ pub(super) fn components(
     if !plan.is_small
         && !plan.is_stacked
         && status.desired() > 0
-        && plan.scene.headline_template != POD_COUNT
+        && plan.scene.extras.headline_template != POD_COUNT
     {
         pen.centred(
             "role now",
