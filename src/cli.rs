@@ -2,6 +2,7 @@
 
 mod compare;
 mod corrections;
+#[cfg(feature = "early-pictures")]
 mod early_pictures;
 mod encoding;
 mod explore;
@@ -116,6 +117,7 @@ enum Command {
     FirstPicture,
     /// Print the pictures that labs and lessons show while the web app loads, given its folder.
     #[command(hide = true)]
+    #[cfg(feature = "early-pictures")]
     EarlyPictures { page: PathBuf },
     /// Print the files that the first screen of each address needs, given the folder of the web app.
     #[command(hide = true)]
@@ -192,6 +194,7 @@ fn dispatch(command: Command, limits: Limits) -> Result<u8, Failure> {
         Command::Render(arguments) => print(render::render(&arguments, limits)?),
         Command::Explore(arguments) => explore::run(&arguments, limits),
         Command::FirstPicture => print(hero::first_picture().map_err(Failure::invalid)? + "\n"),
+        #[cfg(feature = "early-pictures")]
         Command::EarlyPictures { page } => print(early_pictures::list(&page)?),
         Command::FirstScreens { page } => print(first_screens::list(&page)?),
         Command::Swarm(arguments) => swarm::run(&arguments),

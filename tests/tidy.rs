@@ -105,6 +105,19 @@ fn dependencies_point_one_way() {
     assert!(wrong.is_empty(), "a module may import only lower layers:\n{}", wrong.join("\n"));
 }
 
+/// The default tests do not compile the package `generator`, which is the command line without the web app.
+#[test]
+fn only_the_early_pictures_use_the_web_app_on_the_command_line() {
+    let uses_web_app = |source: &Source| source.code().any(|line| line.contains("web::"));
+    let mut users = sources();
+    users.retain(|source| source.path.starts_with("cli") && uses_web_app(source));
+    let (allowed, others): (Vec<_>, Vec<_>) = users
+        .into_iter()
+        .map(|it| it.path)
+        .partition(|path| path.starts_with("cli/early_pictures"));
+    assert!(!allowed.is_empty() && others.is_empty(), "{others:?}");
+}
+
 #[test]
 fn forbidden_imports_are_found_in_every_spelling() {
     let found = |path: &str, text: &str| {

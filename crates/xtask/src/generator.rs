@@ -26,15 +26,25 @@ impl Generator {
         Generator { program, root: project.root.clone() }
     }
 
-    /// Builds the program with all its default features, unless [`VARIABLE`] names one.
+    /// Builds the program without the web app, unless [`VARIABLE`] names one. It can compile all the content.
     pub fn build(project: &Project) -> Result<Generator> {
+        Generator::of_package(project, PACKAGE)
+    }
+
+    /// Builds the whole command line, unless [`VARIABLE`] names one. It also draws the link previews, and the early pictures,
+    /// which show the web app's own first frames.
+    pub fn build_for_release(project: &Project) -> Result<Generator> {
+        Generator::of_package(project, "quorarium")
+    }
+
+    fn of_package(project: &Project, package: &str) -> Result<Generator> {
         if let Some(program) = env::var_os(VARIABLE) {
             return Ok(Generator::new(project, program.into()));
         }
         let mut cargo = project.cargo();
-        cargo.args(["build", "-p", PACKAGE]);
+        cargo.args(["build", "-p", package, "--bin", package]);
         let built = compile::artifacts("the generator", cargo, &[])?;
-        Ok(Generator::new(project, built.executable(PACKAGE)?))
+        Ok(Generator::new(project, built.executable(package)?))
     }
 
     /// A command that runs it in the root of the repository.
@@ -57,7 +67,8 @@ mod tests {
             let manifest = Project::find().unwrap().manifest_of(package).unwrap();
             let all = manifest["dependencies"].as_array().unwrap().iter();
             let native = all.filter(|it| it["target"] != "cfg(target_arch = \"wasm32\")");
-            let foreign = native.filter(|it| it["kind"].is_null() && it["path"].is_null());
+            let required = native.filter(|it| it["optional"] == false);
+            let foreign = required.filter(|it| it["kind"].is_null() && it["path"].is_null());
             foreign.map(|it| it["name"].to_string()).collect()
         };
         assert!(libraries(PACKAGE).contains("\"clap\""));

@@ -33,7 +33,7 @@ pub fn build(project: &Project) -> Result<()> {
     let web_app = WasmProgram { bin: template.bin()?, ..WEB_APP };
     // Link-time optimization uses only one core, so the generator is compiled beside it.
     let (compiled, generator) = thread::scope(|scope| {
-        let generator = scope.spawn(|| Generator::build(project));
+        let generator = scope.spawn(|| Generator::build_for_release(project));
         (web_app.compile(project), generator.join().expect("the build does not panic"))
     });
     let (compiled, generator) = (compiled?, generator?);

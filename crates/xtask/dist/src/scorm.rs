@@ -24,7 +24,7 @@ pub fn scorm(project: &Project, lesson: &str, out: Option<PathBuf>) -> Result<()
     if is_own {
         let (source, folder) = (fs::canonicalize(lesson)?, project.root.join("target/scorm"));
         let _ = fs::remove_dir_all(&folder);
-        let generator = Generator::build(project)?;
+        let generator = Generator::build_for_release(project)?;
         run(generator.command().arg("check").arg(&source))?;
         run(generator.command().arg("compile").arg(&source).arg("--out").arg(&folder))?;
         files = archive::entries(&folder, "own/")?;
