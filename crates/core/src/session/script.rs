@@ -212,6 +212,7 @@ impl Script {
 
 impl Session {
     /// True if two sessions have the same branches with the same steps, whatever their annotations are.
+    #[doc(hidden)]
     pub fn has_run_of(&self, other: &Session) -> bool {
         let (ours, theirs) = (self.context.history.branches(), other.context.history.branches());
         ours.len() == theirs.len()

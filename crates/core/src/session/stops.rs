@@ -29,6 +29,7 @@ pub(super) fn group<T>(all: impl Iterator<Item = (u64, AnnotationKind, T)>) -> V
 
 impl Session {
     /// The stops of the current branch, in order.
+    #[doc(hidden)]
     pub fn stops(&self) -> Vec<Stop<&str>> {
         group(self.annotations().into_iter().map(|(at, kind, text)| (at.step, kind, text)))
     }
