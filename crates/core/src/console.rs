@@ -1,7 +1,7 @@
 //! The command lines of etcdctl, kubectl and zkCli, as the lab's console offers them.
 //!
 //! A typed line is translated into a statement of the scenario language, and only that statement is recorded. In the other
-//! direction, a client's [transcript](crate::services::transcript) is printed in the real tool's syntax. Commands and their output
+//! direction, a client's transcript is printed in the real tool's syntax. Commands and their output
 //! stay in English, as they do in the real tools.
 
 mod call;

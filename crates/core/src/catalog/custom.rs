@@ -51,7 +51,7 @@ pub(crate) type Compiled = (&'static dyn AnyProtocol, SharedCode);
 /// it has no answer for.
 type Replay = fn(text: &str, name: &str) -> Result<(Compiled, Unanswered), Fault>;
 
-/// The entry points of the download, apart from [`Replay`].
+/// The entry points of the download, apart from `Replay`.
 pub struct Runtime {
     /// Compiles a source for the protocol with this name.
     pub compile: fn(source: &str, name: &str) -> Result<Compiled, Fault>,
