@@ -9,6 +9,7 @@ pub(crate) mod commands;
 mod tasks;
 
 pub use choices::{EventFilter, Panel, Sheet, Spacing};
+pub(crate) use commands::Commands;
 pub(crate) use tasks::CommonTask;
 
 use super::pace::Speed;
@@ -88,13 +89,13 @@ pub enum UiAction {
     Keys(bool),
     /// Retries the downloads that failed.
     Fetch,
-    /// A task about links, files, branches or search.
+    /// A command of the sheets and notices that every page has.
     Task(String),
     /// A command of the console.
     Console(String),
     /// Replaces the current run with this scenario text.
     Text(String),
-    /// A command that only the host of the lab understands.
+    /// A command of a lesson.
     HostCommand(String),
     /// Toggles presenter mode if the text is empty. Otherwise the text is a command for the presenter.
     Present(String),
@@ -110,6 +111,8 @@ pub enum UiAction {
     Refuse(String),
     /// A command of a lab's "Can this happen?" panel.
     Explore(String),
+    /// Any other command, with the prefix of its enum.
+    Command(&'static str, String),
 }
 
 impl UiAction {
@@ -162,12 +165,7 @@ impl UiAction {
             ("only", "all") => UiAction::FilterEvents(None),
             ("only", only) => UiAction::FilterEvents(Some(only.parse().ok()?)),
             ("earlier", "") => UiAction::Earlier,
-            ("task", words) if !words.is_empty() => UiAction::Task(words.to_string()),
-            ("console", words) if !words.is_empty() => UiAction::Console(words.to_string()),
-            ("guide", words) if !words.is_empty() => UiAction::HostCommand(words.to_string()),
-            ("present", words) => UiAction::Present(words.to_string()),
-            ("story", words) if !words.is_empty() => UiAction::Story(words.to_string()),
-            ("explore", words) if !words.is_empty() => UiAction::Explore(words.to_string()),
+            ("present", "") => UiAction::Present(String::new()),
             ("to-lesson", "") => UiAction::ToLesson,
             ("reset", "") => UiAction::Reset,
             ("bring-back", "") => UiAction::BringBack,
@@ -176,7 +174,11 @@ impl UiAction {
             ("keys", "off") => UiAction::Keys(false),
             ("fetch", "") => UiAction::Fetch,
             ("theme", "") => UiAction::Theme,
-            _ => return None,
+            (_, "") => return None,
+            (prefix, words) => {
+                let prefix = commands::PREFIXES.split(' ').find(|it| *it == prefix)?;
+                commands::action(prefix, words.to_string())
+            }
         })
     }
 }

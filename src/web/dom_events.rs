@@ -12,7 +12,11 @@ pub fn click_action(event: &Event) -> Option<UiAction> {
     match found.get_attribute("data-do") {
         // Controls act when their value changes, and forms when they are submitted.
         Some(_) if is_control(&found) || found.tag_name() == "FORM" => None,
-        Some(text) => UiAction::parse(&text),
+        Some(text) => {
+            let action = UiAction::parse(&text);
+            debug_assert!(action.is_some(), "\"{text}\" is not an action");
+            action
+        }
         None => Some(UiAction::Press(found.get_attribute("data-key")?.parse().ok()?)),
     }
 }

@@ -20,7 +20,7 @@ async fn time_until(page: &Page, button: &str, state: &str) -> WebDriverResult<f
     let script = format!(
         "return new Promise(done => {{
         const start = performance.now();
-        document.querySelector('[data-do=\"guide {button}\"]').click();
+        document.querySelector('[data-do=\"write {button}\"]').click();
         const look = () => requestAnimationFrame(() =>
             document.querySelector('.verdicts[data-state={state}]') ? done(performance.now() - start) : look());
         look() }})"

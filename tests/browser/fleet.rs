@@ -48,7 +48,7 @@ fn a_store_dies_its_leaders_return_and_a_square_opens_as_a_lab() {
             (1440, 900, "stores"),
         ] {
             page.viewport(width, height).await?;
-            page.act(&format!("task view {view}")).await?;
+            page.act(&format!("fleet view {view}")).await?;
             page.screenshot(&format!("fleet-{width}")).await?;
             assert!(page.is_true("document.documentElement.scrollWidth <= innerWidth").await?);
             assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
@@ -88,12 +88,12 @@ fn a_store_dies_its_leaders_return_and_a_square_opens_as_a_lab() {
         let native = same_natively(page, range).await?;
         let lab = open_range(native.fleet(), range.expect("a range"), native.fleet().now())
             .expect("a lab");
-        press(page, "[data-do='task open']").await?;
+        press(page, "[data-do='fleet open']").await?;
         page.sees(".top", &format!("Range {} at 27.81 s", range.expect("a range"))).await?;
         assert_eq!(page.fingerprint().await?, format!("{:016x}", lab.fingerprint()));
         page.press_button("Back to Multi-Raft").await?;
         page.sees(".top .branch", "1 of 2").await?;
-        press(page, "[data-do='task open']").await?;
+        press(page, "[data-do='fleet open']").await?;
         page.sees(".top", "Range r").await?;
         page.refresh().await?;
         page.sees(".top", "Range r").await?;
@@ -129,7 +129,7 @@ fn ten_thousand_ranges_skip_nothing_and_their_link_opens_on_a_phone() {
     });
     browser.run(async |page| {
         // By now it has had more inputs than its share, and is run again to be opened.
-        for action in ["do request sffg=1", "do run 5s", "task open"] {
+        for action in ["do request sffg=1", "do run 5s", "fleet open"] {
             page.act(action).await?;
         }
         page.sees(".top", "Range r7001 at ").await?;

@@ -272,7 +272,7 @@ fn branches_are_named_deleted_brought_back_and_compared() {
         let there = (page.step().await?, page.fingerprint().await?);
         page.press("[data-do='sheet branches']").await?;
         page.query(By::Css(".sheet .lines li")).first().await?;
-        page.press("[data-do='task renaming 1']").await?;
+        page.press("[data-do='lab renaming 1']").await?;
         let field = page.query(By::Css(".lines input")).first().await?;
         field.clear().await?;
         field.send_keys("The \"other\" one" + Key::Enter).await?;
@@ -295,10 +295,10 @@ fn branches_are_named_deleted_brought_back_and_compared() {
         )
         .await?;
         assert_eq!((page.step().await?, page.fingerprint().await?), there);
-        page.press("[data-do='task delete 1']").await?;
+        page.press("[data-do='lab delete 1']").await?;
         page.until("one line", "document.querySelectorAll('.lines li').length === 1").await?;
         assert_eq!(page.step().await?, there.0 - 1);
-        page.press("[data-do='task undo']").await?;
+        page.press("[data-do='lab undo']").await?;
         page.until("both lines", "document.querySelectorAll('.lines li').length === 2").await?;
         assert_eq!((page.step().await?, page.fingerprint().await?), there);
         page.press(".sheet form.one:last-of-type button, .sheet > .body > form.one button").await?;

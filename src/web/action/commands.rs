@@ -1,9 +1,63 @@
 //! The macro with which a page defines its own commands, so that its buttons and its handler use the same type.
 
+use super::UiAction;
+use std::str::FromStr;
+
+/// The prefixes of all commands.
+pub(super) const PREFIXES: &str = "adversary compare console experiment explore fleet frame guide lab practice present rule rules story task write";
+
+/// An enum that [`commands!`] has defined.
+pub(crate) trait Commands: FromStr {
+    const PREFIX: &str;
+
+    /// Parses a command without its prefix. Only our own controls write commands, so a debug build panics if that fails.
+    fn read(words: &str) -> Option<Self> {
+        let command = words.parse().ok();
+        debug_assert!(command.is_some(), "\"{} {words}\" is not a command", Self::PREFIX);
+        command
+    }
+
+    /// The command that an action carries, if the action has this enum's prefix.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    fn of(action: &UiAction) -> Option<Self> {
+        Self::read(words(action, Self::PREFIX)?)
+    }
+}
+
+/// The action that carries a command. Some prefixes have their own variant, because those variants are part of the public API.
+pub(crate) fn action(prefix: &'static str, words: String) -> UiAction {
+    match prefix {
+        "task" => UiAction::Task(words),
+        "console" => UiAction::Console(words),
+        "guide" => UiAction::HostCommand(words),
+        "present" => UiAction::Present(words),
+        "story" => UiAction::Story(words),
+        "explore" => UiAction::Explore(words),
+        _ => UiAction::Command(prefix, words),
+    }
+}
+
+/// The command in an action that has this prefix.
+#[cfg(any(test, target_arch = "wasm32"))]
+fn words<'a>(action: &'a UiAction, wanted: &str) -> Option<&'a str> {
+    let (prefix, words) = match action {
+        UiAction::Task(words) => ("task", words),
+        UiAction::Console(words) => ("console", words),
+        UiAction::HostCommand(words) => ("guide", words),
+        UiAction::Present(words) => ("present", words),
+        UiAction::Story(words) => ("story", words),
+        UiAction::Explore(words) => ("explore", words),
+        UiAction::Command(prefix, words) => (*prefix, words),
+        _ => return None,
+    };
+    (prefix == wanted && !words.is_empty()).then_some(words)
+}
+
 /// Defines an enum of commands. In a `data-do` attribute, a command is the prefix, its name and its arguments, separated
-/// by spaces. The last argument takes the rest of the text. `Display` and `FromStr` leave the prefix out.
+/// by spaces. The last argument takes the rest of the text. `Display` and `FromStr` leave the prefix out. Each enum has its own
+/// prefix, which [`PREFIXES`] lists.
 macro_rules! commands {
-    ($(#[$doc:meta])* $visibility:vis enum $type:ident: $prefix:literal => $action:ident {
+    ($(#[$doc:meta])* $visibility:vis enum $type:ident: $prefix:literal {
         $($(#[$variant_doc:meta])* $variant:ident $(($($argument:ident: $kind:ty),+))? = $name:literal,)*
     }) => {
         $(#[$doc])*
@@ -41,9 +95,13 @@ macro_rules! commands {
             }
         }
 
+        impl $crate::web::action::commands::Commands for $type {
+            const PREFIX: &str = $prefix;
+        }
+
         impl From<$type> for $crate::web::action::UiAction {
             fn from(command: $type) -> Self {
-                Self::$action(command.to_string())
+                $crate::web::action::commands::action($prefix, command.to_string())
             }
         }
 
@@ -73,10 +131,10 @@ pub(crate) fn arguments<'t>(text: &'t str, name: &str, count: usize) -> Option<V
 
 #[cfg(test)]
 mod tests {
-    use crate::web::action::UiAction;
+    use super::{Commands, UiAction};
 
     commands! {
-        enum Sample: "task" => Task {
+        enum Sample: "lab" {
             Next = "next",
             NextPage = "next page",
             Find(text: String) = "find",
@@ -88,11 +146,22 @@ mod tests {
     fn a_button_produces_the_command_that_it_was_built_from() {
         let (find, rename) = (Sample::Find(String::new()), Sample::Rename(2, "what if".into()));
         for command in [Sample::Next, Sample::NextPage, find, rename] {
-            let Some(UiAction::Task(text)) = UiAction::parse(&String::from(command.clone())) else {
-                panic!("{command} is not a task");
-            };
-            assert_eq!(text.parse(), Ok(command));
+            let action = UiAction::parse(&String::from(command.clone())).unwrap();
+            assert_eq!(action, command.clone().into());
+            assert_eq!(Sample::of(&action), Some(command));
         }
+    }
+
+    #[test]
+    fn a_command_with_another_prefix_is_left_to_its_own_enum() {
+        assert_eq!(Sample::of(&UiAction::parse("story next").unwrap()), None);
+    }
+
+    #[test]
+    #[cfg(debug_assertions)]
+    #[should_panic(expected = "\"lab next week\" is not a command")]
+    fn a_command_that_does_not_parse_fails_in_a_debug_build() {
+        Sample::of(&UiAction::parse("lab next week").unwrap());
     }
 
     #[test]

@@ -4,7 +4,7 @@ use super::commands::commands;
 
 commands! {
     /// A command that both the lab and the player carry out.
-    pub(crate) enum CommonTask: "task" => Task {
+    pub(crate) enum CommonTask: "task" {
         CopyLink = "copy link",
         /// Saves the run as a file.
         Save = "save",

@@ -13,7 +13,7 @@ use crate::render::still::WIDTH;
 use crate::render::stylesheet::{Theme, stylesheet};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::web::action::commands::commands;
-use crate::web::action::{Sheet, UiAction};
+use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::lazy::load_protocols;
 use crate::web::player::header::{Toolbar, crumb, labeled, view_tab, views};
 use crate::web::player::{
@@ -27,7 +27,7 @@ use crate::web::widgets::transport::Speeds;
 use yew::prelude::*;
 
 commands! {
-    pub enum Command: "task" => Task {
+    pub enum Command: "compare" {
         Seed(seed: String) = "seed",
         /// Opens the run with this index in its lab.
         OpenInLab(run: usize) = "lab",
@@ -315,7 +315,7 @@ impl Playable for ComparePage {
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
         match (action, &self.comparison) {
-            (UiAction::Task(words), _) if let Ok(command) = words.parse() => {
+            (action, _) if let Some(command) = Command::of(&action) => {
                 return self.command(command);
             }
             (UiAction::Text(text), _) => self.load(async { Ok(text) }),

@@ -13,7 +13,7 @@ use yew::Callback;
 
 commands! {
     /// The commands that an embedded page gives itself.
-    pub enum FrameCommand: "guide" => HostCommand {
+    pub enum FrameCommand: "frame" {
         /// A command of the parent is waiting.
         Wake = "order",
         FullScreen = "full",

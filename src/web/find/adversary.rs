@@ -12,8 +12,8 @@ use crate::render::stylesheet::{Theme, stylesheet};
 use crate::render::undecided::picture;
 use crate::sim::adversary::by_chance;
 use crate::sim::explore::VALUES;
-use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
+use crate::web::action::{Commands, UiAction};
 use crate::web::pace::{Pace, Speed};
 use crate::web::player::header::Toolbar;
 use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, Snapshot, unhandled};
@@ -40,7 +40,7 @@ const SEEDS: usize = 1_000;
 const SEEDS_PER_FRAME: usize = 20;
 
 commands! {
-    enum Command: "task" => Task {
+    enum Command: "adversary" {
         /// Lets the proposer of this value run without competition.
         Choose(value: String) = "choose",
         Deliver(message: u64) = "deliver",
@@ -248,8 +248,8 @@ impl Playable for Adversary {
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
         let (step, plays) = match action {
-            UiAction::Task(words) => {
-                words.parse().into_iter().for_each(|command| self.command(command));
+            _ if let Some(command) = Command::of(&action) => {
+                self.command(command);
                 return Ok(());
             }
             UiAction::Speed(speed) => {

@@ -12,8 +12,8 @@ use crate::protocols::theory;
 use crate::render::still::WIDTH;
 use crate::render::stylesheet::{Theme, stylesheet};
 use crate::sim::explore::Bounds;
-use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
+use crate::web::action::{Commands, UiAction};
 use crate::web::player::header::Toolbar;
 use crate::web::player::{Caption, Handle, Playable, Remote, Snapshot, unhandled};
 use crate::web::widgets::icon::{self, icon};
@@ -24,7 +24,7 @@ use yew::prelude::*;
 const USUAL_BOUNDS: usize = 1;
 
 commands! {
-    enum Command: "task" => Task {
+    enum Command: "rules" {
         Bounds(index: usize) = "bounds",
         Stop = "stop",
     }
@@ -213,7 +213,7 @@ impl Playable for AllRules {
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
         match &action {
-            UiAction::Task(words) if let Ok(command) = words.parse() => match command {
+            _ if let Some(command) = Command::of(&action) => match command {
                 Command::Bounds(bounds) => {
                     *self = AllRules::start(self.handle.clone(), self.protocol, bounds)
                 }

@@ -9,8 +9,8 @@ use crate::language::{lookup, tr};
 use crate::link::{Link, Query, View};
 use crate::render::still::WIDTH;
 use crate::render::stylesheet::{Theme, stylesheet};
-use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
+use crate::web::action::{Commands, UiAction};
 use crate::web::pace::Pace;
 use crate::web::player::header::{Toolbar, view_tab, views};
 use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, Snapshot, unhandled};
@@ -28,7 +28,7 @@ const STEP_MS: f64 = 1_600.0;
 const LONGEST_BAR: u64 = 120;
 
 commands! {
-    pub enum Command: "task" => Task {
+    pub enum Command: "rule" {
         Guess(index: usize) = "guess",
         Stop = "stop",
         /// Shows a step with the rule off and on, side by side.
@@ -346,8 +346,8 @@ impl Playable for OneRule {
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
         let step = match action {
-            UiAction::Task(words) => {
-                words.parse().into_iter().for_each(|command| self.command(command));
+            _ if let Some(command) = Command::of(&action) => {
+                self.command(command);
                 return Ok(());
             }
             UiAction::Statement(_) => return unhandled(&action),

@@ -3,7 +3,7 @@
 use crate::web::action::commands::commands;
 
 commands! {
-    pub enum Command: "task" => Task {
+    pub enum Command: "fleet" {
         View(name: String) = "view",
         /// Selects a range by its name or by one of its keys.
         Select(range: String) = "range",

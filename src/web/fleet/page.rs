@@ -17,7 +17,7 @@ use crate::render::stylesheet::{Theme, stylesheet};
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::scenario::statement::AnnotationKind;
 use crate::session::fleet::FleetSession;
-use crate::web::action::{Sheet, UiAction};
+use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::{self, location};
 use crate::web::keys::Key;
 use crate::web::lab::host::LessonCommand;
@@ -274,16 +274,14 @@ impl Playable for FleetPage {
         match action {
             UiAction::Close => self.selected = None,
             UiAction::NextView => self.view = View::ALL[(self.view as usize + 1) % View::ALL.len()],
-            UiAction::Task(words) => {
-                words.parse().into_iter().for_each(|command| self.command(command))
-            }
+            _ if let Some(command) = Command::of(&action) => self.command(command),
             UiAction::Text(text) if self.handle.page.mode == Mode::Alone => {
                 self.load(&text, Purpose::Try(text.clone()));
             }
             UiAction::Text(text) => self.load(&text, Purpose::Show(Wanted::default())),
             _ if self.loading.is_some() => {}
             UiAction::Statement(lines) => return self.act(&lines),
-            UiAction::HostCommand(words) if let Ok(command) = words.parse() => {
+            _ if let Some(command) = LessonCommand::of(&action) => {
                 return self.lesson_command(command);
             }
             UiAction::StepBy(1) | UiAction::TogglePlay if self.waits() => {

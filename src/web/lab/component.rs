@@ -234,7 +234,9 @@ impl Lab {
             UiAction::Theme => browser::toggle_theme(),
             UiAction::Fetch => self.chunks.try_again(),
             UiAction::Source(_) => self.sources.is_wanted = true,
-            UiAction::Task(words) => return self.run(ctx, Task::Words(words)),
+            UiAction::Task(words) | UiAction::Command("lab", words) => {
+                return self.run(ctx, Task::Words(words));
+            }
             UiAction::Console(words) => {
                 return console::code(&self.chunks).map_or((), |it| (it.apply)(state, &words));
             }

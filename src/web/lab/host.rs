@@ -100,7 +100,7 @@ pub enum Handled {
 
 commands! {
     /// The commands of a lesson's text. The presenter gives some of them too. Blocks and answers are given by their index.
-    pub enum LessonCommand: "guide" => HostCommand {
+    pub enum LessonCommand: "guide" {
         /// Performs the next actions of the lesson, or the step that answers its question.
         Continue = "on",
         Back = "back",

@@ -24,7 +24,7 @@ use search::Search;
 
 commands! {
     /// The commands of the lab's own sheets. Branches are given by their index.
-    pub(crate) enum LabTask: "task" => Task {
+    pub(crate) enum LabTask: "lab" {
         CopyScenario = "copy line",
         CopyAllBranches = "copy whole",
         CopyBlock = "copy block",

@@ -253,6 +253,7 @@ impl LabState {
             | UiAction::Console(_)
             | UiAction::Text(_)
             | UiAction::HostCommand(_)
+            | UiAction::Command(..)
             | UiAction::ToLesson => {}
         }
     }

@@ -8,7 +8,7 @@ use super::slides::{self, Slides};
 use super::{Playable, Remote, Snapshot, sheets};
 use crate::language::{in_english, tr};
 use crate::link::Query;
-use crate::web::action::{CommonTask, Sheet, UiAction};
+use crate::web::action::{Commands, CommonTask, Sheet, UiAction};
 use crate::web::browser::lazy::{Arrival, Chunks};
 use crate::web::browser::{self, files, listen, location};
 use crate::web::embed::options::Theme;
@@ -232,10 +232,8 @@ impl Player {
                 self.show(ctx, Some(sheet).filter(|it| self.sheet != Some(*it)))
             }
             UiAction::Close if self.sheet.is_some() => self.sheet = None,
-            UiAction::Task(ref words) if let Ok(task) = words.parse() => self.run(ctx, task),
-            UiAction::HostCommand(ref words) if let Ok(command) = words.parse() => {
-                self.run_for_frame(ctx, command)
-            }
+            _ if let Some(task) = CommonTask::of(&action) => self.run(ctx, task),
+            _ if let Some(command) = Commands::of(&action) => self.run_for_frame(ctx, command),
             UiAction::Present(ref words) if words.is_empty() => {
                 (self.is_presenting, self.sheet) = (!self.is_presenting, None);
                 self.address.changed(ctx);

@@ -13,8 +13,8 @@ use crate::practice::{Group, still};
 use crate::render::still::COLUMN;
 use crate::render::stylesheet::{Theme, stylesheet};
 use crate::scenario::parse::parse;
-use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
+use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::{lazy, load_protocol};
 use crate::web::browser::{self, files, location};
 use crate::web::player::address::packed;
@@ -38,7 +38,7 @@ fn page(page: &Page, name: &str, query: &str) -> Html {
 }
 
 commands! {
-    pub enum Command: "task" => Task {
+    pub enum Command: "practice" {
         Choose(part: usize, choice: usize) = "choose",
         Check = "check",
         /// Plays the reason for a part's answer in the lab.
@@ -368,7 +368,7 @@ impl Playable for Practice {
 
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
         match &action {
-            UiAction::Task(words) => words.parse().into_iter().for_each(|it| self.command(it)),
+            _ if let Some(command) = Command::of(&action) => self.command(command),
             UiAction::Close => self.shows_topics = false,
             _ => {}
         }

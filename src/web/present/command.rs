@@ -6,7 +6,7 @@ use crate::web::keys::Key;
 
 commands! {
     /// A command from a key, a button or the notes window.
-    pub enum Command: "present" => Present {
+    pub enum Command: "present" {
         Next = "next",
         Previous = "previous",
         /// The forward button of a presentation remote, which skips to the next headline.

@@ -8,8 +8,8 @@ use crate::language::{lookup, tr};
 use crate::link::{Link, Query, quotable};
 use crate::render::still::WIDTH;
 use crate::render::stylesheet::{Theme, stylesheet};
-use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
+use crate::web::action::{Commands, UiAction};
 use crate::web::browser::lazy::load_protocols;
 use crate::web::browser::{self, files};
 use crate::web::player::address::text_of;
@@ -23,7 +23,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 commands! {
-    pub enum Command: "task" => Task {
+    pub enum Command: "experiment" {
         /// Changes the value in the `set` line with this index.
         Set(line: usize, value: String) = "set",
         /// Returns to the built-in experiment that the text was changed from.
@@ -276,17 +276,15 @@ impl Playable for Experiments {
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
         match action {
             UiAction::Text(text) => self.run(text),
-            UiAction::Task(ref words) if let Ok(command) = words.parse() => {
-                self.run(match command {
-                    Command::Set(line, value) => {
-                        settings::with_value(&self.main_text().unwrap_or_default(), line, &value)
-                    }
-                    Command::Restore => self
-                        .original()
-                        .map(|(index, _)| self.listed[index].text.clone())
-                        .unwrap_or_default(),
-                })
-            }
+            _ if let Some(command) = Command::of(&action) => self.run(match command {
+                Command::Set(line, value) => {
+                    settings::with_value(&self.main_text().unwrap_or_default(), line, &value)
+                }
+                Command::Restore => self
+                    .original()
+                    .map(|(index, _)| self.listed[index].text.clone())
+                    .unwrap_or_default(),
+            }),
             action => return unhandled(&action),
         }
         Ok(())

@@ -4,7 +4,7 @@ use super::code_pane::Callbacks;
 use super::desk::{Desk, Menu, open_file};
 use super::mail::{Command, Event, Mail};
 use crate::language::tr;
-use crate::web::action::{Sheet, UiAction};
+use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::{self, location};
 use crate::web::dom_events;
 use crate::web::keys::Key;
@@ -142,10 +142,10 @@ impl LabHost for Host {
     fn apply(&self, state: &mut LabState, action: UiAction) -> Handled {
         let desk = &mut *self.desk.borrow_mut();
         match action {
-            UiAction::HostCommand(words) => {
+            _ if let Some(command) = Command::of(&action) => {
                 // An edit that is still waiting must be part of the code that runs.
                 desk.mail.take().into_iter().for_each(|event| desk.hear(state, event));
-                words.parse().into_iter().for_each(|command| desk.command(state, command));
+                desk.command(state, command);
             }
             UiAction::Close if let Some(menu) = desk.screen.menu.take() => {
                 desk.screen.focus = Some(match menu {

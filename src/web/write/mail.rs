@@ -8,7 +8,7 @@ use std::rc::Rc;
 use yew::Callback;
 
 commands! {
-    pub enum Command: "guide" => HostCommand {
+    pub enum Command: "write" {
         /// Makes the lab update, so that the page reads its [`Mail`].
         Wake = "mail",
         /// Opens the first run of code that has been waiting for a click.

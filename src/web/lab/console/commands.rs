@@ -21,7 +21,7 @@ const STEPS_MAX: usize = 10_000;
 
 commands! {
     /// The actions of the console's controls.
-    pub(super) enum ConsoleCommand: "console" => Console {
+    pub(super) enum ConsoleCommand: "console" {
         /// Runs the line at the prompt.
         Enter = "enter",
         /// Runs a suggested command.

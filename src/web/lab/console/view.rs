@@ -4,13 +4,13 @@ use super::commands::{self, ConsoleCommand};
 use crate::console::{Line, LineKind, Rejection, Terminal};
 use crate::language::tr;
 use crate::live::style_sheets;
-use crate::web::browser;
+use crate::web::action::Commands;
 use crate::web::browser::lazy::{Arrival, Chunks, Loading, lazy};
-use crate::web::dom_events;
 use crate::web::lab::host::LabHost;
 use crate::web::lab::state::LabState;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::{Memo, memo};
+use crate::web::{browser, dom_events};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -68,7 +68,7 @@ pub fn follow(
 }
 
 fn apply(state: &mut LabState, words: &str) {
-    let Ok(command) = words.parse() else { return };
+    let Some(command) = ConsoleCommand::read(words) else { return };
     if command == ConsoleCommand::Close {
         browser::focus(".stage [tabindex=\"0\"]");
     }

@@ -5,7 +5,7 @@ use crate::language::tr;
 use crate::render::Shape;
 use crate::render::layout::Beside;
 use crate::render::target::Target;
-use crate::web::action::{Sheet, UiAction};
+use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser;
 use crate::web::embed::mailbox::{self, FrameCommand, NO_FAULTS};
 use crate::web::embed::options::{Options, Panel};
@@ -180,7 +180,7 @@ impl LabHost for EmbedHost {
 
     fn apply(&self, state: &mut LabState, action: UiAction) -> Handled {
         let action = match action {
-            UiAction::HostCommand(ref words) if let Ok(command) = words.parse() => {
+            _ if let Some(command) = FrameCommand::of(&action) => {
                 match command {
                     FrameCommand::Wake => return messages::obey(self, state),
                     FrameCommand::HandBack(key) => parent::hand_back(&key),

@@ -12,6 +12,7 @@ use crate::session::Session;
 use crate::session::bookmark::{Bookmark, BranchPoint};
 use crate::sim::event::EventKind;
 use crate::sim::world::World;
+use crate::web::action::Commands;
 use crate::web::action::commands::commands;
 use crate::web::lab::sharing::Origin;
 use crate::web::lab::state::{LabState, open_session};
@@ -19,7 +20,7 @@ use crate::web::lab::story::StoryTab;
 
 commands! {
     /// Searches are given by their number.
-    pub(super) enum Command: "explore" => Explore {
+    pub(super) enum Command: "explore" {
         Open = "open",
         Close = "close",
         /// The text of the field has changed.
@@ -96,7 +97,7 @@ pub(super) fn update(state: &mut LabState) {
         return;
     }
     for words in std::mem::take(&mut state.explorer.queue) {
-        if let Ok(command) = words.parse() {
+        if let Some(command) = Command::read(&words) {
             state.run_explorer_command(command);
         }
     }

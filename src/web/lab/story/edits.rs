@@ -9,8 +9,8 @@ use crate::session::bookmark::Bookmark;
 use crate::session::open::{STEPS_MAX, open_within};
 use crate::session::script::Script;
 use crate::session::{Session, Written};
-use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
+use crate::web::action::{Commands, UiAction};
 use crate::web::lab::sharing::{Origin, ScenarioText};
 use crate::web::lab::state::LabState;
 use std::cell::Cell;
@@ -18,7 +18,7 @@ use std::rc::Rc;
 
 commands! {
     /// Stops are given by their index on the current branch.
-    pub(super) enum Command: "story" => Story {
+    pub(super) enum Command: "story" {
         ShowStops = "stops",
         ShowText = "text",
         Close = "close",
@@ -69,7 +69,7 @@ pub(super) struct Undo {
 /// Runs the queued commands, and then updates the text of the run.
 pub(super) fn update(state: &mut LabState) {
     for words in std::mem::take(&mut state.story.queue) {
-        if let Ok(command) = words.parse() {
+        if let Some(command) = Command::read(&words) {
             state.run_story_command(command);
         }
     }
