@@ -1,6 +1,7 @@
 //! The line under a node's log. It shows what the node is waiting for: its lease, its fsync, its election timeout, or
 //! the messages that synchronize it with a new leader.
 
+use super::attachment::Attachment;
 use super::layout::{Beside, Layout, count, tenths};
 use super::node::{latest_view, shortened};
 use super::{Anchor, Form, Length, Point, Shape, hue};
@@ -79,14 +80,20 @@ fn line(
                 Shape::new(key, key, Point::default(), form)
             };
             let parts = vec![rect("whole", length), rect("filled", filled.min(length))];
-            let (key, at) = (format!("timer-{index}-{number}"), Point::new(x, y - BAR / 2));
+            let (key, at) = (
+                Attachment::Timer.key(format_args!("{index}-{number}")),
+                Point::new(x, y - BAR / 2),
+            );
             all.push(Shape::new(key, format!("span {class}"), at, Form::Group { parts }));
             x += full + SPACE;
         }
         let letters = usize::try_from((right - x) / LETTER).unwrap_or_default();
         if letters >= 5 && (room >= LINE || !has_logs) {
             // Like the captions, the labels are redrawn less often than the bars.
-            let (key, label) = (format!("caption-{index}-{number}"), shortened(&label, letters));
+            let (key, label) = (
+                Attachment::Caption.key(format_args!("{index}-{number}")),
+                shortened(&label, letters),
+            );
             let at = Point::new(x, y + 42);
             x += LETTER * count(label.chars().count()) + 2 * SPACE;
             all.push(Shape::text(key, "lab2 gauged", at, Anchor::Start, label));

@@ -1,6 +1,7 @@
 //! Draws messages in flight. The clock determines how far along its link a message is. A message has a one-word label, or
 //! is a dot if the label does not fit.
 
+use super::attachment::Attachment;
 use super::layout::{Bounds, Layout, along, length};
 use super::{Anchor, Form, Length, Point, Shape, hue, node};
 use crate::language::tr;
@@ -150,7 +151,7 @@ impl Flight<'_> {
         let form = self.layout.way(self.from, self.to, self.place(spot), self.share(spot));
         let class =
             format!("trail {}{}", hue(first.epoch), if first.is_reply { " reply" } else { "" });
-        Shape::new(format!("trail-{}", first.number), class, self.from, form)
+        Shape::new(Attachment::Trail.key(first.number), class, self.from, form)
     }
 
     /// Draws the message. `way` names its sender and receiver.

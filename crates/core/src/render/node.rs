@@ -1,5 +1,6 @@
 //! Draws a node. The shape shows its role, the color and number show its term, and an arc shows its timer.
 
+use super::attachment::Attachment;
 use super::layout::{Bounds, Layout, count};
 use super::{Anchor, Form, Length, Point, Shape, hue, px};
 use crate::language::{lookup, tr};
@@ -198,7 +199,7 @@ pub fn badge(place: usize, node: &NodeScene, layout: &Layout) -> Option<Shape> {
     ];
     let at = Point::new(middle.x.0 + x, middle.y.0 - y);
     let class = format!("bdg {}", hue(view.epoch));
-    Some(Shape::new(format!("badge-{place}"), class, at, Form::Group { parts }))
+    Some(Shape::new(Attachment::Badge.key(place), class, at, Form::Group { parts }))
 }
 
 /// The timer that fires next, as an arc that gets shorter.
@@ -207,7 +208,7 @@ pub fn timer_arc(place: usize, node: &NodeScene, layout: &Layout, clock: Micros)
     let left = timer.due.saturating_sub(clock).0.saturating_mul(1_000);
     let share = u32::try_from(left / timer.length.0.max(1)).unwrap_or(1_000).min(1_000);
     let form = Form::Arc { radius: Length(layout.radius + 60), share };
-    Some(Shape::new(format!("timer-{place}"), "timer", layout.places[place], form))
+    Some(Shape::new(Attachment::Timer.key(place), "timer", layout.places[place], form))
 }
 
 /// Draws the node's role and what it is waiting for, if they fit.
@@ -243,7 +244,7 @@ pub fn caption(
     parts.extend(more.map(|(class, more)| {
         Shape::text("more", class, Point::new(0, 150), anchor, shortened(&more, 20))
     }));
-    Some(Shape::new(format!("caption-{place}"), "", at, Form::Group { parts }))
+    Some(Shape::new(Attachment::Caption.key(place), "", at, Form::Group { parts }))
 }
 
 /// Describes a timer, such as "election in 170 ms".
