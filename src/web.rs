@@ -67,7 +67,7 @@ mod storage;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod topics;
 #[cfg(target_arch = "wasm32")]
-mod widgets;
+pub(crate) mod widgets;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod write;
 
@@ -84,8 +84,7 @@ pub fn start() {
         Some(host) => yew::platform::spawn_local(async {
             language::speak(&language::chosen().unwrap_or_default()).await;
             // If this download fails, the router tries again and reports the error.
-            let (route, mode) = app::visited();
-            let _ = app::load(&route, &mode).await;
+            let _ = app::preload().await;
             yew::Renderer::<app::App>::with_root(host).render();
         }),
         None => web_sys::console::error_1(&"the page has no element #app to run in".into()),

@@ -4,6 +4,11 @@
 mod chunks;
 #[cfg(target_arch = "wasm32")]
 pub mod compare;
+#[cfg(target_arch = "wasm32")]
+pub mod lab;
+mod sharing;
+#[cfg(target_arch = "wasm32")]
+mod tasks;
 
 pub mod root {
     /// The old name of [`crate::web::lab::view_options`].
@@ -23,7 +28,7 @@ pub mod root {
     #[cfg(target_arch = "wasm32")]
     #[deprecated(note = "the lab runs its own tasks")]
     pub mod tasks {
-        pub use crate::web::lab::tasks::{Next, Task, run, text_of};
+        pub use crate::deprecated::web::tasks::{Next, Task, run, text_of};
     }
 
     /// The lab's drag gestures.
@@ -72,32 +77,30 @@ pub mod root {
 
 #[cfg(target_arch = "wasm32")]
 pub mod embed {
-    use crate::web::browser::set_theme;
-    use crate::web::embed::options::Options;
+    use crate::link::route::Route;
     use crate::web::lab::embedded;
     use crate::web::player::page::{Mode, Page};
 
-    fn mode(name: &str, query: &str) -> Mode {
-        set_theme(Options::parse(name, query).0.theme.is_dark());
-        Mode::embedded(name, query)
-    }
-
     #[deprecated(note = "`quorarium::web::start` shows the embed that the address names")]
     pub fn page(name: &str, query: &str) -> yew::Html {
-        let protocol = name.split('/').next().unwrap_or_default();
-        let lab = embedded::page(&Page::default().next(mode(name, query)), protocol);
+        let page = Page::default().next(Mode::embedded(name, query));
+        let lab = match page.embedding().map(|it| it.options.subject.route()) {
+            Some(Route::Lab { protocol, query }) => embedded::page(&page, &protocol, &query),
+            _ => embedded::page(&page, name, ""),
+        };
         yew::html! { <key={format!("{name}?{query}")}>{ lab }</> }
     }
 
     #[deprecated(note = "`quorarium::web::start` shows the embed that the address names")]
     pub fn around_lesson(query: &str) -> Mode {
-        mode("learn", query)
+        Mode::embedded("learn", query)
     }
 }
 
 #[cfg(target_arch = "wasm32")]
 pub mod present {
-    use crate::web::lab::presenter;
+    use crate::web::lab::deck;
+    use crate::web::player::presenter;
     use crate::web::present::notes_window;
 
     #[deprecated(note = "the lab loads its own presenter")]
@@ -111,6 +114,5 @@ pub mod present {
     }
 
     #[deprecated(note = "the lab loads its own presenter")]
-    pub const PRESENTS: Presents =
-        Presents { lab: presenter::presenter, notes: notes_window::notes };
+    pub const PRESENTS: Presents = Presents { lab: deck::start, notes: notes_window::notes };
 }

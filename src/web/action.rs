@@ -6,10 +6,14 @@
 
 mod choices;
 pub(crate) mod commands;
+#[cfg(target_arch = "wasm32")]
+mod lessons;
 mod tasks;
 
 pub use choices::{EventFilter, Panel, Sheet, Spacing};
 pub(crate) use commands::Commands;
+#[cfg(target_arch = "wasm32")]
+pub(crate) use lessons::LessonCommand;
 pub(crate) use tasks::CommonTask;
 
 use super::pace::Speed;

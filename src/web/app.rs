@@ -1,14 +1,12 @@
 //! The router: reads the address, loads the code of the page that it names, and shows that page.
 
 use super::browser::lazy::{Lazy, Loaded, lazy};
-use super::browser::{StyleSheet, listen, location, set_theme};
-use super::embed::options::Options;
+use super::browser::{StyleSheet, listen, location};
 use super::hero::HERO;
-use super::lab::{Lab, embedded};
-use super::pages::{self, Draw};
+use super::pages::{self, Draw, page_of};
 use super::player::page::{Mode, Page};
 use super::widgets::shell::{loading, lost};
-use super::{embed, handout, home, language, learn, present, studio};
+use super::{embed, handout, home, lab, language, learn, present, studio};
 use crate::catalog::find_protocol;
 use crate::handout::{GLOSSARY, Handout};
 use crate::language::{is_translating, lookup, tr};
@@ -21,12 +19,32 @@ use yew::prelude::*;
 
 lazy!(NOTES: Draw, notes_window, "", |_, _, _| present::notes_window::notes());
 
+/// What every embed needs.
+#[derive(Clone, Copy)]
+pub(crate) struct Embeds {
+    /// Finds the page inside the embed with this name and query.
+    open: OpenEmbed,
+    /// Draws an embedded lab.
+    page: Draw,
+}
+
+type OpenEmbed = fn(&str, &str) -> (Route, Mode);
+
+lazy!(EMBEDS: Embeds, embed, "", Embeds { open: open_embed, page: lab::embedded::page });
+
+fn open_embed(name: &str, query: &str) -> (Route, Mode) {
+    let mode = Mode::embedded(name, query);
+    let route = mode.embedding().map_or(Route::Home, |it| it.options.subject.route());
+    (route, mode)
+}
+
 /// A chunk that has arrived, with its name.
 type Chunk = (&'static str, Loaded<Draw>);
 
 pub struct App {
-    /// The current page. For an embed, this is the page inside it.
+    /// The current page. For an embed, this is the page inside it, as soon as `open_embed` is here.
     route: Route,
+    open_embed: Option<OpenEmbed>,
     page: Page,
     /// The chunks of the pages that were opened, by name.
     chunks: Vec<Chunk>,
@@ -43,6 +61,8 @@ pub enum Message {
     Moved,
     /// The code for a route finished loading, or failed to.
     Loaded(Route, Result<Option<Chunk>, Missing>),
+    /// The code that all embeds need has arrived.
+    Embeds(OpenEmbed),
     Retry,
 }
 
@@ -51,29 +71,27 @@ impl Component for App {
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
-        let (route, mode) = visited();
         let mut app = App {
-            page: Page::default().next(mode),
-            route,
+            page: Page::default(),
+            route: Route::Home,
+            open_embed: None,
             chunks: Vec::new(),
             has_failed: false,
             is_translated: false,
             styles: Vec::new(),
             _listener: listen(ctx, "hashchange", |_| Some(Message::Moved)),
         };
-        app.choose_language();
-        app.load(ctx);
+        app.visit(ctx);
         app.apply_styles();
         app
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
         match message {
-            Message::Moved => {
-                let (route, mode) = visited();
-                (self.route, self.page) = (route, self.page.next(mode));
-                self.choose_language();
-                self.load(ctx);
+            Message::Moved => self.visit(ctx),
+            Message::Embeds(open) => {
+                self.open_embed = Some(open);
+                self.visit(ctx);
             }
             Message::Loaded(_, Ok(loaded)) => self.chunks.extend(loaded),
             Message::Loaded(route, Err(Missing)) => self.has_failed |= route == self.route,
@@ -92,9 +110,9 @@ impl Component for App {
             return self.placeholder(ctx);
         }
         let page = match &self.route {
-            Route::Lab { protocol, .. } if !self.is_embed() => html! {
-                <Lab key={protocol.clone()} protocol={protocol.clone()} page={self.page.clone()} />
-            },
+            Route::Lab { protocol, query } if !self.is_embed() => {
+                lab::page::page(&self.page, protocol, query)
+            }
             route => {
                 self.loaded().map(|it| pages::draw(it.code, &self.page, route)).unwrap_or_default()
             }
@@ -106,6 +124,13 @@ impl Component for App {
 impl App {
     fn is_embed(&self) -> bool {
         self.page.embedding().is_some()
+    }
+
+    fn visit(&mut self, ctx: &Context<App>) {
+        let (route, mode) = visited(self.open_embed);
+        (self.route, self.page) = (route, self.page.next(mode));
+        self.choose_language();
+        self.load(ctx);
     }
 
     fn choose_language(&mut self) {
@@ -122,7 +147,8 @@ impl App {
     }
 
     fn is_loaded(&self) -> bool {
-        protocol(&self.route).is_none_or(|entry| entry.protocol().is_some())
+        !matches!(self.route, Route::Embed { .. })
+            && protocol(&self.route).is_none_or(|entry| entry.protocol().is_some())
             && (chunk(&self.route, &self.page.mode).is_none() || self.loaded().is_some())
     }
 
@@ -131,8 +157,13 @@ impl App {
         if !self.is_loaded() {
             let (route, mode) = (self.route.clone(), self.page.mode.clone());
             ctx.link().send_future(async move {
-                let loaded = load(&route, &mode).await;
-                Message::Loaded(route, loaded)
+                let loaded = match route {
+                    Route::Embed { .. } => {
+                        (EMBEDS.load)().await.map(|it| Message::Embeds(it.code.open))
+                    }
+                    _ => load(&route, &mode).await.map(|it| Message::Loaded(route.clone(), Ok(it))),
+                };
+                loaded.unwrap_or(Message::Loaded(route, Err(Missing)))
             });
         }
     }
@@ -167,17 +198,23 @@ impl App {
     }
 }
 
-/// The page that the address names, and how it is shown. An embed's theme is applied at once.
-pub fn visited() -> (Route, Mode) {
-    let route = Route::parse(&location::fragment());
-    let Route::Embed { name, query } = &route else { return (route, Mode::Alone) };
-    let options = Options::parse(name, query).0;
-    set_theme(options.theme.is_dark());
-    (options.subject.route(), Mode::embedded(name, query))
+/// The page that the address names, and how it is shown.
+fn visited(open_embed: Option<OpenEmbed>) -> (Route, Mode) {
+    match (Route::parse(&location::fragment()), open_embed) {
+        (Route::Embed { name, query }, Some(open)) => open(&name, &query),
+        (route, _) => (route, Mode::Alone),
+    }
+}
+
+/// Downloads the code of the first page, so that the router can draw it at once.
+pub async fn preload() -> Result<(), Missing> {
+    let embeds = if location::is_embed() { Some((EMBEDS.load)().await?) } else { None };
+    let (route, mode) = visited(embeds.map(|it| it.code.open));
+    load(&route, &mode).await.map(drop)
 }
 
 /// Downloads the code that a route needs: its protocol, and the chunk that draws it.
-pub async fn load(route: &Route, mode: &Mode) -> Result<Option<Chunk>, Missing> {
+async fn load(route: &Route, mode: &Mode) -> Result<Option<Chunk>, Missing> {
     if let Some(entry) = protocol(route) {
         stage::fetch(entry).await?;
     }
@@ -191,7 +228,7 @@ pub async fn load(route: &Route, mode: &Mode) -> Result<Option<Chunk>, Missing> 
 fn chunk(route: &Route, mode: &Mode) -> Option<Lazy<Draw>> {
     match route {
         Route::Home => Some(home::CODE),
-        Route::Lab { .. } if matches!(mode, Mode::Embedded(_)) => Some(embedded::CODE),
+        Route::Lab { .. } if matches!(mode, Mode::Embedded(_)) => Some(page_of!(EMBEDS)),
         Route::Learn { .. } => Some(learn::CODE),
         Route::Reference { .. } => Some(handout::CODE),
         Route::Studio { .. } => Some(studio::CODE),

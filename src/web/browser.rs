@@ -18,7 +18,7 @@ use web_sys::{
     CssStyleSheet, Element, Event, EventTarget, HtmlElement, HtmlInputElement, MediaQueryList,
     MessageEvent, ResizeObserver, ScrollIntoViewOptions, ScrollLogicalPosition, Window,
 };
-use yew::{Component, Context, NodeRef};
+use yew::{Callback, Component, Context, NodeRef};
 
 /// A style sheet of the page, removed when this is dropped: a component holds the styles of what it draws, and so they
 /// apply nowhere else. The policy of the page allows no style in the document; a sheet of its own it does.
@@ -83,15 +83,11 @@ pub fn listen<C: Component>(
     })
 }
 
-/// Sends a component the time of the next frame, in milliseconds; after a panic nothing. A hidden page has no frames.
-pub fn next_frame<C: Component>(
-    ctx: &Context<C>,
-    message: fn(f64) -> C::Message,
-) -> AnimationFrame {
-    let link = ctx.link().clone();
+/// Calls back with the time of the next frame, in milliseconds, unless the program has panicked. A hidden page has no frames.
+pub fn next_frame(tick: Callback<f64>) -> AnimationFrame {
     request_animation_frame(move |at| {
         if !crash::has_panicked() {
-            link.send_message(message(at));
+            tick.emit(at);
         }
     })
 }

@@ -1,24 +1,23 @@
 //! The start page: a live cluster that the reader can break right away, and links to the rest of the site.
 
 use super::action::UiAction;
-use super::browser;
 use super::browser::lazy::lazy;
 use super::browser::location;
-use super::hero::{self, HERO};
-use super::lab::host::{Handled, HostProp, LabHost};
+use super::lab::live::LiveLab;
 use super::lab::state::LabState;
-use super::lab::{Lab, LabParts};
 use super::learn::{continue_link, syllabus};
 use super::pages::Draw;
 use super::player::header::header;
 use super::player::page::Page;
-use super::site;
+use super::player::{Playable, Remote, Snapshot, bare, player};
 use super::widgets::icon::{self, icon};
+use super::widgets::root::Root;
+use super::widgets::shell::lost;
+use super::{browser, hero, site};
 use crate::language::tr;
 use crate::lesson::course::lessons;
 use crate::live::style_sheets;
 use crate::render::layout::Beside;
-use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -31,40 +30,36 @@ lazy!(CODE: Draw, home, STYLE, |it, _, _| page(it));
 /// The attribute in which first_screen.js records a click on "Crash", as the fingerprint of the picture that was shown.
 const EARLY_CRASH: &str = "data-crash";
 
-/// The host of the page's cluster, which plays by itself.
-struct Hero;
+/// The page's cluster, which plays by itself.
+struct Hero(LiveLab);
 
-impl LabHost for Hero {
-    fn open(&self) -> Result<LabState, String> {
+impl Hero {
+    fn open(remote: &Remote) -> Result<Hero, String> {
         let mut state = hero::open()?;
         state.view_options.can_present = false;
-        state.sharing.host_address = Some(location::page());
         state.playback.reduced_motion = browser::prefers_reduced_motion();
         let root = gloo_utils::document_element();
         let pictured = root.get_attribute(EARLY_CRASH).unwrap_or_default();
         let _ = root.remove_attribute(EARLY_CRASH);
-        if let Some(statement) = hero::early_crash(&state, &pictured) {
-            self.apply(&mut state, UiAction::Statement(statement));
-        } else if !state.playback.reduced_motion {
-            state.apply(UiAction::TogglePlay);
-        }
-        Ok(state)
+        let first = match hero::early_crash(&state, &pictured) {
+            Some(statement) => Some(UiAction::Statement(statement)),
+            None => (!state.playback.reduced_motion).then_some(UiAction::TogglePlay),
+        };
+        let mut hero = Hero(LiveLab::new(remote, state));
+        hero.0.appearance.beside = Beside::Writes;
+        first.map_or(Ok(()), |action| hero.apply(action))?;
+        Ok(hero)
     }
+}
 
-    fn tag(&self) -> &'static str {
-        "div"
-    }
-
+impl Playable for Hero {
     fn class(&self) -> String {
         "lab hero-lab".to_string()
     }
 
-    fn beside(&self) -> Beside {
-        Beside::Writes
-    }
-
     /// Lays out the header, the introduction and the cluster.
-    fn view(&self, state: &LabState, parts: &LabParts) -> Html {
+    fn view(&self) -> Html {
+        let (state, parts) = (&self.0.state, self.0.parts());
         let is_disturbed = hero::is_disturbed(state);
         html! {
             <>
@@ -82,20 +77,35 @@ impl LabHost for Hero {
         }
     }
 
-    /// Resumes playback after a statement, so that the reader sees its effect immediately.
-    fn apply(&self, state: &mut LabState, action: UiAction) -> Handled {
-        if !matches!(action, UiAction::Statement(_)) {
-            return Handled::Pass(action);
-        }
-        state.apply(action);
-        if !state.playback.is_playing {
-            state.apply(UiAction::TogglePlay);
-        }
-        Handled::Done
+    fn inner(&self) -> Option<&dyn Playable> {
+        Some(&self.0)
     }
 
-    fn after_update(&self, state: &mut LabState) {
-        hero::send_request(state);
+    fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
+        Some(&mut self.0)
+    }
+
+    fn root(&self) -> Root {
+        Root { is_nested: true, ..self.0.root() }
+    }
+
+    fn snapshot(&self) -> Option<Snapshot> {
+        Some(Snapshot::fixed(""))
+    }
+
+    /// Resumes playback after a statement, so that the reader sees its effect immediately.
+    fn apply(&mut self, action: UiAction) -> Result<(), String> {
+        let is_statement = matches!(action, UiAction::Statement(_));
+        self.0.apply(action)?;
+        if is_statement && !self.0.state.playback.is_playing {
+            self.0.apply(UiAction::TogglePlay)?;
+        }
+        Ok(())
+    }
+
+    fn refresh(&mut self) {
+        hero::send_request(&mut self.0.state);
+        self.0.refresh();
     }
 }
 
@@ -133,9 +143,13 @@ fn button(state: &LabState) -> Html {
 }
 
 fn page(page: &Page) -> Html {
+    let cluster = player(page, "", |remote, _| match Hero::open(remote) {
+        Ok(hero) => Box::new(hero),
+        Err(problem) => bare(lost(&problem)),
+    });
     html! {
         <main class="home">
-            <Lab protocol={HERO} page={page.clone()} host={HostProp(Rc::new(Hero))} />
+            { cluster }
             { entrances() }
             <section class="syllabus" aria-labelledby="lessons">
                 { syllabus() }

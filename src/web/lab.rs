@@ -1,9 +1,11 @@
 //! A lab: an interactive view of a simulation session.
 //!
-//! [`state::LabState`] is the only reducer. It applies actions, and the component draws the result. Each part of the state
+//! [`state::LabState`] is the only reducer. It applies actions, and `live` draws the result. Each part of the state
 //! has one owner: [`run`] owns the session and its view model, [`playback`] the displayed clock, [`view_options`] the
 //! display options, and [`sharing`] links, files, branches and search. [`input`] reads all of them to interpret a click or
 //! a key, but changes none.
+//!
+//! `page` is the lab on its own page. A lesson, an exercise and the start page are built around a `LiveLab` in the same way.
 
 // Natively, only tests use the console.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
@@ -30,9 +32,7 @@ pub mod view_options;
 #[cfg(target_arch = "wasm32")]
 mod acts;
 #[cfg(target_arch = "wasm32")]
-mod address_bar;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod component;
+pub(crate) mod deck;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod dock;
 #[cfg(target_arch = "wasm32")]
@@ -42,31 +42,27 @@ pub(crate) mod embedded;
 #[cfg(target_arch = "wasm32")]
 mod focus;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod host;
-#[cfg(target_arch = "wasm32")]
 mod invariants;
 #[cfg(target_arch = "wasm32")]
 mod layout;
 #[cfg(target_arch = "wasm32")]
-mod navigation;
+pub(crate) mod links;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod live;
+#[cfg(target_arch = "wasm32")]
+pub(crate) mod page;
 #[cfg(target_arch = "wasm32")]
 mod panels;
 #[cfg(target_arch = "wasm32")]
 mod pointer;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod presenter;
+pub(crate) mod rule_source;
 #[cfg(target_arch = "wasm32")]
-mod presenting;
-#[cfg(target_arch = "wasm32")]
-mod rule_source;
-#[cfg(target_arch = "wasm32")]
-mod scrolling;
+pub(crate) mod scrolling;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod sheets;
 #[cfg(target_arch = "wasm32")]
 mod side_panel;
-#[cfg(target_arch = "wasm32")]
-pub(crate) mod tasks;
 #[cfg(target_arch = "wasm32")]
 mod timeline;
 #[cfg(target_arch = "wasm32")]
@@ -81,6 +77,6 @@ pub(crate) mod views;
 mod words;
 
 #[cfg(target_arch = "wasm32")]
-pub use component::{Lab, LabProps};
+pub use crate::deprecated::web::lab::{Lab, LabProps};
 #[cfg(target_arch = "wasm32")]
 pub use layout::LabParts;

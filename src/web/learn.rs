@@ -4,10 +4,11 @@
 mod article;
 mod breakdown;
 mod course;
+mod deck;
 mod experiment;
 mod fleet;
-mod lecture;
 mod lesson;
+mod part;
 mod paths;
 mod score;
 mod storage;
@@ -18,8 +19,6 @@ pub use syllabus::syllabus;
 
 use super::browser::{StyleSheet, files, location};
 use super::embed::parent::{Event, post};
-use super::lab::host::HostProp;
-use super::lab::{Lab, embedded};
 use super::language;
 use super::player::document;
 use super::player::page::Page;
@@ -44,7 +43,6 @@ use crate::web::browser::lazy::{Loaded, lazy};
 use crate::web::speed::{self, Speed};
 use course::List;
 use fleet::FleetLessons;
-use lesson::LabLesson;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -223,11 +221,13 @@ impl Learn {
             }
             Code::Cluster(entry, speed) => {
                 self.breakdown_style = speed.map(|it| StyleSheet::new(it.style));
-                let speed = speed.map(|it| it.code);
-                let lesson = LabLesson::enter(page, (lesson, source, part), entry, speed)?;
-                let (key, host) =
-                    (lesson.part.address(), embedded::around(page, HostProp(Rc::new(lesson))));
-                Ok(html! { <Lab {key} protocol={entry.name} page={page.clone()} {host} /> })
+                lesson::page(
+                    page,
+                    query,
+                    (lesson, source, part),
+                    entry.name,
+                    speed.map(|it| it.code),
+                )
             }
         }
     }

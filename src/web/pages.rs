@@ -24,6 +24,7 @@ macro_rules! page_of {
         }
     };
 }
+pub(super) use page_of;
 
 /// The chunk that draws a route, if it is one of these pages.
 pub fn chunk(route: &Route) -> Option<Lazy<Draw>> {

@@ -1,8 +1,7 @@
-//! What all pages have in common: the header, its menus, search and sharing, and the player.
+//! The one shell of every page: the header, its menus, search and sharing, and the player.
 //!
 //! A page implements [`Playable`], and [`player`] draws it. The player owns the address bar, the sheets, the playback
-//! controls, the keys, the animation frames, presenter mode and embedding. The lab is a component of its own, because its
-//! state is part of the public API, but it is built from the same parts.
+//! controls, the keys, the animation frames, the downloads of chunks, presenter mode and embedding.
 
 pub mod address;
 mod address_bar;
@@ -15,11 +14,15 @@ mod layout;
 pub mod menus;
 pub mod page;
 mod playable;
+pub mod presenter;
 pub mod search;
 pub mod share;
-mod sheets;
-mod slides;
+pub mod sheets;
+mod shell;
+mod tasks;
 
-pub use component::player;
+pub use address::{Addressed, Keep, Snapshot};
+pub use component::{lasting_player, player};
 pub use handle::{Handle, Remote};
-pub use playable::{Caption, Playable, Playhead, Snapshot, document, unhandled};
+pub use playable::{Caption, Layout, Playable, Playhead, Steps, bare, document, find, unhandled};
+pub use shell::Shell;

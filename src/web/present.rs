@@ -1,6 +1,6 @@
 //! Presenter mode: slides that can be read from the back of a room, and a window of speaker notes.
 //!
-//! This module knows no page. The lab and the player each fill its slides, and load it when the reader first presents.
+//! This module knows no page. The player's presenter fills its slides, and loads it when the reader first presents.
 
 pub mod font_size;
 pub mod slides;

@@ -1,15 +1,24 @@
 //! The table of all chunks. Each module now declares its own chunk with `lazy!`.
 
+use crate::language::tr;
 use crate::protocols::{Missing, ProtocolEntry};
+use crate::web::action::Sheet;
 use crate::web::browser::lazy::{self, Arrival, Lazy, Loaded};
+use crate::web::keys::KEYS;
 use crate::web::lab::state::LabState;
 use crate::web::lab::views::Look;
 use crate::web::lab::{self, Lab};
 use crate::web::player::page::Page;
+use crate::web::player::presenter::NewPresenter;
+use crate::web::player::share::share;
+use crate::web::player::{keys_sheet, menus, search};
+use crate::web::widgets::sheet::{STYLE, frame};
+use crate::web::widgets::still_buttons::Stills;
 use crate::web::{compare, find, fleet, language, learn, present, speed, studio};
 use std::pin::Pin;
 use yew::{Context, Html};
 
+use super::lab::Message;
 use super::present::Presents;
 
 pub type Chunks = lazy::Chunks;
@@ -36,7 +45,7 @@ pub struct Came {
 
 pub type Fetch = Pin<Box<dyn Future<Output = Result<Came, Missing>>>>;
 
-fn presents(lab: lab::presenter::NewPresenter) -> Brings {
+fn presents(lab: NewPresenter) -> Brings {
     Brings::Present(Presents { lab, notes: present::notes_window::notes })
 }
 
@@ -44,6 +53,33 @@ fn fetch<T: 'static>(lazy: Lazy<T>, wrap: fn(T) -> Brings) -> Fetch {
     Box::pin(async move {
         (lazy.load)().await.map(|Loaded { style, code }| Came { style, brings: wrap(code) })
     })
+}
+
+const SHEETS: Lazy<fn(&LabState) -> Html> = Lazy {
+    name: "sheets",
+    load: || Box::pin(async { Ok(Loaded { style: STYLE, code: sheet as _ }) }),
+};
+
+/// The open sheet of a lab, including those that the player now draws.
+fn sheet(state: &LabState) -> Html {
+    let (options, sharing) = (&state.view_options, &state.sharing);
+    let Some(sheet) = options.sheet.filter(|it| *it != Sheet::Editor) else {
+        return Html::default();
+    };
+    let (title, body) = match (sheet, lab::sheets::sheet(state, sheet, true)) {
+        (Sheet::Search, Some((title, events))) => {
+            (title, search::search(&sharing.search.query, Some(events)))
+        }
+        (_, Some(own)) => own,
+        (Sheet::Keys, _) => (tr!("Keyboard shortcuts"), keys_sheet::keys(KEYS, options.has_keys)),
+        (Sheet::Share, _) => {
+            let (offer, stills) =
+                (lab::sheets::share::offer(state, true), Stills::of(state.run.session()));
+            (tr!("Share"), share(sharing.address.text.clone(), offer, Some(stills), true))
+        }
+        _ => menus::menu(sheet, options.can_present),
+    };
+    frame(sheet, title, body, &sharing.outcome)
 }
 
 macro_rules! chunks {
@@ -79,11 +115,10 @@ macro_rules! chunks {
 }
 
 chunks! {
-    Sheets: lab::sheets::CODE, |it| Brings::Sheets(it.sheet),
-        Brings::Sheets(sheet) => lab::sheets::Code { sheet, host_share: lab::sheets::host_share };
+    Sheets: SHEETS, Brings::Sheets, Brings::Sheets(code) => code;
     Views: lab::views::CODE, Brings::Views, Brings::Views(code) => code;
     Learn: learn::CODE, Brings::Place, Brings::Place(code) => code;
-    Present: lab::presenter::CODE, presents, Brings::Present(Presents { lab, .. }) => lab;
+    Present: lab::deck::CODE, presents, Brings::Present(Presents { lab, .. }) => lab;
     Compare: compare::CODE, Brings::Place, Brings::Place(code) => code;
     Speed: speed::CODE, Brings::Speed, Brings::Speed(code) => code;
     Find: find::CODE, Brings::Find, Brings::Find(code) => code;
@@ -119,7 +154,7 @@ impl Chunks {
 
     #[deprecated(note = "the lab draws its own sheets")]
     pub fn sheet(&self, state: &LabState) -> Html {
-        self.code(lab::sheets::CODE).map(|code| (code.sheet)(state)).unwrap_or_default()
+        self.code(SHEETS).map(|sheet| sheet(state)).unwrap_or_default()
     }
 
     #[deprecated(note = "the lab draws its own views")]
@@ -132,8 +167,8 @@ impl Lab {
     #[deprecated(note = "the lab loads its own chunks")]
     pub fn need(&mut self, ctx: &Context<Lab>, chunk: Chunk) {
         if self.chunks.begin(chunk.name()) {
-            let loading = async move { chunk.arrival(chunk.fetch().await) };
-            lab::component::load(ctx, Some(Box::pin(loading)));
+            let loading = async move { Message::Loaded(chunk.arrival(chunk.fetch().await)) };
+            ctx.link().send_future(loading);
         }
     }
 }

@@ -3,7 +3,6 @@
 
 use super::command::{EmbedCommand, Field, read};
 use super::parent::{self, Event, MessageId, post};
-use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 use crate::web::browser::location;
 use std::cell::RefCell;
@@ -12,20 +11,13 @@ use wasm_bindgen::JsValue;
 use yew::Callback;
 
 commands! {
-    /// The commands that an embedded page gives itself.
+    /// The commands of an embed's own buttons and keys.
     pub enum FrameCommand: "frame" {
-        /// A command of the parent is waiting.
-        Wake = "order",
         FullScreen = "full",
         /// Passes a key that the embed has no use for to the parent.
         HandBack(key: String) = "hand-back",
     }
 }
-
-/// The error for a fault in an embed that does not allow faults.
-pub const NO_FAULTS: &str = crate::language::msg!(
-    "Faults are disabled in this embed. To inject faults, open the run in the lab."
-);
 
 /// What a page reports to its parent.
 pub struct Report<'a> {
@@ -85,7 +77,7 @@ type Letter = (Option<MessageId>, Result<EmbedCommand, String>);
 struct Mail {
     hears: bool,
     letters: VecDeque<Letter>,
-    wake: Option<Callback<UiAction>>,
+    wake: Option<Callback<()>>,
     /// Why the embed could not be opened.
     dead: String,
     /// The ids of the messages that are answered when the command is done.
@@ -133,16 +125,16 @@ fn take(message: &JsValue) {
     wake_for_next();
 }
 
-/// Registers the page that carries out commands. It is woken once to report that it is ready, and once for each command.
-pub fn attend(wake: &Callback<UiAction>) {
+/// Registers the page that carries out commands. It is woken once for each command.
+pub fn attend(wake: &Callback<()>) {
     listen();
     let waiting = MAIL.with_borrow_mut(|mail| {
         mail.wake = Some(wake.clone());
         mail.dead.clear();
         mail.letters.len()
     });
-    for _ in 0..=waiting {
-        wake.emit(FrameCommand::Wake.into());
+    for _ in 0..waiting {
+        wake.emit(());
     }
 }
 
@@ -170,7 +162,7 @@ fn wait(id: Option<MessageId>) {
 fn wake_for_next() {
     let wake = MAIL.with_borrow(|mail| mail.wake.clone().filter(|_| !mail.letters.is_empty()));
     if let Some(wake) = wake {
-        wake.emit(FrameCommand::Wake.into());
+        wake.emit(());
     }
 }
 

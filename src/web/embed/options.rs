@@ -195,11 +195,10 @@ impl Options {
         Ok(())
     }
 
-    /// The CSS classes of the embed.
+    /// True if a service's console is open from the start.
     #[cfg(target_arch = "wasm32")]
-    pub(crate) fn class(&self) -> String {
-        let fits = if self.fits_content { " fits" } else { "" };
-        format!("embed{fits}{}", if self.has_faults { "" } else { " tame" })
+    pub(crate) fn shows_console(&self) -> bool {
+        self.has(Panel::Console) && self.has_faults
     }
 
     /// True if this part is shown.

@@ -238,7 +238,7 @@ impl Playable for Adversary {
             own.push("moves", &moves);
         }
         let link = Link { step: Some(self.step as u64), ..Link::default() };
-        Some(Snapshot { path: format!("#/find/{ADVERSARY}"), text: None, link, own })
+        Some(Snapshot { path: format!("#/find/{ADVERSARY}"), link, own, ..Snapshot::default() })
     }
 
     fn stills(&self) -> Option<Stills> {

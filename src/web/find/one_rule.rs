@@ -328,7 +328,12 @@ impl Playable for OneRule {
             view: self.is_side_by_side.then_some(View::Stage),
             ..Link::default()
         };
-        Some(Snapshot { path: format!("#/find/{}", self.protocol()), text: None, link, own })
+        Some(Snapshot {
+            path: format!("#/find/{}", self.protocol()),
+            link,
+            own,
+            ..Snapshot::default()
+        })
     }
 
     fn stills(&self) -> Option<Stills> {

@@ -71,6 +71,6 @@ impl Wanted {
             fingerprint: self.fingerprint.filter(|_| text.is_some()),
             ..Link::default()
         };
-        Snapshot { path: "#/multi-raft".to_string(), text, link, own }
+        Snapshot { path: "#/multi-raft".to_string(), text, link, own, ..Snapshot::default() }
     }
 }

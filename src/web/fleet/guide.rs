@@ -3,9 +3,8 @@
 use crate::fleet::descriptor::RangeId;
 use crate::protocol::time::Micros;
 use crate::session::fleet::FleetSession;
-use crate::web::action::UiAction;
+use crate::web::action::{LessonCommand, UiAction};
 use crate::web::keys::Key;
-use crate::web::lab::host::LessonCommand;
 use crate::web::player::header::Toolbar;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -33,7 +32,7 @@ pub trait Guide {
     fn waits(&self) -> bool;
     /// Carries out a command. If the run advanced, returns the time from which to replay it.
     fn command(
-        &self,
+        &mut self,
         session: &mut FleetSession,
         command: LessonCommand,
     ) -> Result<Option<Micros>, String>;
@@ -41,6 +40,6 @@ pub trait Guide {
     fn neighbor(&self, is_forward: bool) -> Option<String>;
     fn key_action(&self, key: &Key) -> Option<UiAction>;
     /// Brings the goals and the text up to date with the run.
-    fn update(&self, session: &mut FleetSession);
-    fn after_render(&self);
+    fn update(&mut self, session: &mut FleetSession);
+    fn after_render(&mut self);
 }

@@ -17,13 +17,12 @@ use crate::render::stylesheet::{Theme, stylesheet};
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::scenario::statement::AnnotationKind;
 use crate::session::fleet::FleetSession;
-use crate::web::action::{Commands, Sheet, UiAction};
+use crate::web::action::{Commands, LessonCommand, Sheet, UiAction};
 use crate::web::browser::{self, location};
 use crate::web::keys::Key;
-use crate::web::lab::host::LessonCommand;
 use crate::web::player::header::Toolbar;
 use crate::web::player::page::Mode;
-use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, Snapshot};
+use crate::web::player::{Caption, Handle, Layout, Playable, Playhead, Remote, Snapshot};
 use crate::web::present::visit_presenting;
 use crate::web::widgets::editor::Rejected;
 use crate::web::widgets::measured::Measured;
@@ -162,7 +161,7 @@ impl FleetPage {
     }
 
     fn lesson_command(&mut self, command: LessonCommand) -> Result<(), String> {
-        let (Some((guide, enter)), Some(session)) = (&self.guide, &mut self.session) else {
+        let (Some((guide, enter)), Some(session)) = (&mut self.guide, &mut self.session) else {
             return Ok(());
         };
         match command {
@@ -315,8 +314,8 @@ impl Playable for FleetPage {
         self.guide().and_then(|guide| guide.key_action(key)).or(own)
     }
 
-    fn is_embedded_whole(&self) -> bool {
-        self.guide.is_some()
+    fn layout(&self) -> Layout {
+        if self.guide.is_some() { Layout::Whole } else { Layout::Figure }
     }
 
     fn is_busy(&self) -> bool {
@@ -347,7 +346,7 @@ impl Playable for FleetPage {
                 self.past = self.clock.past.map(|at| (at, session.fleet().history().at(at)));
             }
             self.clock.keep_in_sight(session);
-            if let Some((guide, _)) = self.guide.as_ref().filter(|_| !self.clock.is_replaying()) {
+            if let Some((guide, _)) = self.guide.as_mut().filter(|_| !self.clock.is_replaying()) {
                 guide.update(session);
             }
         }
@@ -358,8 +357,8 @@ impl Playable for FleetPage {
         self.drawn = drawn;
     }
 
-    fn after_render(&self) {
-        self.guide().into_iter().for_each(Guide::after_render);
+    fn after_render(&mut self) {
+        self.guide.iter_mut().for_each(|(guide, _)| guide.after_render());
     }
 
     fn measure(&mut self) -> bool {

@@ -1,6 +1,5 @@
 //! Caches a lab's pictures together with their inputs, so that a picture is redrawn only when its inputs change.
 
-use super::host::LabHost;
 use super::pointer::Pointer;
 use super::state::LabState;
 use super::turns::{Part, Turns};
@@ -8,14 +7,48 @@ use super::views::{Look, ViewCache};
 use crate::link::View;
 use crate::render::emphasis::Emphasis;
 use crate::render::layout::{Beside, Layout};
-use crate::render::partition;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::target::Target;
-use crate::render::{Frame, Point, Shape};
+use crate::render::{Frame, Point, Shape, partition};
 use crate::session::scene::Scene;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::NodeRef;
+
+/// How the page around a lab wants its picture to look.
+#[derive(Default)]
+pub struct Appearance {
+    /// What is drawn next to the nodes, except on a slide.
+    pub beside: Beside,
+    /// The count and the extras of the picture.
+    pub emphasis: Emphasis,
+    pub highlights: Highlights,
+}
+
+/// The targets that a lesson's text refers to.
+#[derive(Clone, Default, PartialEq)]
+pub struct Highlights {
+    pub lit: Vec<Target>,
+    /// The targets that stay bright while all others are dimmed. If the list is empty, nothing is dimmed.
+    pub focus: Vec<Target>,
+}
+
+impl Highlights {
+    fn apply(&self, shapes: &mut [Shape]) {
+        if *self == Highlights::default() {
+            return;
+        }
+        for shape in shapes {
+            match shape.owner() {
+                Some(owner) if self.lit.contains(&owner) => shape.class.push_str(" lit"),
+                Some(owner) if !self.focus.is_empty() && !self.focus.contains(&owner) => {
+                    shape.class.push_str(" dimmed")
+                }
+                _ => {}
+            }
+        }
+    }
+}
 
 pub struct Drawing {
     pub stage: NodeRef,
@@ -25,14 +58,17 @@ pub struct Drawing {
     pub shapes: Rc<Vec<Shape>>,
     /// The shapes next to the nodes, such as their logs and the quorum count.
     pub beside: Rc<Vec<Shape>>,
-    beside_of: Option<(Rc<Scene>, Frame, Option<Target>)>,
-    /// The scene on the stage, the host's emphasis, and the scene with that emphasis.
+    beside_of: Option<BesideInputs>,
+    /// The scene on the stage, the page's emphasis, and the scene with that emphasis.
     emphasized: Option<(Rc<Scene>, Emphasis, Rc<Scene>)>,
     /// The timeline and the views other than the stage.
     pub views: ViewCache,
     pub(super) turns: Turns,
     room: Option<Room>,
 }
+
+/// What the shapes next to the nodes are drawn from. The target is the selected one.
+type BesideInputs = (Rc<Scene>, Frame, Option<Target>, Beside, Highlights);
 
 /// Everything except the window that affects the stage's size: the view, whether the views' code is loaded, the timeline's
 /// height, and whether there is a caption, a panel, a console, a presenter and a violation, which gets its own row on a phone.
@@ -97,12 +133,11 @@ impl Drawing {
     pub fn draw(
         &mut self,
         state: &mut LabState,
-        host: Option<&dyn LabHost>,
+        Appearance { beside, emphasis, highlights }: &Appearance,
         pointer: &Pointer,
         look: Option<Look>,
     ) {
-        let emphasis = host.map(LabHost::emphasis).unwrap_or_default();
-        let kind = match host.map_or(Beside::All, LabHost::beside) {
+        let kind = match if state.view_options.is_presenting { Beside::All } else { *beside } {
             Beside::All if emphasis.hides_count() => Beside::Logs,
             kind => kind,
         };
@@ -116,35 +151,29 @@ impl Drawing {
         // A node is marked as selected only while the panel is open.
         let selected = options.panel.map(|_| options.inspected_node);
         let (scene, clock) = state.on_stage();
-        let scene = &self.emphasize(scene, &emphasis);
+        let scene = &self.emphasize(scene, emphasis);
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
         let mut shapes = state.stage().shapes(scene, params);
         pointer.show(&mut shapes);
         partition::mark_chosen(&mut shapes, options.choosing().unwrap_or_default());
         stage::set_tab_stop(&mut shapes, options.selected);
         shapes.splice(0..0, self.views.quorums.iter().cloned());
-        if let Some(host) = host {
-            host.highlight(state, &mut shapes);
-        }
+        highlights.apply(&mut shapes);
         if !self.turns.is_due(Part::Header) {
             self.keep_captions(&mut shapes);
         }
         self.shapes = Rc::new(shapes);
-        let key = (scene.clone(), self.frame, options.selected);
-        // A host can change its highlights even if the step stays the same.
-        let may_be_lit = host.is_some() && !state.playback.is_moving();
-        if may_be_lit || self.beside_of.as_ref() != Some(&key) {
+        let key = (scene.clone(), self.frame, options.selected, kind, highlights.clone());
+        if self.beside_of.as_ref() != Some(&key) {
             // During playback the view model has no previous scene, so the scene that was drawn last is used instead.
             let drawn = self.beside_of.as_ref().map(|(scene, ..)| scene);
             let before = state.run.shown.before.as_ref().or(drawn);
             let before = before.filter(|before| before.step + 1 == scene.step);
-            let before = before.map(|before| emphasized(before, &emphasis));
+            let before = before.map(|before| emphasized(before, emphasis));
             let (stage, seen) =
                 (state.stage(), Seen { selected: key.2, before: before.as_deref() });
             let mut beside = (stage.beside)(scene, &(stage.layout)(scene, self.frame, kind), seen);
-            if let Some(host) = host {
-                host.highlight(state, &mut beside);
-            }
+            highlights.apply(&mut beside);
             self.beside = Rc::new(beside);
             self.beside_of = Some(key);
         }
@@ -156,7 +185,8 @@ impl Drawing {
     /// Adds the marks of consequences. They ignore the messages, which would push them around.
     fn mark(&mut self, scene: &Scene, layout: &Layout) {
         let all = self.beside.iter().chain(self.shapes.iter());
-        let fixed: Vec<&Shape> = all.filter(|shape| !shape.key.starts_with("message-")).collect();
+        let fixed: Vec<&Shape> =
+            all.filter(|shape| !matches!(shape.key.parse(), Ok(Target::Message(_)))).collect();
         let marks = crate::render::consequences::marks(scene, layout, &fixed);
         Rc::make_mut(&mut self.shapes).extend(marks);
     }
@@ -171,7 +201,7 @@ impl Drawing {
 
     /// Puts back the nodes' captions as they are on the screen, because their countdowns are slow to lay out and paint.
     fn keep_captions(&self, shapes: &mut [Shape]) {
-        for shape in shapes.iter_mut().filter(|shape| shape.key.starts_with("caption-")) {
+        for shape in shapes.iter_mut().filter(|shape| shape.is_caption()) {
             if let Some(drawn) = self.shapes.iter().find(|drawn| drawn.key == shape.key) {
                 shape.clone_from(drawn);
             }

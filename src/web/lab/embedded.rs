@@ -1,67 +1,82 @@
-//! A lab or a lesson in a frame on another site.
+//! A lab in a frame on another site: the headline, the picture and the suggested actions, above the embed's bar.
 
-mod host;
-mod layout;
-mod messages;
-
-use super::Lab;
-use super::host::HostProp;
-use super::state::{LabState, SEED};
-use crate::catalog::find_protocol;
-use crate::link::route::no_protocol;
-use crate::protocols::ProtocolEntry;
-use crate::web::browser::lazy::lazy;
+use super::acts::acts;
+use super::page::LabPage;
+use super::toolbar::{back_link, origin};
+use super::words;
+use crate::language::tr;
+use crate::link::View;
+use crate::render::layout::Beside;
 use crate::web::embed::mailbox;
-use crate::web::player::page::{Embedding, Page};
-use crate::web::widgets::memo::{Memo, memo_keyed};
+use crate::web::embed::options::{Controls, Panel};
+use crate::web::player::page::Page;
+use crate::web::player::{Layout, Playable, bare, player};
 use crate::web::widgets::shell::lost;
-use host::EmbedHost;
-use std::rc::Rc;
 use yew::prelude::*;
 
-lazy!(CODE: fn(&Page, &str, &str) -> Html, embed, "", |it, protocol, _| page(it, protocol));
-
-/// The embedded lab of a protocol.
-pub fn page(page: &Page, protocol: &str) -> Html {
-    memo_keyed(page.visit, Embed { page: page.clone(), protocol: protocol.to_string() })
-}
-
-/// Wraps a lesson's host in the embed's, if the page is an embed.
-pub fn around(page: &Page, host: HostProp) -> HostProp {
-    match page.embedding() {
-        Some(Embedding { options, problems, .. }) => {
-            HostProp(Rc::new(EmbedHost::around(options.clone(), problems.clone(), host)))
+/// Draws the embedded lab of a protocol.
+pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
+    let protocol = protocol.to_string();
+    player(page, query, move |remote, query| match LabPage::open(remote, &protocol, query) {
+        Ok(mut page) => {
+            if remote.page.embedding().is_some_and(|it| !it.options.has(Panel::Logs)) {
+                page.lab.appearance.beside = Beside::Nothing;
+            }
+            Box::new(EmbeddedLab(page))
         }
-        None => host,
+        Err(problem) => {
+            mailbox::give_up(&problem);
+            bare(lost(&problem))
+        }
+    })
+}
+
+struct EmbeddedLab(LabPage);
+
+impl Playable for EmbeddedLab {
+    fn class(&self) -> String {
+        self.0.class()
     }
-}
 
-/// An embedded lab. It is drawn only once for each visit, because drawing it creates its run.
-#[derive(PartialEq)]
-struct Embed {
-    page: Page,
-    protocol: String,
-}
-
-impl Memo for Embed {
-    fn draw(&self) -> Html {
-        let Some(Embedding { options, problems, .. }) = self.page.embedding() else {
+    fn view(&self) -> Html {
+        let (state, parts) = (&self.0.lab.state, self.0.lab.parts());
+        let Some(options) = self.0.lab.handle.page.embedding().map(|it| &it.options) else {
             return Html::default();
         };
-        let fresh = match find_protocol(&self.protocol).and_then(ProtocolEntry::protocol) {
-            Some(protocol) => LabState::fresh(protocol, SEED, &[]),
-            None => Err(no_protocol(&self.protocol).unwrap_or_default()),
-        };
-        match fresh {
-            Ok(state) => {
-                let host =
-                    HostProp(Rc::new(EmbedHost::new(options.clone(), problems.clone(), state)));
-                html! { <Lab protocol={self.protocol.clone()} page={self.page.clone()} {host} /> }
-            }
-            Err(problem) => {
-                mailbox::give_up(&problem);
-                lost(&problem)
-            }
+        // The nodes are unknown until the compressed scenario in the URL has been read.
+        let unread = state.sharing.is_opening && options.is_packed();
+        html! {
+            <>
+                <h1 class="sr">{ state.run.heading().unwrap_or(state.run.title()).to_string() }</h1>
+                { parts.notices() }
+                if let Some((name, address)) = origin(state) { { back_link(name, options.embedded(&address), None) } }
+                if options.has(Panel::Caption) {
+                    <div class="caption">{ parts.words() }{ words::caption(state, "mid") }</div>
+                }
+                if state.view_options.view == View::Stage {
+                    <section class={if unread { "stagebox unread" } else { "stagebox" }} aria-label={tr!("Cluster")}>
+                        { parts.picture() }
+                        if !options.has(Panel::Caption) { { words::rules_off_badge(state) } }
+                        <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
+                    </section>
+                    { parts.panel() }
+                } else {
+                    { parts.view() }
+                }
+                if options.has_faults && options.controls == Controls::Full { { acts(state) } }
+            </>
         }
+    }
+
+    fn inner(&self) -> Option<&dyn Playable> {
+        Some(&self.0)
+    }
+
+    fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
+        Some(&mut self.0)
+    }
+
+    fn layout(&self) -> Layout {
+        Layout::AboveBar
     }
 }

@@ -8,6 +8,8 @@ use crate::web::widgets::sheet::{follow_opener, follow_sheet};
 /// The current focus and its pending moves. Controls and targets are stored as CSS selectors.
 #[derive(Default)]
 pub struct Focus {
+    /// True if the reader last used a key rather than the pointer.
+    pub follows_keys: bool,
     /// The control that opened the open sheet.
     sheet_from: Option<String>,
     /// The target whose panel was opened with the keyboard.
@@ -24,18 +26,16 @@ pub struct Focus {
 const IN_PANEL: &[&str] = &[".panel .act", ".panel button"];
 
 impl Focus {
-    /// Records whether the focus should move as a result of this keyboard action.
-    pub fn follow_key(&mut self, action: &UiAction) {
+    /// Records how the focus should move as a result of an action.
+    pub fn follow(&mut self, action: &UiAction) {
         self.has_moved |= matches!(
             action,
             UiAction::MoveSelection(_) | UiAction::MoveSelectionDown(_) | UiAction::Letter('l')
         );
         // Only keys move the focus into the panel. A click leaves the focus where it is.
-        self.enters_panel |= matches!(action, UiAction::Open(_) | UiAction::OpenSelected);
-    }
-
-    /// Refocuses the request form's field after a submit, so that typing replaces its text.
-    pub fn ask_anew(&mut self) {
+        self.enters_panel |=
+            self.follows_keys && matches!(action, UiAction::Open(_) | UiAction::OpenSelected);
+        // The request form's field gets the focus again after a submit, so that typing replaces its text.
         if browser::find(".sheet.request input:focus").is_some() {
             self.sheet_from = None;
         }

@@ -1,94 +1,36 @@
-//! The layout of a lab.
+//! The parts of a lab, which its pages lay out.
 
-use super::component::{Lab, Message};
 use super::dock::dock;
-use super::explorer::panel as explorer;
-use super::story::panel as story;
+use super::live::LiveLab;
+use super::sharing::LabTask;
 use super::timeline::timeline;
-use super::toolbar::toolbar;
 use super::turns::Part;
-use super::view_options::Panel;
-use super::{console, sheets, views, words};
+use super::{console, views, words};
 use crate::language::tr;
 use crate::link::View;
 use crate::render::{Shape, stage};
 use crate::web::action::{CommonTask, Sheet, UiAction};
 use crate::web::lab::state::LabState;
-use crate::web::player::header::header;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
-use crate::web::widgets::root::Root;
 use crate::web::widgets::sheet::notice;
 use crate::web::widgets::svg::Picture;
 use std::rc::Rc;
 use yew::prelude::*;
 
-impl Lab {
-    pub(super) fn lay_out(&self, ctx: &Context<Self>, state: &LabState) -> Html {
-        let parts = LabParts { lab: self, ctx, state };
-        let (tag, class, inside) = match self.host(ctx) {
-            Some(host) => (host.tag(), host.class(), host.view(state, &parts)),
-            None => ("main", "app lab".to_string(), parts.whole()),
-        };
-        let root = Root {
-            class,
-            is_busy: self.chunks.is_loading() || state.sharing.is_opening,
-            fingerprint: Some(state.run.shown.fingerprint),
-            view: Some(state.view_options.view.name()),
-            panel: state.view_options.panel.map(Panel::name),
-        };
-        let sheet = self.chunks.code(sheets::CODE).zip(state.view_options.sheet);
-        let sheet = sheet.map(|(code, sheet)| {
-            let host = self.host(ctx).filter(|_| sheet == Sheet::Share);
-            match host.and_then(|host| host.share(state)) {
-                Some(offer) => (code.host_share)(state, offer),
-                None => (code.sheet)(state),
-            }
-        });
-        let content = html! {
-            <>
-                { inside }
-                { sheet }
-                { self.chunks.apology() }
-                <p class="sr" role="status" id="narration">{ state.spoken() }</p>
-                <p class="sr" role="alert" id="alarm">{ state.run.alarm() }</p>
-            </>
-        };
-        root.draw(tag, &parts.dispatch(), content)
-    }
-}
-
-/// The parts of a lab, for the host that lays them out.
+/// The parts of a lab, for the page that lays them out.
 pub struct LabParts<'a> {
-    lab: &'a Lab,
-    ctx: &'a Context<Lab>,
-    state: &'a LabState,
+    pub(super) lab: &'a LiveLab,
+    pub(super) state: &'a LabState,
 }
 
 impl LabParts<'_> {
-    /// Lays out a lab that has its own page.
-    fn whole(&self) -> Html {
-        html! {
-            <>
-                { self.in_turn(Part::Header, || header(Some(toolbar(self.state)), self.state.view_options.sheet)) }
-                { self.notices() }
-                { self.view() }
-                { self.dock(true, true) }
-            </>
-        }
-    }
-
-    /// True if the lab has its own page.
-    fn is_alone(&self) -> bool {
-        self.ctx.props().host.is_none()
-    }
-
-    fn in_turn(&self, part: Part, draw: impl FnOnce() -> Html) -> Html {
+    pub(super) fn in_turn(&self, part: Part, draw: impl FnOnce() -> Html) -> Html {
         self.lab.drawing.turns.draw(part, draw)
     }
 
     pub fn dispatch(&self) -> Callback<UiAction> {
-        self.ctx.link().callback(Message::Do)
+        self.lab.handle.dispatch()
     }
 
     /// Draws the playback controls, the clock and the invariants, and optionally the suggested actions and the timeline.
@@ -102,9 +44,12 @@ impl LabParts<'_> {
     }
 
     pub fn timeline(&self) -> Html {
-        let hover = self.ctx.link().callback(Message::Hover);
+        let handle = self.lab.handle.clone();
+        let hover = Callback::from(move |x| {
+            handle.update_if(move |lab| lab.drawing.views.hover(&lab.state, x))
+        });
         self.in_turn(Part::Timeline, || {
-            timeline(self.state, &self.lab.drawing.views, self.is_alone(), hover)
+            timeline(self.state, &self.lab.drawing.views, self.lab.has_story, hover)
         })
     }
 
@@ -126,7 +71,7 @@ impl LabParts<'_> {
             return stage;
         }
         let is_open = self.state.console.is_open;
-        let console = console::code(&self.lab.chunks).filter(|_| is_open);
+        let console = console::code(&self.lab.handle).filter(|_| is_open);
         html! {
             <div class={classes!("workbench", is_open.then_some("open"))}>
                 { stage }
@@ -160,32 +105,25 @@ impl LabParts<'_> {
 
     /// The view that the reader chose, and the panel if it is open.
     pub fn view(&self) -> Html {
+        html! { <>{ self.chosen_view() }{ self.panel() }</> }
+    }
+
+    pub(super) fn chosen_view(&self) -> Html {
         let (state, lab) = (self.state, self.lab);
-        let view = match (state.view_options.view, lab.chunks.code(views::CODE)) {
+        match (state.view_options.view, lab.handle.loaded(views::CODE)) {
             (View::Stage, _) => self.stage(),
             (_, Some(look)) => {
                 let (views, room) = (&lab.drawing.views, &lab.drawing.stage);
                 (look.view)(views, state, lab.drawing.frame, room, self.words())
             }
             (_, None) => html! { <section class="viewbox" aria-busy="true" /> },
-        };
-        html! { <>{ view }{ self.panel() }</> }
+        }
     }
 
     /// The panel, if it is open.
     pub fn panel(&self) -> Html {
         let lab = self.lab;
-        if let Some(tab) = self.state.view_options.shown_story().filter(|_| self.is_alone())
-            && let Some(code) = lab.chunks.code(story::CODE)
-        {
-            return self.in_turn(Part::Panel, || (code.view)(self.state, tab, self.ctx.link()));
-        }
-        if self.state.view_options.shows_explorer()
-            && let Some(code) = lab.chunks.code(explorer::CODE)
-        {
-            return self.in_turn(Part::Panel, || (code.view)(self.state, self.ctx.link()));
-        }
-        lab.chunks.code(views::CODE).map_or_else(Html::default, |look| {
+        lab.handle.loaded(views::CODE).map_or_else(Html::default, |look| {
             self.in_turn(Part::Panel, || {
                 (look.panel)(self.state, &lab.drawing.views, &lab.sources, &lab.scrolling.steps)
             })
@@ -228,7 +166,7 @@ impl LabParts<'_> {
                 if sharing.withheld.is_none() {
                     { notice(&sharing.notice, restore, CommonTask::Dismiss.into()) }
                 } else if self.state.view_options.sheet != Some(Sheet::Code) {
-                    { notice(tr!("The scenario is not open yet, because it contains code."), review, CommonTask::Dismiss.into()) }
+                    { notice(tr!("The scenario is not open yet, because it contains code."), review, LabTask::Decline.into()) }
                 }
             </>
         }

@@ -51,7 +51,7 @@ impl Sources {
     }
 
     /// Stores the result of the download.
-    pub fn came(&mut self, file: File) {
+    pub fn receive(&mut self, file: File) {
         (self.is_coming, self.file) = (false, Some(file));
     }
 

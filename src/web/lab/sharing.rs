@@ -11,7 +11,6 @@ pub mod search;
 use super::state::LabState;
 use crate::lesson::player::Player;
 use crate::link::Link;
-use crate::web::action::CommonTask;
 use crate::web::action::commands::commands;
 
 use crate::scenario::statement::Statement;
@@ -29,8 +28,6 @@ commands! {
         CopyAllBranches = "copy whole",
         CopyBlock = "copy block",
         CopySolution = "copy solution",
-        /// Makes the whole run available as text, for the parent of an embed.
-        Text = "text",
         /// Shows the field for a branch's new name, or hides it if no branch is given.
         StartRenaming(branch: String) = "renaming",
         Rename(branch: usize, name: String) = "rename",
@@ -40,6 +37,8 @@ commands! {
         Compare(branches: String) = "compare",
         /// Opens the scenario whose code is waiting for the reader's consent.
         RunCode = "run-code",
+        /// Drops that scenario.
+        Decline = "decline",
     }
 }
 
@@ -52,7 +51,7 @@ pub struct Sharing {
     pub from_lesson: Option<FromLesson>,
     /// The address of the page that the run was opened from.
     pub from: Option<String>,
-    /// The URL that Share offers instead of a link to the run, if the lab is part of another page.
+    /// The URL that the deprecated `run_task` copies instead of a link to the run.
     pub host_address: Option<String>,
     /// The preset or file that the run was loaded from.
     pub origin: Option<Origin>,
@@ -64,7 +63,7 @@ pub struct Sharing {
     pub followed: Option<Link>,
     /// The notice about what was opened.
     pub notice: String,
-    /// The whole run as scenario text, once it has been requested.
+    /// The whole run as scenario text, once the deprecated `run_task` has asked for it.
     pub text: Option<String>,
     /// The outcome of the last action in a sheet.
     pub outcome: String,
@@ -138,41 +137,10 @@ impl Sharing {
 }
 
 impl LabState {
-    /// Carries out a task that is given as text, and returns the part of it that only the browser can do.
-    pub fn run_task(&mut self, words: &str) -> BrowserEffect {
+    /// Carries out a command of a sheet, and returns the part of it that only the browser can do.
+    pub(crate) fn run_lab_task(&mut self, task: LabTask) -> BrowserEffect {
         self.refusal.clear();
         self.sharing.outcome.clear();
-        match (words.parse(), words.parse()) {
-            (Ok(task), _) => self.run_common_task(task),
-            (_, Ok(task)) => self.run_lab_task(task),
-            _ => BrowserEffect::Nothing,
-        }
-    }
-
-    fn run_common_task(&mut self, task: CommonTask) -> BrowserEffect {
-        match task {
-            CommonTask::CopyLink => {
-                if let Some(address) = &self.sharing.host_address {
-                    return BrowserEffect::Copy(address.clone());
-                }
-                if self.playback.is_playing {
-                    self.pause();
-                    self.sharing.address.text = None;
-                }
-                self.copy_link()
-            }
-            CommonTask::Save => BrowserEffect::Save(self.file_name(), self.file_text()),
-            CommonTask::OpenFile => BrowserEffect::Read,
-            CommonTask::Search(words) => self.sharing.search.find(&self.run, &words),
-            CommonTask::Dismiss => {
-                self.sharing.notice.clear();
-                self.sharing.withheld = None;
-                BrowserEffect::Nothing
-            }
-        }
-    }
-
-    fn run_lab_task(&mut self, task: LabTask) -> BrowserEffect {
         let session = self.run.session();
         match task {
             LabTask::CopyScenario => {
@@ -181,11 +149,11 @@ impl LabState {
             LabTask::CopyAllBranches => return BrowserEffect::Copy(self.file_text()),
             LabTask::CopyBlock => return BrowserEffect::Copy(session.to_block()),
             LabTask::CopySolution => return BrowserEffect::Copy(session.to_solution()),
-            LabTask::Text => self.sharing.text = Some(session.to_whole_scenario()),
             LabTask::StartRenaming(branch) => self.sharing.branches.renaming = branch.parse().ok(),
             LabTask::Rename(branch, name) => self.rename(branch, &name),
             LabTask::Delete(branch) => return self.delete(branch),
             LabTask::RunCode => self.run_withheld(),
+            LabTask::Decline => self.sharing.withheld = None,
             LabTask::UndoDelete => self.undo_delete(),
             LabTask::Branch(name) => {
                 let (name, at) = (Word::new(name.trim()), self.run.step());
@@ -203,7 +171,7 @@ impl LabState {
     }
 
     /// The whole run as scenario text, with its seed. The author's original text is kept where possible.
-    fn file_text(&self) -> String {
+    pub(crate) fn file_text(&self) -> String {
         let session = self.run.session();
         let kept = self.sharing.origin.as_ref().and_then(|it| session.continued(&it.written));
         session.with_seed(kept.unwrap_or_else(|| session.to_whole_scenario()))

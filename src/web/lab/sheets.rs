@@ -13,38 +13,67 @@ mod presets;
 mod request;
 mod search;
 mod settings;
-mod share;
+pub(crate) mod share;
 
-use super::host::HostShare;
+use super::live::LiveLab;
+use super::sharing::branch_edits::UNDO_MS;
+use super::sharing::{BrowserEffect, LabTask};
 use super::state::LabState;
-use crate::language::{lookup, tr};
-use crate::web::action::Sheet;
+use crate::language::{lookup, msg, tr};
+use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::lazy::lazy;
-use crate::web::keys::KEYS;
-use crate::web::player::keys_sheet::keys;
-use crate::web::player::menus::menu;
-use crate::web::player::search::search;
-use crate::web::widgets::sheet::{STYLE, frame};
+use crate::web::player::Remote;
+use crate::web::player::share::Offer;
+use gloo_timers::callback::Timeout;
+use gloo_timers::future::TimeoutFuture;
 use yew::prelude::*;
 
 /// The entry points of this chunk.
 #[derive(Clone, Copy)]
 pub(crate) struct Code {
-    pub sheet: fn(&LabState) -> Html,
-    pub host_share: fn(&LabState, HostShare) -> Html,
+    pub sheet: fn(&LabState, Sheet, bool) -> Option<Content>,
+    pub offer: fn(&LabState, bool) -> Offer,
+    pub apply: fn(&mut LiveLab, &UiAction),
+    pub update: fn(&mut LabState, &Remote),
 }
 
-lazy!(CODE: Code, sheets, STYLE, Code { sheet, host_share });
+lazy!(CODE: Code, sheets, "", Code { sheet, offer: share::offer, apply, update });
 
-/// The Share sheet of a host that has its own link and files.
-pub(crate) fn host_share(state: &LabState, offer: HostShare) -> Html {
-    frame(Sheet::Share, tr!("Share"), share::of_host(state, offer), &state.sharing.outcome)
+/// The title and the body of a sheet.
+type Content = (&'static str, Html);
+
+pub(crate) const SAVE_INSTEAD: &str =
+    msg!("The browser blocked access to the clipboard. Save the run to a file instead.");
+
+/// Carries out a command of a sheet.
+fn apply(lab: &mut LiveLab, action: &UiAction) {
+    match LabTask::of(action).map(|task| lab.state.run_lab_task(task)) {
+        Some(BrowserEffect::Copy(text)) => lab.handle.copy(&text, SAVE_INSTEAD),
+        Some(BrowserEffect::Forget) => {
+            let deleted = lab.state.sharing.branches.deleted.clone().unwrap_or_default();
+            let later = async {
+                TimeoutFuture::new(UNDO_MS).await;
+                deleted
+            };
+            lab.handle
+                .spawn(later, |lab, deleted| lab.state.sharing.branches.forget_deleted(&deleted));
+        }
+        _ => {}
+    }
 }
 
-/// The open sheet.
-fn sheet(state: &LabState) -> Html {
-    let Some(sheet) = state.view_options.sheet else { return Html::default() };
-    let (title, body) = match sheet {
+/// Searches the next batch of events, and comes back for another one after yielding to the browser.
+fn update(state: &mut LabState, remote: &Remote) {
+    let is_searching = state.view_options.sheet == Some(Sheet::Search);
+    if is_searching && state.sharing.search.go_on(&state.run) == BrowserEffect::GoOn {
+        let remote = remote.clone();
+        Timeout::new(0, move || remote.redraw()).forget();
+    }
+}
+
+/// A sheet, unless the player draws it. `has_story` is true if the run can be edited as text.
+pub(crate) fn sheet(state: &LabState, sheet: Sheet, has_story: bool) -> Option<Content> {
+    Some(match sheet {
         Sheet::Request => (lookup(state.run.shown.scene.request_label()), request::request(state)),
         Sheet::Messages => (tr!("Messages in flight"), messages::messages(state)),
         Sheet::Partition => (tr!("Partition the network"), partition::partition(state)),
@@ -55,17 +84,16 @@ fn sheet(state: &LabState) -> Html {
         Sheet::Cluster => (tr!("Protocol and cluster size"), cluster::switcher(state)),
         Sheet::About => (state.run.title(), about::about(state)),
         Sheet::Invariants => (tr!("Invariants"), invariants::invariants(state)),
-        Sheet::Keys => (tr!("Keyboard shortcuts"), keys(KEYS, state.view_options.has_keys)),
         Sheet::Presets => (tr!("Scenarios"), presets::presets(state)),
         Sheet::Branches => (tr!("Branches"), branches::branches(state)),
         Sheet::More => (tr!("More"), more::more(state)),
-        Sheet::Share => (tr!("Share"), share::share(state)),
-        Sheet::Search => {
-            (tr!("Search"), search(&state.sharing.search.query, Some(search::events(state))))
-        }
-        Sheet::Labs | Sheet::Language | Sheet::Menu => menu(sheet, state.view_options.can_present),
-        Sheet::Code => code::code(state),
-        Sheet::Editor => return Html::default(),
-    };
-    frame(sheet, title, body, &state.sharing.outcome)
+        Sheet::Search => (tr!("Search"), search::events(state)),
+        Sheet::Code => code::code(state, has_story),
+        Sheet::Keys
+        | Sheet::Share
+        | Sheet::Labs
+        | Sheet::Language
+        | Sheet::Menu
+        | Sheet::Editor => return None,
+    })
 }

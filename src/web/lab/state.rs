@@ -401,7 +401,7 @@ impl LabState {
     }
 
     /// Pauses playback.
-    pub(super) fn pause(&mut self) {
+    pub(crate) fn pause(&mut self) {
         if self.playback.is_playing {
             self.playback.toggle(&mut self.run);
         }

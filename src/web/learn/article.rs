@@ -1,7 +1,7 @@
 //! The text of a lesson's part: its bar, its prose, questions and goals.
 
 use super::experiment::Experiment;
-use super::lesson::LessonPart;
+use super::part::LessonPart;
 use super::paths;
 use crate::catalog::find_protocol;
 use crate::handout::Handout;
@@ -16,8 +16,7 @@ use crate::link::lesson_source::LessonSource;
 use crate::protocol::options::{OptionSpec, OptionValue};
 use crate::protocols::ProtocolEntry;
 use crate::scenario::evaluate::Facts;
-use crate::web::action::UiAction;
-use crate::web::lab::host::LessonCommand;
+use crate::web::action::{LessonCommand, UiAction};
 use crate::web::language::authored;
 use crate::web::player::header::Toolbar;
 use crate::web::widgets::icon::{self, icon};
@@ -45,7 +44,7 @@ impl LessonPart {
     /// The lesson's part of the header. `open` is the label of the button that opens the run on its own page.
     pub(super) fn toolbar(&self, views: Html, open: &'static str) -> Toolbar {
         let place = self.place_in_course().filter(|_| self.source.sibling("").is_some());
-        let now = self.now.borrow();
+        let now = &self.now;
         let segment = |(part, page): (usize, &Page)| {
             let class = match (part == self.at, now.progress.has(&self.lesson.id, part)) {
                 (true, _) => "now",
@@ -95,7 +94,7 @@ impl LessonPart {
 
     /// Draws the lesson's text up to the point that the reader has reached.
     pub(super) fn story(&self, state: &RunState, act: &Callback<UiAction>) -> Html {
-        let now = self.now.borrow();
+        let now = &self.now;
         let page = self.lesson.parts.get(self.at).map_or("", |page| &page.title);
         let (next, title) = self.next();
         let is_own = self.lesson.parts.iter().any(|part| part.title == title);
@@ -285,11 +284,11 @@ impl LessonPart {
                     | LinkTarget::Write(name)
                     | LinkTarget::Web(name) => ("term", "term", name),
                 };
-                let is_open = self.now.try_borrow().is_ok_and(|now| {
-                    now.opened
-                        .as_ref()
-                        .is_some_and(|(block, known)| *block == at && known == target)
-                });
+                let is_open = self
+                    .now
+                    .opened
+                    .as_ref()
+                    .is_some_and(|(block, known)| *block == at && known == target);
                 html! {
                     <button type="button" {class} aria-expanded={is_open.to_string()}
                         data-do={LessonCommand::Explain(at, format!("{kind}:{name}"))}>{ inside(text) }</button>
@@ -471,7 +470,7 @@ impl LessonPart {
             <section class="goals" aria-labelledby="goals">
                 <h2 id="goals">{ if goals.len() == 1 { tr!("Your goal") } else { tr!("Goals") } }</h2>
                 <ul>{ for goals.iter().map(goal) }</ul>
-                if self.now.borrow().solution.1.is_some() {
+                if self.now.solution.1.is_some() {
                     <button type="button" class="btn quiet" data-do={LessonCommand::SaveSolution} title={tr!("Save your actions to a file that you can hand in")}>{ tr!("Save solution") }</button>
                 }
             </section>

@@ -1,12 +1,12 @@
 //! A part of a lesson that is played on Multi-Raft. It is a chunk of its own, which includes that page.
 
 use super::article::RunState;
-use super::lesson::{LessonPart, button};
+use super::part::{LessonPart, button};
 use super::score::Grader;
 use crate::fleet::descriptor::RangeId;
 use crate::language::tr;
 use crate::lesson::Lesson;
-use crate::lesson::player::{Pending, Player, perform};
+use crate::lesson::player::{Player, perform};
 use crate::lesson::solution::Solution;
 use crate::link::lesson_source::LessonSource;
 use crate::protocol::time::Micros;
@@ -14,12 +14,10 @@ use crate::render::fleet::{Moment, still};
 use crate::render::still::COLUMN;
 use crate::render::stylesheet::{Theme, stylesheet};
 use crate::session::fleet::FleetSession;
-use crate::web::action::UiAction;
+use crate::web::action::{LessonCommand, UiAction};
 use crate::web::browser::lazy::lazy;
-use crate::web::browser::location;
 use crate::web::fleet::{self, Guide};
 use crate::web::keys::Key;
-use crate::web::lab::host::LessonCommand;
 use crate::web::player::header::Toolbar;
 use crate::web::player::page::Page;
 use crate::web::widgets::still_buttons::Stills;
@@ -95,19 +93,19 @@ impl Guide for LessonPart {
     }
 
     fn range(&self) -> Option<RangeId> {
-        self.now.borrow().drawn.range()
+        self.now.drawn.range()
     }
 
     fn waits(&self) -> bool {
-        matches!(self.now.borrow().player.pending(), Pending::Moves(_) | Pending::Question(_))
+        LessonPart::waits(self)
     }
 
     fn command(
-        &self,
+        &mut self,
         session: &mut FleetSession,
         command: LessonCommand,
     ) -> Result<Option<Micros>, String> {
-        let now = &mut *self.now.borrow_mut();
+        let now = &mut self.now;
         let mut from = session.fleet().now();
         let outcome = match command {
             LessonCommand::Continue => now.player.go_on(session),
@@ -119,12 +117,8 @@ impl Guide for LessonPart {
                 let performed = perform(session, button(&now.player, block, index));
                 return performed.map(|()| Some(from)).map_err(|error| error.message);
             }
-            LessonCommand::Back => {
-                self.neighbor(false).iter().for_each(|address| location::visit(address));
-                return Ok(None);
-            }
             command => {
-                LessonPart::command(self, now, command);
+                LessonPart::command(self, command);
                 return Ok(None);
             }
         };
@@ -133,24 +127,19 @@ impl Guide for LessonPart {
     }
 
     fn neighbor(&self, is_forward: bool) -> Option<String> {
-        if is_forward {
-            Some(self.next().0)
-        } else {
-            self.before().map(|part| self.address_of(part))
-        }
+        LessonPart::neighbor(self, is_forward)
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
         LessonPart::key_action(self, key)
     }
 
-    fn update(&self, session: &mut FleetSession) {
-        let now = &mut *self.now.borrow_mut();
-        now.player.update_goals(session);
-        self.catch_up(now, session);
+    fn update(&mut self, session: &mut FleetSession) {
+        self.now.player.update_goals(session);
+        self.catch_up(session);
     }
 
-    fn after_render(&self) {
+    fn after_render(&mut self) {
         LessonPart::after_render(self);
     }
 }

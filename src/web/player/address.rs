@@ -1,17 +1,15 @@
-//! Links that contain a text: making them, and reading the text back.
+//! Addresses that contain a text: making them, and reading the text back.
 
-use super::Snapshot;
 use crate::language::{msg, tr};
-use crate::link::{LINK_MAX, Link, Source, TEXT_MAX, quotable};
+use crate::link::{LINK_MAX, Link, Query, Source, TEXT_MAX, quotable};
 use crate::web::browser::files::{self, Unreadable};
+use crate::web::browser::lazy::{Loading, lazy};
 use crate::web::browser::location;
 use crate::web::storage::saved_work;
 use web_sys::File;
 
-/// How long the address waits after a change, in milliseconds, because browsers limit how often it may be replaced.
-pub const REST_MS: u32 = 500;
-
-const TOO_LONG: &str = msg!("This run is too long to fit in a link. Save it to a file instead.");
+pub(super) const TOO_LONG: &str =
+    msg!("This run is too long to fit in a link. Save it to a file instead.");
 
 /// A link that contains a text. The error says why there is none.
 pub async fn packed(text: &str, link: Link) -> Result<Link, &'static str> {
@@ -21,11 +19,6 @@ pub async fn packed(text: &str, link: Link) -> Result<Link, &'static str> {
     Ok(Link { source: Some(Source::Packed(bytes)), ..link })
 }
 
-/// A link to a saved text. It has no fingerprint, because the reader may go on to edit that text.
-pub fn saved_link(id: String, link: Link) -> Link {
-    Link { source: Some(Source::Saved(id)), fingerprint: None, ..link }
-}
-
 /// The text that a link's `saved` parameter refers to.
 pub fn saved_text(id: &str) -> Result<String, String> {
     saved_work().get(id).map(|entry| entry.text).ok_or_else(|| {
@@ -33,22 +26,110 @@ pub fn saved_text(id: &str) -> Result<String, String> {
     })
 }
 
+/// The parts of an address.
+#[derive(Clone, Default)]
+pub struct Snapshot {
+    /// The part before the `?`, including the `#`.
+    pub path: String,
+    /// The text to compress into the link, if the path does not name one.
+    pub text: Option<String>,
+    pub link: Link,
+    /// The page's own parameters.
+    pub own: Query,
+    /// Parameters that the address bar has, but not the link that is shared.
+    pub local: Query,
+    /// The text that the link gets if `text` is too long.
+    pub abridged: Option<String>,
+    /// The text to save in the browser, if that is not `text`.
+    pub whole: Option<String>,
+    /// The saved text that this one replaces, if that is not the last one that the player saved.
+    pub replaces: Option<String>,
+    pub keep: Keep,
+    /// True if the address needs a new entry in the browser's history.
+    pub is_new_entry: bool,
+    /// The message if no link can hold the text, where the usual one does not fit.
+    pub too_long: Option<&'static str>,
+}
+
+/// Where a run is kept so that a reload brings it back.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub enum Keep {
+    /// In the address bar, or in the browser's storage if a link cannot hold all of it.
+    #[default]
+    AddressOrStorage,
+    AddressAndStorage,
+    /// In the address bar, if it fits there.
+    Address,
+    /// Nowhere. The link is made only to be shared.
+    Nowhere,
+}
+
+/// What became of a snapshot.
+pub struct Addressed {
+    /// The address for sharing, or why there is none.
+    pub address: Result<String, &'static str>,
+    /// True if the link lacks a part of the text that a saved copy has.
+    pub is_abridged: bool,
+    /// The text that was saved in the browser, if any.
+    pub saved: Option<String>,
+}
+
+/// The functions that the player itself calls.
+#[derive(Clone, Copy)]
+pub(crate) struct Code {
+    pub make: fn(Snapshot) -> Loading<Addressed>,
+    pub save: fn(&Snapshot, &str) -> Option<(String, String)>,
+    pub read_file: fn(File) -> Loading<Result<String, String>>,
+}
+
+lazy!(CODE: Code, address, "", Code {
+    make: |snapshot| Box::pin(async move { snapshot.make().await }),
+    save: Snapshot::save,
+    read_file: |file| Box::pin(async move { read_file(&file).await }),
+});
+
 impl Snapshot {
+    /// The snapshot of a page that is shared under a fixed address.
+    pub fn fixed(address: &str) -> Snapshot {
+        let (path, own) = Query::split(address);
+        Snapshot { path: path.to_string(), own, keep: Keep::Nowhere, ..Snapshot::default() }
+    }
+
     /// The address, from its `#` on.
     pub async fn address(&self) -> Result<String, &'static str> {
-        let link = match &self.text {
+        self.make().await.address
+    }
+
+    async fn make(&self) -> Addressed {
+        let mut linked = self.text.as_ref();
+        let mut address = self.address_with(linked).await;
+        if address.is_err() && self.abridged.is_some() {
+            linked = self.abridged.as_ref();
+            address = self.address_with(linked).await;
+        }
+        let is_abridged = linked.zip(self.whole.as_ref()).is_some_and(|(it, whole)| it != whole);
+        Addressed { address, is_abridged, saved: None }
+    }
+
+    async fn address_with(&self, text: Option<&String>) -> Result<String, &'static str> {
+        let too_long = self.too_long.unwrap_or(TOO_LONG);
+        let link = match text {
+            Some(text) if text.len() > TEXT_MAX => return Err(too_long),
             Some(text) => packed(text, self.link.clone()).await?,
             None => self.link.clone(),
         };
         let address = self.address_of(&link);
-        Some(address).filter(|it| location::page().len() + it.len() <= LINK_MAX).ok_or(TOO_LONG)
+        Some(address).filter(|it| location::page().len() + it.len() <= LINK_MAX).ok_or(too_long)
     }
 
-    /// Saves the text in the browser in place of `previous`, and returns an address that refers to it there.
-    pub(super) fn saved_address(&self, previous: &str) -> Option<String> {
-        let place = self.path.trim_matches(['#', '/']);
-        let id = saved_work().save_run(place, previous, self.text.as_ref()?);
-        Some(self.address_of(&saved_link(id, self.link.clone())))
+    /// Saves the text in the browser in place of `previous`. Returns an address that refers to it there, and the text.
+    pub(super) fn save(&self, previous: &str) -> Option<(String, String)> {
+        let (place, text) =
+            (self.path.trim_matches(['#', '/']), self.whole.as_ref().or(self.text.as_ref())?);
+        let id = saved_work().save_run(place, self.replaces.as_deref().unwrap_or(previous), text);
+        // The link has no fingerprint, because the reader may go on to edit the saved text.
+        let link = Link { source: Some(Source::Saved(id)), fingerprint: None, ..self.link.clone() };
+        Some((self.address_of(&link), text.clone()))
     }
 
     fn address_of(&self, link: &Link) -> String {

@@ -1,17 +1,23 @@
 //! Keeps the address in step with what a page shows.
 
-use super::Snapshot;
-use super::address::REST_MS;
+use super::address::{self, Code};
 use super::component::{Message, Player};
 use super::page::Mode;
+use super::{Addressed, Keep, Snapshot};
+use crate::language::{msg, tr};
 use crate::link::Query;
-use crate::web::browser::lazy::Loading;
+use crate::web::action::Sheet;
 use crate::web::browser::location;
 use gloo_timers::callback::Timeout;
-use yew::prelude::*;
+
+/// How long the address waits after a change, in milliseconds, because browsers limit how often it may be replaced.
+const REST_MS: u32 = 500;
+
+const NOT_LOADED: &str =
+    msg!("Couldn't load this part of the page. Try again, or reload the page.");
 
 /// What to do with an address once it has been made.
-pub(super) type Then = Box<dyn FnOnce(Option<String>) -> Loading<()>>;
+pub(super) type Then = Box<dyn FnOnce(Option<String>)>;
 
 /// The address of the current view.
 pub(super) struct AddressBar {
@@ -19,6 +25,8 @@ pub(super) struct AddressBar {
     pub current: Option<Result<String, &'static str>>,
     /// Counts the changes, so that an address that was made for an earlier one is dropped.
     revision: u32,
+    /// The revision of the current address.
+    made: u32,
     /// What the address bar should hold. If it holds anything else, the reader is leaving the page.
     fragment: String,
     rest: Option<Timeout>,
@@ -29,8 +37,9 @@ pub(super) struct AddressBar {
 /// An address that has been made.
 pub(super) struct Made {
     revision: u32,
-    address: Result<String, &'static str>,
-    snapshot: Option<Snapshot>,
+    addressed: Addressed,
+    /// The snapshot, and the code that can save it.
+    source: Option<(Snapshot, Code)>,
     /// The address of the run that this one replaced.
     replaced: Option<String>,
     then: Option<Then>,
@@ -38,8 +47,13 @@ pub(super) struct Made {
 
 impl AddressBar {
     pub fn new() -> AddressBar {
-        let fragment = location::fragment();
-        AddressBar { current: None, revision: 0, fragment, rest: None, saved: String::new() }
+        let (fragment, saved) = (location::fragment(), String::new());
+        AddressBar { current: None, revision: 0, made: 0, fragment, rest: None, saved }
+    }
+
+    /// Starts again from the address that the reader has gone to.
+    pub fn restart(&mut self) {
+        *self = AddressBar { revision: self.revision + 1, ..AddressBar::new() };
     }
 
     /// The current address, if there is one.
@@ -47,74 +61,123 @@ impl AddressBar {
         self.current.as_ref()?.as_deref().ok()
     }
 
-    /// Schedules an update of the address.
-    pub fn changed(&mut self, ctx: &Context<Player>) {
-        let link = ctx.link().clone();
-        self.rest.get_or_insert_with(|| {
-            Timeout::new(REST_MS, move || link.send_message(Message::Rested))
-        });
+    /// The current address, unless the page has changed since it was made.
+    pub fn fresh(&self) -> Option<&str> {
+        self.text().filter(|_| self.rest.is_none() && self.made == self.revision)
+    }
+}
+
+impl Player {
+    /// Updates the address: at once if a sheet shows it, and otherwise after a rest.
+    pub fn address_changed(&mut self) {
+        if self.shown.sheet.is_some_and(Sheet::needs_address) {
+            return self.update_address(None, None);
+        }
+        let send = self.remote.send.clone();
+        let rest = || Timeout::new(REST_MS, move || send.emit(Message::Rested));
+        self.address.rest.get_or_insert_with(rest);
     }
 
     /// The address at which the page was opened, without the parameters of the presenter and the embed.
-    fn unchanged(&self, ctx: &Context<Player>) -> String {
-        let (path, mut query) = Query::split(&self.fragment);
+    fn unchanged(&self) -> String {
+        let (path, mut query) = Query::split(&self.address.fragment);
         query.take(&|parameter| parameter.name() == "present");
-        ctx.props().page.embedding().map_or(query.address(path), |it| it.options.subject.address())
+        self.remote.page.embedding().map_or(query.address(path), |it| it.address.clone())
     }
 
     /// Makes the address now. If a run was `replaced`, that run keeps the current entry of the browser's history.
-    pub fn update(
-        &mut self,
-        ctx: &Context<Player>,
-        snapshot: Option<Snapshot>,
-        replaced: Option<Snapshot>,
-        then: Option<Then>,
-    ) {
-        (self.rest, self.revision) = (None, self.revision + 1);
-        let (revision, unchanged) = (self.revision, self.unchanged(ctx));
-        ctx.link().send_future(async move {
-            let replaced = match replaced {
-                Some(it) => it.address().await.ok().or_else(|| it.saved_address("")),
-                None => None,
-            };
-            let address = match &snapshot {
-                Some(snapshot) => snapshot.address().await,
-                None => Ok(unchanged),
-            };
-            Message::Addressed(Made { revision, address, snapshot, replaced, then })
+    pub fn update_address(&mut self, replaced: Option<Snapshot>, then: Option<Then>) {
+        (self.address.rest, self.address.revision) = (None, self.address.revision + 1);
+        let (snapshot, send) = (self.page.snapshot(), self.remote.send.clone());
+        // A page that is still opening its run has no address of its own yet.
+        if snapshot.is_none() && replaced.is_none() && then.is_none() && self.page.is_busy() {
+            return;
+        }
+        let addressed =
+            Addressed { address: Ok(self.unchanged()), is_abridged: false, saved: None };
+        let revision = self.address.revision;
+        let mut made = Box::new(Made { revision, addressed, source: None, replaced: None, then });
+        yew::platform::spawn_local(async move {
+            if snapshot.is_some() || replaced.is_some() {
+                match (address::CODE.load)().await {
+                    Ok(loaded) => made.fill(loaded.code, snapshot, replaced).await,
+                    Err(_) => made.addressed.address = Err(NOT_LOADED),
+                }
+            }
+            send.emit(Message::Addressed(made));
         });
     }
 
-    /// Shows an address that has been made. Returns true if a replaced run was kept in the browser's history.
-    pub fn show(&mut self, ctx: &Context<Player>, made: Made, is_presenting: bool) -> bool {
-        let Made { revision, address, snapshot, replaced, then } = made;
-        let is_latest = revision == self.revision;
-        let is_here = ctx.props().page.mode == Mode::Alone && location::fragment() == self.fragment;
-        let is_due = is_here && (is_latest || replaced.is_some());
-        let shown = is_due.then(|| address.clone().ok().or_else(|| self.save(snapshot?))).flatten();
-        let is_kept = shown.is_some() && replaced.is_some();
-        if let Some(shown) = shown {
-            let (path, mut query) = Query::split(&shown);
-            if is_presenting {
-                query.push("present", "1");
+    /// Takes an address that has been made: shows it, saves the run if the address cannot hold it, and tells the page.
+    pub fn show_address(&mut self, Made { revision, mut addressed, source, replaced, then }: Made) {
+        let is_latest = revision == self.address.revision;
+        let keep = source.as_ref().map(|(snapshot, _)| snapshot.keep).unwrap_or_default();
+        if self.is_at_own_address() && keep != Keep::Nowhere && (is_latest || replaced.is_some()) {
+            let mut shown = addressed.address.clone().ok().filter(|_| !addressed.is_abridged);
+            if (keep == Keep::AddressAndStorage
+                || (keep == Keep::AddressOrStorage && shown.is_none()))
+                && let Some((snapshot, code)) = &source
+                && let Some((address, text)) = (code.save)(snapshot, &self.address.saved)
+            {
+                self.address.saved.clone_from(&text);
+                (shown, addressed.saved) = (shown.or(Some(address)), Some(text));
             }
-            replaced.iter().for_each(|replaced| location::set_address(replaced, false));
-            location::set_address(&query.address(path), replaced.is_some());
-            self.fragment = location::fragment();
+            if let Some(shown) = shown {
+                self.write_address(&shown, source.as_ref().map(|it| &it.0), replaced);
+            }
         }
-        if let Some(then) = then {
-            yew::platform::spawn_local(then(address.clone().ok()));
-        }
+        then.into_iter().for_each(|then| then(addressed.address.clone().ok()));
         if is_latest {
-            self.current = Some(address);
+            (self.address.current, self.address.made) = (Some(addressed.address.clone()), revision);
+            if source.is_some() {
+                self.page.addressed(addressed);
+            }
         }
-        is_kept
     }
 
-    /// Saves a text that does not fit in the address, and returns the address that stands in for it.
-    fn save(&mut self, snapshot: Snapshot) -> Option<String> {
-        let address = snapshot.saved_address(&self.saved);
-        self.saved = snapshot.text?;
-        address
+    fn is_at_own_address(&self) -> bool {
+        self.remote.page.mode == Mode::Alone && location::fragment() == self.address.fragment
+    }
+
+    /// Puts an address into the address bar, unless the reader is leaving the page.
+    pub fn write_address(
+        &mut self,
+        address: &str,
+        of: Option<&Snapshot>,
+        replaced: Option<String>,
+    ) {
+        if !self.is_at_own_address() {
+            return;
+        }
+        let (path, query) = Query::split(address);
+        let mut query = query.and(of.map(|it| it.local.clone()).unwrap_or_default());
+        if self.shown.is_presenting && query.get("present").is_none() {
+            query.push("present", "1");
+        }
+        // If the text has replaced the one that the current entry refers to, Back could not return to that.
+        let saved = query.get("saved");
+        let is_overwritten =
+            saved.is_some() && saved == Query::split(&self.address.fragment).1.get("saved");
+        let is_new =
+            replaced.is_some() || (of.is_some_and(|it| it.is_new_entry) && !is_overwritten);
+        if let Some(replaced) = replaced {
+            location::set_address(&replaced, false);
+            self.remote.notify(tr!("Use the browser's Back button to return to the previous run."));
+        }
+        location::set_address(&query.address(path), is_new);
+        self.address.fragment = location::fragment();
+    }
+}
+
+impl Made {
+    async fn fill(&mut self, code: Code, snapshot: Option<Snapshot>, replaced: Option<Snapshot>) {
+        if let Some(replaced) = replaced {
+            let address = (code.make)(replaced.clone()).await.address.ok();
+            self.replaced = address.or_else(|| Some((code.save)(&replaced, "")?.0));
+        }
+        if let Some(snapshot) = snapshot {
+            self.addressed = (code.make)(snapshot.clone()).await;
+            self.source = Some((snapshot, code));
+        }
     }
 }

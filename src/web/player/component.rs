@@ -1,44 +1,50 @@
 //! The player's component: it passes actions, keys and frames to a page, and keeps the address up to date.
 
-use super::address::read_file;
 use super::address_bar::{AddressBar, Made, Then};
-use super::embedded::Reported;
+use super::embedded::{Frame, Reported};
 use super::page::{Mode, Page};
-use super::slides::{self, Slides};
-use super::{Playable, Remote, Snapshot, sheets};
-use crate::language::{in_english, tr};
+use super::presenter::Presenter;
+use super::shell::StoredShell;
+use super::{Playable, Remote, Shell, Snapshot, bare, sheets};
+use crate::language::in_english;
 use crate::link::Query;
 use crate::web::action::{Commands, CommonTask, Sheet, UiAction};
-use crate::web::browser::lazy::{Arrival, Chunks};
-use crate::web::browser::{self, files, listen, location};
+use crate::web::browser::{self, listen};
 use crate::web::embed::options::Theme;
 use crate::web::widgets::sheet::follow_sheet;
 use crate::web::{dom_events, keys};
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use std::any::Any;
+use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::File;
 use yew::prelude::*;
 
 /// Creates a page from the parameters of its address, without those that the player reads itself.
-type Open = dyn Fn(&Remote, Query) -> Box<dyn Playable>;
+type Open = Box<dyn FnOnce(&Remote, Query) -> Box<dyn Playable>>;
 
 /// Draws the page that `open` creates. Each visit creates the page again.
 pub fn player(
     page: &Page,
     query: &str,
-    open: impl Fn(&Remote, Query) -> Box<dyn Playable> + 'static,
+    open: impl FnOnce(&Remote, Query) -> Box<dyn Playable> + 'static,
 ) -> Html {
-    let props = Props { page: page.clone(), query: Query::parse(query), open: Rc::new(open) };
-    html! { <Player key={page.visit} ..props /> }
+    lasting_player(&page.visit.to_string(), page, query, Box::new(open))
+}
+
+/// Draws a page that lasts as long as its key does. It gets later addresses through [`Playable::visit`].
+pub fn lasting_player(key: &str, page: &Page, query: &str, open: Open) -> Html {
+    let open = Rc::new(Cell::new(Some(open)));
+    let props = Props { page: page.clone(), query: Query::parse(query), open };
+    html! { <Player {key} ..props /> }
 }
 
 #[derive(Clone, Properties)]
 pub(super) struct Props {
     pub page: Page,
     query: Query,
-    open: Rc<Open>,
+    open: Rc<Cell<Option<Open>>>,
 }
 
 impl PartialEq for Props {
@@ -47,8 +53,8 @@ impl PartialEq for Props {
     }
 }
 
-/// A change to the page, which has to downcast its argument.
-type Change = Box<dyn FnOnce(&mut dyn Any)>;
+/// A change to the player or to its page. It returns false if nothing has changed after all.
+type Change = Box<dyn FnOnce(&mut Player) -> bool>;
 
 pub(super) enum Message {
     Do(UiAction),
@@ -56,33 +62,28 @@ pub(super) enum Message {
     Frame(f64),
     /// The page has been drawn, or the window has been resized.
     Measure,
-    Dropped(File),
-    Loaded(Arrival),
+    File(File),
     Update(Change),
-    Notice(String),
-    /// The result of an action in the open sheet.
-    Outcome(&'static str),
-    Show(Option<Sheet>),
+    /// A command of the embed's parent is waiting.
+    Wake,
     Changed,
     /// Enough time has passed since a change to update the address.
     Rested,
-    Keep(Snapshot),
+    Keep(Box<Snapshot>),
     WithAddress(Then),
-    Addressed(Made),
+    Addressed(Box<Made>),
 }
 
 pub(super) struct Player {
     pub page: Box<dyn Playable>,
-    pub chunks: Chunks,
-    pub sheet: Option<Sheet>,
-    pub search: String,
-    pub has_keys: bool,
-    pub notice: String,
-    pub outcome: &'static str,
+    pub remote: Remote,
+    /// The shell as it is drawn. Change it through [`Player::shell`].
+    pub shown: StoredShell,
     pub address: AddressBar,
-    pub slides: Option<Box<dyn Slides>>,
+    pub presenter: Option<Box<dyn Presenter>>,
     pub reported: Reported,
-    is_presenting: bool,
+    /// The open sheet, and whether the page was busy, after the previous change.
+    before: (Option<Sheet>, bool),
     sheet_opener: Option<String>,
     needs_measuring: bool,
     /// The request for the next frame, which is canceled when it is dropped.
@@ -95,35 +96,33 @@ fn in_language_of<T>(mode: &Mode, run: impl FnOnce() -> T) -> T {
     if matches!(mode, Mode::Still(_)) { in_english(run) } else { run() }
 }
 
+/// Applies the theme in an address. Returns the page's own parameters, and whether the address starts presenter mode.
+fn read_address(Props { page, query, .. }: &Props) -> (Query, bool) {
+    let mut query = query.clone();
+    if let Some(is_dark) = query.take_value("theme", |name| Theme::parse(name)?.is_dark()) {
+        browser::set_theme(Some(is_dark));
+    }
+    let is_presenting = query.take_value("present", |it| (it == "1").then_some(())).is_some();
+    (query, is_presenting && page.mode == Mode::Alone)
+}
+
 impl Component for Player {
     type Message = Message;
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let Props { page, query, open } = ctx.props();
-        let mut query = query.clone();
-        if let Some(is_dark) = query.take_value("theme", |name| Theme::parse(name)?.is_dark()) {
-            browser::set_theme(Some(is_dark));
-        }
-        let is_presenting = query.take_value("present", |it| (it == "1").then_some(())).is_some()
-            && page.mode == Mode::Alone;
-        let remote = Remote {
-            send: ctx.link().callback(|it| it),
-            page: page.clone(),
-            opens_presenting: is_presenting,
-        };
+        let (Props { page, open, .. }, (query, is_presenting)) =
+            (ctx.props(), read_address(ctx.props()));
+        let remote = Remote::new(ctx.link().callback(|it| it), page.clone(), is_presenting);
+        let open = || open.take().map_or_else(|| bare(Html::default()), |it| it(&remote, query));
         let mut player = Player {
-            page: in_language_of(&page.mode, || open(&remote, query)),
-            chunks: Chunks::default(),
-            sheet: None,
-            search: String::new(),
-            has_keys: true,
-            notice: page.embedding().map(|it| it.problems.join(" ")).unwrap_or_default(),
-            outcome: "",
+            page: in_language_of(&page.mode, open),
+            remote,
+            shown: StoredShell { has_keys: true, ..StoredShell::default() },
             address: AddressBar::new(),
-            slides: None,
+            presenter: None,
             reported: Reported::default(),
-            is_presenting,
+            before: (None, false),
             sheet_opener: None,
             needs_measuring: true,
             next_frame: None,
@@ -133,82 +132,85 @@ impl Component for Player {
                 listeners(ctx)
             },
         };
-        player.settle(ctx);
+        *player.shell().is_presenting |= is_presenting;
+        player.settle();
         player
     }
 
-    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
-        self.needs_measuring |= !matches!(message, Message::Frame(_) | Message::Measure);
-        match message {
-            Message::Do(action) => self.apply(ctx, action),
-            Message::Key(event) => {
-                let Some(action) = self.key_action(ctx, &event) else { return false };
-                event.prevent_default();
-                self.apply(ctx, action);
-            }
-            Message::Frame(at) => {
-                self.next_frame = None;
-                let was_busy = self.page.is_busy();
-                in_language_of(&ctx.props().page.mode, || self.page.tick(at));
-                self.needs_measuring |= was_busy;
-                if was_busy && !self.page.is_busy() {
-                    self.hold_still(ctx);
-                }
-                if !self.page.is_moving() && !was_busy {
-                    self.address.changed(ctx);
-                }
-            }
-            Message::Measure => {
-                self.slides.iter().for_each(|slides| slides.fit());
-                if !self.page.measure() {
-                    return false;
-                }
-                self.needs_measuring = true;
-            }
-            Message::Dropped(file) => self.open_file(ctx, file),
-            Message::Loaded(arrival) => self.chunks.insert(arrival),
-            Message::Update(change) => {
-                in_language_of(&ctx.props().page.mode, || change(&mut *self.page))
-            }
-            Message::Notice(notice) if notice.is_empty() => return false,
-            Message::Notice(notice) => {
-                self.notice = format!("{} {notice}", self.notice).trim().to_string()
-            }
-            Message::Outcome(outcome) => self.outcome = outcome,
-            Message::Show(sheet) => self.show(ctx, sheet),
-            Message::Changed => self.address.changed(ctx),
-            Message::Rested => self.update_address(ctx, None),
-            Message::Keep(replaced) => {
-                self.address.update(ctx, self.page.snapshot(), Some(replaced), None)
-            }
-            Message::WithAddress(then) => self.update_address(ctx, Some(then)),
-            Message::Addressed(made) => {
-                if self.address.show(ctx, made, self.is_presenting) {
-                    let notice =
-                        tr!("Use the browser's Back button to return to the previous run.");
-                    ctx.link().send_message(Message::Notice(notice.to_string()));
-                }
-            }
-        }
-        self.settle(ctx);
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        let (query, is_presenting) = read_address(ctx.props());
+        self.address.restart();
+        *self.shell().is_presenting |= is_presenting;
+        self.page.visit(query);
+        self.needs_measuring = true;
+        self.settle();
         true
     }
 
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        self.lay_out(ctx)
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        let (mode, mut may_resize) = (&ctx.props().page.mode, true);
+        match message {
+            Message::Do(action) => self.apply(action),
+            Message::Key(event) => {
+                let Some(action) = self.key_action(&event) else { return false };
+                event.prevent_default();
+                self.apply(action);
+            }
+            Message::Frame(at) => {
+                (self.next_frame, may_resize) = (None, self.page.is_busy());
+                in_language_of(mode, || self.page.tick(at));
+                if !self.page.is_moving() && !may_resize {
+                    self.acted();
+                }
+            }
+            Message::Measure => {
+                self.presenter.iter().for_each(|it| it.fit(&mut *self.page));
+                if !self.page.measure() {
+                    return false;
+                }
+            }
+            Message::File(file) => self.read_file(file),
+            Message::Update(change) => {
+                if !in_language_of(mode, || change(self)) {
+                    return false;
+                }
+            }
+            Message::Wake => self.frame().into_iter().for_each(|frame| (frame.wake)(self)),
+            Message::Changed => {
+                self.address_changed();
+                return false;
+            }
+            Message::Rested => self.update_address(None, None),
+            Message::Keep(replaced) => self.update_address(Some(*replaced), None),
+            Message::WithAddress(then) => self.update_address(None, Some(then)),
+            Message::Addressed(made) => self.show_address(*made),
+        }
+        self.needs_measuring |= may_resize;
+        self.settle();
+        true
+    }
+
+    fn view(&self, _: &Context<Self>) -> Html {
+        self.lay_out()
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         if std::mem::take(&mut self.needs_measuring) {
             ctx.link().send_message(Message::Measure);
         }
-        self.sheet_opener = follow_sheet(self.sheet, self.sheet_opener.take());
-        self.page.after_render();
-        if is_first {
-            self.attend(ctx);
+        if self.page.shell().is_none() {
+            self.sheet_opener = follow_sheet(self.shown.sheet, self.sheet_opener.take());
         }
+        self.page.after_render();
         // By now the player has received any notice that the last command caused.
-        self.report(ctx);
+        if let Some(frame) = self.frame() {
+            (frame.report)(self, is_first);
+        } else if let Mode::Still(done) = &self.remote.page.mode
+            && !self.page.is_busy()
+            && !std::mem::replace(&mut self.reported.is_over, true)
+        {
+            done.emit(in_english(|| self.page.stills()));
+        }
     }
 }
 
@@ -217,129 +219,110 @@ fn listeners(ctx: &Context<Player>) -> Vec<EventListener> {
         listen(ctx, "keydown", |event| Some(Message::Key(event.clone()))),
         listen(ctx, "resize", |_| Some(Message::Measure)),
         listen(ctx, "dragover", |event| dom_events::dropped(event).and(None)),
-        listen(ctx, "drop", |event| dom_events::dropped(event).map(Message::Dropped)),
+        listen(ctx, "drop", |event| dom_events::dropped(event).map(Message::File)),
     ]
 }
 
 impl Player {
-    pub fn apply(&mut self, ctx: &Context<Self>, action: UiAction) {
-        self.outcome = "";
+    /// The shell's state, which either the page or the player stores.
+    pub fn shell(&mut self) -> Shell<'_> {
+        self.page.shell().unwrap_or_else(|| self.shown.borrow())
+    }
+
+    /// The code of the embed that the page is in.
+    pub fn frame(&self) -> Option<Frame> {
+        self.remote.page.embedding().map(|it| it.frame)
+    }
+
+    fn apply(&mut self, action: UiAction) {
+        let action = match self.frame() {
+            Some(frame) => (frame.admit)(self, action),
+            None => Some(action),
+        };
+        let (Some(action), has_own_shell) = (action, self.page.shell().is_some()) else { return };
+        self.shown.outcome.clear();
         match action {
             UiAction::Theme => browser::toggle_theme(),
-            UiAction::Fetch => self.chunks.try_again(),
-            UiAction::Keys(are_on) => self.has_keys = are_on,
+            UiAction::Fetch => self.remote.chunks.borrow_mut().try_again(),
+            _ if let Some(task) = CommonTask::of(&action) => self.run(task),
+            _ if has_own_shell => self.perform(action).unwrap_or_else(|why| self.refuse(why)),
+            UiAction::Keys(are_on) => self.shown.has_keys = are_on,
             UiAction::Sheet(sheet) => {
-                self.show(ctx, Some(sheet).filter(|it| self.sheet != Some(*it)))
+                self.show(Some(sheet).filter(|it| self.shown.sheet != Some(*it)))
             }
-            UiAction::Close if self.sheet.is_some() => self.sheet = None,
-            _ if let Some(task) = CommonTask::of(&action) => self.run(ctx, task),
-            _ if let Some(command) = Commands::of(&action) => self.run_for_frame(ctx, command),
+            UiAction::Close if self.shown.sheet.is_some() => self.show(None),
             UiAction::Present(ref words) if words.is_empty() => {
-                (self.is_presenting, self.sheet) = (!self.is_presenting, None);
-                self.address.changed(ctx);
+                (self.shown.is_presenting, self.shown.sheet) = (!self.shown.is_presenting, None);
+                self.acted();
             }
             // Selecting follows the focus, and is not something that the reader asked for.
             UiAction::Select(_) => {}
             action => {
-                self.notice = self.perform(ctx, action).err().unwrap_or_default();
-                self.address.changed(ctx);
+                self.shown.notice = self.perform(action).err().unwrap_or_default();
+                self.acted();
             }
         }
     }
 
-    /// Passes an action to the page.
-    pub fn perform(&mut self, ctx: &Context<Self>, action: UiAction) -> Result<(), String> {
-        match (action, &mut self.slides) {
-            (UiAction::Present(words), Some(slides)) => slides.run(&words, &mut *self.page),
-            (UiAction::Faster(by), _) => {
-                let speed = self.page.playhead().map(|it| it.speeds.further(by));
-                speed.map_or(Ok(()), |speed| self.page.apply(UiAction::Speed(speed)))
-            }
-            (action, _) => {
-                self.check_allowed(ctx, &action)?;
-                self.page.apply(action)
-            }
+    /// Passes an action to the page, by way of the presenter if there is one.
+    pub fn perform(&mut self, action: UiAction) -> Result<(), String> {
+        let action = match (action, self.page.playhead()) {
+            (UiAction::Faster(by), Some(at)) => UiAction::Speed(at.speeds.further(by)),
+            (action, _) => action,
+        };
+        match &mut self.presenter {
+            Some(presenter) => presenter.apply(&mut *self.page, action),
+            None => self.page.apply(action),
         }
     }
 
-    fn run(&mut self, ctx: &Context<Self>, task: CommonTask) {
-        match task {
-            CommonTask::Dismiss => self.notice.clear(),
-            CommonTask::Search(words) => self.search = words,
-            CommonTask::OpenFile => {
-                files::chosen().into_iter().for_each(|file| self.open_file(ctx, file))
-            }
-            CommonTask::Save => {
-                self.page
-                    .script()
-                    .iter()
-                    .for_each(|text| files::save(&format!("{}.scenario", self.stem()), text));
-            }
-            CommonTask::CopyLink => {
-                let Some(address) = self.address.text() else { return };
-                let copied = files::copy(&(location::page() + address));
-                ctx.link().send_future(async {
-                    Message::Outcome(match copied.await {
-                        true => tr!("Copied."),
-                        false => tr!("The browser blocked access to the clipboard. Select the link and copy it yourself."),
-                    })
-                });
-            }
+    /// Tells the reader why an action was rejected.
+    pub fn refuse(&mut self, reason: String) {
+        let Shell { refusal, notice, .. } = self.shell();
+        *refusal.unwrap_or(notice) = reason;
+    }
+
+    /// Updates the address after an action, unless the page says itself when that is needed.
+    pub fn acted(&mut self) {
+        if self.page.shell().is_none() {
+            self.address_changed();
         }
     }
 
-    /// The name of the files that the page is saved as, without an extension.
-    pub fn stem(&self) -> String {
-        let path = self.address.text().unwrap_or_default();
-        Query::split(path).0.trim_matches(['#', '/']).replace('/', "-")
+    pub fn show(&mut self, sheet: Option<Sheet>) {
+        let shell = self.shell();
+        *shell.sheet = sheet;
+        shell.search.clear();
     }
 
-    fn open_file(&self, ctx: &Context<Self>, file: File) {
-        if self.page.script().is_some() {
-            ctx.link().send_future(async move {
-                read_file(&file)
-                    .await
-                    .map_or_else(Message::Notice, |text| Message::Do(UiAction::Text(text)))
-            });
+    /// Pauses playback. Returns true if the page was playing.
+    pub fn pause(&mut self) -> bool {
+        let is_playing = self.page.playhead().is_some_and(|playhead| playhead.is_playing);
+        if is_playing && let Err(reason) = self.page.apply(UiAction::TogglePlay) {
+            self.refuse(reason);
         }
+        is_playing
     }
 
-    fn show(&mut self, ctx: &Context<Self>, sheet: Option<Sheet>) {
-        self.sheet = sheet;
-        self.search.clear();
-        self.hold_still(ctx);
-    }
-
-    /// Pauses if the open sheet refers to one position, so that the run does not move on behind it.
-    fn hold_still(&mut self, ctx: &Context<Self>) {
-        if self.sheet.is_some_and(|sheet| sheet.needs_address() || sheet == Sheet::Editor) {
-            if self.page.playhead().is_some_and(|playhead| playhead.is_playing) {
-                self.notice = self.page.apply(UiAction::TogglePlay).err().unwrap_or_default();
-            }
-            self.address.current = None;
-            self.update_address(ctx, None);
+    fn key_action(&self, event: &Event) -> Option<UiAction> {
+        let (pressed, steps) = (dom_events::key(event)?, self.page.steps());
+        let key = pressed.as_key();
+        if !self.shown.has_keys && keys::is_single(key.name) {
+            return None;
         }
-    }
-
-    pub fn update_address(&mut self, ctx: &Context<Self>, then: Option<Then>) {
-        self.address.update(ctx, self.page.snapshot(), None, then);
-    }
-
-    fn key_action(&self, ctx: &Context<Self>, event: &Event) -> Option<UiAction> {
-        let pressed = dom_events::key(event)?;
-        let key =
-            Some(pressed.as_key()).filter(|key| self.has_keys || !keys::is_single(key.name))?;
-        let key = keys::Key { on: None, ..key };
-        let presenting =
-            self.slides.as_ref().and_then(|it| it.key_action(&key, self.sheet.is_some()));
-        let own =
-            presenting.or_else(|| self.page.key_action(&key)).or_else(|| self.hand_back(ctx, &key));
-        own.or_else(|| keys::action(key).filter(|action| self.accepts(ctx, action)))
+        // Only a lab moves the focus through its picture.
+        let key = keys::Key { on: key.on.filter(|_| steps.is_some()), ..key };
+        let is_covered =
+            self.shown.sheet.is_some() || steps.as_ref().is_some_and(|it| it.has_panel);
+        (self.presenter.as_ref().and_then(|it| it.key_action(&key, is_covered)))
+            .or_else(|| self.page.key_action(&key))
+            .or_else(|| (self.frame().filter(|_| !is_covered)?.hand_back)(self, &key))
+            .or_else(|| keys::action(key).filter(|it| steps.is_some() || self.accepts(it)))
     }
 
     /// True if a key's usual action means something here. Other keys are left to the browser, which scrolls with them.
-    fn accepts(&self, ctx: &Context<Self>, action: &UiAction) -> bool {
-        let is_alone = ctx.props().page.mode == Mode::Alone;
+    fn accepts(&self, action: &UiAction) -> bool {
+        let is_alone = self.remote.page.mode == Mode::Alone;
         match action {
             UiAction::Close => true,
             UiAction::Sheet(Sheet::Share) => is_alone && self.page.toolbar().is_some(),
@@ -356,40 +339,44 @@ impl Player {
         }
     }
 
-    fn request_frame(&self, ctx: &Context<Self>) -> Box<dyn Any> {
-        if ctx.props().page.embedding().is_none() || self.reported.is_ready() {
-            return Box::new(browser::next_frame(ctx, Message::Frame));
+    fn request_frame(&self) -> Box<dyn Any> {
+        let tick = self.remote.send.reform(Message::Frame);
+        if self.frame().is_none() || self.reported.is_ready() {
+            return Box::new(browser::next_frame(tick));
         }
         // Browsers give no animation frames to an embed that is off screen, but its parent is waiting for it to be ready.
-        let link = ctx.link().clone();
-        Box::new(Timeout::new(0, move || link.send_message(Message::Frame(browser::now()))))
+        Box::new(Timeout::new(0, move || tick.emit(browser::now())))
     }
 
     /// Starts what follows from a change: frames, downloads and presenter mode.
-    fn settle(&mut self, ctx: &Context<Self>) {
-        in_language_of(&ctx.props().page.mode, || self.page.refresh());
+    fn settle(&mut self) {
+        in_language_of(&self.remote.page.mode, || self.page.refresh());
+        self.page.shell().iter().for_each(|shell| self.shown.follow(shell));
+        let (sheet, is_busy) = (self.shown.sheet, self.page.is_busy());
+        let (old_sheet, was_busy) = std::mem::replace(&mut self.before, (sheet, is_busy));
+        // The run must not move on behind a sheet that refers to one position.
+        if (sheet != old_sheet || (was_busy && !is_busy))
+            && sheet.is_some_and(|sheet| sheet.needs_address() || sheet == Sheet::Editor)
+        {
+            self.pause();
+            self.address.current = None;
+            self.update_address(None, None);
+        }
         if !self.page.is_moving() {
             self.next_frame = None;
         } else if self.next_frame.is_none() {
-            self.next_frame = Some(self.request_frame(ctx));
+            self.next_frame = Some(self.request_frame());
         }
-        let is_presenting =
-            self.is_presenting && (self.page.is_busy() || self.page.caption().is_some());
-        let requests = [
-            self.sheet.and_then(|_| self.chunks.request(sheets::CODE)),
-            is_presenting.then(|| self.chunks.request(slides::CODE)).flatten(),
-        ];
-        for loading in requests.into_iter().flatten() {
-            ctx.link().send_future(async { Message::Loaded(loading.await) });
+        sheet.and_then(|_| self.remote.load(sheets::CODE));
+        match self.shown.is_presenting.then(|| self.page.presenter()).flatten() {
+            None => self.presenter = None,
+            Some(chunk) if self.presenter.is_none() => {
+                self.presenter = self.remote.load(chunk).map(|start| start(&self.remote));
+            }
+            Some(_) => {}
         }
-        if !is_presenting {
-            self.slides = None;
-        } else if let (None, Some(start)) = (&self.slides, self.chunks.code(slides::CODE)) {
-            self.slides = Some(start(ctx.link().callback(Message::Do)));
-            self.update_address(ctx, None);
-        }
-        if let Some(slides) = &mut self.slides {
-            slides.update(&*self.page, self.address.text());
+        if let Some(presenter) = &mut self.presenter {
+            presenter.update(&mut *self.page, self.address.text());
         }
     }
 }

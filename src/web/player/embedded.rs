@@ -1,27 +1,70 @@
-//! How an embedded player carries out the parent's commands, and what it reports.
+//! What a player does in an embed: it carries out the parent's commands, reports to the parent, and draws the bar.
 
 use super::component::{Message, Player};
-use super::page::Mode;
-use crate::language::{in_english, lookup, tr};
-use crate::web::action::UiAction;
+use super::layout::slider;
+use super::page::{Embedding, Mode};
+use super::{Caption, Layout, Shell, Steps};
+use crate::language::{in_english, lookup, msg, tr};
+use crate::link::Query;
+use crate::render::target::Target;
+use crate::session::Session;
+use crate::sim::history::Record;
+use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::{self, location};
+use crate::web::embed::bar::{Progress, bar};
 use crate::web::embed::command::EmbedCommand;
-use crate::web::embed::mailbox::{self, FrameCommand, NO_FAULTS, Report};
-use crate::web::embed::parent;
+use crate::web::embed::mailbox::{self, FrameCommand, Report};
+use crate::web::embed::options::{Options, Panel};
+use crate::web::embed::parent::{self, Event, post};
 use crate::web::keys::Key;
+use std::rc::Rc;
 use yew::prelude::*;
+
+const NO_FAULTS: &str =
+    msg!("Faults are disabled in this embed. To inject faults, open the run in the lab.");
+
+const IN_A_LESSON: &str =
+    "Can't load scenario text while the embed shows a lesson. Load a scenario by name first.";
+
+/// The maximum number of steps that one report scans for notable events, and how many of the last ones it describes.
+const SCANNED_MAX: u64 = 2_000;
+const DESCRIBED_MAX: u64 = 40;
+
+/// The functions that the player calls. It reaches them through the [`Embedding`], so that only embeds download them.
+#[derive(Clone, Copy)]
+pub(super) struct Frame {
+    pub admit: fn(&mut Player, UiAction) -> Option<UiAction>,
+    pub hand_back: fn(&Player, &Key) -> Option<UiAction>,
+    pub wake: fn(&mut Player),
+    pub report: fn(&mut Player, bool),
+    pub view: fn(&Player, &Embedding) -> (String, Html),
+}
+
+impl Mode {
+    /// The mode of the embed with this name and query. The embed's theme is applied at once.
+    pub fn embedded(name: &str, query: &str) -> Mode {
+        let (options, problems) = Options::parse(name, query);
+        browser::set_theme(options.theme.is_dark());
+        let (query, address) =
+            (Query::parse(&Options::own_pairs(query)), options.subject.address());
+        let frame = Frame { admit, hand_back, wake, report, view };
+        Mode::Embedded(Rc::new(Embedding { options, problems, query, address, frame }))
+    }
+}
 
 /// What the parent has been told, and what it is waiting for.
 #[derive(Default)]
 pub(super) struct Reported {
-    /// The position and the headline that were reported last. It is `None` until the embed is ready.
+    /// The position that was reported last, and what was shown there. It is `None` until the embed is ready.
     position: Option<(u64, String)>,
+    /// The end of the run when the embed became ready.
+    first_end: u64,
     notice: String,
     /// Why the parent's last command was rejected.
     refusal: String,
     wants_script: bool,
-    /// True once the parent has asked for other content, which will send the reply.
-    is_leaving: bool,
+    /// True once there is nothing more to report, for example because the parent has asked for other content.
+    pub is_over: bool,
 }
 
 impl Reported {
@@ -30,143 +73,234 @@ impl Reported {
     }
 }
 
-impl Player {
-    /// Starts to take the parent's commands.
-    pub fn attend(&mut self, ctx: &Context<Self>) {
-        let Some(embedding) = ctx.props().page.embedding() else { return };
-        mailbox::attend(&ctx.link().callback(Message::Do));
-        if embedding.options.fits_content {
-            parent::report_height(".player");
-        }
-    }
+fn allows_faults(player: &Player) -> bool {
+    player.remote.page.embedding().is_none_or(|it| it.options.has_faults)
+}
 
-    /// Rejects a fault if the embed does not allow faults.
-    pub fn check_allowed(&self, ctx: &Context<Self>, action: &UiAction) -> Result<(), String> {
-        let is_tame = ctx.props().page.embedding().is_some_and(|it| !it.options.has_faults);
-        match action {
-            UiAction::Statement(_) if is_tame => Err(lookup(NO_FAULTS).to_string()),
-            _ => Ok(()),
-        }
-    }
-
-    /// Passes Escape to the parent, and also the keys that would step beyond either end, so that a slide deck can go on.
-    pub fn hand_back(&self, ctx: &Context<Self>, key: &Key) -> Option<UiAction> {
-        ctx.props()
-            .page
-            .embedding()
-            .filter(|_| self.sheet.is_none() && !key.shift && !key.on_slider)?;
-        let playhead = self.page.playhead();
-        let is_idle = match key.name {
-            "Escape" => true,
-            "ArrowLeft" | "PageUp" => playhead.is_none_or(|it| it.at <= it.start),
-            "ArrowRight" | "PageDown" => playhead.is_none_or(|it| it.at >= it.end),
-            _ => false,
-        };
-        is_idle.then(|| FrameCommand::HandBack(key.name.to_string()).into())
-    }
-
-    pub fn run_for_frame(&mut self, ctx: &Context<Self>, command: FrameCommand) {
-        match command {
+/// Carries out the embed's own commands, and rejects what could inject a fault if the embed does not allow that.
+fn admit(player: &mut Player, action: UiAction) -> Option<UiAction> {
+    match action {
+        _ if let Some(command) = FrameCommand::of(&action) => match command {
             FrameCommand::HandBack(key) => parent::hand_back(&key),
             FrameCommand::FullScreen => browser::toggle_fullscreen(),
-            // A command that arrives early waits until the embed is ready.
-            FrameCommand::Wake if !self.reported.is_ready() => {}
-            FrameCommand::Wake => {
-                let Some(command) = mailbox::next() else { return };
-                self.reported.refusal = self.obey(ctx, command).err().unwrap_or_default();
-                self.address.changed(ctx);
-            }
+        },
+        _ if allows_faults(player) => return Some(action),
+        UiAction::Statement(_) => player.refuse(lookup(NO_FAULTS).to_string()),
+        _ if player.page.steps().is_none() => return Some(action),
+        UiAction::Press(Target::Link(..)) => {}
+        UiAction::Press(target @ (Target::Node(_) | Target::Message(_) | Target::Client(_))) => {
+            return Some(UiAction::Select(target));
+        }
+        UiAction::SetUp(_)
+        | UiAction::Letter(_)
+        | UiAction::OpenRequest(_)
+        | UiAction::Console(_)
+        | UiAction::Open(_)
+        | UiAction::OpenSelected
+        | UiAction::Sheet(Sheet::Request | Sheet::Settings | Sheet::Partition) => {
+            player.refuse(lookup(NO_FAULTS).to_string());
+        }
+        _ => return Some(action),
+    }
+    None
+}
+
+/// Passes Escape to the parent, and also the keys that would step beyond either end, so that a slide deck can go on.
+fn hand_back(player: &Player, key: &Key) -> Option<UiAction> {
+    let playhead = player.page.playhead();
+    let (is_at_start, is_at_end) = match (player.page.steps(), playhead) {
+        // A lesson uses these keys to change parts.
+        (Some(steps), _) if steps.is_replaying || player.page.layout() == Layout::Own => {
+            (false, false)
+        }
+        // A lab can go on beyond its last step, but a scenario is over at the step where it ended.
+        (Some(Steps { session, .. }), Some(it)) => {
+            let is_over = it.at > 0 && it.at == it.end && it.end == player.reported.first_end;
+            (it.at == 0, is_over || session.next_due().is_none())
+        }
+        (_, playhead) => playhead.map_or((true, true), |it| (it.at <= it.start, it.at >= it.end)),
+    };
+    let is_idle = match key.name {
+        "Escape" => true,
+        _ if key.shift || key.on_slider || key.on.is_some() => false,
+        "ArrowLeft" | "PageUp" => is_at_start,
+        "ArrowRight" | "PageDown" => is_at_end,
+        _ => false,
+    };
+    is_idle.then(|| FrameCommand::HandBack(key.name.to_string()).into())
+}
+
+/// Carries out the parent's next command. A command that arrives early waits until the embed is ready.
+fn wake(player: &mut Player) {
+    let Some(command) = player.reported.is_ready().then(mailbox::next).flatten() else { return };
+    let Shell { notice, refusal, .. } = player.shell();
+    let keeps_notice = refusal.map(String::clear).is_some();
+    if !keeps_notice || matches!(command, EmbedCommand::Open(_)) {
+        notice.clear();
+        player.reported.notice.clear();
+    }
+    player.reported.refusal = obey(player, command).err().unwrap_or_default();
+    player.acted();
+}
+
+fn obey(player: &mut Player, command: EmbedCommand) -> Result<(), String> {
+    let is_playing = player.page.playhead().map(|playhead| playhead.is_playing);
+    let action = match command {
+        EmbedCommand::Theme(theme) => {
+            browser::set_theme(theme.is_dark());
+            return Ok(());
+        }
+        EmbedCommand::State => {
+            player.reported.wants_script = true;
+            return Ok(());
+        }
+        // The embed that replaces this one sends the reply.
+        EmbedCommand::Show(wanted) => {
+            let (name, query) = wanted.split_once('?').unwrap_or((&wanted, ""));
+            player.reported.is_over = true;
+            let embedding = player.remote.page.embedding();
+            embedding.iter().for_each(|it| location::replace(&it.options.elsewhere(name, query)));
+            return Ok(());
+        }
+        EmbedCommand::Open(text) if player.opens_texts() => UiAction::Text(text),
+        EmbedCommand::Open(_) if player.page.steps().is_some() => return Err(IN_A_LESSON.into()),
+        EmbedCommand::Open(_) => return Err(tr!("This page cannot open scenario text.").into()),
+        EmbedCommand::Act(_) if !allows_faults(player) => return Err(lookup(NO_FAULTS).into()),
+        EmbedCommand::Act(statement) => UiAction::Statement(statement),
+        _ if is_playing.is_none() => return Err(tr!("This page has nothing to play.").into()),
+        EmbedCommand::Step => UiAction::StepBy(1),
+        EmbedCommand::Back => UiAction::StepBy(-1),
+        EmbedCommand::Seek(position) => UiAction::Seek(position),
+        EmbedCommand::Play if is_playing == Some(false) => UiAction::TogglePlay,
+        EmbedCommand::Pause if is_playing == Some(true) => UiAction::TogglePlay,
+        EmbedCommand::Play | EmbedCommand::Pause => return Ok(()),
+    };
+    player.perform(action)
+}
+
+/// Tells the parent what has happened since the last call. Programs read these messages, so they are in English.
+fn report(player: &mut Player, is_first: bool) {
+    let remote = player.remote.clone();
+    // A bare page stands in for one that could not be opened, and the parent has been told that.
+    let is_bare = player.page.layout() == Layout::Own && player.page.steps().is_none();
+    let Some(embedding) = remote.page.embedding().filter(|_| !is_bare) else { return };
+    if is_first {
+        mailbox::attend(&remote.send.reform(|()| Message::Wake));
+        if embedding.options.fits_content {
+            parent::report_height(".player,.embed");
         }
     }
-
-    fn obey(&mut self, ctx: &Context<Self>, command: EmbedCommand) -> Result<(), String> {
-        let is_playing = self.page.playhead().map(|playhead| playhead.is_playing);
-        self.notice.clear();
-        let action = match command {
-            EmbedCommand::Theme(theme) => {
-                browser::set_theme(theme.is_dark());
-                return Ok(());
-            }
-            EmbedCommand::State => {
-                self.reported.wants_script = true;
-                return Ok(());
-            }
-            EmbedCommand::Show(wanted) => {
-                let (name, query) = wanted.split_once('?').unwrap_or((&wanted, ""));
-                self.reported.is_leaving = true;
-                let embedding = ctx.props().page.embedding();
-                embedding
-                    .iter()
-                    .for_each(|it| location::replace(&it.options.elsewhere(name, query)));
-                return Ok(());
-            }
-            EmbedCommand::Open(text) if self.page.script().is_some() => UiAction::Text(text),
-            EmbedCommand::Open(_) => {
-                return Err(tr!("This page cannot open scenario text.").to_string());
-            }
-            EmbedCommand::Act(statement) => UiAction::Statement(statement),
-            _ if is_playing.is_none() => {
-                return Err(tr!("This page has nothing to play.").to_string());
-            }
-            EmbedCommand::Step => UiAction::StepBy(1),
-            EmbedCommand::Back => UiAction::StepBy(-1),
-            EmbedCommand::Seek(position) => UiAction::Seek(position),
-            EmbedCommand::Play if is_playing == Some(false) => UiAction::TogglePlay,
-            EmbedCommand::Pause if is_playing == Some(true) => UiAction::TogglePlay,
-            EmbedCommand::Play | EmbedCommand::Pause => return Ok(()),
-        };
-        self.perform(ctx, action)
+    if player.page.is_busy() || player.reported.is_over {
+        return;
     }
+    let is_ready = player.reported.is_ready();
+    let Shell { notice, refusal, .. } = player.shell();
+    if !is_ready {
+        *notice = format!("{} {notice}", embedding.problems.join(" ")).trim().to_string();
+        remote.send.emit(Message::Wake);
+    }
+    let (notice, refusal) = (notice.clone(), refusal.cloned().unwrap_or_default());
+    let (page, reported) = (&*player.page, &mut player.reported);
+    let (caption, steps) = (in_english(|| page.caption()).unwrap_or_default(), page.steps());
+    let (step, last, time, playing) =
+        page.playhead().map(|it| (it.at, it.end, it.time, it.is_playing)).unwrap_or_default();
+    let session = steps.as_ref().map(|it| it.session);
+    let report = Report {
+        protocol: caption.protocol,
+        title: &caption.title,
+        step,
+        last,
+        time: time.or(session.map(Session::now)).unwrap_or_default().0 as f64 / 1_000.0,
+        branch: steps.as_ref().map_or("main", |it| it.branch),
+        fingerprint: page.fingerprint().map(|it| format!("{it:016x}")).unwrap_or_default(),
+        playing,
+    };
+    if !is_ready {
+        reported.first_end = last;
+        report.post_ready();
+    }
+    let shown =
+        session.map_or(caption.headline.clone(), |_| format!("{last} {}", report.fingerprint));
+    // Time passes in every frame, so while it does, only a new headline is reported.
+    let has_moved = |at: u64| at != step && (!playing || time.unwrap_or_default().0 == 0);
+    if reported.position.as_ref().is_none_or(|(at, old)| *old != shown || has_moved(*at)) {
+        let before = reported.position.replace((step, shown)).map_or(step, |(at, _)| at);
+        post_steps(&report, &caption, session, before);
+    }
+    if std::mem::replace(&mut reported.notice, notice.clone()) != notice && !notice.is_empty() {
+        mailbox::problem(&notice);
+    }
+    if !steps.as_ref().is_some_and(|it| it.is_replaying) {
+        let script = || session.map(Session::to_whole_scenario).or_else(|| page.script());
+        let script = std::mem::take(&mut reported.wants_script).then(script).flatten();
+        let own = std::mem::take(&mut reported.refusal);
+        report.answer(if own.is_empty() { &refusal } else { &own }, script.as_deref());
+    }
+}
 
-    /// Tells the parent, or the studio, what has happened since the last call.
-    pub fn report(&mut self, ctx: &Context<Self>) {
-        match &ctx.props().page.mode {
-            _ if self.page.is_busy() || self.reported.is_leaving => {}
-            Mode::Alone => {}
-            Mode::Embedded(_) => self.report_to_parent(ctx),
-            Mode::Still(done) => {
-                done.emit(in_english(|| self.page.stills()));
-                self.reported.is_leaving = true;
-            }
+/// Reports the current position, and a lab's notable events since the step `before`.
+fn post_steps(report: &Report, caption: &Caption, session: Option<&Session>, before: u64) {
+    let (step, words) = (report.step, (&*caption.headline, &*caption.why, &*caption.cite));
+    let Some(session) = session.filter(|_| step > 0) else { return report.post_step(words) };
+    let first = (before + 1).clamp(step.saturating_sub(DESCRIBED_MAX).max(1), step);
+    let lines = in_english(|| session.tell(first, step));
+    report.post_step(lines.last().map_or(words, |it| (&it.says, &it.why, &it.section)));
+    for step in before.max(step.saturating_sub(SCANNED_MAX)) + 1..=step {
+        if let Some(kind) = session.record(step).as_ref().and_then(kind) {
+            let line = lines.iter().find(|line| line.event.step == step);
+            post(&Event::Event { kind, step, says: line.map_or("", |line| &line.says) });
         }
     }
+}
 
-    fn report_to_parent(&mut self, ctx: &Context<Self>) {
-        let (caption, playhead) =
-            (in_english(|| self.page.caption()).unwrap_or_default(), self.page.playhead());
-        let (step, last, time, playing) = playhead
-            .map(|it| (it.at, it.end, it.time.unwrap_or_default(), it.is_playing))
-            .unwrap_or_default();
-        let report = Report {
-            protocol: caption.protocol,
-            title: &caption.title,
-            step,
-            last,
-            time: time.0 as f64 / 1_000.0,
-            branch: "main",
-            fingerprint: self.page.fingerprint().map(|it| format!("{it:016x}")).unwrap_or_default(),
-            playing,
-        };
-        let reported = &mut self.reported;
-        if !reported.is_ready() {
-            report.post_ready();
-            ctx.link().send_message(Message::Do(FrameCommand::Wake.into()));
-        }
-        // Time passes in every frame, so while it does, only a new headline is reported.
-        let is_new = |(at, headline): &(u64, String)| {
-            *headline != caption.headline || (*at != step && (!playing || time.0 == 0))
-        };
-        if reported.position.as_ref().is_none_or(is_new) {
-            report.post_step((&caption.headline, &caption.why, &caption.cite));
-            reported.position = Some((step, caption.headline.clone()));
-        }
-        if std::mem::replace(&mut reported.notice, self.notice.clone()) != self.notice
-            && !self.notice.is_empty()
-        {
-            mailbox::problem(&self.notice);
-        }
-        let script =
-            std::mem::take(&mut reported.wants_script).then(|| self.page.script()).flatten();
-        report.answer(&std::mem::take(&mut reported.refusal), script.as_deref());
+/// The type of a notable event.
+fn kind(record: &Record) -> Option<&'static str> {
+    Some(match record {
+        _ if record.broke => "broken",
+        _ if record.elected => "elected",
+        _ if record.committed => "committed",
+        _ if record.is_intervention() => "fault",
+        _ => return None,
+    })
+}
+
+/// The classes and the content of an embedded page.
+fn view(player: &Player, Embedding { options, address, .. }: &Embedding) -> (String, Html) {
+    let page = &player.page;
+    let tame = if options.has_faults { "" } else { " tame" };
+    let embed = format!("embed{}{tame}", if options.fits_content { " fits" } else { "" });
+    let (class, content) = match page.layout() {
+        Layout::Whole => return (page.class() + tame, player.whole()),
+        Layout::Own if page.steps().is_none() => return (page.class(), page.view()),
+        Layout::Own => return (format!("{} {embed}", page.class()), page.view()),
+        Layout::AboveBar => (page.class(), page.view()),
+        Layout::Figure => ("app lab".to_string(), figure(player, options)),
+    };
+    let progress = page.playhead().map(|it| Progress {
+        is_playing: it.is_playing,
+        timeline: page.steps().and_then(|_| page.timeline()).unwrap_or_else(|| slider(&it)),
+        position: (
+            page.steps().map_or(it.clock.clone(), |_| format!("{} / {}", it.at, it.end)),
+            it.clock,
+        ),
+    });
+    let address = player.address.text().unwrap_or(address).to_string();
+    (format!("{class} {embed}"), html! { <>{ content }{ bar(options, progress, address) }</> })
+}
+
+fn figure(player: &Player, options: &Options) -> Html {
+    html! {
+        <>
+            if let Some(Caption { title, headline, why, cite, .. }) = player.page.caption() {
+                <h1 class="sr">{ title }</h1>
+                if options.has(Panel::Caption) {
+                    <div class="caption">
+                        <p class="headline">{ headline }</p>
+                        <p class="brief">{ why }{ " " }if !cite.is_empty() { <span class="cite">{ cite }</span> }</p>
+                    </div>
+                }
+            }
+            <div class="fitted" tabindex="0" role="group" aria-label={tr!("Figure")}>{ player.page.figure() }</div>
+        </>
     }
 }

@@ -1,17 +1,21 @@
 //! How a page reaches its player, and how the results of its asynchronous work get back to it.
 
 use super::address::in_lab;
-use super::component::Message;
+use super::component::{Message, Player};
 use super::page::{Mode, Page};
-use super::{Playable, Snapshot};
+use super::{Playable, Snapshot, bare, find};
+use crate::language::{lookup, tr};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::web::action::{Sheet, UiAction};
-use crate::web::browser::lazy::Loading;
+use crate::web::browser::lazy::{Arrival, Chunks, Lazy, Loading};
 use crate::web::browser::{self, files, location};
 use crate::web::widgets::editor::Rejected;
 use std::any::Any;
+use std::cell::RefCell;
 use std::marker::PhantomData;
 use std::ops::Deref;
+use std::rc::Rc;
+use web_sys::File;
 use yew::prelude::*;
 
 /// A connection to a player. Messages to a player that is gone are dropped.
@@ -19,10 +23,66 @@ use yew::prelude::*;
 pub struct Remote {
     pub(super) send: Callback<Message>,
     pub page: Page,
-    pub(super) opens_presenting: bool,
+    pub(super) chunks: Rc<RefCell<Chunks>>,
+    opens_presenting: bool,
 }
 
 impl Remote {
+    pub(super) fn new(send: Callback<Message>, page: Page, opens_presenting: bool) -> Remote {
+        Remote { send, page, chunks: Rc::default(), opens_presenting }
+    }
+
+    /// Changes the player and draws it again.
+    pub(super) fn change(&self, change: impl FnOnce(&mut Player) + 'static) {
+        self.send.emit(Message::Update(Box::new(|player| {
+            change(player);
+            true
+        })));
+    }
+
+    /// Refreshes the page and draws it again.
+    pub fn redraw(&self) {
+        self.change(|_| {});
+    }
+
+    /// The code of a chunk, if [`Remote::load`] has brought it.
+    pub fn loaded<T: Any + Copy>(&self, chunk: Lazy<T>) -> Option<T> {
+        self.chunks.borrow().code(chunk)
+    }
+
+    /// The code of a chunk. If it is not here yet, this starts its download, and the page is refreshed when that ends.
+    pub fn load<T: Any + Copy + Send + Sync>(&self, chunk: Lazy<T>) -> Option<T> {
+        let loading = self.chunks.borrow_mut().request(chunk);
+        loading.into_iter().for_each(|loading| self.receive(loading));
+        self.loaded(chunk)
+    }
+
+    fn receive(&self, loading: Loading<Arrival>) {
+        let remote = self.clone();
+        yew::platform::spawn_local(async move {
+            let arrival = loading.await;
+            remote.change(|player| player.remote.chunks.borrow_mut().insert(arrival));
+        });
+    }
+
+    /// Copies a text, and reports the outcome in the open sheet. `advice` is the message if the browser does not allow that.
+    pub fn copy(&self, text: &str, advice: &'static str) {
+        let (copied, remote) = (files::copy(text), self.clone());
+        yew::platform::spawn_local(async move {
+            remote.report(if copied.await { tr!("Copied.") } else { lookup(advice) });
+        });
+    }
+
+    /// Reports the outcome of an action in the open sheet.
+    pub(super) fn report(&self, outcome: &'static str) {
+        self.change(move |player| *player.shell().outcome = outcome.to_string());
+    }
+
+    /// Reads a file, and passes it to [`Playable::open_file`].
+    pub fn open_file(&self, file: File) {
+        self.send.emit(Message::File(file));
+    }
+
     /// The same connection, for a page of type `P`.
     pub fn handle<P>(&self) -> Handle<P> {
         Handle(self.clone(), PhantomData)
@@ -47,22 +107,35 @@ impl Remote {
 
     /// Shows a notice, and reports it to the parent of an embed. An empty message is ignored.
     pub fn notify(&self, message: impl Into<String>) {
-        self.send.emit(Message::Notice(message.into()));
+        let message = message.into();
+        if !message.is_empty() {
+            self.change(move |player| {
+                let notice = player.shell().notice;
+                *notice = format!("{notice} {message}").trim().to_string();
+            });
+        }
     }
 
     /// Opens a sheet, or closes the open one.
     pub fn show(&self, sheet: Option<Sheet>) {
-        self.send.emit(Message::Show(sheet));
+        self.change(move |player| player.show(sheet));
     }
 
-    /// Updates the address soon. The player does this by itself after every action.
+    /// Updates the address soon. Unless the page has its own [`Playable::shell`], the player does this after every action.
     pub fn changed(&self) {
         self.send.emit(Message::Changed);
     }
 
     /// Keeps a run that has just been replaced in the browser's history, so that Back returns to it.
     pub fn keep(&self, replaced: Snapshot) {
-        self.send.emit(Message::Keep(replaced));
+        self.send.emit(Message::Keep(Box::new(replaced)));
+    }
+
+    /// Saves a run in the browser at once, and shows the address that refers to it there. Returns the text that was saved.
+    pub fn save(&self, snapshot: Snapshot) -> Option<String> {
+        let (address, text) = snapshot.save("")?;
+        self.change(move |player| player.write_address(&address, Some(&snapshot), None));
+        Some(text)
     }
 
     /// Tells the reader why a text could not be run: in the editor, or in a notice where there is no editor.
@@ -90,8 +163,8 @@ impl Remote {
         &self,
         then: impl FnOnce(Option<String>) -> F + 'static,
     ) {
-        self.send
-            .emit(Message::WithAddress(Box::new(|address| Box::pin(then(address)) as Loading<()>)));
+        let spawn = |address| yew::platform::spawn_local(then(address));
+        self.send.emit(Message::WithAddress(Box::new(spawn)));
     }
 }
 
@@ -115,12 +188,26 @@ impl<P> Deref for Handle<P> {
 impl<P: Playable> Handle<P> {
     /// Changes the page and draws it again.
     pub fn update(&self, change: impl FnOnce(&mut P) + 'static) {
-        let typed = |page: &mut dyn Any| {
-            if let Some(page) = page.downcast_mut() {
-                change(page);
-            }
-        };
+        self.update_if(|page| {
+            change(page);
+            true
+        });
+    }
+
+    /// Like [`Handle::update`], but the page is drawn again only if `change` returns true.
+    pub fn update_if(&self, change: impl FnOnce(&mut P) -> bool + 'static) {
+        let typed = |player: &mut Player| find(&mut *player.page).is_some_and(change);
         self.send.emit(Message::Update(Box::new(typed)));
+    }
+
+    /// Takes the page out of its player, so that its state can be handed to the page that opens next.
+    pub fn leave(&self, take: impl FnOnce(P) + 'static) {
+        self.change(|player| {
+            let page = std::mem::replace(&mut player.page, bare(Html::default()));
+            if let Ok(page) = (page as Box<dyn Any>).downcast() {
+                take(*page);
+            }
+        });
     }
 
     /// A callback that changes the page.

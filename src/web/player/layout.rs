@@ -1,53 +1,45 @@
-//! The three layouts of a player: a page of its own, an embed, and a presentation.
+//! What a player draws around a page.
 
-use super::component::{Message, Player};
+use super::component::Player;
 use super::header::header;
 use super::page::Mode;
-use super::{Caption, Playhead, sheets};
+use super::{Layout, Playhead, sheets};
 use crate::language::tr;
 use crate::web::action::CommonTask;
-use crate::web::embed::bar::{Progress, bar};
-use crate::web::embed::options::{Options, Panel};
 use crate::web::widgets::root::Root;
 use crate::web::widgets::sheet::notice;
 use crate::web::widgets::transport::transport;
 use yew::prelude::*;
 
 impl Player {
-    pub fn lay_out(&self, ctx: &Context<Self>) -> Html {
-        let embedding = ctx.props().page.embedding().filter(|_| !self.page.is_embedded_whole());
-        let (class, content) = match (&self.slides, embedding) {
-            _ if matches!(ctx.props().page.mode, Mode::Still(_)) => {
-                return html! { <div hidden=true>{ self.page.figure() }</div> };
-            }
-            (Some(slides), _) => ("app lab presenting".to_string(), slides.view()),
-            (None, Some(embedding)) => {
-                let options = &embedding.options;
-                (format!("app lab {}", options.class()), self.embed(options))
-            }
-            (None, None) => {
-                let is_tame = ctx.props().page.embedding().is_some_and(|it| !it.options.has_faults);
-                (self.page.class() + if is_tame { " tame" } else { "" }, self.whole())
-            }
+    pub fn lay_out(&self) -> Html {
+        let (page, chunks) = (&self.page, self.remote.chunks.borrow());
+        let is_own = matches!(page.layout(), Layout::Own | Layout::AboveBar);
+        let (class, content) = match (&self.remote.page.mode, &self.presenter) {
+            (Mode::Still(_), _) => return html! { <div hidden=true>{ page.figure() }</div> },
+            (_, Some(presenter)) => ("app lab presenting".to_string(), presenter.view()),
+            (Mode::Embedded(embedding), _) => (embedding.frame.view)(self, embedding),
+            (Mode::Alone, _) => (page.class(), if is_own { page.view() } else { self.whole() }),
         };
         let root = Root {
-            class: format!("player {class}"),
-            is_busy: self.page.is_busy() || self.chunks.is_loading(),
-            fingerprint: self.page.fingerprint(),
-            ..Root::default()
+            class: if is_own { class } else { format!("player {class}") },
+            is_busy: page.is_busy() || chunks.is_loading(),
+            fingerprint: page.fingerprint(),
+            ..page.root()
         };
         let content = html! {
             <>
                 { content }
-                { notice(&self.notice, Html::default(), CommonTask::Dismiss.into()) }
-                { self.chunks.code(sheets::CODE).map(|draw| draw(self)) }
-                { self.chunks.apology() }
+                { notice(&self.shown.notice, Html::default(), CommonTask::Dismiss.into()) }
+                { chunks.code(sheets::CODE).map(|it| it.draw(self)) }
+                { chunks.apology() }
             </>
         };
-        root.draw("main", &ctx.link().callback(Message::Do), content)
+        root.draw(&self.remote.dispatch(), content)
     }
 
-    fn whole(&self) -> Html {
+    /// The page between the header and the playback controls.
+    pub fn whole(&self) -> Html {
         let dock = |playhead: Playhead| {
             let timeline = self.page.timeline();
             let own = html! { <>if timeline.is_none() { { slider(&playhead) } }{ self.page.controls() }</> };
@@ -60,45 +52,16 @@ impl Player {
         };
         html! {
             <>
-                { header(self.page.toolbar(), self.sheet) }
+                { header(self.page.toolbar(), self.shown.sheet) }
                 { self.page.view() }
                 { self.page.playhead().map(dock) }
-            </>
-        }
-    }
-
-    fn embed(&self, options: &Options) -> Html {
-        let caption = |Caption { title, headline, why, cite, .. }: Caption| {
-            html! {
-                <>
-                    <h1 class="sr">{ title }</h1>
-                    if options.has(Panel::Caption) {
-                        <div class="caption">
-                            <p class="headline">{ headline }</p>
-                            <p class="brief">{ why }{ " " }if !cite.is_empty() { <span class="cite">{ cite }</span> }</p>
-                        </div>
-                    }
-                </>
-            }
-        };
-        let progress = self.page.playhead().map(|playhead| Progress {
-            is_playing: playhead.is_playing,
-            timeline: slider(&playhead),
-            position: (playhead.clock.clone(), playhead.clock),
-        });
-        let address = self.address.text().map_or_else(|| options.subject.address(), str::to_string);
-        html! {
-            <>
-                { self.page.caption().map(caption) }
-                <div class="fitted" tabindex="0" role="group" aria-label={tr!("Figure")}>{ self.page.figure() }</div>
-                { bar(options, progress, address) }
             </>
         }
     }
 }
 
 /// The plain timeline.
-fn slider(playhead: &Playhead) -> Html {
+pub(super) fn slider(playhead: &Playhead) -> Html {
     // An arrow key moves by one step, or by about a hundredth of the time.
     let step =
         if playhead.time.is_some() { ((playhead.end - playhead.start) / 100).max(1) } else { 1 };

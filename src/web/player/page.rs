@@ -1,5 +1,6 @@
 //! What the router gives every page: how the page is shown, and a slot through which one page hands a run to the next.
 
+use super::embedded::Frame;
 use crate::lesson::path::LearningPath;
 use crate::link::Query;
 use crate::link::lesson_source::{LessonSource, along};
@@ -31,21 +32,29 @@ pub enum Mode {
 }
 
 /// The settings of an embed.
-#[derive(PartialEq)]
 pub struct Embedding {
     pub options: Options,
     /// What is wrong with the options in the address.
     pub problems: Vec<String>,
     /// The options as the address gives them.
     pub query: Query,
+    /// The address of the same content outside of the embed.
+    pub address: String,
+    pub(super) frame: Frame,
 }
 
 impl Mode {
-    /// The mode of the embed with this name and query.
-    pub fn embedded(name: &str, query: &str) -> Mode {
-        let (options, problems) = Options::parse(name, query);
-        let query = Query::parse(&Options::own_pairs(query));
-        Mode::Embedded(Rc::new(Embedding { options, problems, query }))
+    pub fn embedding(&self) -> Option<&Embedding> {
+        match self {
+            Mode::Embedded(embedding) => Some(embedding),
+            _ => None,
+        }
+    }
+}
+
+impl PartialEq for Embedding {
+    fn eq(&self, other: &Embedding) -> bool {
+        std::ptr::eq(self, other)
     }
 }
 
@@ -77,10 +86,7 @@ impl Page {
     }
 
     pub fn embedding(&self) -> Option<&Embedding> {
-        match &self.mode {
-            Mode::Embedded(embedding) => Some(embedding),
-            _ => None,
-        }
+        self.mode.embedding()
     }
 
     /// Leaves a run for the page that opens next.

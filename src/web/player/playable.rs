@@ -2,23 +2,56 @@
 
 use super::header::Toolbar;
 use super::page::Page;
+use super::presenter::{self, NewPresenter};
+use super::share::Offer;
+use super::{Addressed, Shell, Snapshot};
 use crate::language::tr;
-use crate::link::{Link, Query};
+use crate::link::Query;
 use crate::protocol::time::Micros;
+use crate::session::Session;
 use crate::web::action::{Sheet, UiAction};
+use crate::web::browser::lazy::Lazy;
 use crate::web::keys::Key;
+use crate::web::widgets::root::Root;
 use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
 use std::any::Any;
 use yew::prelude::*;
 
 /// A page. Only its class and its view are required: each further method that it implements turns on a feature.
+///
+/// A page may be built around another one, as a lesson is built around a lab. It then returns that page from
+/// [`Playable::inner`], and inherits the methods that it does not implement.
 pub trait Playable: Any {
     /// The CSS classes of the page.
     fn class(&self) -> String;
 
-    /// Everything between the header and the playback controls.
+    /// Everything between the header and the playback controls, or as much as the [`Playable::layout`] says.
     fn view(&self) -> Html;
+
+    /// The page that this one is built around.
+    fn inner(&self) -> Option<&dyn Playable> {
+        None
+    }
+
+    fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
+        None
+    }
+
+    fn layout(&self) -> Layout {
+        self.inner().map_or(Layout::Figure, Playable::layout)
+    }
+
+    /// The attributes of the page's outermost element that the player does not set itself.
+    fn root(&self) -> Root {
+        self.inner().map(Playable::root).unwrap_or_default()
+    }
+
+    /// The shell's state, if the page's own reducer changes it. Such a page gets the actions that open sheets and start
+    /// presenter mode, draws its notices, and says when its address has changed.
+    fn shell(&mut self) -> Option<Shell<'_>> {
+        self.inner_mut()?.shell()
+    }
 
     /// The page's part of the header. A page that has one can be shared.
     fn toolbar(&self) -> Option<Toolbar> {
@@ -30,14 +63,25 @@ pub trait Playable: Any {
         self.view()
     }
 
-    /// The words above the [`Playable::figure`]. A page that has them can be presented.
+    /// The words above the [`Playable::figure`].
     fn caption(&self) -> Option<Caption> {
-        None
+        self.inner()?.caption()
+    }
+
+    /// The chunk that presents the page, or `None` if it cannot be presented.
+    fn presenter(&self) -> Option<Lazy<NewPresenter>> {
+        let own = || (self.is_busy() || self.caption().is_some()).then_some(presenter::CODE);
+        self.inner().map_or_else(own, Playable::presenter)
     }
 
     /// The position on the time axis. A page that has one gets the playback controls and their keys.
     fn playhead(&self) -> Option<Playhead> {
-        None
+        self.inner()?.playhead()
+    }
+
+    /// The run, if the page is a lab. Such a page gets every key, and its embed reports each step.
+    fn steps(&self) -> Option<Steps<'_>> {
+        self.inner()?.steps()
     }
 
     /// The page's own controls, which follow the playback controls.
@@ -47,22 +91,55 @@ pub trait Playable: Any {
 
     /// A timeline that replaces the plain slider.
     fn timeline(&self) -> Option<Html> {
-        None
+        self.inner()?.timeline()
     }
 
-    /// The title and the content of one of the page's own sheets. For [`Sheet::Keys`], the content follows the shortcuts.
-    fn sheet(&self, _sheet: Sheet) -> Option<(&'static str, Html)> {
-        None
+    /// The title and the content of one of the page's own sheets. For [`Sheet::Keys`] and [`Sheet::Search`], the content
+    /// follows the player's.
+    fn sheet(&self, sheet: Sheet) -> Option<(&'static str, Html)> {
+        self.inner()?.sheet(sheet)
+    }
+
+    /// What the page adds to the Share sheet. `has_link` is false if the run is too long for a link.
+    fn offer(&self, has_link: bool) -> Option<Offer> {
+        self.inner()?.offer(has_link)
     }
 
     /// What reproduces the current view. Without it, the address stays as it is.
     fn snapshot(&self) -> Option<Snapshot> {
-        None
+        self.inner()?.snapshot()
     }
 
-    /// The run as text. A page that has one can be saved, and opens files and texts through [`UiAction::Text`].
+    /// Called when the address of the latest snapshot has been made.
+    fn addressed(&mut self, addressed: Addressed) {
+        if let Some(inner) = self.inner_mut() {
+            inner.addressed(addressed);
+        }
+    }
+
+    /// Goes to another address of the same page. Only a [`super::lasting_player`] calls this.
+    fn visit(&mut self, query: Query) {
+        if let Some(inner) = self.inner_mut() {
+            inner.visit(query);
+        }
+    }
+
+    /// The run as text. A page that has one can be saved, and opens texts through [`UiAction::Text`].
     fn script(&self) -> Option<String> {
-        None
+        self.inner()?.script()
+    }
+
+    /// The name under which that text is saved, if it does not follow from the address.
+    fn file_name(&self) -> Option<String> {
+        self.inner()?.file_name()
+    }
+
+    /// Takes the name and the text of a file that the reader chose or dropped, or the reason why it could not be read.
+    fn open_file(&mut self, file: Result<(String, String), String>) -> Result<(), String> {
+        match self.script() {
+            Some(_) => self.apply(UiAction::Text(file?.1)),
+            None => Ok(()),
+        }
     }
 
     /// The current view as a standalone picture.
@@ -72,12 +149,15 @@ pub trait Playable: Any {
 
     /// The fingerprint of the simulated state.
     fn fingerprint(&self) -> Option<u64> {
-        None
+        self.inner()?.fingerprint()
     }
 
     /// Performs an action that the player does not handle itself. The error is shown to the reader.
     fn apply(&mut self, action: UiAction) -> Result<(), String> {
-        unhandled(&action)
+        match self.inner_mut() {
+            Some(inner) => inner.apply(action),
+            None => unhandled(&action),
+        }
     }
 
     /// Goes to the next or the previous slide. `is_page` is true for the page keys, which a presentation remote sends.
@@ -93,34 +173,45 @@ pub trait Playable: Any {
         None
     }
 
-    /// True if an embed shows the [`Playable::view`] and the toolbar, as a lesson does, rather than the figure.
-    fn is_embedded_whole(&self) -> bool {
-        false
-    }
-
     /// True while the page is loading or computing what it will show.
     fn is_busy(&self) -> bool {
-        false
+        self.inner().is_some_and(Playable::is_busy)
     }
 
     /// True while the page needs [`Playable::tick`] to be called.
     fn is_moving(&self) -> bool {
-        false
+        self.inner().is_some_and(Playable::is_moving)
     }
 
     /// Advances by one animation frame. `at` is the browser's time in milliseconds.
-    fn tick(&mut self, _at: f64) {}
+    fn tick(&mut self, at: f64) {
+        if let Some(inner) = self.inner_mut() {
+            inner.tick(at);
+        }
+    }
 
     /// Brings derived state up to date. It is called after every change.
-    fn refresh(&mut self) {}
+    fn refresh(&mut self) {
+        self.inner_mut().into_iter().for_each(Playable::refresh);
+    }
 
     /// Called each time the page has been drawn.
-    fn after_render(&self) {}
+    fn after_render(&mut self) {
+        self.inner_mut().into_iter().for_each(Playable::after_render);
+    }
 
     /// Measures what has been drawn. Returns true if the page has to be drawn again.
     fn measure(&mut self) -> bool {
-        false
+        self.inner_mut().is_some_and(Playable::measure)
     }
+}
+
+/// The page of type `P`: this page itself, or one that it is built around.
+pub fn find<P: Playable>(mut page: &mut dyn Playable) -> Option<&mut P> {
+    while !(page as &dyn Any).is::<P>() {
+        page = page.inner_mut()?;
+    }
+    (page as &mut dyn Any).downcast_mut()
 }
 
 /// The result of an action that a page has no use for. Only a statement is an error, because the parent of an embed expects it to have an effect.
@@ -131,6 +222,19 @@ pub fn unhandled(action: &UiAction) -> Result<(), String> {
         }
         _ => Ok(()),
     }
+}
+
+/// What the player draws around a page.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Layout {
+    /// The header and the playback controls. An embed shows only the caption, the figure and its bar.
+    Figure,
+    /// The header and the playback controls, in an embed too.
+    Whole,
+    /// Nothing, because the page places the header and the playback controls itself.
+    Own,
+    /// Only the bar of an embed.
+    AboveBar,
 }
 
 /// The words that go with a picture.
@@ -158,21 +262,20 @@ pub struct Playhead {
     pub speeds: Speeds,
 }
 
-/// The parts of an address.
-#[derive(Default)]
-pub struct Snapshot {
-    /// The part before the `?`, including the `#`.
-    pub path: String,
-    /// The text to compress into the link, if the path does not name one.
-    pub text: Option<String>,
-    pub link: Link,
-    /// The page's own parameters.
-    pub own: Query,
+/// A lab's run, as far as the player needs to know it.
+pub struct Steps<'a> {
+    pub session: &'a Session,
+    pub branch: &'a str,
+    /// True while steps that have already been taken are being animated.
+    pub is_replaying: bool,
+    /// True if a panel is open.
+    pub has_panel: bool,
 }
 
-/// A page that needs nothing from the player except the header.
+/// A page that only shows fixed content.
 struct Document {
     class: &'static str,
+    layout: Layout,
     content: Html,
 }
 
@@ -184,9 +287,24 @@ impl Playable for Document {
     fn view(&self) -> Html {
         self.content.clone()
     }
+
+    fn layout(&self) -> Layout {
+        self.layout
+    }
+
+    fn root(&self) -> Root {
+        Root { is_nested: self.layout == Layout::Own, ..Root::default() }
+    }
 }
 
 /// Draws fixed content below the header.
 pub fn document(page: &Page, class: &'static str, content: Html) -> Html {
-    super::player(page, "", move |_, _| Box::new(Document { class, content: content.clone() }))
+    super::player(page, "", move |_, _| {
+        Box::new(Document { class, layout: Layout::Figure, content })
+    })
+}
+
+/// A page that shows fixed content without the header.
+pub fn bare(content: Html) -> Box<dyn Playable> {
+    Box::new(Document { class: "", layout: Layout::Own, content })
 }

@@ -8,22 +8,26 @@ use crate::web::browser::location;
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
 use yew::prelude::*;
 
-/// What a page offers to share.
-pub struct Shared<'a> {
-    /// The full URL, or why there is none. It is `None` while the link is being made.
-    pub address: Option<Result<&'a str, &'static str>>,
+/// What a page adds to the sheet.
+#[derive(Default)]
+pub struct Offer {
     /// What the link opens.
     pub about: Html,
-    /// The name of the picture's files, without an extension.
-    pub stem: String,
-    pub stills: Option<Stills>,
+    /// The name of the picture's files without an extension, or `None` if there is no run to draw.
+    pub stem: Option<String>,
     /// The page's own ways to share.
     pub own: Html,
-    /// Whether the run can be saved to a file and opened from one.
-    pub has_file: bool,
 }
 
-pub fn share(Shared { address, about, stem, stills, own, has_file }: Shared) -> Html {
+/// The sheet's content. `url` is `None` while the link is being made. `has_file` adds the buttons that save and open files.
+pub fn share(
+    url: Option<Result<String, &'static str>>,
+    offer: Offer,
+    stills: Option<Stills>,
+    has_file: bool,
+) -> Html {
+    let address = url.as_ref().map(|url| url.as_deref().map_err(|problem| *problem));
+    let (about, stem, own) = (offer.about, offer.stem.unwrap_or_default(), offer.own);
     html! {
         <>
             { link(address) }

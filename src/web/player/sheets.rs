@@ -1,18 +1,31 @@
 //! The sheets of a player. They are loaded when the first one is opened.
 
+use super::Playable;
 use super::component::Player;
 use super::keys_sheet::keys;
 use super::menus::menu;
 use super::search::search;
-use super::share::{Shared, share};
+use super::share::{Offer, share};
 use crate::language::{msg, tr};
 use crate::web::action::Sheet;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::location;
+use crate::web::keys::KEYS;
 use crate::web::widgets::sheet::{STYLE, frame};
+use crate::web::widgets::still_buttons::Stills;
 use yew::prelude::*;
 
-lazy!(CODE: fn(&Player) -> Html, player_sheets, STYLE, sheet);
+/// Draws the open sheet.
+#[derive(Clone, Copy)]
+pub struct Code(fn(&Player) -> Html);
+
+impl Code {
+    pub(super) fn draw(self, player: &Player) -> Html {
+        self.0(player)
+    }
+}
+
+lazy!(CODE: Code, player_sheets, STYLE, Code(sheet));
 
 const PLAYBACK_KEYS: &[(&str, &str)] = &[
     ("Space", msg!("play or pause")),
@@ -44,44 +57,44 @@ const COMMON_KEYS: &[(&str, &str)] = &[
 ];
 
 fn sheet(player: &Player) -> Html {
-    let (Some(sheet), page) = (player.sheet, &player.page) else { return Html::default() };
-    let (title, body) = match sheet {
-        Sheet::Share => (tr!("Share"), shared(player)),
-        Sheet::Search => (tr!("Search"), search(&player.search, None)),
-        Sheet::Labs | Sheet::Language | Sheet::Menu => menu(sheet, page.caption().is_some()),
-        Sheet::Keys => {
-            let groups = [
-                (page.playhead().is_some(), PLAYBACK_KEYS),
-                (page.caption().is_some(), PRESENTER_KEYS),
-                (page.toolbar().is_some(), SHARE_KEYS),
-                (true, COMMON_KEYS),
-            ];
-            let all: Vec<_> = groups
-                .iter()
-                .filter(|(applies, _)| *applies)
-                .flat_map(|it| it.1)
-                .copied()
-                .collect();
-            let (title, own) =
-                page.sheet(sheet).unwrap_or((tr!("Keyboard shortcuts"), Html::default()));
-            (title, html! { <>{ keys(&all, player.has_keys) }{ own }</> })
+    let (Some(sheet), page) = (player.shown.sheet, &player.page) else { return Html::default() };
+    let (title, body) = match (sheet, page.sheet(sheet)) {
+        (Sheet::Share, _) => (tr!("Share"), shared(player)),
+        (Sheet::Search, own) => (tr!("Search"), search(&player.shown.search, own.map(|it| it.1))),
+        (Sheet::Labs | Sheet::Language | Sheet::Menu, _) => menu(sheet, page.presenter().is_some()),
+        (Sheet::Keys, own) => {
+            let (title, own) = own.unwrap_or((tr!("Keyboard shortcuts"), Html::default()));
+            (title, html! { <>{ keys(&shortcuts(&**page), player.shown.has_keys) }{ own }</> })
         }
-        _ if let Some(own) = page.sheet(sheet) => own,
-        _ => return Html::default(),
+        (_, Some(own)) => own,
+        (_, None) => return Html::default(),
     };
-    frame(sheet, title, body, player.outcome)
+    frame(sheet, title, body, &player.shown.outcome)
+}
+
+/// The keys that work on a page, each with its effect.
+fn shortcuts(page: &dyn Playable) -> Vec<(&'static str, &'static str)> {
+    if page.steps().is_some() {
+        return KEYS.to_vec();
+    }
+    let groups = [
+        (page.playhead().is_some(), PLAYBACK_KEYS),
+        (page.caption().is_some(), PRESENTER_KEYS),
+        (page.toolbar().is_some(), SHARE_KEYS),
+        (true, COMMON_KEYS),
+    ];
+    groups.iter().filter(|(applies, _)| *applies).flat_map(|it| it.1).copied().collect()
 }
 
 fn shared(player: &Player) -> Html {
-    let url =
-        player.address.current.clone().map(|address| address.map(|it| location::page() + &it));
-    share(Shared {
-        address: url.as_ref().map(|url| url.as_deref().map_err(|problem| *problem)),
-        about: Html::default(),
-        stem: player.stem(),
+    let (page, address) = (&player.page, &player.address.current);
+    let offer = page.offer(!matches!(address, Some(Err(_))));
+    let offer = offer.unwrap_or_else(|| Offer { stem: Some(player.stem()), ..Offer::default() });
+    let stills = match page.steps() {
+        Some(steps) => offer.stem.is_some().then(|| Stills::of(steps.session)),
         // A picture of a page that is moving would have to be drawn again in every frame.
-        stills: (!player.page.is_moving()).then(|| player.page.stills()).flatten(),
-        own: Html::default(),
-        has_file: player.page.script().is_some(),
-    })
+        None => (!page.is_moving()).then(|| page.stills()).flatten(),
+    };
+    let url = address.clone().map(|address| address.map(|it| location::page() + &it));
+    share(url, offer, stills, player.opens_texts())
 }

@@ -390,7 +390,7 @@ impl Playable for Practice {
         self.problem.is_none()
     }
 
-    fn after_render(&self) {
+    fn after_render(&mut self) {
         if let Some(selector) = self.focus.take().filter(|_| self.place.get() != Place::Slide) {
             browser::focus(&selector);
             browser::scroll_to(&selector);

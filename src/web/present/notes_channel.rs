@@ -87,8 +87,8 @@ pub fn tell(update: &NotesUpdate) -> bool {
 pub fn hear(act: Callback<UiAction>) -> EventListener {
     on(&window(), "message", move |event| {
         let words = NOTES.with_borrow(|notes| read::<String>(event, notes.as_ref()?));
-        if let Some(words) = words.filter(|words| !words.is_empty()) {
-            act.emit(UiAction::Present(words));
+        if let Some(command) = words.and_then(|words| words.parse::<Command>().ok()) {
+            act.emit(command.into());
         }
     })
 }

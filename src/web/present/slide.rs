@@ -12,26 +12,26 @@ const STEPS_LEAST: u64 = 60;
 const STEPS_DRAWN: u64 = 160;
 
 /// The parts of a slide.
-pub struct Layout<'a> {
+pub struct Layout {
     pub words: Html,
     /// The position in the run and other short facts, at the top right.
     pub status: Html,
     /// The link for the audience.
-    pub address: &'a str,
+    pub address: String,
     /// The picture, and what lies over it.
     pub picture: Html,
     /// The current step and the last one, if the page has a time axis.
     pub progress: Option<(u64, u64)>,
 }
 
-impl Layout<'_> {
+impl Layout {
     pub fn draw(self) -> Html {
         html! {
             <div class="show">
                 <header class="words">
                     { self.words }
                     <div class="count">{ self.status }</div>
-                    { qr::small(self.address) }
+                    { qr::small(&self.address) }
                 </header>
                 { self.picture }
                 { self.progress.map(|(step, last)| band(step, last)) }

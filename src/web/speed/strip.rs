@@ -32,7 +32,11 @@ pub struct Playing {
 
 impl Playing {
     pub fn begin(ctx: &Context<Figure>) -> Playing {
-        Playing { began: None, now: 0.0, _frame: browser::next_frame(ctx, Message::Frame) }
+        Playing {
+            began: None,
+            now: 0.0,
+            _frame: browser::next_frame(ctx.link().callback(Message::Frame)),
+        }
     }
 
     /// Advances to the frame at `time`. Returns `None` once the write has finished.

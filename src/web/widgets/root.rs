@@ -13,18 +13,22 @@ pub struct Root {
     pub fingerprint: Option<u64>,
     pub view: Option<&'static str>,
     pub panel: Option<&'static str>,
+    /// True if the element is not the document's `main` element.
+    pub is_nested: bool,
+    /// The live regions for screen readers, which stay in place whatever the page shows.
+    pub announcements: Html,
 }
 
 impl Root {
     /// Draws the element around the content of the page.
-    pub fn draw(self, tag: &'static str, act: &Callback<UiAction>, content: Html) -> Html {
+    pub fn draw(self, act: &Callback<UiAction>, content: Html) -> Html {
         let on = |read: fn(&Event) -> Option<UiAction>| {
             let act = act.clone();
             Callback::from(move |event: Event| read(&event).into_iter().for_each(|it| act.emit(it)))
         };
         let changed = on(dom_events::change_action);
         html! {
-            <@{tag}
+            <@{if self.is_nested { "div" } else { "main" }}
                 class={self.class}
                 aria-busy={self.is_busy.then_some("true")}
                 data-fingerprint={self.fingerprint.map(|it| format!("{it:016x}"))}
@@ -39,6 +43,7 @@ impl Root {
                 onsubmit={on(dom_events::submit_action).reform(Into::into)}
             >
                 { content }
+                { self.announcements }
             </@>
         }
     }

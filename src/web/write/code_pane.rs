@@ -1,10 +1,11 @@
 //! The editor, the buttons above it, and the messages about its text.
 
+use super::commands::{Command, Event};
 use super::desk::{Desk, Guest, GuestKind, Menu};
 use super::draft::Unsaved;
-use super::mail::{Command, Event};
 use crate::language::tr;
 use crate::web::browser::location;
+use crate::web::player::Remote;
 use crate::web::widgets::editor::CodeEditor;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
@@ -16,11 +17,10 @@ pub struct Callbacks {
 }
 
 impl Callbacks {
-    pub fn of(desk: &Desk) -> Callbacks {
-        let mail = desk.mail.clone();
+    pub fn of(desk: &Desk, lab: &Remote) -> Callbacks {
         Callbacks {
-            on_change: desk.mail.callback(Event::Edited),
-            on_submit: Callback::from(move |()| mail.command(Command::Test)),
+            on_change: desk.events.reform(Event::Edited),
+            on_submit: lab.dispatch().reform(|()| Command::Test.into()),
         }
     }
 }

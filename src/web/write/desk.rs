@@ -1,9 +1,9 @@
 //! The page's state, and the commands that change the learner's code.
 
 use super::address::{Place, Shared};
+use super::commands::{Command, Event};
 use super::draft::{self, Draft};
 use super::embedding::Embedded;
-use super::mail::{Command, Event, Mail};
 use super::running::Runs;
 use super::testing::Testing;
 use crate::language::tr;
@@ -13,12 +13,12 @@ use crate::link::quotable;
 use crate::text::normalize;
 use crate::web::browser::{files, location};
 use crate::web::lab::state::LabState;
-use crate::web::player::address::read_file;
+use crate::web::player::Remote;
 use crate::web::storage::LocalStorage;
 use crate::web::widgets::editor::{Annotated, GoTo, Problem};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
-use web_sys::File;
+use yew::Callback;
 
 /// How long the learner has to stop typing before the code is checked for errors.
 const PAUSE_MS: u32 = 900;
@@ -69,7 +69,8 @@ pub struct Desk {
     pub place: Place,
     pub lesson: Rc<Lesson>,
     pub exercise: Rc<Exercise>,
-    pub mail: Mail,
+    /// Passes on the events that happen outside of an action. It does nothing until the desk is on a page.
+    pub events: Callback<Event>,
     /// This is `None` unless the page is an embed.
     pub embedded: Option<Embedded>,
     pub draft: Draft,
@@ -85,8 +86,6 @@ pub struct Desk {
     pub screen: Screen,
     pub runs: Runs,
     pub testing: Testing,
-    /// The link in the Share dialog, once it has been made.
-    pub link: Option<Result<String, &'static str>>,
     pause: Option<Timeout>,
 }
 
@@ -101,7 +100,7 @@ impl Desk {
             place,
             lesson,
             exercise: Rc::new(exercise),
-            mail: Mail::default(),
+            events: Callback::noop(),
             embedded: None,
             inherited_from,
             replaced: None,
@@ -110,7 +109,6 @@ impl Desk {
             screen: Screen::default(),
             runs: Runs::default(),
             testing: Testing::default(),
-            link: None,
             pause: None,
         }
     }
@@ -150,8 +148,8 @@ impl Desk {
         (self.screen.shows_lab, self.screen.focus) = (false, Some(self.editor()));
     }
 
-    pub fn command(&mut self, state: &mut LabState, command: Command) {
-        let menu = self.screen.menu.take_if(|_| command != Command::Wake);
+    pub fn command(&mut self, state: &mut LabState, lab: &Remote, command: Command) {
+        let menu = self.screen.menu.take();
         let toggled = |wanted| Some(wanted).filter(|_| menu != Some(wanted));
         if menu == Some(Menu::Files) {
             self.screen.focus = Some(".file-menu>.btn");
@@ -161,7 +159,6 @@ impl Desk {
             self.show(None);
         }
         match command {
-            Command::Wake => {}
             Command::Start => self.start(state),
             Command::Run => self.run(state),
             Command::Replay => {
@@ -212,9 +209,9 @@ impl Desk {
             Command::SaveCode => files::save(&self.exercise.file, &self.code()),
             Command::SaveShared => self.save_shared(state),
             Command::SaveSolution => self.save_solution(),
-            Command::OpenFile => files::chosen_in(".write .opens-code")
-                .into_iter()
-                .for_each(|it| open_file(&self.mail, it)),
+            Command::OpenFile => {
+                files::chosen_in(".write .opens-code").into_iter().for_each(|it| lab.open_file(it))
+            }
             Command::CodeTab => self.screen.shows_lab = false,
             Command::LabTab => self.screen.shows_lab = true,
             Command::ExerciseMenu => self.screen.menu = toggled(Menu::Exercises),
@@ -222,13 +219,13 @@ impl Desk {
         }
     }
 
-    pub fn hear(&mut self, state: &mut LabState, event: Event) {
+    pub fn take_event(&mut self, state: &mut LabState, event: Event) {
         match event {
             Event::Edited(text) => {
                 self.draft.edit(text.into());
                 self.replaced = None;
-                let mail = self.mail.clone();
-                self.pause = Some(Timeout::new(PAUSE_MS, move || mail.send(Event::Paused)));
+                let events = self.events.clone();
+                self.pause = Some(Timeout::new(PAUSE_MS, move || events.emit(Event::Paused)));
             }
             Event::Paused if self.is_trusted && self.guest().is_none() => {
                 _ = self.compile(&self.code())
@@ -241,15 +238,12 @@ impl Desk {
                     self.replaced = Some((what, before));
                 }
             }
-            Event::File(Ok((name, text))) => self.take_file(state, &name, &text),
-            Event::File(Err(problem)) => state.not_opened(problem),
             Event::Restored(code) if self.draft.record().code.is_none() => {
                 self.set_code(code.into())
             }
             Event::Restored(_) => {}
-            Event::Heard(number, progress) => self.hear_tests(state, number, progress),
+            Event::Report(number, progress) => self.take_report(state, number, progress),
             Event::Silent(number) => self.testing.give_up_silent(number),
-            Event::Linked(link) => self.link = Some(link),
         }
     }
 
@@ -291,7 +285,7 @@ impl Desk {
     }
 
     /// Opens a JavaScript file as the learner's code, or a scenario from the Share dialog next to it.
-    fn take_file(&mut self, state: &mut LabState, name: &str, text: &str) {
+    pub fn take_file(&mut self, state: &mut LabState, name: &str, text: &str) {
         state.view_options.sheet = None;
         if !name.ends_with(".scenario") {
             self.replace(
@@ -307,9 +301,4 @@ impl Desk {
             shared => self.take_shared(shared, None),
         }
     }
-}
-
-/// Reads a file that the learner chose or dropped.
-pub fn open_file(mail: &Mail, file: File) {
-    mail.spawn(async move { Event::File(read_file(&file).await.map(|text| (file.name(), text))) });
 }

@@ -1,24 +1,19 @@
-//! What an exercise does only for another site: talking to the page that embeds it, and drawing its still for the embed studio.
+//! What an exercise does only for another site: reporting its result to the page that embeds it, and drawing its still for the embed studio.
 //! Neither is downloaded on an ordinary visit.
 
+use super::commands::Event;
 use super::desk::Desk;
-use super::mail::Event;
 use crate::language::in_english;
 use crate::lesson::exercise::solution_file;
 use crate::lesson::progress::Progress;
 use crate::web::browser::lazy::lazy;
 use crate::web::embed::{mailbox, parent, splice};
-use crate::web::lab::embedded;
-use crate::web::lab::host::HostProp;
 use crate::web::lab::state::LabState;
-use crate::web::player::page::Page;
 use crate::web::widgets::still_buttons::Stills;
 
 /// The calls of an embedded exercise.
 #[derive(Clone, Copy)]
 pub struct Embedded {
-    /// Wraps the exercise's host in the embed's.
-    pub around: fn(&Page, HostProp) -> HostProp,
     /// Tells the parent why the exercise cannot open.
     pub give_up: fn(&str),
     pub restore: fn(&Desk),
@@ -26,7 +21,6 @@ pub struct Embedded {
 }
 
 lazy!(EMBEDDED: Embedded, embed_after_write, "", Embedded {
-    around: embedded::around,
     give_up: mailbox::give_up,
     restore,
     report_pass,
@@ -38,10 +32,11 @@ lazy!(STILLS: fn(&LabState) -> Stills, stills_after_write, "", |state| {
 
 /// Asks a learning management system for the solution of an earlier visit.
 fn restore(desk: &Desk) {
-    let (mail, heading) = (desk.mail.clone(), solution_file(&desk.lesson.id, desk.place.part, ""));
+    let (events, heading) =
+        (desk.events.clone(), solution_file(&desk.lesson.id, desk.place.part, ""));
     splice::request(move |state| {
         let code = state.solutions.iter().find_map(|text| text.strip_prefix(&heading));
-        code.into_iter().for_each(|code| mail.send(Event::Restored(code.to_string())));
+        code.into_iter().for_each(|code| events.emit(Event::Restored(code.to_string())));
     });
 }
 

@@ -1,9 +1,9 @@
 //! The lab next to the code, with its list of steps, and the excerpt of the code that a slide shows.
 
 use super::code_pane::{button, strip};
+use super::commands::Command;
 use super::desk::{Desk, GuestKind};
 use super::lines;
-use super::mail::Command;
 use crate::custom::Ran;
 use crate::language::tr;
 use crate::link::quotable;
@@ -21,7 +21,7 @@ const EXCERPT: usize = 19;
 const EXCERPT_BEFORE: u32 = 8;
 
 impl Desk {
-    /// `list` is the list of steps, which the host scrolls to the current one.
+    /// `list` is the list of steps, which the page scrolls to the current one.
     pub fn lab_pane(&self, state: &LabState, parts: &LabParts, list: &NodeRef) -> Html {
         if self.runs.opened.is_none() {
             return html! { <div class="simulation">{ self.gate() }</div> };

@@ -4,7 +4,7 @@ use super::address::{Place, Shared, read_link};
 use super::desk::Desk;
 use super::draft::{last_opened, remember_opened};
 use super::embedding::{EMBEDDED, Embedded, STILLS};
-use super::host::Host;
+use super::exercise::ExercisePage;
 use super::job::{Tests, load_runtime};
 use crate::catalog::{find_protocol, is_custom};
 use crate::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
@@ -16,11 +16,10 @@ use crate::live::style_sheets;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, files, location, worker};
-use crate::web::lab::Lab;
-use crate::web::lab::host::HostProp;
 use crate::web::lab::state::{LabState, SEED};
 use crate::web::player::address::unpack;
 use crate::web::player::page::{Mode, Page};
+use crate::web::player::player;
 use crate::web::storage::LocalStorage;
 use crate::web::widgets::shell::loading;
 use crate::web::widgets::still_buttons::Stills;
@@ -197,10 +196,7 @@ async fn stills(loaded: Result<Loaded, String>) -> Option<Stills> {
 
 fn show(Props { page, name, query }: &Props, desk: Desk, state: LabState) -> Html {
     gloo_utils::document().set_title(&format!("{} | Quorarium", desk.title()));
-    let embedded = desk.embedded;
-    if let Some(embedded) = embedded {
-        (embedded.restore)(&desk);
-    } else {
+    if desk.embedded.is_none() {
         remember_opened(&LocalStorage, &desk.place);
         if **name != desk.place.name() {
             let mut query = Query::parse(query);
@@ -208,12 +204,7 @@ fn show(Props { page, name, query }: &Props, desk: Desk, state: LabState) -> Htm
             location::set_address(&desk.place.address_with(query), false);
         }
     }
-    let protocol = desk.exercise.plan.search.protocol.clone();
-    let mut host = HostProp(Rc::new(Host::new(desk, state)));
-    if let Some(embedded) = embedded {
-        host = (embedded.around)(page, host);
-    }
-    html! { <Lab {protocol} page={page.clone()} {host} /> }
+    player(page, query, |remote, _| Box::new(ExercisePage::new(remote, desk, state)))
 }
 
 impl Component for Write {

@@ -1,8 +1,8 @@
 //! The results of the tests: a line for each layer, and what follows a pass.
 
 use super::code_pane::button;
+use super::commands::Command;
 use super::desk::Desk;
-use super::mail::Command;
 use super::results::Results;
 use crate::exercise::report::{LayerReport, Verdict};
 use crate::language::tr;

@@ -1,14 +1,14 @@
 //! The Share dialog: a link with the code and the schedule, or a file if they do not fit.
 
 use super::address::Shared;
+use super::commands::Command;
 use super::desk::Desk;
-use super::mail::{Command, Event};
 use crate::language::{msg, tr};
-use crate::link::{LINK_MAX, Link};
-use crate::web::browser::{files, location};
-use crate::web::lab::host::HostShare;
+use crate::link::Link;
+use crate::web::browser::files;
 use crate::web::lab::state::LabState;
-use crate::web::player::address::packed;
+use crate::web::player::Snapshot;
+use crate::web::player::share::Offer;
 use yew::prelude::*;
 
 const TOO_LONG: &str =
@@ -24,23 +24,20 @@ impl Desk {
         }
     }
 
-    /// Starts to make the link. It leaves out whatever the exercise's own address already gives.
-    pub fn make_link(&mut self, state: &mut LabState) {
+    /// The link to the code and the run. It leaves out whatever the exercise's own address already gives.
+    pub fn snapshot(&self, state: &mut LabState) -> Snapshot {
         let mut shared = self.shared(state);
         shared.code.take_if(|code| *code == self.exercise.starter);
         let is_plain = shared.code.is_none() && shared.schedule == self.exercise.failing;
         // The step might not exist in the run of the edited code.
         let step =
             (self.runs.opened.is_some() && !self.is_lab_outdated()).then(|| state.run.step());
-        let (place, link) = (self.place.clone(), Link { step, ..Link::default() });
-        self.link = None;
-        self.mail.spawn(async move {
-            let link = if is_plain { Ok(link) } else { packed(&shared.text(), link).await };
-            let url = link.map(|link| location::page() + &place.address_with(link.query()));
-            Event::Linked(
-                url.and_then(|url| Some(url).filter(|it| it.len() <= LINK_MAX).ok_or(TOO_LONG)),
-            )
-        });
+        Snapshot {
+            text: (!is_plain).then(|| shared.text()),
+            link: Link { step, ..Link::default() },
+            too_long: Some(TOO_LONG),
+            ..Snapshot::fixed(&self.place.address())
+        }
     }
 
     fn stem(&self) -> String {
@@ -51,15 +48,13 @@ impl Desk {
         files::save(&format!("{}.scenario", self.stem()), &self.shared(state).text());
     }
 
-    pub fn share(&self, state: &LabState) -> HostShare {
-        let has_link = !matches!(self.link, Some(Err(_)));
+    pub fn ways_to_share(&self, state: &LabState, has_link: bool) -> Offer {
         let save = html! {
             <button type="button" class={classes!("btn", (!has_link).then_some("pri"))} data-do={Command::SaveShared}>
                 { tr!("Save code and run") }
             </button>
         };
-        HostShare {
-            address: self.link.clone(),
+        Offer {
             about: html! {
                 if has_link {
                     <p class="dim">{ tr!("The link contains the code in the editor and the schedule in the lab. Whoever opens it keeps their own code.") }</p>

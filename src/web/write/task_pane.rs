@@ -1,9 +1,9 @@
 //! The task: the menu of exercises, the title, the description and the hints.
 
 use super::address::Place;
+use super::commands::Command;
 use super::desk::{Desk, Menu};
 use super::draft::Record;
-use super::mail::Command;
 use crate::exercise::catalog::EXERCISE_LESSONS;
 use crate::language::tr;
 use crate::lesson::exercise::links::{exercise_address, lesson_address};

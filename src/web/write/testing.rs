@@ -1,8 +1,8 @@
 //! Starts and stops the tests, and acts on their verdict.
 
+use super::commands::Event;
 use super::desk::Desk;
 use super::job::{Progress, Tests};
-use super::mail::{Event, Mail};
 use super::results::{Results, remember};
 use crate::custom::NodeCode;
 use crate::exercise::failed::Failed;
@@ -13,6 +13,7 @@ use crate::web::browser::files;
 use crate::web::browser::worker::{Supervised, Watchdog};
 use crate::web::lab::state::LabState;
 use std::rc::Rc;
+use yew::Callback;
 
 /// The seed of every first search, so that the same code always gets the same verdict.
 const FIRST_SEED: u32 = 1;
@@ -34,11 +35,11 @@ impl Testing {
         self.job.is_some()
     }
 
-    fn start(&mut self, tests: Tests, mail: &Mail) {
+    fn start(&mut self, tests: Tests, events: &Callback<Event>) {
         (self.job, self.number) = (None, self.number + 1);
         let number = self.number;
-        let job = Supervised::start(tests, mail.callback(move |it| Event::Heard(number, it)));
-        let watchdog = job.watch(mail.callback(move |()| Event::Silent(number)));
+        let job = Supervised::start(tests, events.reform(move |it| Event::Report(number, it)));
+        let watchdog = job.watch(events.reform(move |()| Event::Silent(number)));
         self.job = Some((job, watchdog));
     }
 
@@ -96,7 +97,7 @@ impl Desk {
         let plan = exercise.plan.clone();
         self.testing.is_own = source == *self.draft.text();
         let tests = Tests { source: source.to_string(), plan, earlier, first_seed: FIRST_SEED };
-        self.testing.start(tests, &self.mail);
+        self.testing.start(tests, &self.events);
         self.screen.scroll = Some(".verdicts");
     }
 
@@ -106,10 +107,10 @@ impl Desk {
         };
         let (plan, first_seed) = results.extend(&self.exercise.plan);
         let source = results.source.to_string();
-        self.testing.start(Tests { source, plan, earlier: Vec::new(), first_seed }, &self.mail);
+        self.testing.start(Tests { source, plan, earlier: Vec::new(), first_seed }, &self.events);
     }
 
-    pub fn hear_tests(&mut self, state: &mut LabState, number: u32, progress: Option<Progress>) {
+    pub fn take_report(&mut self, state: &mut LabState, number: u32, progress: Option<Progress>) {
         let is_last = self.testing.hear(number, progress);
         // The lab must not go on showing a violation that has been fixed.
         if self.has_passed_first_layer() && self.failure().is_none() && self.is_lab_outdated() {

@@ -4,10 +4,12 @@ use super::commands::{self, ConsoleCommand};
 use crate::console::{Line, LineKind, Rejection, Terminal};
 use crate::language::tr;
 use crate::live::style_sheets;
+use crate::services::contract::Service;
+use crate::services::etcd::Etcd;
 use crate::web::action::Commands;
-use crate::web::browser::lazy::{Arrival, Chunks, Loading, lazy};
-use crate::web::lab::host::LabHost;
+use crate::web::browser::lazy::lazy;
 use crate::web::lab::state::LabState;
+use crate::web::player::Remote;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::{Memo, memo};
 use crate::web::{browser, dom_events};
@@ -43,28 +45,21 @@ lazy!(AFTER_ETCD: Code, console_after_etcd, STYLE, CODE);
 lazy!(AFTER_ZOOKEEPER: Code, console_after_zookeeper, STYLE, CODE);
 
 /// The console's code, if it has arrived.
-pub fn code(chunks: &Chunks) -> Option<Code> {
-    chunks.code(AFTER_ETCD).or_else(|| chunks.code(AFTER_ZOOKEEPER))
+pub fn code(remote: &Remote) -> Option<Code> {
+    remote.loaded(AFTER_ETCD).or_else(|| remote.loaded(AFTER_ZOOKEEPER))
 }
 
 /// Updates the console after a change to the state, and starts to download its code when it first opens.
-pub fn follow(
-    state: &mut LabState,
-    host: Option<&dyn LabHost>,
-    chunks: &mut Chunks,
-) -> Option<Loading<Arrival>> {
-    state.run.shown.scene.service.as_ref()?;
-    state.place_console(host.is_none_or(LabHost::shows_console), !browser::is_narrow());
-    if !state.console.is_open {
-        return None;
+pub fn follow(state: &mut LabState, is_open_by_default: bool, remote: &Remote) {
+    if state.run.shown.scene.service.is_none() {
+        return;
     }
-    if let Some(code) = code(chunks) {
+    state.place_console(is_open_by_default, !browser::is_narrow());
+    let is_etcd = state.run.session().protocol() == Etcd::PROFILE.name;
+    let load = || remote.load(if is_etcd { AFTER_ETCD } else { AFTER_ZOOKEEPER });
+    if let Some(code) = state.console.is_open.then(|| code(remote).or_else(load)).flatten() {
         (code.update)(state);
-        return None;
     }
-    let protocol = state.run.session().protocol();
-    let chunk = [AFTER_ETCD, AFTER_ZOOKEEPER].into_iter().find(|it| it.name.ends_with(protocol));
-    chunks.request(chunk?)
 }
 
 fn apply(state: &mut LabState, words: &str) {

@@ -5,11 +5,12 @@ use crate::find::reach::{Query, Reach, Report};
 use crate::language::tr;
 use crate::web::browser::lazy::load_protocols;
 use crate::web::browser::worker::{Job, Supervised, run_slices};
-use crate::web::lab::component::{Lab, Message};
+use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
+use crate::web::player::Handle;
 use std::cell::RefCell;
 use std::rc::Rc;
-use yew::html::Scope;
+use yew::Callback;
 
 impl Job for Query {
     const WORKER: &str = "explorer";
@@ -40,7 +41,7 @@ pub struct Searching {
 }
 
 /// Runs the panel's commands, and starts, follows or ends the job of the latest search.
-pub fn update(state: &mut LabState, lab: &Scope<Lab>) {
+pub fn update(state: &mut LabState, lab: &Handle<LiveLab>) {
     let mut reports = Vec::new();
     if let Some(Searching { job, inbox }) = &mut state.explorer.job {
         reports.extend(inbox.take().into_iter().filter_map(|report| job.hear(report)));
@@ -57,9 +58,10 @@ pub fn update(state: &mut LabState, lab: &Scope<Lab>) {
     } else if let Some(query) = query {
         let inbox = Rc::<RefCell<Vec<_>>>::default();
         let outbox = Rc::clone(&inbox);
-        let hear = lab.callback(move |report| {
+        let lab = lab.clone();
+        let hear = Callback::from(move |report| {
             outbox.borrow_mut().push(report);
-            Message::Searched
+            lab.redraw();
         });
         explorer.job = Some(Searching { job: Supervised::start(query, hear), inbox });
     }

@@ -11,18 +11,18 @@ use crate::protocol::profile::Workload;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::worker;
 use crate::web::dom_events;
-use crate::web::lab::component::{Lab, Message};
+use crate::web::lab::live::LiveLab;
 use crate::web::lab::side_panel::SidePanel;
 use crate::web::lab::state::LabState;
+use crate::web::player::Handle;
 use crate::web::widgets::icon::{self, icon};
-use yew::html::Scope;
 use yew::prelude::*;
 
 /// The entry points of this lazily loaded chunk.
 #[derive(Clone, Copy)]
 pub struct Code {
-    pub update: fn(&mut LabState, &Scope<Lab>),
-    pub view: fn(&LabState, &Scope<Lab>) -> Html,
+    pub update: fn(&mut LabState, &Handle<LiveLab>),
+    pub view: fn(&LabState, &Handle<LiveLab>) -> Html,
     /// Runs a search in a worker.
     pub work: fn(),
 }
@@ -31,7 +31,7 @@ const STYLE: &str = style_sheets!("side-panel.css", "explorer.css");
 
 lazy!(CODE: Code, explorer, STYLE, Code { update: job::update, view, work: worker::work::<Query> });
 
-fn view(state: &LabState, lab: &Scope<Lab>) -> Html {
+fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
     let (asking, list) = (&state.explorer.asking, NodeRef::default());
     let latest = asking.searches.first();
     // A new answer scrolls into view, and so does the current step while the reader moves through a schedule.
@@ -72,11 +72,11 @@ fn view(state: &LabState, lab: &Scope<Lab>) -> Html {
     }
 }
 
-fn form(state: &LabState, lab: &Scope<Lab>) -> Html {
+fn form(state: &LabState, lab: &Handle<LiveLab>) -> Html {
     let asking = &state.explorer.asking;
-    let oninput = lab.batch_callback(|event: InputEvent| {
-        let text = dom_events::value(&dom_events::element(event.target())?);
-        Some(Message::Do(Command::Type(text).into()))
+    let oninput = lab.dispatch().reform(|event: InputEvent| {
+        let field = dom_events::element(event.target());
+        Command::Type(field.as_ref().map(dom_events::value).unwrap_or_default()).into()
     });
     let world = state.run.session().world();
     let example = match world.protocol().profile().workload {

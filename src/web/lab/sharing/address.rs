@@ -1,9 +1,7 @@
 //! Builds the link that takes another reader to the current state.
 
-use super::BrowserEffect;
-use crate::language::{lookup, msg};
-use crate::link::{Link, TEXT_MAX, View};
-use crate::web::action::Sheet;
+use crate::language::msg;
+use crate::link::{Link, View};
 use crate::web::lab::state::LabState;
 use crate::web::lab::story::StoryTab;
 
@@ -18,7 +16,7 @@ pub struct Address {
     pub text: Option<Result<String, &'static str>>,
     /// Counts the changes that affect the URL, so that work started for an older revision can be discarded.
     pub revision: u64,
-    /// True if the reader asked to copy the URL before it was ready.
+    /// True if the deprecated `run_task` was asked to copy the URL before it was ready.
     pub(crate) is_awaited: bool,
     /// What the last URL lacked, as a sentence for the author of a story. It stays while the next URL is being built.
     pub shortcoming: Option<&'static str>,
@@ -76,9 +74,8 @@ impl LabState {
 
     /// Records that the URL already matches the current position, because the run was opened from that URL.
     pub(super) fn moment_is_addressed(&mut self) {
-        let moment = self.moment();
-        self.sharing.address.branch = Some(moment.0.clone());
-        self.sharing.address.moment = Some(moment);
+        self.enter_branch();
+        self.sharing.address.moment = Some(self.moment());
     }
 
     /// Returns the link to the current step, and the scenario text to compress into it unless the link names a preset or a
@@ -119,34 +116,11 @@ impl LabState {
         own.map(|it| self.run.session().to_script(Some(&it.written)))
     }
 
-    /// Copies the link, or remembers to do so once it is ready.
-    pub(crate) fn copy_link(&mut self) -> BrowserEffect {
-        let address = &mut self.sharing.address;
-        address.is_awaited = address.text.is_none();
-        match &address.text {
-            Some(Ok(link)) => return BrowserEffect::Copy(link.clone()),
-            Some(Err(problem)) => self.sharing.outcome = lookup(problem).to_string(),
-            None => {}
-        }
-        BrowserEffect::Nothing
-    }
-
-    /// True if a text is short enough to compress into a link.
-    pub fn may_be_packed(text: &str) -> bool {
-        text.len() <= TEXT_MAX
-    }
-
-    /// Stores the finished link or its error. Returns whether the link needs a new entry in the browser's history, and its
-    /// URL fragment.
-    pub fn addressed(
-        &mut self,
-        page: &str,
-        made: Result<Link, &'static str>,
-    ) -> Option<(bool, String)> {
-        let fragment = made.and_then(|link| link.address(page, &self.path()).ok_or(TOO_LONG));
-        let link = fragment.clone().map(|it| format!("{page}{it}{}", self.explorer.address));
-        self.sharing.address.text = Some(link);
-        Some(self.for_address_bar(fragment.ok()?))
+    /// The parameters that the open panels add to the address, each after a `&`: those of a link, and those of the address bar alone.
+    pub(crate) fn panel_parameters(&self) -> (&str, String) {
+        // The address bar keeps the Story panel open across a reload, but the link that is shared does not open it.
+        let story = self.view_options.story.map(|tab| format!("&story={}", tab.name()));
+        (&self.explorer.address, story.unwrap_or_default())
     }
 
     /// The part of the lab's address before the `?`.
@@ -154,20 +128,13 @@ impl LabState {
         format!("#/lab/{}", self.run.session().protocol())
     }
 
-    /// Completes the fragment of a link for the address bar. Also returns whether it needs a new entry in the browser's history.
-    pub(crate) fn for_address_bar(&mut self, fragment: String) -> (bool, String) {
-        let branch = self.run.shown.branch();
-        let before = self.sharing.address.branch.replace(branch.to_string());
-        // The address bar keeps the Story panel open across a reload, but the link that is shared does not open it.
-        let story = self.view_options.story.map(|tab| format!("&story={}", tab.name()));
-        let fragment = fragment + &self.explorer.address + &story.unwrap_or_default();
-        (before.is_some_and(|before| before != branch), fragment)
+    /// True if the address bar shows another branch or another run, which the browser's Back button should return to.
+    pub(crate) fn needs_new_entry(&self) -> bool {
+        self.sharing.address.branch.as_ref().is_some_and(|shown| shown != self.run.shown.branch())
     }
 
-    /// True if an open sheet or the clipboard needs the link immediately, rather than when the reader next pauses.
-    pub fn wants_address(&self) -> bool {
-        let address = &self.sharing.address;
-        (address.is_awaited || self.view_options.sheet.is_some_and(Sheet::needs_address))
-            && address.text.is_none()
+    /// Records that the address bar shows the current branch.
+    pub(crate) fn enter_branch(&mut self) {
+        self.sharing.address.branch = Some(self.run.shown.branch().to_string());
     }
 }

@@ -30,6 +30,12 @@ pub struct Compared {
 }
 
 impl BranchEdits {
+    /// Ends the time in which the deletion of this branch can be undone.
+    #[cfg(target_arch = "wasm32")]
+    pub(crate) fn forget_deleted(&mut self, name: &str) {
+        self.deleted.take_if(|deleted| deleted == name);
+    }
+
     /// Compares two branches, given as indexes separated by a space.
     pub fn compare(&mut self, run: &LabRun, places: &str) {
         let (one, other) = places.split_once(' ').unwrap_or((places, ""));

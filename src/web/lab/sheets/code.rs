@@ -6,7 +6,7 @@ use crate::web::lab::state::LabState;
 use yew::prelude::*;
 
 /// The title and the content of the sheet.
-pub fn code(state: &LabState) -> (&'static str, Html) {
+pub fn code(state: &LabState, has_story: bool) -> (&'static str, Html) {
     let sharing = &state.sharing;
     if let Some(withheld) = &sharing.withheld {
         return (tr!("This scenario contains code"), consent(&withheld.source));
@@ -15,7 +15,7 @@ pub fn code(state: &LabState) -> (&'static str, Html) {
         <>
             <p class="dim">{ tr!("Every node runs this JavaScript.") }</p>
             { listing(state.run.session().code().unwrap_or_default()) }
-            if !sharing.is_embedded && sharing.host_address.is_none() {
+            if has_story {
                 <div class="ways"><button type="button" class="btn" data-do="story text">{ tr!("Edit as text") }</button></div>
             }
         </>

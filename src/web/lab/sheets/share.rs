@@ -1,45 +1,26 @@
-//! What a lab or its host adds to the Share sheet.
+//! What a lab adds to the Share sheet.
 
 use crate::language::tr;
-use crate::web::lab::host::HostShare;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
-use crate::web::player::share::{self, Shared};
-use crate::web::widgets::still_buttons::Stills;
+use crate::web::player::share::Offer;
 use yew::prelude::*;
 
-pub fn of_host(state: &LabState, HostShare { address, about, stem, own }: HostShare) -> Html {
-    share::share(Shared {
-        address: address.as_ref().map(|made| made.as_deref().map_err(|problem| *problem)),
-        about,
-        stills: stem.is_some().then(|| Stills::of(state.run.session())),
-        stem: stem.unwrap_or_default(),
-        own,
-        has_file: false,
-    })
-}
-
-pub fn share(state: &LabState) -> Html {
-    let (address, step) = (&state.sharing.address, state.run.step());
-    let is_hosted = state.sharing.host_address.is_some();
-    share::share(Shared {
-        address: match &state.sharing.host_address {
-            Some(address) => Some(Ok(address)),
-            None => address.text.as_ref().map(|made| made.as_deref().map_err(|problem| *problem)),
-        },
+/// `is_own_link` is false if the link opens the page around the lab, rather than the current step.
+pub fn offer(state: &LabState, is_own_link: bool) -> Offer {
+    let step = state.run.step();
+    Offer {
         about: html! {
-            if !is_hosted {
+            if is_own_link {
                 <p class="dim">
                     { tr!("The link opens step {step} of branch \"{name}\". When someone opens the link, the page checks that the cluster's state matches this fingerprint:", step, name = state.run.shown.branch()) }
                     { " " }<code>{ format!("{:016x}", state.run.shown.fingerprint) }</code>{ "." }
                 </p>
             }
         },
-        stem: format!("{}-{step}", state.file_name().trim_end_matches(".scenario")),
-        stills: Some(Stills::of(state.run.session())),
+        stem: Some(format!("{}-{step}", state.file_name().trim_end_matches(".scenario"))),
         own: as_text(),
-        has_file: !is_hosted,
-    })
+    }
 }
 
 fn as_text() -> Html {

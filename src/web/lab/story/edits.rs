@@ -2,6 +2,7 @@
 
 use super::StoryTab;
 use crate::assist::check::is_error;
+use crate::assist::values::Values;
 use crate::language::{lookup, tr};
 use crate::link::Link;
 use crate::scenario::statement::AnnotationKind;
@@ -44,6 +45,8 @@ commands! {
 pub(super) struct Edits {
     /// The run as text. It is brought up to date only while it is needed.
     pub text: Rc<str>,
+    /// The values that the editor shows for names in that text. They are brought up to date together with it.
+    pub values: Rc<Values>,
     /// The text that the reader typed last.
     typed: String,
     /// The run before the reader began to type, or before a stop was removed.
@@ -84,6 +87,7 @@ pub(super) fn update(state: &mut LabState) {
     if needs_text && !state.playback.is_playing {
         let (text, edits) = (state.story_text(), &mut state.story.edits);
         edits.undo.take_if(|undo| undo.after != text);
+        edits.values = Rc::new(Values::of(state.run.session().facts()));
         if *edits.text != text {
             edits.text = text.into();
         }

@@ -12,27 +12,33 @@ use crate::session::stops::Stop;
 use crate::web::action::{CommonTask, UiAction};
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, files, location};
-use crate::web::lab::component::{Lab, Message};
+use crate::web::lab::links::save_edit;
+use crate::web::lab::live::LiveLab;
 use crate::web::lab::side_panel::SidePanel;
 use crate::web::lab::state::LabState;
+use crate::web::player::Handle;
 use crate::web::widgets::editor::{Editor, Rejected, Status};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::saved::{SavedList, unsaved_warning};
-use yew::html::Scope;
 use yew::prelude::*;
 
 /// The entry points of this lazily loaded chunk.
 #[derive(Clone, Copy)]
 pub struct Code {
-    pub update: fn(&mut LabState),
-    pub view: fn(&LabState, StoryTab, &Scope<Lab>) -> Html,
+    pub update: fn(&mut LabState, &Handle<LiveLab>),
+    pub view: fn(&LabState, StoryTab, &Handle<LiveLab>) -> Html,
 }
 
 const STYLE: &str = style_sheets!("editor.css", "side-panel.css", "story.css");
 
-lazy!(CODE: Code, story, STYLE, Code { update: edits::update, view });
+lazy!(CODE: Code, story, STYLE, Code { update, view });
 
-fn view(state: &LabState, open: StoryTab, lab: &Scope<Lab>) -> Html {
+fn update(state: &mut LabState, lab: &Handle<LiveLab>) {
+    edits::update(state);
+    save_edit(state, lab);
+}
+
+fn view(state: &LabState, open: StoryTab, lab: &Handle<LiveLab>) -> Html {
     let (stops, list) = (state.run.session().stops(), NodeRef::default());
     let passed = stops.partition_point(|stop| stop.step <= state.run.step());
     let tab = |tab: StoryTab, name: String, command: Command| {
@@ -84,7 +90,7 @@ fn place(state: &LabState) -> String {
     format!("lab/{}", state.run.session().protocol())
 }
 
-fn stop_list(state: &LabState, stops: &[Stop<&str>], lab: &Scope<Lab>) -> Html {
+fn stop_list(state: &LabState, stops: &[Stop<&str>], lab: &Handle<LiveLab>) -> Html {
     let focus = state.story.edits.focus.get();
     let title = edits::title(state.run.session()).unwrap_or_default().to_string();
     let item = |(index, stop): (usize, &Stop<&str>)| {
@@ -130,19 +136,19 @@ fn keep_focus_in_panel() {
     }
 }
 
-fn editor(state: &LabState, lab: &Scope<Lab>) -> Html {
+fn editor(state: &LabState, lab: &Handle<LiveLab>) -> Html {
     let story = &state.story;
     let file = story.bad_file.as_ref().filter(|_| story.is_file_new.get());
     let rejected = file.map(|(_, text)| Rejected::new(text.clone(), &[]));
-    let scope = lab.clone();
-    let values = Callback::from(move |()| {
-        let of = |lab: &Lab| Some(Values::of(lab.state.as_ref().ok()?.run.session().facts()));
-        scope.get_component().and_then(|lab| of(&lab)).unwrap_or_default()
+    let known = story.edits.values.clone();
+    let values = Callback::from(move |()| Values::clone(&known));
+    let on_discard = lab.dispatch().reform(|()| Command::ForgetFile.into());
+    let forget = on_discard.clone();
+    let on_status = Callback::from(move |status: Status| {
+        if !status.is_draft {
+            forget.emit(());
+        }
     });
-    let on_status = lab.batch_callback(|status: Status| {
-        (!status.is_draft).then(|| Message::Do(Command::ForgetFile.into()))
-    });
-    let on_discard = lab.callback(|()| Message::Do(Command::ForgetFile.into()));
     let name = story.bad_file.as_ref().map_or_else(|| state.file_name(), |(name, _)| name.clone());
     let buttons = Callback::from(move |draft: Option<AttrValue>| {
         share_buttons(draft.map(|text| (name.clone(), text)))
@@ -198,6 +204,6 @@ fn report(state: &LabState, open: StoryTab) -> Html {
     }
 }
 
-fn send(lab: &Scope<Lab>, command: impl Fn(String) -> Command + 'static) -> Callback<String> {
-    lab.callback(move |text| Message::Do(UiAction::from(command(text))))
+fn send(lab: &Handle<LiveLab>, command: impl Fn(String) -> Command + 'static) -> Callback<String> {
+    lab.dispatch().reform(move |text| UiAction::from(command(text)))
 }

@@ -1,16 +1,10 @@
 //! What can happen to the page: the commands of its buttons, and the events that reach it from outside the lab.
 
 use super::job::Progress;
-use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
-use std::cell::RefCell;
-use std::rc::Rc;
-use yew::Callback;
 
 commands! {
     pub enum Command: "write" {
-        /// Makes the lab update, so that the page reads its [`Mail`].
-        Wake = "mail",
         /// Opens the first run of code that has been waiting for a click.
         Start = "start",
         Run = "run",
@@ -57,51 +51,10 @@ pub enum Event {
     Paused,
     /// Another tab has changed the storage.
     Stored,
-    /// The name and the text of a file that the learner chose, or why it could not be read.
-    File(Result<(String, String), String>),
     /// The code that a learning management system kept from an earlier visit.
     Restored(String),
     /// A report of the test with this number, or `None` if its worker failed.
-    Heard(u32, Option<Progress>),
+    Report(u32, Option<Progress>),
     /// The worker of the test with this number was ended, because it had stopped reporting.
     Silent(u32),
-    /// The link for the Share dialog, or why there is none.
-    Linked(Result<String, &'static str>),
-}
-
-/// Holds events until the lab next updates, because handling one can change the lab's state.
-#[derive(Clone, Default)]
-pub struct Mail {
-    events: Rc<RefCell<Vec<Event>>>,
-    lab: Rc<RefCell<Callback<UiAction>>>,
-}
-
-impl Mail {
-    pub fn connect(&self, lab: Callback<UiAction>) {
-        self.lab.replace(lab);
-    }
-
-    pub fn command(&self, command: Command) {
-        let lab = self.lab.borrow().clone();
-        lab.emit(command.into());
-    }
-
-    pub fn send(&self, event: Event) {
-        self.events.borrow_mut().push(event);
-        self.command(Command::Wake);
-    }
-
-    pub fn callback<T>(&self, event: impl Fn(T) -> Event + 'static) -> Callback<T> {
-        let mail = self.clone();
-        Callback::from(move |value| mail.send(event(value)))
-    }
-
-    pub fn spawn(&self, event: impl Future<Output = Event> + 'static) {
-        let mail = self.clone();
-        yew::platform::spawn_local(async move { mail.send(event.await) });
-    }
-
-    pub fn take(&self) -> Vec<Event> {
-        self.events.take()
-    }
 }

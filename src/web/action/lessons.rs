@@ -1,0 +1,26 @@
+//! The commands of a lesson, whichever page it is played on.
+
+use super::commands::commands;
+
+commands! {
+    /// The commands of a lesson's text. Blocks and answers are given by their index.
+    pub enum LessonCommand: "guide" {
+        /// Performs the next actions of the lesson, or the step that answers its question.
+        Continue = "on",
+        Back = "back",
+        NextPart = "next",
+        Restart = "restart",
+        Choose(answer: usize) = "choose",
+        Hint(block: usize) = "hint",
+        ShowSolution(block: usize) = "show",
+        SaveSolution = "save",
+        /// Presses one of a goal's buttons.
+        Press(block: usize, button: usize) = "press",
+        /// Highlights a node or another target in the picture.
+        Look(target: String) = "look",
+        /// Opens or closes the explanation of a term or a rule.
+        Explain(block: usize, target: String) = "open",
+        /// Opens the run on its own page.
+        OpenInLab = "lab",
+    }
+}

@@ -1,0 +1,298 @@
+//! A lab's state, together with what draws it and what turns the pointer and the keys into actions.
+
+use super::drawing::{Appearance, Drawing};
+use super::focus::Focus;
+use super::pointer::{Pointed, Pointer};
+use super::rule_source::{self, Sources};
+use super::scrolling::Scrolling;
+use super::state::LabState;
+use super::turns::Part;
+use super::{LabParts, console, deck, sheets, views};
+use crate::language::tr;
+use crate::link::View;
+use crate::web::action::{Panel, Sheet, UiAction};
+use crate::web::browser::lazy::Lazy;
+use crate::web::browser::{self, SizeWatch};
+use crate::web::crash;
+use crate::web::player::presenter::NewPresenter;
+use crate::web::player::share::Offer;
+use crate::web::player::{Caption, Handle, Layout, Playable, Playhead, Remote, Shell, Steps};
+use crate::web::widgets::root::Root;
+use crate::web::widgets::transport::Speeds;
+use gloo_events::EventListener;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// The part that all pages with a lab have in common. Such a page sets the public fields before it refreshes the lab.
+pub struct LiveLab {
+    pub state: LabState,
+    pub handle: Handle<LiveLab>,
+    pub appearance: Appearance,
+    /// True if playback pauses at a consequence.
+    pub pauses_at_consequences: bool,
+    /// True if a service's console is open from the start.
+    pub shows_console: bool,
+    /// What a slide shows next to the picture.
+    pub on_slide: Html,
+    /// The factor by which a slide enlarges the stage.
+    pub(super) slide_zoom: f64,
+    /// True if the reader can edit the run's story.
+    pub(super) has_story: bool,
+    pub(super) drawing: Drawing,
+    pub(super) sources: Sources,
+    pub(super) scrolling: Scrolling,
+    /// True if only an animation frame has passed since the last refresh.
+    has_ticked: bool,
+    stage_watch: Option<SizeWatch>,
+    focus: Focus,
+    pointer: Pointer,
+    _listeners: [EventListener; 5],
+}
+
+impl LiveLab {
+    pub fn new(remote: &Remote, mut state: LabState) -> LiveLab {
+        let (handle, embedding) = (remote.handle::<LiveLab>(), remote.page.embedding());
+        state.view_options.can_present &= embedding.is_none();
+        let listen = |kind, take: fn(&mut LiveLab, &Event) -> bool| {
+            let handle = handle.clone();
+            browser::on(&gloo_utils::window(), kind, move |event| {
+                let event = event.clone();
+                if !crash::has_panicked() {
+                    handle.update_if(move |lab| take(lab, &event));
+                }
+            })
+        };
+        LiveLab {
+            _listeners: [
+                listen("keydown", LiveLab::take_typing),
+                listen("input", LiveLab::take_typing),
+                listen("pointerdown", LiveLab::take_pointer),
+                listen("pointermove", LiveLab::take_pointer),
+                listen("pointerup", LiveLab::take_pointer),
+            ],
+            state,
+            appearance: Appearance::default(),
+            pauses_at_consequences: false,
+            shows_console: embedding.is_some_and(|it| it.options.shows_console()),
+            on_slide: Html::default(),
+            slide_zoom: 1.0,
+            has_story: false,
+            drawing: Drawing::default(),
+            sources: Sources::default(),
+            scrolling: Scrolling::default(),
+            has_ticked: false,
+            stage_watch: None,
+            focus: Focus::default(),
+            pointer: Pointer::default(),
+            handle,
+        }
+    }
+
+    pub fn parts(&self) -> LabParts<'_> {
+        LabParts { lab: self, state: &self.state }
+    }
+
+    /// True if an action is only the click with which the browser ends a drag.
+    pub fn ends_drag(&mut self, action: &UiAction) -> bool {
+        matches!(action, UiAction::Press(_)) && self.pointer.takes_click()
+    }
+
+    fn zoom(&self) -> f64 {
+        if self.state.view_options.is_presenting { self.slide_zoom } else { 1.0 }
+    }
+
+    /// Passes a key or a change of a field to the console. Returns true if it was meant for the console.
+    fn take_typing(&mut self, event: &Event) -> bool {
+        self.focus.follows_keys = true;
+        console::code(&self.handle).is_some_and(|it| (it.input)(&mut self.state, event))
+    }
+
+    /// Follows a gesture. Returns true if the picture has changed.
+    fn take_pointer(&mut self, event: &Event) -> bool {
+        self.focus.follows_keys &= event.type_() == "pointermove";
+        match self.pointer.point(event, &self.drawing, self.zoom(), &self.state.run.shown.scene) {
+            Pointed::Nothing => return false,
+            Pointed::Moved => {}
+            Pointed::Action(action) => self.handle.dispatch().emit(action),
+        }
+        true
+    }
+
+    /// The stage gets whatever room its neighbors leave, and that depends on their contents, such as the lines in the panel.
+    fn watch_stage(&mut self) {
+        let stage = self.drawing.stage.cast::<Element>();
+        if self.stage_watch.as_ref().map(|watch| &watch.element) != stage.as_ref() {
+            let handle = self.handle.clone();
+            let resized = move || {
+                if !crash::has_panicked() {
+                    handle.update_if(LiveLab::measure);
+                }
+            };
+            self.stage_watch = stage.and_then(|stage| SizeWatch::new(stage, resized));
+        }
+    }
+}
+
+impl Playable for LiveLab {
+    fn class(&self) -> String {
+        "app lab".to_string()
+    }
+
+    fn view(&self) -> Html {
+        self.parts().view()
+    }
+
+    fn layout(&self) -> Layout {
+        Layout::Own
+    }
+
+    fn root(&self) -> Root {
+        let (state, options) = (&self.state, &self.state.view_options);
+        let announcements = html! {
+            <>
+                <p class="sr" role="status" id="narration">{ state.spoken() }</p>
+                <p class="sr" role="alert" id="alarm">{ state.run.alarm() }</p>
+            </>
+        };
+        let (view, panel) = (Some(options.view.name()), options.panel.map(Panel::name));
+        Root { view, panel, announcements, ..Root::default() }
+    }
+
+    fn shell(&mut self) -> Option<Shell<'_>> {
+        let LabState { view_options: options, sharing, refusal, .. } = &mut self.state;
+        Some(Shell {
+            sheet: &mut options.sheet,
+            search: &mut sharing.search.query,
+            outcome: &mut sharing.outcome,
+            notice: &mut sharing.notice,
+            refusal: Some(refusal),
+            has_keys: &mut options.has_keys,
+            is_presenting: &mut options.is_presenting,
+        })
+    }
+
+    fn caption(&self) -> Option<Caption> {
+        let (session, (says, why, cite)) = (self.state.run.session(), self.state.run.shown.words());
+        let title = session.heading().unwrap_or(session.protocol_title());
+        let [title, headline, why, cite] = [title, says, why, cite].map(str::to_string);
+        Some(Caption { protocol: session.protocol(), title, headline, why, cite })
+    }
+
+    fn presenter(&self) -> Option<Lazy<NewPresenter>> {
+        self.state.view_options.can_present.then_some(deck::CODE)
+    }
+
+    fn playhead(&self) -> Option<Playhead> {
+        let (playback, step, last) =
+            (&self.state.playback, self.state.run.step(), self.state.run.shown.last_step);
+        Some(Playhead {
+            at: step,
+            start: 0,
+            end: last,
+            time: None,
+            clock: tr!("Step {step} of {last}", step, last),
+            is_playing: playback.is_playing,
+            speeds: Speeds::usual(playback.speed()),
+        })
+    }
+
+    fn steps(&self) -> Option<Steps<'_>> {
+        let LabState { run, playback, view_options, .. } = &self.state;
+        let (is_replaying, has_panel) = (playback.is_replaying(), view_options.panel.is_some());
+        Some(Steps { session: run.session(), branch: run.shown.branch(), is_replaying, has_panel })
+    }
+
+    fn timeline(&self) -> Option<Html> {
+        Some(self.parts().timeline())
+    }
+
+    fn sheet(&self, sheet: Sheet) -> Option<(&'static str, Html)> {
+        (self.handle.loaded(sheets::CODE)?.sheet)(&self.state, sheet, self.has_story)
+    }
+
+    fn offer(&self, _: bool) -> Option<Offer> {
+        let is_own_link = self.has_story || self.state.sharing.is_embedded;
+        Some((self.handle.loaded(sheets::CODE)?.offer)(&self.state, is_own_link))
+    }
+
+    fn fingerprint(&self) -> Option<u64> {
+        Some(self.state.run.shown.fingerprint)
+    }
+
+    fn apply(&mut self, action: UiAction) -> Result<(), String> {
+        self.sources.is_wanted |= matches!(action, UiAction::Source(_));
+        self.focus.follow(&action);
+        match action {
+            _ if self.ends_drag(&action) => {}
+            UiAction::Story(_) | UiAction::Explore(_) if !self.has_story => {}
+            UiAction::Command(..) if let Some(code) = self.handle.loaded(sheets::CODE) => {
+                (code.apply)(self, &action)
+            }
+            UiAction::Console(words) => {
+                console::code(&self.handle)
+                    .iter()
+                    .for_each(|it| (it.apply)(&mut self.state, &words));
+            }
+            action => self.state.apply(action),
+        }
+        Ok(())
+    }
+
+    fn is_busy(&self) -> bool {
+        self.state.sharing.is_opening
+    }
+
+    fn is_moving(&self) -> bool {
+        self.state.playback.is_moving()
+    }
+
+    fn tick(&mut self, at: f64) {
+        self.state.playback.pauses_at_consequences = self.pauses_at_consequences;
+        self.state.tick(at);
+        self.has_ticked = true;
+    }
+
+    fn refresh(&mut self) {
+        let (state, handle) = (&mut self.state, &self.handle);
+        if !self.has_ticked {
+            state.playback.reduced_motion = browser::prefers_reduced_motion();
+        }
+        if self.sources.need(state.view_options.source_rule.is_some()) {
+            let fetch = rule_source::fetch(state.run.session().protocol());
+            handle.spawn(fetch, |lab, file| lab.sources.receive(file));
+        }
+        if let Some(code) = state.view_options.sheet.and_then(|_| handle.load(sheets::CODE)) {
+            (code.update)(state, handle);
+        }
+        let options = &state.view_options;
+        if options.view != View::Stage || options.panel.is_some() || options.shows_quorums {
+            handle.load(views::CODE);
+        }
+        console::follow(state, self.shows_console, handle);
+        match std::mem::take(&mut self.has_ticked) && state.playback.is_fast() {
+            true => self.drawing.turns.redraw_next(),
+            false => self.drawing.turns.redraw_all(),
+        }
+        self.drawing.draw(state, &self.appearance, &self.pointer, handle.loaded(views::CODE));
+    }
+
+    fn after_render(&mut self) {
+        self.watch_stage();
+        let (state, has_views) = (&mut self.state, self.handle.loaded(views::CODE).is_some());
+        if self.drawing.has_other_room(state, has_views, state.view_options.is_presenting) {
+            self.handle.update_if(LiveLab::measure);
+        }
+        if self.drawing.turns.is_due(Part::Timeline) {
+            self.drawing.views.place();
+        }
+        if self.drawing.turns.is_due(Part::Panel) {
+            self.scrolling.follow(state, &self.drawing.views.reasons);
+        }
+        self.focus.lead(state);
+        console::code(&self.handle).iter().for_each(|console| (console.after_render)(state));
+    }
+
+    fn measure(&mut self) -> bool {
+        self.drawing.measure(self.zoom())
+    }
+}

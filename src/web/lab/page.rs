@@ -1,0 +1,199 @@
+//! The lab on its own page, which adds links, files, the Story panel and "Can this happen?".
+
+use super::explorer::panel as explorer;
+use super::links::{self, Wanted};
+use super::live::LiveLab;
+use super::sharing::ScenarioText;
+use super::state::{LabState, SEED};
+use super::story::panel as story;
+use super::toolbar::toolbar;
+use super::turns::Part;
+use crate::catalog::find_protocol;
+use crate::link::Query;
+use crate::link::route::no_protocol;
+use crate::protocols::ProtocolEntry;
+use crate::web::action::UiAction;
+use crate::web::player::header::header;
+use crate::web::player::page::{Destination, Page};
+use crate::web::player::{Addressed, Playable, Remote, Snapshot, bare, lasting_player};
+use crate::web::widgets::shell::lost;
+use yew::prelude::*;
+
+/// Draws the lab of a protocol. It keeps its view options and its stashed run when the reader follows a link to another run.
+pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
+    let name = protocol.to_string();
+    let open = move |remote: &Remote, query| match LabPage::open(remote, &name, query) {
+        Ok(page) => Box::new(page),
+        Err(problem) => bare(lost(&problem)),
+    };
+    lasting_player(protocol, page, query, Box::new(open))
+}
+
+pub struct LabPage {
+    pub lab: LiveLab,
+    /// The protocol that the address names.
+    protocol: &'static str,
+    /// What will be opened once the code for links is here.
+    wanted: Vec<Wanted>,
+    /// True from a change of position until the player has been told.
+    has_moved: bool,
+}
+
+impl LabPage {
+    pub fn open(remote: &Remote, protocol: &str, query: Query) -> Result<LabPage, String> {
+        let code = find_protocol(protocol).and_then(ProtocolEntry::protocol);
+        let code = code.ok_or_else(|| no_protocol(protocol).unwrap_or_default())?;
+        let handed_over = remote.page.take_over::<LabState>(&Destination::Lab);
+        let handed_over = handed_over.filter(|state| state.run.session().protocol() == protocol);
+        let is_new = handed_over.is_none();
+        let mut state = handed_over.map_or_else(|| LabState::fresh(code, SEED, &[]), Ok)?;
+        if is_new {
+            state.update_moment();
+        } else {
+            state.run.retranslate();
+            // The run has no address yet, and gets one at once.
+            state.sharing.address.forget_moment();
+        }
+        let is_alone = remote.page.embedding().is_none();
+        state.sharing.is_embedded = !is_alone;
+        let mut lab = LiveLab::new(remote, state);
+        (lab.pauses_at_consequences, lab.has_story) = (true, is_alone);
+        lab.shows_console |= is_alone;
+        let protocol = code.profile().name;
+        let mut page = LabPage { lab, protocol, wanted: Vec::new(), has_moved: false };
+        if is_new && !query.parameters().is_empty() {
+            page.visit(query);
+        }
+        Ok(page)
+    }
+
+    fn want(&mut self, wanted: Wanted) {
+        self.lab.state.sharing.is_opening = true;
+        self.wanted.push(wanted);
+    }
+
+    fn links(&self) -> Option<links::Code> {
+        self.lab.handle.loaded(links::CODE)
+    }
+
+    /// True if the code for links is needed before the reader can go on.
+    fn needs_links(&self) -> bool {
+        let options = &self.lab.state.view_options;
+        !self.wanted.is_empty() || options.story.is_some() || options.sheet.is_some()
+    }
+
+    /// The panel that is open.
+    fn panel(&self) -> Html {
+        let (LiveLab { state, handle, .. }, parts) = (&self.lab, self.lab.parts());
+        if let Some((tab, code)) = state.view_options.shown_story().zip(handle.loaded(story::CODE))
+        {
+            return parts.in_turn(Part::Panel, || (code.view)(state, tab, handle));
+        }
+        match handle.loaded(explorer::CODE).filter(|_| state.view_options.shows_explorer()) {
+            Some(code) => parts.in_turn(Part::Panel, || (code.view)(state, handle)),
+            None => parts.panel(),
+        }
+    }
+}
+
+impl Playable for LabPage {
+    fn class(&self) -> String {
+        self.lab.class()
+    }
+
+    fn view(&self) -> Html {
+        let (state, parts) = (&self.lab.state, self.lab.parts());
+        html! {
+            <>
+                { parts.in_turn(Part::Header, || header(Some(toolbar(state)), state.view_options.sheet)) }
+                { parts.notices() }
+                { parts.chosen_view() }
+                { self.panel() }
+                { parts.dock(true, true) }
+            </>
+        }
+    }
+
+    fn inner(&self) -> Option<&dyn Playable> {
+        Some(&self.lab)
+    }
+
+    fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
+        Some(&mut self.lab)
+    }
+
+    fn snapshot(&self) -> Option<Snapshot> {
+        self.links().filter(|_| !self.is_busy()).map(|code| (code.snapshot)(&self.lab.state))
+    }
+
+    fn addressed(&mut self, addressed: Addressed) {
+        if let Some(code) = self.links() {
+            (code.addressed)(&mut self.lab.state, addressed);
+        }
+    }
+
+    fn visit(&mut self, query: Query) {
+        self.want(Wanted::Link(self.protocol, query));
+    }
+
+    fn script(&self) -> Option<String> {
+        Some((self.links()?.script)(&self.lab.state))
+    }
+
+    fn file_name(&self) -> Option<String> {
+        Some(self.lab.state.file_name())
+    }
+
+    fn open_file(&mut self, file: Result<(String, String), String>) -> Result<(), String> {
+        self.want(Wanted::Text(file.map(|(name, text)| ScenarioText::File(name, text))));
+        Ok(())
+    }
+
+    fn apply(&mut self, action: UiAction) -> Result<(), String> {
+        match action {
+            UiAction::Text(text) => self.want(Wanted::Text(Ok(ScenarioText::Given(text)))),
+            UiAction::ToLesson if let Some(lesson) = &self.lab.state.sharing.from_lesson => {
+                let (page, to) =
+                    (self.lab.handle.page.clone(), Destination::Lesson(lesson.address.clone()));
+                self.lab.handle.handle().leave(move |it: LabPage| page.hand_over(to, it.lab.state));
+            }
+            action => return self.lab.apply(action),
+        }
+        Ok(())
+    }
+
+    fn is_busy(&self) -> bool {
+        self.lab.is_busy() || (self.needs_links() && self.links().is_none())
+    }
+
+    fn refresh(&mut self) {
+        let handle = self.lab.handle.clone();
+        if let Some(code) = self.needs_links().then(|| handle.load(links::CODE)).flatten() {
+            self.wanted.drain(..).for_each(|wanted| (code.open)(&mut self.lab, wanted));
+        }
+        let state = &mut self.lab.state;
+        if state.view_options.is_exploring || !state.explorer.queue.is_empty() {
+            handle.load(explorer::CODE);
+        }
+        // A panel that has closed still has to end its search.
+        handle.loaded(explorer::CODE).iter().for_each(|code| (code.update)(state, &handle));
+        if state.view_options.story.is_some() || !state.story.queue.is_empty() {
+            handle.load(story::CODE).iter().for_each(|code| (code.update)(state, &handle));
+        }
+        self.has_moved |= state.update_moment();
+        if self.has_moved && handle.load(links::CODE).is_some() {
+            self.has_moved = false;
+            handle.changed();
+        }
+        self.lab.refresh();
+    }
+
+    fn after_render(&mut self) {
+        self.lab.after_render();
+        let LiveLab { state, handle, drawing, .. } = &self.lab;
+        let is_shown = handle.loaded(story::CODE).and(state.view_options.shown_story()).is_some();
+        if is_shown && drawing.turns.is_due(Part::Panel) {
+            state.story.after_render();
+        }
+    }
+}

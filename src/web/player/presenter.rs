@@ -1,0 +1,181 @@
+//! Presenter mode. The presenter runs the presentation, and a [`Deck`] makes the slides of one kind of page.
+
+use super::{Caption, Playable, Remote};
+use crate::language::tr;
+use crate::link::Query;
+use crate::web::action::{Commands, UiAction};
+use crate::web::browser::lazy::lazy;
+use crate::web::browser::location;
+use crate::web::keys::Key;
+use crate::web::present::command::Command;
+use crate::web::present::notes_channel::NotesUpdate;
+use crate::web::present::presentation::{Presentation, unit};
+use crate::web::present::slide::{Layout, words};
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// Starts a presentation.
+pub type NewPresenter = fn(&Remote) -> Box<dyn Presenter>;
+
+lazy!(CODE: NewPresenter, slides, "", |remote| {
+    // The slide shows the link, so that has to be made now.
+    remote.with_address(async |_| ());
+    present(remote, Box::new(FigureDeck::default()))
+});
+
+/// How much a figure is enlarged on a 1920 by 1080 slide, if it fits.
+const ZOOM: f64 = 1.6;
+
+/// How often a figure that does not fit is made a little smaller, at most.
+const SHRINK_STEPS: i32 = 10;
+
+/// The marks of the progress bar if positions are times rather than steps.
+const TIME_MARKS: u64 = 400;
+
+/// The slides of one kind of page.
+pub trait Deck {
+    /// The current slide. `address` is the page's, and `is_frozen` is true while the audience sees an earlier slide.
+    fn slide(
+        &mut self,
+        page: &mut dyn Playable,
+        address: Option<&str>,
+        is_frozen: bool,
+    ) -> Option<Slide>;
+    /// Carries out a command that the presentation has left to the page.
+    fn run(
+        &mut self,
+        page: &mut dyn Playable,
+        command: Command,
+        is_frozen: bool,
+    ) -> Result<(), String>;
+    /// Performs any other action.
+    fn apply(&mut self, page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
+        page.apply(action)
+    }
+    /// Scales the picture to the slide.
+    fn fit(&self, page: &mut dyn Playable);
+}
+
+/// What the audience and the speaker see.
+pub struct Slide {
+    pub layout: Layout,
+    pub notes: NotesUpdate,
+    /// The page's own buttons among the presenter's.
+    pub buttons: Html,
+}
+
+/// A running presentation. The player calls it through this trait, so that its code stays in the deck's chunk.
+pub trait Presenter {
+    fn key_action(&self, key: &Key, is_covered: bool) -> Option<UiAction>;
+    fn apply(&mut self, page: &mut dyn Playable, action: UiAction) -> Result<(), String>;
+    /// Follows the page, whose address this is.
+    fn update(&mut self, page: &mut dyn Playable, address: Option<&str>);
+    fn view(&self) -> Html;
+    fn fit(&self, page: &mut dyn Playable);
+}
+
+/// Starts to present a deck.
+pub fn present(remote: &Remote, deck: Box<dyn Deck>) -> Box<dyn Presenter> {
+    let presentation = Presentation::new(remote.dispatch());
+    Box::new(Running { presentation, deck, screen: Html::default() })
+}
+
+struct Running {
+    presentation: Presentation,
+    deck: Box<dyn Deck>,
+    screen: Html,
+}
+
+impl Presenter for Running {
+    fn key_action(&self, key: &Key, is_covered: bool) -> Option<UiAction> {
+        self.presentation.key_action(key, is_covered)
+    }
+
+    fn apply(&mut self, page: &mut dyn Playable, action: UiAction) -> Result<(), String> {
+        let Some(command) = Command::of(&action) else { return self.deck.apply(page, action) };
+        let Some(command) = self.presentation.run(command)? else { return Ok(()) };
+        self.deck.run(page, command, self.presentation.is_frozen)
+    }
+
+    fn update(&mut self, page: &mut dyn Playable, address: Option<&str>) {
+        let slide = self.deck.slide(page, address, self.presentation.is_frozen);
+        let Some(Slide { layout, notes, buttons }) = slide else { return };
+        let (address, is_playing) =
+            (layout.address.clone(), page.playhead().map(|it| it.is_playing));
+        self.presentation.set_slide(layout.draw());
+        self.presentation.update_notes(notes);
+        self.screen = self.presentation.view(&address, is_playing, buttons);
+    }
+
+    fn view(&self) -> Html {
+        self.screen.clone()
+    }
+
+    fn fit(&self, page: &mut dyn Playable) {
+        self.deck.fit(page);
+    }
+}
+
+/// The slides of a page that has a caption and a figure.
+#[derive(Default)]
+struct FigureDeck {
+    /// The link for the audience.
+    address: String,
+    figure: NodeRef,
+}
+
+impl Deck for FigureDeck {
+    fn slide(&mut self, page: &mut dyn Playable, address: Option<&str>, _: bool) -> Option<Slide> {
+        // The link leaves out the position, so that it stays the same while people copy it.
+        if let Some((path, mut query)) = address.map(Query::split) {
+            query.take(&|parameter| ["k", "f"].contains(&parameter.name()));
+            self.address = location::page() + &query.address(path);
+        }
+        let (Caption { title, headline, why, cite, .. }, playhead) =
+            (page.caption().unwrap_or_default(), page.playhead());
+        let clock = playhead.as_ref().map(|it| it.clock.clone()).unwrap_or_default();
+        let ahead = match playhead {
+            Some(_) => tr!("The run continues."),
+            None => tr!("The next click shows the next slide."),
+        };
+        let layout = Layout {
+            words: words(&headline, &why, &cite),
+            status: html! { <>if title != headline { <p>{ &title }</p> }<p>{ &clock }</p></> },
+            address: self.address.clone(),
+            picture: html! { <div class="frame"><div class="fitted" ref={&self.figure}>{ page.figure() }</div></div> },
+            progress: playhead.map(|it| match it.time {
+                Some(_) => (
+                    it.at.saturating_sub(it.start) * TIME_MARKS / (it.end - it.start).max(1),
+                    TIME_MARKS,
+                ),
+                None => (it.at, it.end),
+            }),
+        };
+        let notes = NotesUpdate {
+            place: if clock.is_empty() { title.clone() } else { clock },
+            title,
+            says: headline,
+            why: format!("{why} {cite}"),
+            ahead: ahead.to_string(),
+            ..NotesUpdate::default()
+        };
+        Some(Slide { layout, notes, buttons: Html::default() })
+    }
+
+    fn run(&mut self, page: &mut dyn Playable, command: Command, _: bool) -> Result<(), String> {
+        command.turn().map_or(Ok(()), |(is_forward, is_page)| page.turn(is_forward, is_page))
+    }
+
+    fn fit(&self, _: &mut dyn Playable) {
+        let Some(figure) = self.figure.cast::<HtmlElement>() else { return };
+        // The scale is given in thousandths, because formatting a float would add to the download.
+        let mut thousandths = (1_000.0 * ZOOM * unit()) as u32;
+        for _ in 0..=SHRINK_STEPS {
+            let _ = figure.style().set_property("--zoom", &format!("calc({thousandths}/1000)"));
+            if figure.scroll_height() <= figure.client_height() + 1 {
+                return;
+            }
+            thousandths = thousandths * 92 / 100;
+        }
+    }
+}

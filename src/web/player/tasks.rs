@@ -1,0 +1,68 @@
+//! The commands that work on every page: copying the link, saving and opening files, and searching.
+
+use super::address::{self, TOO_LONG};
+use super::component::Player;
+use crate::language::{lookup, msg, tr};
+use crate::link::Query;
+use crate::web::action::CommonTask;
+use crate::web::browser::{files, location};
+use web_sys::File;
+
+const COPY_BY_HAND: &str =
+    msg!("The browser blocked access to the clipboard. Select the link and copy it yourself.");
+
+impl Player {
+    pub fn run(&mut self, task: CommonTask) {
+        self.shell().outcome.clear();
+        match task {
+            CommonTask::Dismiss => self.shell().notice.clear(),
+            CommonTask::Search(words) => *self.shell().search = words,
+            CommonTask::OpenFile => files::chosen().into_iter().for_each(|it| self.read_file(it)),
+            CommonTask::Save => {
+                let name = self.page.file_name().unwrap_or_else(|| self.stem() + ".scenario");
+                self.page.script().iter().for_each(|text| files::save(&name, text));
+            }
+            CommonTask::CopyLink => self.copy_link(),
+        }
+    }
+
+    /// Copies the link at once if it is ready, because some browsers allow that only during a click.
+    fn copy_link(&mut self) {
+        let remote = self.remote.clone();
+        let copy = move |address: Option<String>| match address {
+            Some(address) => remote.copy(&(location::page() + &address), COPY_BY_HAND),
+            None => remote.report(lookup(TOO_LONG)),
+        };
+        match (self.pause(), self.address.fresh()) {
+            (false, Some(address)) => copy(Some(address.to_string())),
+            _ => self.update_address(None, Some(Box::new(copy))),
+        }
+    }
+
+    /// The name of the files that the page is saved as, without an extension.
+    pub fn stem(&self) -> String {
+        let path = self.address.text().unwrap_or_default();
+        Query::split(path).0.trim_matches(['#', '/']).replace('/', "-")
+    }
+
+    /// True if the page opens the texts of scenarios.
+    pub fn opens_texts(&self) -> bool {
+        self.page.file_name().is_some() || self.page.script().is_some()
+    }
+
+    pub fn read_file(&self, file: File) {
+        let remote = self.remote.clone();
+        yew::platform::spawn_local(async move {
+            let name = file.name();
+            let text = match (address::CODE.load)().await {
+                Ok(loaded) => (loaded.code.read_file)(file).await,
+                Err(_) => Err(tr!("Couldn't read \"{name}\" as a text file.", name)),
+            };
+            remote.change(move |player| {
+                let opened = player.page.open_file(text.map(|text| (name, text)));
+                player.shown.notice = opened.err().unwrap_or_default();
+                player.acted();
+            });
+        });
+    }
+}
