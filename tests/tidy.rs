@@ -59,6 +59,32 @@ const SINGLE_COPIES: &[(&str, &str)] = &[
     ("split('&')", "link/query.rs"),
 ];
 
+/// What only the player may do, each with the only files of the web app that may contain it.
+const SHELL_ONLY: &[(&str, &[&str])] = &[
+    // The page component takes the keys and the dropped files, and draws the root element.
+    ("dom_events::key(", &["player/component.rs"]),
+    ("dom_events::dropped(", &["player/component.rs"]),
+    ("root.draw(", &["player/layout.rs"]),
+    // The address bar. The other files only replace an address that has no run in it.
+    ("LINK_MAX", &["player/address.rs"]),
+    (
+        "location::set_address(",
+        &[
+            "player/address_bar.rs",
+            "practice/page.rs",
+            "studio/page.rs",
+            "write/desk.rs",
+            "write/page.rs",
+        ],
+    ),
+    // The embed's commands and reports.
+    ("mailbox::next", &["player/embedded.rs"]),
+    ("mailbox::attend(", &["player/embedded.rs"]),
+    (".post_ready(", &["player/embedded.rs"]),
+    // The presenter.
+    ("Presentation::new(", &["player/presenter.rs"]),
+];
+
 /// Limits on functions and structs. Files have no limit, because a long table of rules is still one subject.
 const FUNCTION_LINES_MAX: usize = 90;
 const FIELDS_MAX: usize = 25;
@@ -151,6 +177,16 @@ fn pages_share_one_header_one_set_of_playback_controls_and_one_query_parser() {
         let has_it = |source: &&Source| source.code().any(|line| line.contains(code));
         let files: Vec<&str> = sources.iter().filter(has_it).map(|it| it.path.as_str()).collect();
         assert_eq!(files, [*only], "{code}");
+    }
+}
+
+#[test]
+fn there_is_one_page_component_address_bar_embed_and_presenter() {
+    let sources = sources();
+    for (code, allowed) in SHELL_ONLY {
+        let has_it = |source: &&Source| source.code().any(|line| line.contains(code));
+        let files = sources.iter().filter(has_it).filter_map(|it| it.path.strip_prefix("web/"));
+        assert_eq!(BTreeSet::from_iter(files), allowed.iter().copied().collect(), "{code}");
     }
 }
 
