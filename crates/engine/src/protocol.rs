@@ -10,6 +10,8 @@ pub mod cluster;
 pub mod code;
 pub mod command;
 pub mod consequence;
+#[doc(hidden)]
+pub mod deferred;
 pub mod design_choice;
 pub mod digest;
 pub mod domain;

@@ -155,6 +155,12 @@ registry! {
     register Register;
 }
 
+/// Provides the code that the protocols defer until a scenario is read.
+#[doc(hidden)]
+pub fn provide_deferred() {
+    raft::node::provide_given();
+}
+
 /// Every protocol whose code is here.
 pub fn all_protocols() -> impl Iterator<Item = &'static dyn AnyProtocol> {
     PROTOCOLS.iter().filter_map(ProtocolEntry::protocol)

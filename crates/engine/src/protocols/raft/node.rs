@@ -13,6 +13,7 @@ use super::rules::*;
 use super::snapshot::{Received, Snapshot};
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::Reply;
+use crate::protocol::deferred::Deferred;
 use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::{GivenState, Stated};
@@ -227,6 +228,15 @@ impl Timer for RaftTimer {
     }
 }
 
+type Complete = fn(&mut [Persistent], &Stated, &Cluster) -> Result<(), String>;
+
+/// The check of `given` lines is large, and a lab needs it only to open a scenario.
+static COMPLETE: Deferred<Complete> = Deferred::new(super::given::complete);
+
+pub(in crate::protocols) fn provide_given() {
+    COMPLETE.provide(super::given::complete);
+}
+
 impl Protocol for Raft {
     const PROFILE: Profile = Profile {
         name: "raft",
@@ -285,7 +295,7 @@ impl Protocol for Raft {
         stated: &Stated,
         cluster: &Cluster,
     ) -> Result<(), String> {
-        super::given::complete(disks, stated, cluster)
+        COMPLETE.expect()(disks, stated, cluster)
     }
 
     fn recovery() -> Option<&'static dyn Recovery> {

@@ -6,8 +6,7 @@ use super::state::{Leading, Phase, Role};
 use super::vote::Vote;
 pub use crate::deprecated::inspect::zab::*;
 use crate::protocol::cluster::{Cluster, NodeSet};
-use crate::protocol::command::Command;
-use crate::protocol::command::Origin;
+use crate::protocol::command::{Command, Origin};
 use crate::protocol::given::HOLES;
 use crate::protocol::inspect::{
     DisplayList, Glyph, Inspect, LogCell, NodeView, PhaseState, PhaseView, Variable,
