@@ -29,7 +29,7 @@ const LAYERS: Layers = &[
     &["catalog"],
     &["session"],
     &["render"],
-    &["compare", "exercise", "experiment", "find", "practice"],
+    &["chunks.rs", "compare", "exercise", "experiment", "find", "practice"],
     &["lesson", "link", "handout", "assist", "hero.rs"],
     &["reference.rs", "static_pages"],
     &["web", "cli", "api", "deprecated", "main.rs", "lib.rs"],

@@ -1,12 +1,14 @@
 //! The start page's cluster: its initial state, and a static picture to show until the program has loaded.
 
+use crate::catalog::find_protocol;
 use crate::protocol::command::Operation;
 use crate::protocol::time::Micros;
+use crate::protocols::ProtocolEntry;
 use crate::render::layout::Beside;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::{Frame, Shape, svg};
-use crate::scenario::parse::parse;
 use crate::session::Session;
+use crate::session::reader::{SEED, fresh};
 use crate::session::scene::Scene;
 
 /// The protocol that the start page runs.
@@ -21,9 +23,8 @@ const REQUEST_INTERVAL: Micros = Micros::from_millis(120);
 
 /// Creates a cluster that has a leader and a write in flight.
 pub fn open() -> Result<Session, String> {
-    let scenario = parse(&format!("cluster {HERO} 5\nseed 7\n")).map_err(|mut all| all.remove(0));
-    let session = scenario.and_then(|scenario| Session::open(&scenario));
-    let mut session = session.map_err(|error| error.sentence())?;
+    let protocol = find_protocol(HERO).and_then(ProtocolEntry::protocol);
+    let mut session = fresh(protocol.ok_or("Raft has not been loaded.")?, SEED, &[])?;
     let has_write_in_flight = |scene: &Scene| {
         scene.requests > WRITES
             && scene.count.as_ref().is_some_and(|count| count.counted().len() == 1)

@@ -12,6 +12,8 @@ pub mod assist;
 #[doc(hidden)]
 pub mod bundle;
 pub mod catalog;
+#[doc(hidden)]
+pub mod chunks;
 pub mod compare;
 #[doc(hidden)]
 pub mod console;

@@ -25,6 +25,8 @@ pub mod open;
 #[doc(hidden)]
 pub mod partition;
 mod perform;
+#[doc(hidden)]
+pub mod reader;
 pub mod recording;
 mod recovery;
 mod rejections;
@@ -69,13 +71,12 @@ use crate::sim::event::Event;
 use crate::sim::history::{
     Annotation, AnnotationKind, Branch, Comparison, History, HistoryPoint, Record,
 };
-use crate::sim::linearize::CallRecord;
-use crate::sim::linearize::Verdict;
+use crate::sim::linearize::{CallRecord, Verdict};
 use crate::sim::trace::TraceLine;
 use crate::sim::world::{Setup, World};
 use bookmark::BranchPoint;
 use budget::Budget;
-use checks::Checks;
+use checks::{Checks, Watched};
 use command_outcome::CommandOutcome;
 use cost::Cost;
 pub use export::Written;
@@ -430,7 +431,7 @@ impl Session {
     }
     /// The facts that conditions are evaluated on.
     pub fn facts(&self) -> &dyn Facts {
-        &self.context
+        self.context.facts()
     }
     /// The history up to the present state, as a scenario that replays to the same fingerprint. Later steps are left
     /// out.

@@ -1,12 +1,11 @@
 //! The stage: the nodes of a cluster, the links between them, and the messages in flight, at one instant.
 
-mod services;
+mod fetched;
 
 #[doc(hidden)]
-pub use services::beside_console;
-pub use services::{default_server, fetch};
+pub use fetched::beside_console;
+pub use fetched::{default_server, fetch};
 
-use super::ballots::BALLOTS;
 use super::footer::CLIENT_WIDEST;
 use super::layout::{Beside, Bounds, Layout, along, count, tenths};
 use super::members::MEMBERS;
@@ -19,6 +18,7 @@ use super::{Anchor, Form, Frame, Point, Shape, hue, px};
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
+use crate::protocol::deferred::Deferred;
 use crate::protocol::headline::{Count, in_words};
 use crate::protocol::sort::sort_by_number;
 use crate::protocol::time::Micros;
@@ -75,14 +75,27 @@ pub fn headline_class(headline: &str) -> &'static str {
     }
 }
 
+/// Draws the marks of a scene's consequences, away from the given shapes.
+type Marks = fn(&Scene, &Layout, &[&Shape]) -> Vec<Shape>;
+
+// A new lab has neither consequences nor membership changes, so it does not download the code that draws them.
+#[doc(hidden)]
+pub static MARKS: Deferred<Marks> = Deferred::new(super::consequences::marks);
+static MEMBERS_STAGE: Deferred<&Stage> = Deferred::new(&MEMBERS);
+
+pub(crate) fn provide_deferred() {
+    MARKS.provide(super::consequences::marks);
+    MEMBERS_STAGE.provide(&MEMBERS);
+}
+
 /// Picks the stage for a scene: a service's stage, the ballot stage, or a stage for nodes without member roles.
 pub fn of(scene: &Scene) -> &'static Stage {
     if scene.service.is_some() {
-        return services::stage(scene);
+        return fetched::stage(scene);
     }
     match scene.nodes.iter().any(|node| node.part.is_some()) {
-        true => &BALLOTS,
-        false if scene.members.is_some() => &MEMBERS,
+        true => fetched::ballots(),
+        false if scene.members.is_some() => MEMBERS_STAGE.get().unwrap_or(&RING),
         false => &RING,
     }
 }

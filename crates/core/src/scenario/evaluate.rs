@@ -5,6 +5,7 @@ use super::spelling::quantity;
 use super::values;
 use super::vocabulary::{has_own_words, is_role_alias, unknown_path, unknown_variable};
 use super::word::worded;
+use crate::protocol::deferred::Deferred;
 use crate::protocol::domain::Domain;
 use crate::protocol::time::Micros;
 use crate::protocol::value::Value;
@@ -81,16 +82,35 @@ pub(crate) fn has_variable(facts: &dyn Facts, node: usize, name: &str) -> bool {
 impl Condition {
     /// True if the condition holds. Every part is evaluated, so that a mistake in one is found whatever the others are.
     pub fn holds(&self, facts: &dyn Facts) -> Result<bool, String> {
-        Evaluator::new(facts).holds(self)
+        (EVALUATION.expect().holds)(self, facts)
     }
 
     /// The actual values in it, such as `leader is A; B.votedFor is none`, for the message of a failed expectation.
     pub fn explain(&self, facts: &dyn Facts) -> String {
-        let asker = Evaluator::new(facts);
-        let mut said = Vec::new();
-        asker.explain(self, &mut said);
-        said.join("; ")
+        (EVALUATION.expect().explain)(self, facts)
     }
+}
+
+#[derive(Clone, Copy)]
+struct Evaluation {
+    holds: fn(&Condition, &dyn Facts) -> Result<bool, String>,
+    explain: fn(&Condition, &dyn Facts) -> String,
+}
+
+const EVALUATE: Evaluation = Evaluation {
+    holds: |condition, facts| Evaluator::new(facts).holds(condition),
+    explain: |condition, facts| {
+        let mut values = Vec::new();
+        Evaluator::new(facts).explain(condition, &mut values);
+        values.join("; ")
+    },
+};
+
+/// A new lab has no conditions, so it does not download the code that evaluates them.
+static EVALUATION: Deferred<Evaluation> = Deferred::new(EVALUATE);
+
+pub(crate) fn provide_deferred() {
+    EVALUATION.provide(EVALUATE);
 }
 
 impl Expr {

@@ -64,7 +64,7 @@ impl EventLoop for Session {
             Some(_) => format!("still false after {limit}"),
             None => "still false, and no more events are scheduled".to_string(),
         };
-        let actual = actual_values(condition, &self.context);
+        let actual = actual_values(condition, self.facts());
         Err(Diagnostic::impossible(format!("run until {condition}: {why}{actual}")))
     }
 }

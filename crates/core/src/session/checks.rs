@@ -6,7 +6,9 @@ use crate::scenario::evaluate::Facts;
 use crate::scenario::phrase::CheckVerb;
 
 /// A simulation on which `always` and `never` lines can be checked.
-pub(super) trait Watched: Facts {
+pub(super) trait Watched {
+    /// What the conditions are evaluated on. It is asked for only if there is a condition.
+    fn facts(&self) -> &dyn Facts;
     /// The start of the message that reports a violated line.
     fn describe_violation(&self, verb: CheckVerb, condition: &Condition) -> String;
 }
@@ -25,12 +27,12 @@ impl Checks {
         &mut self,
         verb: CheckVerb,
         condition: &Condition,
-        facts: &impl Watched,
+        watched: &impl Watched,
     ) -> Result<(), Diagnostic> {
         if verb == CheckVerb::Expect {
-            return require(condition, true, facts, || format!("expected {condition}"));
+            return require(condition, true, watched.facts(), || format!("expected {condition}"));
         }
-        check_watcher(verb, condition, facts)?;
+        check_watcher(verb, condition, watched)?;
         self.watchers.push((verb, condition.clone()));
         Ok(())
     }
@@ -40,13 +42,13 @@ impl Checks {
     /// The first failure is returned. If there is a list of `failures`, all of them are added to it instead.
     pub fn update(
         &mut self,
-        facts: &impl Watched,
+        watched: &impl Watched,
         mut failures: Option<&mut Vec<Diagnostic>>,
     ) -> Result<(), Diagnostic> {
-        self.update_goals(facts);
+        self.update_goals(watched);
         let mut index = 0;
         while let Some((verb, condition)) = self.watchers.get(index) {
-            match check_watcher(*verb, condition, facts) {
+            match check_watcher(*verb, condition, watched) {
                 Ok(()) => index += 1,
                 Err(error) => {
                     self.watchers.remove(index);
@@ -67,15 +69,15 @@ impl Checks {
     pub fn set_goals(
         &mut self,
         conditions: impl IntoIterator<Item = Condition>,
-        facts: &dyn Facts,
+        watched: &impl Watched,
     ) {
         self.goals = conditions.into_iter().map(|condition| (condition, false)).collect();
-        self.update_goals(facts);
+        self.update_goals(watched);
     }
 
-    pub fn update_goals(&mut self, facts: &dyn Facts) {
+    pub fn update_goals(&mut self, watched: &impl Watched) {
         for (condition, is_reached) in &mut self.goals {
-            *is_reached = *is_reached || condition.holds(facts) == Ok(true);
+            *is_reached = *is_reached || condition.holds(watched.facts()) == Ok(true);
         }
     }
 
@@ -88,10 +90,10 @@ impl Checks {
 fn check_watcher(
     verb: CheckVerb,
     condition: &Condition,
-    facts: &impl Watched,
+    watched: &impl Watched,
 ) -> Result<(), Diagnostic> {
-    require(condition, verb == CheckVerb::Always, facts, || {
-        facts.describe_violation(verb, condition)
+    require(condition, verb == CheckVerb::Always, watched.facts(), || {
+        watched.describe_violation(verb, condition)
     })
 }
 

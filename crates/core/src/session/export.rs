@@ -8,7 +8,7 @@ use crate::protocol::options::OptionValue;
 use crate::protocol::time::{Micros, display_range};
 use crate::scenario::command::CommandText;
 use crate::scenario::number::Rate;
-use crate::scenario::parse::{first_word, parse_statement};
+use crate::scenario::parse::first_word;
 use crate::scenario::phrase::{Joins, Link, LinkEnd, LocalOption, MessageVerb, NodeVerb, Selector};
 use crate::scenario::section;
 use crate::scenario::statement::{Place, Statement};
@@ -287,13 +287,11 @@ impl<'e> Exporter<'e> {
         let _ = writeln!(self.text, "{} {}", annotation.kind.word(), annotation.text);
     }
 
-    /// A setting made at step 0 is no set-up: the nodes had started before it. Something must stand between.
+    /// A setting at step 0 is not part of the setup, because the nodes started before it. A check separates the two.
     fn keep_apart(&mut self, next: &Statement) {
-        if next.place() == Place::Anywhere
-            && !self.moving
-            && let Ok(between) = parse_statement("expect time = 0ms")
-        {
-            self.push(between);
+        if next.place() == Place::Anywhere && !self.moving {
+            self.text.push_str("expect time = 0ms\n");
+            self.moving = true;
         }
     }
 

@@ -372,6 +372,10 @@ impl EventLoop for Fleet {
 }
 
 impl Watched for Fleet {
+    fn facts(&self) -> &dyn Facts {
+        self
+    }
+
     fn describe_violation(&self, verb: CheckVerb, condition: &Condition) -> String {
         format!("{verb} {condition}")
     }

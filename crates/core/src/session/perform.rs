@@ -1,16 +1,17 @@
 //! Performs each statement on a single cluster, by turning it into actions of the simulation.
 
-use super::Session;
 use super::checks::Watched;
 use super::facts::Context;
+use super::reader::READER;
 use super::resolve::node;
 use super::wait::Wait;
-use super::{branch_name, recovery, resolve, setup, tell};
+use super::{Session, branch_name, recovery, resolve, setup, tell};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::membership::{AdminRequest, JoinAs};
 use crate::scenario::command::CommandText;
 use crate::scenario::condition::Condition;
 use crate::scenario::diagnostic::Diagnostic;
+use crate::scenario::evaluate::Facts;
 use crate::scenario::phrase::{CheckVerb, Joins, Link, MessageVerb, NODES_MAX, NodeVerb, Selector};
 use crate::scenario::statement::{Place, Statement};
 use crate::scenario::word::{Mode, Switch, Word, unknown};
@@ -366,6 +367,10 @@ impl Session {
 }
 
 impl Watched for Context {
+    fn facts(&self) -> &dyn Facts {
+        (READER.expect().facts)(self)
+    }
+
     fn describe_violation(&self, verb: CheckVerb, condition: &Condition) -> String {
         format!("`{verb} {condition}` was violated at step {}", self.world().steps())
     }

@@ -1,9 +1,8 @@
 //! Writes a lesson's prose as HTML.
 
 use super::frame::Address;
-use crate::lesson::GlossaryTerm;
-use crate::lesson::Lesson;
 use crate::lesson::prose::{Inline, LinkTarget, Prose, Text};
+use crate::lesson::{GlossaryTerm, Lesson};
 
 use crate::text::escaped;
 
