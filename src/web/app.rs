@@ -7,7 +7,8 @@ use super::pages::{self, Draw, page_of};
 use super::player::page::{Mode, Page};
 use super::widgets::shell::{loading, lost};
 use super::{embed, handout, home, lab, language, learn, present, studio};
-use crate::catalog::find_protocol;
+use crate::catalog::{find_protocol, is_custom};
+use crate::chunks::fetch_scenarios;
 use crate::handout::{GLOSSARY, Handout};
 use crate::language::{is_translating, lookup, tr};
 use crate::lesson::course::lessons;
@@ -215,6 +216,9 @@ pub async fn preload() -> Result<(), Missing> {
 
 /// Downloads the code that a route needs: its protocol, and the chunk that draws it.
 async fn load(route: &Route, mode: &Mode) -> Result<Option<Chunk>, Missing> {
+    if matches!(route, Route::Lab { protocol, query } if !query.is_empty() || is_custom(protocol)) {
+        fetch_scenarios().await?;
+    }
     if let Some(entry) = protocol(route) {
         stage::fetch(entry).await?;
     }

@@ -12,8 +12,8 @@ use gloo_events::{EventListener, EventListenerOptions};
 use gloo_render::{AnimationFrame, request_animation_frame};
 use gloo_utils::{document, window};
 use js_sys::Object;
-use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
+use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
     CssStyleSheet, Element, Event, EventTarget, HtmlElement, HtmlInputElement, MediaQueryList,
     MessageEvent, ResizeObserver, ScrollIntoViewOptions, ScrollLogicalPosition, Window,
@@ -171,6 +171,14 @@ pub fn is_low() -> bool {
 /// True if the window is as narrow as a phone.
 pub fn is_narrow() -> bool {
     media("(max-width: 699px)").is_some_and(|query| query.matches())
+}
+
+/// True if the reader has asked the browser to save data. Not every browser says so.
+pub fn saves_data() -> bool {
+    let get = |object: &JsValue, name: &str| {
+        js_sys::Reflect::get(object, &name.into()).unwrap_or_default()
+    };
+    get(&get(&window().navigator(), "connection"), "saveData").is_truthy()
 }
 
 /// True if the reader asked for less motion.

@@ -22,7 +22,7 @@ pub use crate::deprecated::web::compare::*;
 pub const STYLE: &str =
     style_sheets!("compare-pictures.css", "compare.css", "cards.css", "editor.css");
 
-lazy!(CODE: fn(&Page, &str, &str) -> Html, compare, STYLE, page);
+lazy!(CODE: fn(&Page, &str, &str) -> Html, compare_after_scenarios, STYLE, page);
 
 /// The page at an address.
 pub fn page(page: &Page, script: &str, query: &str) -> Html {

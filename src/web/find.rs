@@ -33,7 +33,7 @@ pub struct Find {
     pub work: fn(),
 }
 
-lazy!(CODE: Find, find, STYLE, Find { page, work: worker::work::<job::Search> });
+lazy!(CODE: Find, find_after_scenarios, STYLE, Find { page, work: worker::work::<job::Search> });
 
 /// The value of `rule` that leaves all rules on.
 const NO_RULE: &str = "none";

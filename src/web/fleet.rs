@@ -27,7 +27,7 @@ use yew::prelude::*;
 
 pub const STYLE: &str = style_sheets!("fleet.css", "fleet-pictures.css", "editor.css");
 
-lazy!(CODE: fn(&Page, &str, &str) -> Html, fleet, STYLE, alone);
+lazy!(CODE: fn(&Page, &str, &str) -> Html, fleet_after_scenarios, STYLE, alone);
 
 fn alone(page: &Page, _: &str, query: &str) -> Html {
     player(page, query, |remote, query| Box::new(FleetPage::open(remote, query)))

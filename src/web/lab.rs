@@ -15,6 +15,7 @@ pub mod explained;
 // Natively, only tests use the panel.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod explorer;
+mod first_clicks;
 pub mod input;
 pub mod playback;
 mod recording;

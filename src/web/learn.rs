@@ -52,7 +52,7 @@ pub const STYLE: &str =
 /// The CSS class of a list of lessons.
 const LIST: &str = "course-page";
 
-lazy!(CODE: fn(&Page, &str, &str) -> Html, learn, STYLE, page);
+lazy!(CODE: fn(&Page, &str, &str) -> Html, learn_after_scenarios, STYLE, page);
 
 pub fn page(page: &Page, name: &str, query: &str) -> Html {
     html! { <Learn page={page.clone()} name={name.to_string()} query={query.to_string()} /> }

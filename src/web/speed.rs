@@ -30,7 +30,7 @@ pub struct Speed {
     pub work: fn(),
 }
 
-lazy!(CODE: Speed, speed, STYLE, Speed { page, figure, breakdown: strip::breakdown, work: worker::work::<job::Job> });
+lazy!(CODE: Speed, speed_after_scenarios, STYLE, Speed { page, figure, breakdown: strip::breakdown, work: worker::work::<job::Job> });
 
 fn page(page: &Page, name: &str, query: &str) -> Html {
     let name = name.to_string();

@@ -8,10 +8,9 @@ use std::sync::OnceLock;
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
-use crate::frozen;
 use crate::harness::Browser;
 use crate::page::Page;
-use crate::site;
+use crate::{frozen, site};
 
 const STORY: &str = include_str!("story.scenario");
 

@@ -2,9 +2,8 @@
 
 use std::sync::OnceLock;
 
-use quorarium::catalog;
 use quorarium::exercise::catalog::EXERCISE_LESSONS;
-use quorarium::presets;
+use quorarium::{catalog, presets};
 use size::{EMBED_CAP, Weight};
 use thirtyfour::prelude::*;
 

@@ -6,9 +6,13 @@
 //!
 //! A chunk's file repeats the code that it shares with other chunks. If only the chunk `OTHER` loads it, name it
 //! `NAME_after_OTHER`, and its file leaves out whatever that chunk has brought.
+//!
+//! The chunk `scenarios` holds the parser and the conditions (see [`crate::chunks`]). A chunk that uses either must be named
+//! `NAME_after_scenarios`. Loading it then loads `scenarios` first, and its file is called just `NAME`.
 
 use super::StyleSheet;
 use crate::catalog::{custom, find_protocol};
+use crate::chunks::fetch_scenarios;
 use crate::language::tr;
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::stage;
@@ -24,7 +28,7 @@ pub type Loading<T> = Pin<Box<dyn Future<Output = T>>>;
 /// A handle to a chunk.
 #[derive(Clone, Copy)]
 pub struct Lazy<T> {
-    /// The name of the chunk's file.
+    /// The chunk's name.
     pub name: &'static str,
     /// Downloads the chunk, unless it is already here. A failed download can be retried.
     pub load: fn() -> Loading<Result<Loaded<T>, Missing>>,
@@ -38,15 +42,19 @@ pub struct Loaded<T> {
     pub code: T,
 }
 
-/// Declares a chunk: `lazy!(NAME: Type, file_name, STYLE, value)`.
+/// Declares a chunk: `lazy!(NAME: Type, file_name, STYLE, value)`. With `name in scenarios` in place of the file's name, the value
+/// becomes part of that chunk.
 macro_rules! lazy {
     ($(#[$doc:meta])* $constant:ident: $type:ty, $name:ident, $style:expr, $code:expr) => {
+        $crate::web::browser::lazy::lazy!($(#[$doc])* $constant: $type, $name in $name, $style, $code);
+    };
+    ($(#[$doc:meta])* $constant:ident: $type:ty, $name:ident in $file:ident, $style:expr, $code:expr) => {
         $(#[$doc])*
         pub(crate) const $constant: $crate::web::browser::lazy::Lazy<$type> = {
             use $crate::protocols::Missing;
             use $crate::web::browser::lazy::{Lazy, Loaded};
             #[cfg(feature = "split")]
-            #[wasm_split_helpers::wasm_split($name, fallible)]
+            #[wasm_split_helpers::wasm_split($file, fallible)]
             fn $name() -> Result<Loaded<$type>, Missing> {
                 Ok(Loaded { style: $style, code: $code })
             }
@@ -54,11 +62,26 @@ macro_rules! lazy {
             async fn $name() -> Result<Loaded<$type>, Missing> {
                 Ok(Loaded { style: $style, code: $code })
             }
-            Lazy { name: stringify!($name), load: || Box::pin($name()) }
+            Lazy {
+                name: stringify!($name),
+                load: || {
+                    Box::pin(async {
+                        $crate::web::browser::lazy::prepare(stringify!($file)).await?;
+                        $name().await
+                    })
+                },
+            }
         };
     };
 }
 pub(crate) use lazy;
+
+/// Downloads the chunk `scenarios` if the file with this name builds on it.
+pub fn prepare(file: &'static str) -> Loading<Result<(), Missing>> {
+    Box::pin(
+        async move { if file.ends_with("scenarios") { fetch_scenarios().await } else { Ok(()) } },
+    )
+}
 
 /// The result of a download that [`Chunks::request`] started.
 pub struct Arrival {

@@ -23,7 +23,7 @@ use crate::web::present::visit_presenting;
 /// How much the picture is enlarged on a 1920 by 1080 slide, so that no text is smaller than 20 pixels.
 const ZOOM: f64 = 1.85;
 
-lazy!(CODE: NewPresenter, present, "", start);
+lazy!(CODE: NewPresenter, present_after_scenarios, "", start);
 
 pub fn start(remote: &Remote) -> Box<dyn Presenter> {
     presenter::present(remote, Box::new(LabDeck::default()))

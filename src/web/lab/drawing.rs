@@ -187,7 +187,8 @@ impl Drawing {
         let all = self.beside.iter().chain(self.shapes.iter());
         let fixed: Vec<&Shape> =
             all.filter(|shape| !matches!(shape.key.parse(), Ok(Target::Message(_)))).collect();
-        let marks = crate::render::consequences::marks(scene, layout, &fixed);
+        let marks =
+            stage::MARKS.get().map(|marks| marks(scene, layout, &fixed)).unwrap_or_default();
         Rc::make_mut(&mut self.shapes).extend(marks);
     }
 

@@ -23,7 +23,7 @@ pub struct Code {
     pub script: fn(&LabState) -> String,
 }
 
-lazy!(CODE: Code, links, "", Code { open, snapshot, addressed, script: LabState::file_text });
+lazy!(CODE: Code, links in scenarios, "", Code { open, snapshot, addressed, script: LabState::file_text });
 
 /// Something to open.
 pub enum Wanted {

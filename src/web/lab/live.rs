@@ -7,7 +7,8 @@ use super::rule_source::{self, Sources};
 use super::scrolling::Scrolling;
 use super::state::LabState;
 use super::turns::Part;
-use super::{LabParts, console, deck, sheets, views};
+use super::{LabParts, console, deck, links, sheets, views};
+use crate::chunks::has_scenarios;
 use crate::language::tr;
 use crate::link::View;
 use crate::web::action::{Panel, Sheet, UiAction};
@@ -228,6 +229,7 @@ impl Playable for LiveLab {
             UiAction::Command(..) if let Some(code) = self.handle.loaded(sheets::CODE) => {
                 (code.apply)(self, &action)
             }
+            UiAction::Console(_) if !has_scenarios() => self.state.waiting.push(action),
             UiAction::Console(words) => {
                 console::code(&self.handle)
                     .iter()
@@ -239,7 +241,7 @@ impl Playable for LiveLab {
     }
 
     fn is_busy(&self) -> bool {
-        self.state.sharing.is_opening
+        self.state.sharing.is_opening || !self.state.waiting.is_empty()
     }
 
     fn is_moving(&self) -> bool {
@@ -253,6 +255,14 @@ impl Playable for LiveLab {
     }
 
     fn refresh(&mut self) {
+        // The code for links is in the same file as the parser and the marks of consequences.
+        let has_marks = !self.state.run.shown.scene.consequences.marks.is_empty();
+        if (has_marks || !self.state.waiting.is_empty()) && self.handle.load(links::CODE).is_some()
+        {
+            std::mem::take(&mut self.state.waiting)
+                .into_iter()
+                .for_each(|action| drop(self.apply(action)));
+        }
         let (state, handle) = (&mut self.state, &self.handle);
         if !self.has_ticked {
             state.playback.reduced_motion = browser::prefers_reduced_motion();

@@ -8,6 +8,7 @@ use super::state::{LabState, SEED};
 use super::story::panel as story;
 use super::toolbar::toolbar;
 use super::turns::Part;
+use super::{sheets, views};
 use crate::catalog::find_protocol;
 use crate::link::Query;
 use crate::link::route::no_protocol;
@@ -17,6 +18,8 @@ use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
 use crate::web::player::{Addressed, Playable, Remote, Snapshot, bare, lasting_player};
 use crate::web::widgets::shell::lost;
+use crate::web::{browser, player};
+use gloo_timers::future::TimeoutFuture;
 use yew::prelude::*;
 
 /// Draws the lab of a protocol. It keeps its view options and its stashed run when the reader follows a link to another run.
@@ -27,6 +30,15 @@ pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
         Err(problem) => bare(lost(&problem)),
     };
     lasting_player(protocol, page, query, Box::new(open))
+}
+
+/// Downloads what the reader's first clicks are likely to need, after the first frame. If that fails, the click tries again.
+async fn prefetch() {
+    TimeoutFuture::new(0).await;
+    let _ = (links::CODE.load)().await;
+    let _ = (sheets::CODE.load)().await;
+    let _ = (player::sheets::CODE.load)().await;
+    let _ = (views::CODE.load)().await;
 }
 
 pub struct LabPage {
@@ -61,6 +73,9 @@ impl LabPage {
         lab.shows_console |= is_alone;
         let protocol = code.profile().name;
         let mut page = LabPage { lab, protocol, wanted: Vec::new(), has_moved: false };
+        if is_alone && !browser::saves_data() {
+            yew::platform::spawn_local(prefetch());
+        }
         if is_new && !query.parameters().is_empty() {
             page.visit(query);
         }

@@ -117,12 +117,12 @@ pub enum BrowserEffect {
 impl Sharing {
     /// Creates the sharing state for a new run in the same lab. The new run gets its own entry in the browser's history, so
     /// that the Back button returns to the previous run.
-    pub(super) fn of_another_history(&self) -> Sharing {
+    pub(super) fn of_another_history(&mut self) -> Sharing {
         Sharing {
             is_embedded: self.is_embedded,
-            from_lesson: self.from_lesson.clone(),
-            from: self.from.clone(),
-            host_address: self.host_address.clone(),
+            from_lesson: self.from_lesson.take(),
+            from: self.from.take(),
+            host_address: self.host_address.take(),
             address: self.address.of_another_history(),
             ..Sharing::default()
         }

@@ -2,36 +2,29 @@
 
 use super::console::Console;
 use super::explorer::Explorer;
-use super::input;
 use super::playback::Playback;
 use super::recording::READ_ONLY;
 use super::run::LabRun;
 use super::sharing::Sharing;
 use super::story::Story;
 use super::view_options::{Panel, Spacing, ViewOptions};
+use super::{first_clicks, input};
 use crate::catalog::{custom, is_custom};
 use crate::language::{lookup, tr};
 use crate::protocol::erased::AnyProtocol;
-use crate::protocol::quorum_sizes::QUORUM_OPTIONS;
 use crate::protocol::time::Micros;
 use crate::render::target::Target;
-use crate::scenario::parse::parse;
 use crate::scenario::section::SectionKind;
 use crate::scenario::statement::Statement;
-use crate::scenario::unquoted::Unquoted;
+use crate::session::reader::{self, READER};
 use crate::session::scene::Scene;
 use crate::session::{Session, trust};
 use crate::sim::event::EventKind;
-use crate::sim::world::Setup;
 use crate::web::action::{Sheet, UiAction};
 use crate::web::crash::{self, Notes};
 use std::rc::Rc;
 
-/// The seed of every new lab.
-pub const SEED: u32 = 7;
-
-/// The number of nodes in a new lab.
-const SIZE: u8 = 5;
+pub use crate::session::reader::SEED;
 
 /// How many more earlier steps each click on "Show more" adds.
 const EARLIER: u64 = 40;
@@ -55,14 +48,13 @@ pub struct LabState {
     pub console: Console,
     /// The state of the "Can this happen?" panel.
     pub(super) explorer: Explorer,
+    /// The actions that wait for the parser, which the page downloads later.
+    pub(super) waiting: Vec<UiAction>,
 }
 
 /// The set-up lines of a new lab, followed by a skeleton of a node if the protocol runs the reader's own code.
 pub fn fresh_text(protocol: &str, seed: u32, options: &[(&str, &str)]) -> String {
-    let mut text = format!("cluster {protocol} {SIZE}\nseed {seed}\n");
-    for (name, value) in options {
-        text = format!("{text}set {name} {value}\n");
-    }
+    let mut text = reader::fresh_text(protocol, seed, options);
     if let Some(runtime) = custom::runtime().filter(|_| is_custom(protocol)) {
         trust::grant(runtime.skeleton);
         text = format!("{text}{}\n{}", SectionKind::Code, runtime.skeleton);
@@ -72,9 +64,7 @@ pub fn fresh_text(protocol: &str, seed: u32, options: &[(&str, &str)]) -> String
 
 /// Opens a session of any protocol from the lines of a scenario.
 pub fn open_session(set_up: &str) -> Result<Session, String> {
-    let scenario = parse(set_up).map_err(|mut errors| errors.remove(0));
-    let session = scenario.and_then(|scenario| Session::open(&scenario));
-    session.map_err(|error| error.sentence())
+    (READER.expect().open)(set_up)
 }
 
 impl LabState {
@@ -84,15 +74,12 @@ impl LabState {
         seed: u32,
         options: &[(&str, &str)],
     ) -> Result<LabState, String> {
-        let text = fresh_text(protocol.profile().name, seed, options);
-        if is_custom(protocol.profile().name) {
-            return open_session(&text).map(LabState::new);
-        }
-        let mut setup = Setup::new(protocol, protocol.cluster(SIZE));
-        setup.seed = seed;
-        setup.options =
-            options.iter().map(|(name, value)| ((*name).into(), (*value).into())).collect();
-        Ok(LabState::new(Session::new(setup, text)?))
+        let name = protocol.profile().name;
+        let session = match is_custom(name) {
+            true => open_session(&fresh_text(name, seed, options)),
+            false => reader::fresh(protocol, seed, options),
+        };
+        session.map(LabState::new)
     }
 
     /// A lab that shows this session.
@@ -113,6 +100,7 @@ impl LabState {
             asked_for: None,
             console: Console::default(),
             explorer: Explorer::default(),
+            waiting: Vec::new(),
         }
     }
 
@@ -217,7 +205,12 @@ impl LabState {
             UiAction::Quorum => options.shows_quorums = !options.shows_quorums,
             UiAction::Source(rule) => options.toggle_source(rule),
             UiAction::Statement(text) => self.perform_line(&text),
-            UiAction::SetUp(line) => self.set_up_anew(&line),
+            UiAction::SetUp(line) => {
+                match (READER.expect().with_setup_line)(run.session(), &line) {
+                    Ok(session) => self.stash_and_open(session),
+                    Err(message) => self.refusal = message,
+                }
+            }
             UiAction::Reset => match run.session().restarted() {
                 Ok(session) => self.stash_and_open(session),
                 Err(message) => self.refusal = message,
@@ -237,7 +230,7 @@ impl LabState {
                 self.story.queue.push("present".to_string());
             }
             UiAction::Present(words) if words.is_empty() => options.toggle_presenting(),
-            // `resolve` has already translated the first of these actions. The component or the host handles the rest.
+            // `resolve` has already translated the first of these actions. The page handles the rest.
             UiAction::Press(_)
             | UiAction::OpenSelected
             | UiAction::MoveSelection(_)
@@ -261,11 +254,14 @@ impl LabState {
     /// Performs the statements of a typed line, up to the first that is rejected.
     fn perform_line(&mut self, line: &str) {
         // Only the request form rejects an ambiguous command, because there its author can correct it.
-        let is_typed = self.view_options.sheet == Some(Sheet::Request);
-        let ambiguity = Unquoted::of(line).filter(|_| is_typed).and_then(|it| it.ambiguity());
-        let statements = match (self.run.session().read_line(line), ambiguity) {
-            (Ok(statements), None) => statements,
-            (Err(error), _) | (_, Some(error)) => return self.refusal = error.message,
+        let is_strict = self.view_options.sheet == Some(Sheet::Request);
+        let statements = match (first_clicks::statement(self, line), READER.get()) {
+            (Some(statement), _) => vec![statement],
+            (None, None) => return self.waiting.push(UiAction::Statement(line.to_string())),
+            (None, Some(reader)) => match (reader.read_line)(self.run.session(), line, is_strict) {
+                Ok(statements) => statements,
+                Err(error) => return self.refusal = error.message,
+            },
         };
         self.refusal.clear();
         for statement in statements {
@@ -339,31 +335,6 @@ impl LabState {
         }
     }
 
-    /// Replaces the session by one with another size or another seed.
-    fn set_up_anew(&mut self, line: &str) {
-        // A line replaces the one with the same keyword or, for `set`, the same option.
-        let split =
-            if line.starts_with("set ") { line.rsplit_once(' ') } else { line.split_once(' ') };
-        let (word, value) = split.unwrap_or((line, ""));
-        let session = self.run.session();
-        let changed = match word {
-            "cluster" => format!("cluster {} {value}", session.protocol()),
-            _ => format!("{word} {value}"),
-        };
-        // Quorum sizes suit only the cluster size for which they were chosen.
-        let is_quorum = |known: &str| QUORUM_OPTIONS.iter().any(|it| known.contains(it.name));
-        let is_outdated =
-            |known: &str| word == "cluster" && known.starts_with("set ") && is_quorum(known);
-        let is_other =
-            |known: &&str| !known.starts_with(&format!("{word} ")) && !is_outdated(known);
-        let mut lines: Vec<&str> = session.set_up().lines().filter(is_other).collect();
-        lines.insert(usize::from(word != "cluster").min(lines.len()), &changed);
-        match open_session(&session.with_section(&(lines.join("\n") + "\n"))) {
-            Ok(session) => self.stash_and_open(session),
-            Err(message) => self.refusal = message,
-        }
-    }
-
     /// Switches to another session, keeping the view options that still apply. Returns the old session.
     pub fn replace(&mut self, session: Session) -> Session {
         crash::note(Notes {
@@ -407,7 +378,7 @@ impl LabState {
         }
     }
 
-    /// Replays what a host did to the session since a step.
+    /// Replays what a lesson or the presenter did to the session since a step.
     pub fn replay_from(&mut self, from: u64) {
         self.playback.replay_from(&mut self.run, from);
     }

@@ -37,7 +37,7 @@ pub struct FleetLessons {
     pub stills: fn(Rc<Lesson>, usize) -> Option<Stills>,
 }
 
-lazy!(CODE: FleetLessons, fleet_lesson, fleet::STYLE, FleetLessons { draw, grade: GRADE, stills });
+lazy!(CODE: FleetLessons, fleet_lesson_after_scenarios, fleet::STYLE, FleetLessons { draw, grade: GRADE, stills });
 
 const GRADE: Grader = Solution::grade::<FleetSession>;
 

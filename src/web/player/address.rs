@@ -82,7 +82,7 @@ pub(crate) struct Code {
     pub read_file: fn(File) -> Loading<Result<String, String>>,
 }
 
-lazy!(CODE: Code, address, "", Code {
+lazy!(CODE: Code, address in scenarios, "", Code {
     make: |snapshot| Box::pin(async move { snapshot.make().await }),
     save: Snapshot::save,
     read_file: |file| Box::pin(async move { read_file(&file).await }),

@@ -30,7 +30,7 @@ use yew::prelude::*;
 
 const STYLE: &str = style_sheets!("practice-pictures.css", "practice.css");
 
-lazy!(CODE: fn(&Page, &str, &str) -> Html, practice, STYLE, page);
+lazy!(CODE: fn(&Page, &str, &str) -> Html, practice_after_scenarios, STYLE, page);
 
 fn page(page: &Page, name: &str, query: &str) -> Html {
     let name = name.to_string();

@@ -23,7 +23,7 @@ use yew::prelude::*;
 
 pub const STYLE: &str = style_sheets!("studio.css");
 
-lazy!(CODE: fn(&Page, &str, &str) -> Html, studio, STYLE, page);
+lazy!(CODE: fn(&Page, &str, &str) -> Html, studio_after_scenarios, STYLE, page);
 
 /// Draws the studio for a URL's name and query.
 pub fn page(page: &Page, name: &str, query: &str) -> Html {

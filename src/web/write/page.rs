@@ -36,7 +36,7 @@ pub struct Code {
     pub work: fn(),
 }
 
-lazy!(CODE: Code, write, STYLE, Code { page, work: worker::work::<Tests> });
+lazy!(CODE: Code, write_after_scenarios, STYLE, Code { page, work: worker::work::<Tests> });
 
 fn page(page: &Page, name: &str, query: &str) -> Html {
     html! { <Write key={page.visit} page={page.clone()} name={name.to_string()} query={query.to_string()} /> }

@@ -125,7 +125,8 @@ fn program(
     }
     let mut chunks = BTreeMap::new();
     let loader = bundles::bundle(&parts, |name, bytes| {
-        let file = dist.write_hashed(&format!("{}{name}", LATER[0]), "bin", bytes)?;
+        let stem = format!("{}{}", LATER[0], bundles::short_name(name));
+        let file = dist.write_hashed(&stem, "bin", bytes)?;
         chunks.insert(name.to_owned(), file.clone());
         Ok(file)
     })?;

@@ -5,10 +5,19 @@
 //! of them a request, and none of them compresses. A piece that several files hold costs less than that.
 //!
 //! A part named `NAME_after_OTHER` is requested only by the code of the part `OTHER`, so its file leaves out that part's pieces.
+//! Most pages come after the part `scenarios`, which their files' names do not repeat.
 
 use anyhow::{Context, Result};
 
 use crate::split::Parts;
+
+/// The part that holds the parser and the conditions.
+pub const SCENARIOS: &str = "scenarios";
+
+/// The name of a part's file, and of the part in the list of first screens.
+pub fn short_name(part: &str) -> &str {
+    part.strip_suffix("_after_scenarios").unwrap_or(part)
+}
 
 /// Writes every file with `write`, which returns its name in `dist/`, and makes the script that loads them; it imports
 /// the program as `{{main}}`.
@@ -33,10 +42,12 @@ pub fn bundle(
 }
 
 /// The pieces that are certain to be there when a part is requested.
-fn loaded_before<'a>(parts: &'a Parts, part: &str) -> Result<&'a [String]> {
-    let Some((_, earlier)) = part.split_once("_after_") else { return Ok(&[]) };
-    let pieces = parts.needs.get(earlier).map(Vec::as_slice);
-    pieces.with_context(|| format!("{part} is named after a part that does not exist"))
+fn loaded_before<'a>(parts: &'a Parts, part: &str) -> Result<Vec<&'a String>> {
+    let Some((_, earlier)) = part.split_once("_after_") else { return Ok(Vec::new()) };
+    let found = parts.needs.iter().find(|(name, _)| short_name(name) == earlier);
+    let (name, pieces) =
+        found.with_context(|| format!("{part} is named after a part that does not exist"))?;
+    Ok(loaded_before(parts, name)?.into_iter().chain(pieces).collect())
 }
 
 /// Pieces in one file: a line of JSON with the name and the length of each, and the pieces one after the other.

@@ -7,6 +7,8 @@ use anyhow::{Context, Result, ensure};
 use xtask::generator::Generator;
 use xtask::project::printed;
 
+use crate::bundles::{SCENARIOS, short_name};
+
 /// For each address, its title followed by its files. `chunks` maps each chunk to its file in `folder`.
 pub fn screens(
     generator: &Generator,
@@ -17,8 +19,14 @@ pub fn screens(
     let mut screens: BTreeMap<String, Vec<String>> =
         serde_json::from_str(&list).context("could not read the list of first screens")?;
     for (address, row) in &mut screens {
+        let is_after_scenarios =
+            |name: &String| chunks.keys().any(|it| it != name && short_name(it) == name);
+        if row.iter().skip(1).any(is_after_scenarios) {
+            row.insert(1, SCENARIOS.to_string());
+        }
         for name in row.iter_mut().skip(1) {
-            *name = chunks.get(name).unwrap_or(name).clone();
+            let chunk = chunks.iter().find(|(chunk, _)| short_name(chunk) == name);
+            *name = chunk.map_or(&*name, |(_, file)| file).clone();
             let is_built = folder.join(&name).is_file();
             ensure!(is_built, "#/{address} needs {name}, which is neither a chunk nor a file");
         }

@@ -29,7 +29,7 @@ pub struct Code {
 
 const STYLE: &str = style_sheets!("side-panel.css", "explorer.css");
 
-lazy!(CODE: Code, explorer, STYLE, Code { update: job::update, view, work: worker::work::<Query> });
+lazy!(CODE: Code, explorer_after_scenarios, STYLE, Code { update: job::update, view, work: worker::work::<Query> });
 
 fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
     let (asking, list) = (&state.explorer.asking, NodeRef::default());

@@ -13,7 +13,7 @@ use crate::web::browser::lazy::{Loading, lazy};
 use serde::Serialize;
 use yew::Callback;
 
-lazy!(DEFINE_LANGUAGE: fn(&mut Setup, Callback<(), Values>), assist, "", define_language);
+lazy!(DEFINE_LANGUAGE: fn(&mut Setup, Callback<(), Values>), assist_after_scenarios, "", define_language);
 
 /// Downloads the bundle and the code that answers its questions, both at once.
 pub(super) fn download(
