@@ -1,5 +1,5 @@
-// Loads the parts of the program that come later. Every part lies in a file behind the small pieces that it shares with
-// others; a piece that several files hold is taken from the one that comes first.
+// Loads the parts of the program that come later. A file holds several modules, and a module that is in several files is
+// instantiated only once.
 import { initSync } from "{{main}}";
 
 let imports;
@@ -11,19 +11,19 @@ const shared = () => {
   return imports;
 };
 
-// The pieces of a file: a line of JSON tells the name and the length of each.
+// The modules of a file: a line of JSON tells the name and the length of each.
 const unpack = bytes => {
   let at = new Uint8Array(bytes).indexOf(10);
   const list = JSON.parse(new TextDecoder().decode(bytes.slice(0, at++)));
   return list.map(([name, length]) => [name, bytes.slice(at, (at += length))]);
 };
 
-const pieces = {};
+const modules = {};
 const instantiate = async file => {
   const answer = await fetch(new URL(file, import.meta.url));
   if (!answer.ok) throw new TypeError(`${file}: ${answer.status}`);
   for (const [name, bytes] of unpack(await answer.arrayBuffer())) {
-    await (pieces[name] ??= WebAssembly.instantiate(bytes, shared()));
+    await (modules[name] ??= WebAssembly.instantiate(bytes, shared()));
   }
 };
 

@@ -8,8 +8,6 @@ use anyhow::{Context, Result, anyhow};
 use walrus::ModuleConfig;
 use wasm_split_cli_support::{Options, transform};
 
-use crate::function_order;
-
 /// The module that the program asks for its further files: a name inside the build, changed when `dist/` is written.
 pub const LOADER: &str = "./later.js";
 
@@ -81,7 +79,7 @@ fn tightened(wasm: &[u8]) -> Result<Vec<u8>> {
         module.customs.delete(note);
     }
     walrus::passes::gc::run(&mut module);
-    function_order::sorted(&module.emit_wasm())
+    Ok(module.emit_wasm())
 }
 
 fn read(path: &Path) -> Result<Vec<u8>> {
