@@ -11,6 +11,7 @@ mod lessons;
 mod tasks;
 
 pub use choices::{EventFilter, Panel, Sheet, Spacing};
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) use commands::Commands;
 #[cfg(target_arch = "wasm32")]
 pub(crate) use lessons::LessonCommand;

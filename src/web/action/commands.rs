@@ -1,13 +1,13 @@
 //! The macro with which a page defines its own commands, so that its buttons and its handler use the same type.
 
 use super::UiAction;
-use std::str::FromStr;
 
 /// The prefixes of all commands.
 pub(super) const PREFIXES: &str = "adversary compare console experiment explore fleet frame guide lab practice present rule rules story task write";
 
 /// An enum that [`commands!`] has defined.
-pub(crate) trait Commands: FromStr {
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) trait Commands: std::str::FromStr {
     const PREFIX: &str;
 
     /// Parses a command without its prefix. Only our own controls write commands, so a debug build panics if that fails.
@@ -18,7 +18,6 @@ pub(crate) trait Commands: FromStr {
     }
 
     /// The command that an action carries, if the action has this enum's prefix.
-    #[cfg(any(test, target_arch = "wasm32"))]
     fn of(action: &UiAction) -> Option<Self> {
         Self::read(words(action, Self::PREFIX)?)
     }
@@ -95,6 +94,7 @@ macro_rules! commands {
             }
         }
 
+        #[cfg(any(test, target_arch = "wasm32"))]
         impl $crate::web::action::commands::Commands for $type {
             const PREFIX: &str = $prefix;
         }
