@@ -103,7 +103,12 @@ pub fn list(page: &Path) -> Result<String, Failure> {
         screens.add(&format!("lab/{name}"), &title, &[], &chunks(name));
         for preset in presets::names(name) {
             let file = presets::file(name, preset);
-            screens.add(&format!("lab/{name}/{preset}"), &title, &[&file], &chunks(name));
+            screens.add(
+                &format!("lab/{name}/{preset}"),
+                &title,
+                &["scenarios", &file],
+                &chunks(name),
+            );
         }
     }
     for lesson in lessons() {
@@ -111,10 +116,11 @@ pub fn list(page: &Path) -> Result<String, Failure> {
     }
     screens.add_exercises(page);
     // These are not addresses. The page adds them to an address that has the corresponding option.
-    for chunk in ["embed", "views", "present", "slides"] {
+    for chunk in ["embed", "scenarios", "views", "present", "slides"] {
         screens.add(&format!("with={chunk}"), "", &[chunk], &[]);
     }
-    screens.add("with=embed/write", "", &["embed_after_write"], &[]);
+    screens.add("with=embed/write", "", &["embed", "embed_after_write"], &[]);
+    screens.add("with=present/learn", "", &["present_after_learn"], &[]);
     for service in entries().filter(|entry| entry.on.is_some()) {
         let chunk = format!("console_after_{}", service.name);
         screens.add(&format!("with=console/{}", service.name), "", &[&chunk], &[]);

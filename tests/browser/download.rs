@@ -34,64 +34,107 @@ fn the_embed_script_stays_under_its_cap() {
     assert!((1..=EMBED_CAP).contains(&embed), "{}", size::report(weights));
 }
 
-/// The weight of a lab is that of the files that a browser asks for until a node of it can be crashed, wherever the
-/// page is hosted.
+/// Holds back every further download until `release()` is called.
+const HOLD_DOWNLOADS: &str = "const { fetch } = window;
+    const released = new Promise(release => Object.assign(window, { release }));
+    window.fetch = address => released.then(() => fetch(address));";
+
+/// The size of the files that the page has asked for, without the fonts.
+async fn downloaded(page: &Page) -> WebDriverResult<u64> {
+    let asked = fetched(page, weights()).await?;
+    Ok(asked.iter().filter(|it| !it.is_font()).map(|it| it.brotli).sum())
+}
+
 #[test]
-fn a_lab_acts_with_the_program_and_its_protocol() {
+fn a_node_can_be_crashed_with_only_the_files_that_the_caps_count() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        let weights = weights();
-        let [(_, for_start), (_, for_embed)] = size::hosts(weights);
-        let mut labs = size::labs(weights);
+        page.save_data().await?;
+        let [(_, for_start), (_, for_embed)] = size::hosts(weights());
+        let mut labs = size::labs(weights());
         labs.sort_by_key(|(name, _)| *name != HERO);
         for (name, lab) in first_and(1, labs) {
-            let preset = presets::of(name).next().map(|it| format!("/{}?k=3", it.name));
-            let embed = format!("#/embed/{name}{}", preset.unwrap_or_default());
+            let preset =
+                presets::of(name).next().map_or(String::new(), |it| format!("/{}", it.name));
+            let linked = lab + size::scenarios(weights());
+            let embed = (format!("#/embed/{name}{preset}?k=3"), linked + for_embed);
             let start = (name == HERO).then(|| (String::new(), lab + for_start));
-            let own = [(format!("#/lab/{name}"), lab), (embed, lab + for_embed)];
-            for (address, cap) in own.into_iter().chain(start) {
+            for (address, cap) in [(format!("#/lab/{name}"), lab), embed].into_iter().chain(start) {
                 page.open(&address).await?;
-                let before = page.fingerprint().await?;
+                let (total, before) = (downloaded(page).await?, page.fingerprint().await?);
+                page.evaluate(HOLD_DOWNLOADS).await?;
                 page.keys("k").await?;
-                page.changed(&before, "a crash").await?;
-                let asked = fetched(page, weights).await?;
-                let total: u64 = asked.iter().filter(|it| !it.is_font()).map(|it| it.brotli).sum();
+                page.query(By::Css(".node.down")).first().await?;
+                assert_ne!(page.fingerprint().await?, before);
                 println!("{address}: {:.1} KB", total as f64 / 1024.0);
-                assert!((cap * 9 / 10..=cap).contains(&total), "{address}: {total} of {cap} bytes");
+                assert!(
+                    (cap * 85 / 100..=cap).contains(&total),
+                    "{address}: {total} of {cap} bytes"
+                );
             }
         }
-        page.open("#/lab/raft").await?;
-        page.find(By::Css("[data-do='sheet settings']")).await?.click().await?;
-        page.query(By::Css(".sheet.settings")).first().await?;
-        let asked = fetched(page, weights).await?;
-        assert!(asked.iter().any(|it| it.path.starts_with("later/sheets-")), "nothing came later");
         page.assert_no_console_errors().await
     });
 }
 
-/// The most that Write a node may download beyond the Raft lab, until its code runs and can be edited.
-const WRITE_CAP: u64 = 450 * 1024;
+#[test]
+fn the_first_clicks_need_no_parser_and_other_actions_wait_for_it() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.save_data().await?;
+        page.open("#/lab/raft").await?;
+        page.evaluate(HOLD_DOWNLOADS).await?;
+        page.keys(" ").await?;
+        page.reach_control(".acts-now button", "Write at").await?;
+        page.keys(" ").await?;
+        for (button, result) in [("request", ".client"), ("crash", ".node.down")] {
+            assert!(page.find_all(By::Css(result)).await?.is_empty(), "{result}");
+            page.find(By::Css(format!("[data-do^='do {button}']"))).await?.click().await?;
+            page.query(By::Css(result)).first().await?;
+        }
+        page.keys("i").await?;
+        assert!(page.find_all(By::Css("[data-do='do heal']")).await?.is_empty());
+        page.evaluate("release()").await?;
+        page.query(By::Css("[data-do='do heal']")).first().await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn a_lab_prefetches_what_partition_and_a_click_on_a_node_need() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.open("#/lab/raft").await?;
+        let has_views =
+            "performance.getEntriesByType('resource').some(it => it.name.includes('later/views-'))";
+        page.until("the last prefetch", has_views).await?;
+        page.evaluate(HOLD_DOWNLOADS).await?;
+        page.press("[data-do='sheet partition']").await?;
+        page.query(By::Css(".sheet.partition")).first().await?;
+        page.press(".stage [data-key=node-1]").await?;
+        page.query(By::Css(".panel")).first().await?;
+        page.assert_no_console_errors().await
+    });
+}
+
+/// The most that Write a node may download, until its code runs and can be edited.
+const WRITE_CAP: u64 = 970 * 1024;
 
 #[test]
 fn only_write_a_node_downloads_the_interpreter_and_it_stays_under_its_cap() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        let total = async |address: &str| {
-            page.open(address).await?;
+        let exercises = EXERCISE_LESSONS.iter().map(|lesson| format!("#/write/{}/1", lesson.id));
+        for address in exercises.chain(["#/lab/raft".to_string()]) {
+            page.open(&address).await?;
             page.query(By::Css(".stage")).first().await?;
             page.settle().await?;
             let asked = fetched(page, weights()).await?;
             let runs_code = asked.iter().any(|it| it.path.contains("quickjs"));
             assert_eq!(runs_code, address.contains("write"), "{address}");
-            WebDriverResult::Ok(
-                asked.iter().filter(|it| !it.is_font()).map(|it| it.brotli).sum::<u64>(),
-            )
-        };
-        let lab = total("#/lab/raft").await?;
-        for lesson in EXERCISE_LESSONS {
-            let added = total(&format!("#/write/{}/1", lesson.id)).await? - lab;
-            println!("{} adds {:.1} KB", lesson.title, added as f64 / 1024.0);
-            assert!(added <= WRITE_CAP, "{} adds {added} bytes", lesson.title);
+            let total = downloaded(page).await?;
+            println!("{address}: {:.1} KB", total as f64 / 1024.0);
+            assert!(total <= WRITE_CAP, "{address}: {total} bytes");
         }
         Ok(())
     });
@@ -111,6 +154,7 @@ async fn fetched<'a>(page: &Page, weights: &'a [Weight]) -> WebDriverResult<Vec<
 fn a_failed_download_of_a_chunk_can_be_retried() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
+        page.save_data().await?;
         page.open("#/lab/raft").await?;
         page.evaluate(
             "window.fetched = window.fetch;

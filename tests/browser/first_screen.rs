@@ -90,6 +90,7 @@ async fn set_of(page: &Page, list: &str) -> WebDriverResult<BTreeSet<String>> {
 fn an_address_shows_its_own_title_and_downloads_its_files_alongside_the_program() {
     let Some((gate, browser)) = Gate::with_browser() else { return };
     browser.run(async |page| {
+        page.save_data().await?;
         let record = json!({ "source": RECORD_FETCHES });
         page.devtools("Page.addScriptToEvaluateOnNewDocument", record).await?;
         let preloads = "[...document.querySelectorAll('link[as=fetch]')].map(it => it.href)";

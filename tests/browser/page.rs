@@ -161,6 +161,13 @@ impl Page {
         self.devtools("Emulation.setEmulatedMedia", media).await
     }
 
+    /// Makes the browser ask the pages that it opens from now on to save data, so that they prefetch nothing.
+    pub async fn save_data(&self) -> WebDriverResult<()> {
+        let source =
+            "Object.defineProperty(navigator, 'connection', { value: { saveData: true } })";
+        self.devtools("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source })).await
+    }
+
     /// Every address that the page has asked for, itself included.
     pub async fn requests(&self) -> WebDriverResult<Vec<String>> {
         self.evaluate(

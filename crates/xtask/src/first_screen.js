@@ -8,6 +8,7 @@
    */
   const screens = new Map(Object.entries({/* screens */}));
   const root = document.documentElement;
+  const EMBED_OPTIONS = ["theme", "controls", "faults", "fit", "panels"];
   /** @type {Set<string>} */
   const requested = new Set();
 
@@ -35,10 +36,11 @@
     const hasConsole = !query.has("present") && (!isEmbed || query.get("panels")?.includes("console"));
     const options = [
       root.dataset.lang && [`lang=${root.dataset.lang.split("-")[0]}`, ...path],
-      isEmbed && (isLab || path[0] === "write") && ["with=embed", path[0]],
+      isEmbed && ["with=embed", path[0]],
+      isLab && [...query.keys()].some(key => !isEmbed || !EMBED_OPTIONS.includes(key)) && ["with=scenarios"],
       isLab && hasConsole && ["with=console", path[1]],
       isLab && query.has("v") && ["with=views"],
-      query.has("present") && [isLab || ["learn", "write"].includes(path[0]) ? "with=present" : "with=slides"],
+      query.has("present") && [isLab || ["learn", "write"].includes(path[0]) ? "with=present" : "with=slides", path[0]],
     ];
     files.push(...options.flatMap(option => (option ? rowOf(option).slice(1) : [])));
     return { title, files, isEmbed, theme: query.get("theme") };

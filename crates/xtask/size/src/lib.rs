@@ -14,9 +14,11 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use rayon::prelude::*;
 
-/// The most that is fetched until a lab can be acted in, without fonts, under brotli, in bytes. The caps catch
-/// accidents: raise one rather than bend the code to fit it.
-pub const CAP: u64 = 540 * 1024;
+/// The most that is fetched until a lab can be acted in, without fonts, under brotli, in bytes. The caps do not go up: code that
+/// does not fit has to be loaded later.
+pub const CAP: u64 = 470 * 1024;
+/// What the chunk `scenarios` may add to that, for a link, a lesson or any other page that reads a scenario, in bytes.
+const SCENARIOS_CAP: u64 = 125 * 1024;
 /// What a service on top of a protocol may add to that, with its recipes, their stage and the console, in bytes.
 pub const SERVICE_CAP: u64 = 170 * 1024;
 
@@ -116,6 +118,7 @@ pub struct Totals {
 /// True if something weighs more than it may.
 pub fn is_over(weights: &[Weight]) -> bool {
     totals(weights).fonts > FONT_CAP
+        || scenarios(weights) > SCENARIOS_CAP
         || hosts(weights).iter().any(|(_, bytes)| *bytes > HOST_CAP)
         || labs(weights).iter().any(|(name, bytes)| *bytes > cap(name))
 }
@@ -144,6 +147,11 @@ pub fn labs(weights: &[Weight]) -> Vec<(&str, u64)> {
     let lab = |name: &str| first + own(name) + scenario(name) + service(name);
     let sources = weights.iter().filter_map(|weight| weight.path.strip_prefix(SOURCES));
     sources.filter_map(|file| file.strip_suffix(".json")).map(|name| (name, lab(name))).collect()
+}
+
+/// The size of the chunk that holds the parser and the conditions.
+pub fn scenarios(weights: &[Weight]) -> u64 {
+    chunk(weights, "scenarios")
 }
 
 /// The chunks that the start page and an embed load in addition to a lab's files, with their sizes.
@@ -189,6 +197,11 @@ pub fn report(weights: &[Weight]) -> String {
             Some(cap(name)),
         ));
     }
+    lines.push_str(&total_line(
+        "added by the chunk scenarios",
+        scenarios(weights),
+        Some(SCENARIOS_CAP),
+    ));
     for (name, bytes) in hosts(weights) {
         lines.push_str(&total_line(&format!("added by the chunk {name}"), bytes, Some(HOST_CAP)));
     }
