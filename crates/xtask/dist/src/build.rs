@@ -45,13 +45,14 @@ pub fn build(project: &Project) -> Result<()> {
     })?;
     let styles = &(early + &style(&template, &mut dist)?);
     let bundles = npm_bundles::write(project, &mut dist, Some(function_order::used_by))?;
-    let program = &progress::step("splitting the web app", || {
+    let (program, screens) = progress::step("splitting the web app", || {
         program(&generator, web_app.bin, &compiled, &bundles, &mut dist)
     })?;
     let first_picture = &page::first_picture(&generator)?;
-    let index = template.fill(Parts { styles, program, first_picture }, &mut dist)?;
-    let pages =
-        progress::step("writing the static pages", || static_pages::write(&generator, &dist))?;
+    let index = template.fill(Parts { styles, program: &program, first_picture }, &mut dist)?;
+    let pages = progress::step("writing the static pages", || {
+        static_pages::write(&generator, &dist, screens)
+    })?;
     dist.written.extend(pages);
     // index.html is written last, so that the old page keeps working until then.
     dist.write("index.html", index.as_bytes())?;
@@ -79,14 +80,15 @@ fn style(template: &Template, dist: &mut Output) -> Result<String> {
     Ok(format!("<link rel=\"stylesheet\" href=\"./{name}\">"))
 }
 
-/// Splits the compiled program, writes its wasm and scripts, and returns the tags that load its initial files.
+/// Splits the compiled program, writes its wasm and scripts, and returns the tags that load its initial files, and the
+/// list of first screens.
 fn program(
     generator: &Generator,
     bin: &str,
     compiled: &Path,
     npm: &npm_bundles::Addresses,
     dist: &mut Output,
-) -> Result<String> {
+) -> Result<(String, first_screen::Screens)> {
     let mut parts = split::split(compiled)?;
     let mut output = Bindgen::new()
         .input_bytes(bin, std::mem::take(&mut parts.main))
@@ -130,14 +132,15 @@ fn program(
         chunks.insert(name.to_owned(), file.clone());
         Ok(file)
     })?;
-    let screens = serde_json::to_string(&first_screen::screens(generator, &dist.folder, &chunks)?)?;
+    let screens = first_screen::screens(generator, &dist.folder, &chunks)?;
+    let listed = serde_json::to_string(&screens)?;
     // The two scripts import each other, so both names use one fingerprint of their combined content.
     let both = fingerprint(format!("{script}{loader}").as_bytes());
     let (js, later) = (format!("{bin}-{both:016x}.js"), format!("later-{both:016x}.js"));
     dist.write(&js, slim(&relinked(&script, LOADER, &later)).as_bytes())?;
     dist.write(&later, slim(&loader.replace("{{main}}", &format!("./{js}"))).as_bytes())?;
     let program = Program { js: &js, wasm: &wasm };
-    let boot = dist.write_hashed("boot", "js", slim(&program.boot_script(&screens)).as_bytes())?;
+    let boot = dist.write_hashed("boot", "js", slim(&program.boot_script(&listed)).as_bytes())?;
     let worker = slim(&(program.worker_script() + &npm.imports));
     let worker = dist.write_hashed("worker", "js", worker.as_bytes())?;
     let tags = &npm.tags;
@@ -145,12 +148,13 @@ fn program(
     let preload = |name: &String| format!("<link rel=\"modulepreload\" href=\"./{name}\">\n");
     // Each preload saves a round trip, because the browser need not read the boot script to discover the file. The boot
     // script runs after the preceding styles have loaded, and before the first paint.
-    Ok(format!(
+    let html = format!(
         "{tags}{}<link rel=\"preload\" href=\"./{wasm}\" as=\"fetch\" type=\"application/wasm\" crossorigin>\n\
          <meta name=\"worker\" content=\"./{worker}\">\n\
          <script src=\"./{boot}\"></script>",
         preloads.iter().map(preload).collect::<String>()
-    ))
+    );
+    Ok((html, screens))
 }
 
 /// Rewrites a script's import to the module's name in `dist/`. The name that the wasm imports is unchanged.

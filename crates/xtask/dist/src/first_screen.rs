@@ -9,14 +9,17 @@ use xtask::project::printed;
 
 use crate::bundles::{SCENARIOS, short_name};
 
-/// For each address, its title followed by its files. `chunks` maps each chunk to its file in `folder`.
+/// For each address, its title followed by its files.
+pub type Screens = BTreeMap<String, Vec<String>>;
+
+/// Asks the generator for the list. `chunks` maps each chunk to its file in `folder`.
 pub fn screens(
     generator: &Generator,
     folder: &Path,
     chunks: &BTreeMap<String, String>,
-) -> Result<BTreeMap<String, Vec<String>>> {
+) -> Result<Screens> {
     let list = printed(generator.command().arg("first-screens").arg(folder))?;
-    let mut screens: BTreeMap<String, Vec<String>> =
+    let mut screens: Screens =
         serde_json::from_str(&list).context("could not read the list of first screens")?;
     for (address, row) in &mut screens {
         let is_after_scenarios =
