@@ -1,8 +1,7 @@
 //! Tells the web app where its style sheets are, and the command line which built page to compile in.
 
-use std::env;
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{env, fs};
 
 fn main() {
     let styles = env::var("DEP_QUORARIUM_CORE_STYLES").expect("quorarium-core names the folder");

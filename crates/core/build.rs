@@ -6,10 +6,9 @@
 //!
 //! Only what stands in front matter is read here, and what is wrong there is left to `quorarium check` to say well.
 
-use std::env;
 use std::fmt::Write;
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{env, fs};
 
 const LESSONS: &str = "lessons";
 const LANGUAGES: &str = "content/languages";

@@ -5,7 +5,7 @@ use super::browser::{StyleSheet, listen, location};
 use super::hero::HERO;
 use super::pages::{self, Draw, page_of};
 use super::player::page::{Mode, Page};
-use super::widgets::shell::{loading, lost};
+use super::widgets::shell::{failed, loading, lost};
 use super::{embed, handout, home, lab, language, learn, present, studio};
 use crate::catalog::{find_protocol, is_custom};
 use crate::chunks::fetch_scenarios;
@@ -189,13 +189,11 @@ impl App {
         if !self.has_failed {
             return loading(&tr!("Loading {title}…", title));
         }
-        html! {
-            <main class="shell">
-                <h1>{ tr!("Couldn't load {title}", title) }</h1>
-                <p role="alert">{ tr!("The download failed. Try again, or reload the page.") }</p>
-                <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Retry)}>{ tr!("Try again") }</button>
-            </main>
-        }
+        let (problem, retry) = (
+            tr!("The download failed. Try again, or reload the page."),
+            ctx.link().callback(|_| Message::Retry),
+        );
+        failed(&tr!("Couldn't load {title}", title), problem, retry, &[])
     }
 }
 

@@ -22,6 +22,8 @@ use super::embed::parent::{Event, post};
 use super::language;
 use super::player::document;
 use super::player::page::Page;
+use super::widgets::loader::{Show, loader};
+use super::widgets::shell::{failed, loading};
 use super::widgets::still_buttons::Stills;
 use crate::catalog::find_protocol;
 use crate::exercise::catalog::find_exercise_lesson;
@@ -43,6 +45,7 @@ use crate::web::browser::lazy::{Loaded, lazy};
 use crate::web::speed::{self, Speed};
 use course::List;
 use fleet::FleetLessons;
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -54,28 +57,39 @@ const LIST: &str = "course-page";
 
 lazy!(CODE: fn(&Page, &str, &str) -> Html, learn_after_scenarios, STYLE, page);
 
+thread_local! {
+    /// The lesson that was shown last, so that its other parts need no download.
+    static LAST: RefCell<Option<(LessonSource, Rc<Lesson>)>> = RefCell::default();
+}
+
 pub fn page(page: &Page, name: &str, query: &str) -> Html {
-    html! { <Learn page={page.clone()} name={name.to_string()} query={query.to_string()} /> }
-}
-
-/// The name and the query of an address.
-#[derive(Clone, PartialEq, Properties)]
-pub struct LearnProps {
-    page: Page,
-    name: AttrValue,
-    query: AttrValue,
-}
-
-/// An event that the component handles.
-pub enum Message {
-    /// Loading the content for this name and query succeeded or failed.
-    Loaded((AttrValue, AttrValue), Result<Needed, String>),
-    /// The reader retries a failed download.
-    Retry,
+    if name.is_empty() && query.is_empty() {
+        return document(page, LIST, html! { <List /> });
+    }
+    let failed = |problem: &str, retry| {
+        failed(
+            tr!("Couldn't open this lesson"),
+            problem,
+            retry,
+            &[("#/learn", tr!("See all lessons"))],
+        )
+    };
+    let address = (page.clone(), name.to_string(), query.to_string());
+    loader(page.visit, loading(tr!("Loading the lesson…")), failed, move || {
+        let (page, name, query) = address.clone();
+        async move {
+            let needed = needed(&name, &query, LAST.with_borrow(Clone::clone), true).await;
+            Box::new(move |styles: &mut _| {
+                choose_language(needed.as_ref().ok());
+                let shown = needed.and_then(|needed| show(&page, &query, needed, styles));
+                shown.inspect_err(|message| post(&Event::Error { id: None, message }))
+            }) as Show
+        }
+    })
 }
 
 /// The content that a URL refers to.
-pub enum Needed {
+enum Needed {
     /// A third-party course, with its outline and its paths.
     Course(LessonSource, Outline, Vec<LearningPath>),
     /// A path through a course.
@@ -87,147 +101,53 @@ pub enum Needed {
 }
 
 /// The code that a part runs on.
-pub enum Code {
+enum Code {
     /// A protocol, and the code and styles of the latency breakdown if the part shows it.
     Cluster(&'static ProtocolEntry, Option<Loaded<Speed>>),
     Fleet(FleetLessons, &'static str),
 }
 
-pub struct Learn {
-    lesson: Option<(LessonSource, Rc<Lesson>)>,
-    /// The part or the list that is shown.
-    part: Option<Html>,
-    /// The Multi-Raft styles, once a part has needed them.
-    style: Option<StyleSheet>,
-    /// The styles of the latency breakdown, while the part shows it.
-    breakdown_style: Option<StyleSheet>,
-    problem: String,
-}
-
-impl Component for Learn {
-    type Message = Message;
-    type Properties = LearnProps;
-
-    fn create(ctx: &Context<Self>) -> Self {
-        let mut learn = Learn {
-            lesson: None,
-            part: None,
-            style: None,
-            breakdown_style: None,
-            problem: String::new(),
-        };
-        learn.load(ctx);
-        learn
-    }
-
-    fn changed(&mut self, ctx: &Context<Self>, _: &LearnProps) -> bool {
-        self.load(ctx);
-        true
-    }
-
-    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
-        let LearnProps { page, name, query } = ctx.props();
-        match message {
-            Message::Loaded(address, _) if (&address.0, &address.1) != (name, query) => {
-                return false;
-            }
-            Message::Loaded(_, needed) => {
-                match &needed {
-                    Ok(Needed::Part((lesson, ..), ..)) if lesson.lang == ENGLISH => {
-                        language::show_english()
-                    }
-                    Ok(Needed::Part((lesson, ..), ..)) => language::show(&subjects(lesson)),
-                    Ok(Needed::Path(LessonSource::Ours(_), _)) => language::show(&[LIST]),
-                    _ => language::show(&[]),
-                }
-                match needed.and_then(|needed| self.show(page, query, needed)) {
-                    Ok(part) => self.part = Some(part),
-                    Err(problem) => self.fail(problem),
-                }
-            }
-            Message::Retry => self.load(ctx),
-        }
-        true
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        if !self.problem.is_empty() {
-            return html! {
-                <main class="shell">
-                    <h1>{ tr!("Couldn't open this lesson") }</h1>
-                    <p role="alert">{ &self.problem }</p>
-                    <p>
-                        <button type="button" class="btn" onclick={ctx.link().callback(|_| Message::Retry)}>{ tr!("Try again") }</button>
-                    </p>
-                    <p><a href="#/learn">{ tr!("See all lessons") }</a></p>
-                </main>
-            };
-        }
-        if let Some(part) = &self.part {
-            return part.clone();
-        }
-        if ctx.props().name.is_empty() && ctx.props().query.is_empty() {
-            return document(&ctx.props().page, LIST, html! { <List /> });
-        }
-        html! {
-            <main class="shell" aria-busy="true"><p>{ tr!("Loading the lesson…") }</p></main>
-        }
+fn choose_language(needed: Option<&Needed>) {
+    match needed {
+        Some(Needed::Part((lesson, ..), ..)) if lesson.lang == ENGLISH => language::show_english(),
+        Some(Needed::Part((lesson, ..), ..)) => language::show(&subjects(lesson)),
+        Some(Needed::Path(LessonSource::Ours(_), _)) => language::show(&[LIST]),
+        _ => language::show(&[]),
     }
 }
 
-impl Learn {
-    /// Shows an error in place of the lesson, and reports it to the parent of an embed.
-    fn fail(&mut self, problem: String) {
-        post(&Event::Error { id: None, message: &problem });
-        self.problem = problem;
-    }
-
-    /// Loads the content that the URL refers to, reusing the current lesson if it is the same.
-    fn load(&mut self, ctx: &Context<Self>) {
-        self.problem.clear();
-        self.part = None;
-        let (name, query) = (ctx.props().name.clone(), ctx.props().query.clone());
-        if !name.is_empty() || !query.is_empty() {
-            let known = self.lesson.clone();
-            ctx.link().send_future(async move {
-                let needed = needed(&name, &query, known, true).await;
-                Message::Loaded((name, query), needed)
-            });
+fn show(
+    page: &Page,
+    query: &str,
+    needed: Needed,
+    styles: &mut Vec<StyleSheet>,
+) -> Result<Html, String> {
+    match needed {
+        Needed::Course(source, outline, paths) => {
+            Ok(document(page, LIST, course::outline(&source, &outline, &paths)))
         }
-    }
-
-    fn show(&mut self, page: &Page, query: &str, needed: Needed) -> Result<Html, String> {
-        let ((lesson, source, part), code, page) = match needed {
-            Needed::Course(source, outline, paths) => {
-                return Ok(document(page, LIST, course::outline(&source, &outline, &paths)));
-            }
-            Needed::Path(source, path) => {
-                gloo_utils::document().set_title(&format!("{} | Quorarium", lookup(&path.title)));
-                gloo_utils::window().scroll_to_with_x_and_y(0.0, 0.0);
-                return Ok(document(page, LIST, course::path(&source, &path)));
-            }
-            Needed::Exercise(address) => {
-                location::replace(&in_same_frame(page, query, &address));
-                return Ok(html! { <main class="shell" aria-busy="true" /> });
-            }
-            Needed::Part(place, code, path) => (place, code, &page.following(path)),
-        };
-        score::begin(&lesson);
-        self.lesson = Some((source.clone(), lesson.clone()));
-        match code {
-            Code::Fleet(pages, style) => {
-                self.style.get_or_insert_with(|| StyleSheet::new(style));
-                Ok((pages.draw)(page, query, (lesson, source, part)))
-            }
-            Code::Cluster(entry, speed) => {
-                self.breakdown_style = speed.map(|it| StyleSheet::new(it.style));
-                lesson::page(
-                    page,
-                    query,
-                    (lesson, source, part),
-                    entry.name,
-                    speed.map(|it| it.code),
-                )
+        Needed::Path(source, path) => {
+            gloo_utils::document().set_title(&format!("{} | Quorarium", lookup(&path.title)));
+            gloo_utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+            Ok(document(page, LIST, course::path(&source, &path)))
+        }
+        Needed::Exercise(address) => {
+            location::replace(&in_same_frame(page, query, &address));
+            Ok(loading(""))
+        }
+        Needed::Part(part, code, path) => {
+            let page = &page.following(path);
+            score::begin(&part.0);
+            LAST.set(Some((part.1.clone(), part.0.clone())));
+            match code {
+                Code::Fleet(pages, style) => {
+                    styles.push(StyleSheet::new(style));
+                    (pages.draw)(page, query, part)
+                }
+                Code::Cluster(entry, speed) => {
+                    styles.extend(speed.map(|it| StyleSheet::new(it.style)));
+                    lesson::page(page, query, part, entry.name, speed.map(|it| it.code))
+                }
             }
         }
     }

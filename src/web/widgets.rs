@@ -3,6 +3,7 @@
 pub mod editor;
 pub mod field;
 pub mod icon;
+pub mod loader;
 pub mod measured;
 pub mod memo;
 pub mod number_field;

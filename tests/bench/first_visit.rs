@@ -3,10 +3,9 @@
 //! Every load starts a new browser, so all caches are cold. The pages take turns, so that a slow minute affects them alike.
 
 use std::collections::BTreeMap;
-use std::env;
-use std::fs;
 use std::sync::Mutex;
 use std::time::Duration;
+use std::{env, fs};
 
 use serde_json::{Value, json};
 

@@ -1,10 +1,9 @@
 //! The page under test, beyond WebDriver's own words: open, look, emulate, read the console.
 
-use std::env;
-use std::fs;
 use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::{env, fs};
 
 use serde_json::{Value, json};
 use thirtyfour::common::command::{Actions, Command};

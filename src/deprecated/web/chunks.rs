@@ -67,9 +67,10 @@ fn sheet(state: &LabState) -> Html {
         return Html::default();
     };
     let (title, body) = match (sheet, lab::sheets::sheet(state, sheet, true)) {
-        (Sheet::Search, Some((title, events))) => {
-            (title, search::search(&sharing.search.query, Some(events)))
-        }
+        (Sheet::Search, Some((title, events))) => (
+            title,
+            search::search(&sharing.search.query, Some(search::results::draw), Some(events)),
+        ),
         (_, Some(own)) => own,
         (Sheet::Keys, _) => (tr!("Keyboard shortcuts"), keys_sheet::keys(KEYS, options.has_keys)),
         (Sheet::Share, _) => {

@@ -1,6 +1,6 @@
 //! The text of a lesson's part: its bar, its prose, questions and goals.
 
-use super::experiment::Experiment;
+use super::experiment::experiment;
 use super::part::LessonPart;
 use super::paths;
 use crate::catalog::find_protocol;
@@ -107,9 +107,7 @@ impl LessonPart {
             let drawn = match seen {
                 ShownBlock::Plain(Block::Prose(prose)) => self.prose(at, prose, act),
                 ShownBlock::Plain(Block::Compare(name)) => compare(name),
-                ShownBlock::Plain(Block::Experiment(text)) => {
-                    html! { <Experiment text={text.clone()} /> }
-                }
+                ShownBlock::Plain(Block::Experiment(text)) => experiment(text),
                 ShownBlock::Plain(Block::Remember(lines)) => html! {
                     <section class="keep" aria-label={tr!("Summary")}>
                         <h2>{ tr!("Summary") }</h2>

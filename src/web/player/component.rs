@@ -5,7 +5,7 @@ use super::embedded::{Frame, Reported};
 use super::page::{Mode, Page};
 use super::presenter::Presenter;
 use super::shell::StoredShell;
-use super::{Playable, Remote, Shell, Snapshot, bare, sheets};
+use super::{Playable, Remote, Shell, Snapshot, bare, search, sheets};
 use crate::language::in_english;
 use crate::link::Query;
 use crate::web::action::{Commands, CommonTask, Sheet, UiAction};
@@ -368,6 +368,7 @@ impl Player {
             self.next_frame = Some(self.request_frame());
         }
         sheet.and_then(|_| self.remote.load(sheets::CODE));
+        sheet.filter(|it| *it == Sheet::Search).and_then(|_| self.remote.load(search::CODE));
         match self.shown.is_presenting.then(|| self.page.presenter()).flatten() {
             None => self.presenter = None,
             Some(chunk) if self.presenter.is_none() => {

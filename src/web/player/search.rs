@@ -1,12 +1,12 @@
 //! The Search sheet. The index and the ranking are a chunk of their own, which loads while the reader starts to type.
 
-mod results;
+pub mod results;
+
+pub(crate) use results::CODE;
 
 use crate::language::tr;
 use crate::web::action::CommonTask;
-use crate::web::browser;
-use crate::web::browser::lazy::{Arrival, Chunks};
-use crate::web::dom_events;
+use crate::web::{browser, dom_events};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -14,8 +14,8 @@ use yew::prelude::*;
 const FIELD: &str = ".sheet input[type=search]";
 const RESULT: &str = ".results a";
 
-/// The search field and its results. `events` lists the matches in the current run, if the page has one.
-pub fn search(query: &str, events: Option<Html>) -> Html {
+/// The search field. `results` is the code of the chunk, if it has arrived. `events` lists the matches in the current run, if the page has one.
+pub fn search(query: &str, results: Option<fn(&str) -> Html>, events: Option<Html>) -> Html {
     let query = query.trim();
     html! {
         <div class="searching" onkeydown={|event| follow_key(&event)}>
@@ -24,7 +24,7 @@ pub fn search(query: &str, events: Option<Html>) -> Html {
                 <input type="search" class="field" placeholder={tr!("Ask a question, or type a term")} autocomplete="off"
                     data-do={CommonTask::Search("{}".to_string())} />
             </label>
-            <Results query={query.to_string()} />
+            { results.map(|draw| draw(query)) }
             if !query.is_empty() { { events } }
         </div>
     }
@@ -48,60 +48,4 @@ fn follow_key(event: &KeyboardEvent) {
         _ => return,
     }
     event.prevent_default();
-}
-
-#[derive(PartialEq, Properties)]
-struct Props {
-    query: AttrValue,
-}
-
-/// Loads the search's code, and draws the results again only when the query changes.
-#[derive(Default)]
-struct Results {
-    chunks: Chunks,
-    draw: Option<results::Draw>,
-}
-
-enum Message {
-    Load,
-    Loaded(Arrival),
-}
-
-impl Component for Results {
-    type Message = Message;
-    type Properties = Props;
-
-    fn create(ctx: &Context<Self>) -> Self {
-        let mut results = Results::default();
-        Component::update(&mut results, ctx, Message::Load);
-        results
-    }
-
-    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
-        match message {
-            Message::Load => {
-                self.chunks.try_again();
-                if let Some(loading) = self.chunks.request(results::CODE) {
-                    ctx.link().send_future(async { Message::Loaded(loading.await) });
-                }
-            }
-            Message::Loaded(arrival) => {
-                self.chunks.insert(arrival);
-                self.draw = self.chunks.code(results::CODE).map(|prepare| prepare());
-            }
-        }
-        true
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        match &self.draw {
-            Some(draw) => draw(&ctx.props().query),
-            // A click on the apology's button retries the download.
-            None => html! {
-                <div aria-busy={self.chunks.is_loading().then_some("true")} onclick={ctx.link().callback(|_| Message::Load)}>
-                    { self.chunks.apology() }
-                </div>
-            },
-        }
-    }
 }

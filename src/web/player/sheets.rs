@@ -4,7 +4,7 @@ use super::Playable;
 use super::component::Player;
 use super::keys_sheet::keys;
 use super::menus::menu;
-use super::search::search;
+use super::search::{self, search};
 use super::share::{Offer, share};
 use crate::language::{msg, tr};
 use crate::web::action::Sheet;
@@ -60,7 +60,10 @@ fn sheet(player: &Player) -> Html {
     let (Some(sheet), page) = (player.shown.sheet, &player.page) else { return Html::default() };
     let (title, body) = match (sheet, page.sheet(sheet)) {
         (Sheet::Share, _) => (tr!("Share"), shared(player)),
-        (Sheet::Search, own) => (tr!("Search"), search(&player.shown.search, own.map(|it| it.1))),
+        (Sheet::Search, own) => (
+            tr!("Search"),
+            search(&player.shown.search, player.remote.loaded(search::CODE), own.map(|it| it.1)),
+        ),
         (Sheet::Labs | Sheet::Language | Sheet::Menu, _) => menu(sheet, page.presenter().is_some()),
         (Sheet::Keys, own) => {
             let (title, own) = own.unwrap_or((tr!("Keyboard shortcuts"), Html::default()));

@@ -14,6 +14,23 @@ pub fn lost(problem: &str) -> Html {
     }
 }
 
+/// An error message with a button that tries again. `links` are the address and the label of each other way out.
+pub fn failed(
+    heading: &str,
+    problem: &str,
+    retry: Callback<MouseEvent>,
+    links: &[(&'static str, &str)],
+) -> Html {
+    html! {
+        <main class="shell">
+            <h1>{ heading }</h1>
+            <p role="alert">{ problem }</p>
+            <p><button type="button" class="btn" onclick={retry}>{ tr!("Try again") }</button></p>
+            { for links.iter().map(|(address, label)| html! { <p><a href={*address}>{ *label }</a></p> }) }
+        </main>
+    }
+}
+
 /// A message that a page is loading.
 pub fn loading(message: &str) -> Html {
     html! { <main class="shell" aria-busy="true"><p>{ message }</p></main> }

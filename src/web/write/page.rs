@@ -13,7 +13,7 @@ use crate::lesson::exercise::Exercise;
 use crate::lesson::{DecodeError, Lesson};
 use crate::link::{Link, Query, quotable};
 use crate::live::style_sheets;
-use crate::protocols::{Missing, ProtocolEntry};
+use crate::protocols::ProtocolEntry;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{self, files, location, worker};
 use crate::web::lab::state::{LabState, SEED};
@@ -21,7 +21,8 @@ use crate::web::player::address::unpack;
 use crate::web::player::page::{Mode, Page};
 use crate::web::player::player;
 use crate::web::storage::LocalStorage;
-use crate::web::widgets::shell::loading;
+use crate::web::widgets::loader::{Show, loader};
+use crate::web::widgets::shell::{failed, loading};
 use crate::web::widgets::still_buttons::Stills;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -39,7 +40,14 @@ pub struct Code {
 lazy!(CODE: Code, write_after_scenarios, STYLE, Code { page, work: worker::work::<Tests> });
 
 fn page(page: &Page, name: &str, query: &str) -> Html {
-    html! { <Write key={page.visit} page={page.clone()} name={name.to_string()} query={query.to_string()} /> }
+    let failed = |problem: &str, retry| {
+        let links = [("#/write", tr!("Go to the exercises")), ("#/", tr!("Go to the start page"))];
+        failed(tr!("Couldn't open this exercise"), problem, retry, &links)
+    };
+    let address = (page.clone(), name.to_string(), query.to_string());
+    loader(page.visit, loading(tr!("Loading the exercise…")), failed, move || {
+        download(address.clone())
+    })
 }
 
 enum Found {
@@ -152,114 +160,56 @@ fn open(
     Ok((desk, state))
 }
 
-#[derive(PartialEq, Properties)]
-struct Props {
-    page: Page,
-    name: AttrValue,
-    query: AttrValue,
-}
-
-/// The lab or the error, once the download has finished.
-struct Write(Option<Result<Html, String>>);
-
-enum Message {
-    /// The exercise, and the code that an embed needs.
-    Downloaded(Result<Found, String>, Option<Embedded>),
-    TryAgain,
-}
-
-impl Write {
-    fn download(ctx: &Context<Write>) -> Write {
-        let (name, query) = (ctx.props().name.clone(), ctx.props().query.clone());
-        let is_embed = ctx.props().page.embedding().is_some();
-        ctx.link().send_future(async move {
-            let embedded = if is_embed { Some((EMBEDDED.load)().await) } else { None };
-            match embedded.transpose() {
-                Ok(embedded) => {
-                    Message::Downloaded(load(&name, &query).await, embedded.map(|it| it.code))
-                }
-                Err(Missing) => {
-                    Message::Downloaded(Err(tr!("Couldn't load the simulator.").into()), None)
-                }
-            }
-        });
-        Write(None)
+async fn download((page, name, query): (Page, String, String)) -> Show {
+    let embedded = match page.embedding() {
+        Some(_) => (EMBEDDED.load)().await.map(|it| Some(it.code)),
+        None => Ok(None),
+    };
+    let Ok(embedded) = embedded else {
+        return Box::new(|_| Err(tr!("Couldn't load the simulator.").into()));
+    };
+    let found = load(&name, &query).await;
+    if let Mode::Still(done) = &page.mode {
+        done.emit(stills(found).await);
+        return Box::new(|_| Ok(Html::default()));
     }
+    Box::new(move |_| {
+        let shown = found.and_then(|found| show(&page, &name, &query, found, embedded));
+        shown.inspect_err(|problem| embedded.iter().for_each(|it| (it.give_up)(problem)))
+    })
 }
 
 /// Draws the first run of an exercise, if it may run without a click.
-async fn stills(loaded: Result<Loaded, String>) -> Option<Stills> {
+async fn stills(found: Result<Found, String>) -> Option<Stills> {
+    let Ok(Found::Exercise(loaded)) = found else { return None };
     let draw = (STILLS.load)().await.ok()?.code;
-    let (desk, state) = in_english(|| loaded.and_then(open)).ok()?;
+    let (desk, state) = in_english(|| open(*loaded)).ok()?;
     desk.runs.opened.map(|_| draw(&state))
 }
 
-fn show(Props { page, name, query }: &Props, desk: Desk, state: LabState) -> Html {
+fn show(
+    page: &Page,
+    name: &str,
+    query: &str,
+    found: Found,
+    embedded: Option<Embedded>,
+) -> Result<Html, String> {
+    let (mut desk, state) = match found {
+        Found::Exercise(loaded) => open(*loaded)?,
+        Found::Ordinary(place) => {
+            location::replace(&page.lesson_address(&place.source(), place.part));
+            return Ok(loading(tr!("Loading the lesson…")));
+        }
+    };
+    desk.embedded = embedded;
     gloo_utils::document().set_title(&format!("{} | Quorarium", desk.title()));
     if desk.embedded.is_none() {
         remember_opened(&LocalStorage, &desk.place);
-        if **name != desk.place.name() {
+        if name != desk.place.name() {
             let mut query = Query::parse(query);
             query.take(&|parameter| parameter.name() == "file");
             location::set_address(&desk.place.address_with(query), false);
         }
     }
-    player(page, query, |remote, _| Box::new(ExercisePage::new(remote, desk, state)))
-}
-
-impl Component for Write {
-    type Message = Message;
-    type Properties = Props;
-
-    fn create(ctx: &Context<Self>) -> Self {
-        Write::download(ctx)
-    }
-
-    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
-        let Message::Downloaded(found, embedded) = message else {
-            *self = Write::download(ctx);
-            return true;
-        };
-        let page = &ctx.props().page;
-        let loaded = match found {
-            Ok(Found::Ordinary(place)) => {
-                match &page.mode {
-                    Mode::Still(done) => done.emit(None),
-                    _ => location::replace(&page.lesson_address(&place.source(), place.part)),
-                }
-                return false;
-            }
-            Ok(Found::Exercise(loaded)) => Ok(*loaded),
-            Err(problem) => Err(problem),
-        };
-        if let Mode::Still(done) = page.mode.clone() {
-            yew::platform::spawn_local(async move { done.emit(stills(loaded).await) });
-            return false;
-        }
-        let shown = loaded.and_then(open).map(|(mut desk, state)| {
-            desk.embedded = embedded;
-            show(ctx.props(), desk, state)
-        });
-        if let (Err(problem), Some(embedded)) = (&shown, embedded) {
-            (embedded.give_up)(problem);
-        }
-        self.0 = Some(shown);
-        true
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        match &self.0 {
-            None => loading(tr!("Loading the exercise…")),
-            Some(Ok(lab)) => lab.clone(),
-            Some(Err(problem)) => html! {
-                <main class="shell">
-                    <h1>{ tr!("Couldn't open this exercise") }</h1>
-                    <p role="alert">{ problem }</p>
-                    <p><button type="button" class="btn" onclick={ctx.link().callback(|_| Message::TryAgain)}>{ tr!("Try again") }</button></p>
-                    <p><a href="#/write">{ tr!("Go to the exercises") }</a></p>
-                    <p><a href="#/">{ tr!("Go to the start page") }</a></p>
-                </main>
-            },
-        }
-    }
+    Ok(player(page, query, |remote, _| Box::new(ExercisePage::new(remote, desk, state))))
 }

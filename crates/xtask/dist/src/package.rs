@@ -12,16 +12,14 @@ use anyhow::{Context, Result, bail};
 use serde_json::json;
 use size::STATIC_PAGES;
 use xtask::base::{Base, addresses, file_of};
-use xtask::output;
-use xtask::page;
 use xtask::project::Project;
 use xtask::tags::tags;
+use xtask::{output, page};
 
 use crate::archive::{self, Entry};
-use crate::build;
 use crate::digest::sha384;
-use crate::licenses;
 use crate::public_links::{is_listed, sitemap, with_public_urls};
+use crate::{build, licenses};
 
 /// The script for pages that embed this one. It keeps its name, since other people's pages name it.
 const EMBED: &str = "embed.js";

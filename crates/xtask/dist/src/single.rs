@@ -15,16 +15,13 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::json;
 use size::{EARLY, LATER, OFFLINE, STATIC_PAGES};
-use xtask::files;
 use xtask::npm_bundles::PACKAGES;
-use xtask::output;
-use xtask::page;
 use xtask::project::Project;
 use xtask::tags::{Tag, tags};
+use xtask::{files, output, page};
 
-use crate::build;
 use crate::digest::{base64, sha256};
-use crate::join_scripts;
+use crate::{build, join_scripts};
 
 /// Builds the page unless it is there, and writes it as one file.
 pub fn single_file(project: &Project, out: &Path) -> Result<()> {

@@ -4,11 +4,10 @@
 //! The browser tests use it too, so that what is printed is what is checked. It is a package of its own so that it can
 //! be optimised where its callers are not.
 
-use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io::{self, Write};
 use std::path::Path;
-use std::{process, thread};
+use std::{fs, process, thread};
 
 use flate2::Compression;
 use flate2::write::GzEncoder;

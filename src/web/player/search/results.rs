@@ -7,16 +7,34 @@ use crate::web::browser::lazy::lazy;
 use crate::web::language;
 use crate::web::search::documents::{Document, EXAMPLES, Kind};
 use crate::web::search::ranking::Index;
+use crate::web::widgets::memo::{Memo, memo};
+use std::cell::RefCell;
 use yew::prelude::*;
 
-/// Draws the results for a query.
-pub type Draw = Box<dyn Fn(&str) -> Html>;
+lazy!(CODE: fn(&str) -> Html, search, style_sheets!("search.css"), draw);
 
-lazy!(CODE: fn() -> Draw, search, style_sheets!("search.css"), prepare);
+pub fn draw(query: &str) -> Html {
+    memo(Results(query.to_string()))
+}
 
-fn prepare() -> Draw {
-    let index = Index::new(&language::present());
-    Box::new(move |query| results(query, &index.search(query)))
+thread_local! {
+    /// The index, and whether it was built while the page was translated.
+    static INDEX: RefCell<Option<(bool, Index)>> = RefCell::default();
+}
+
+/// The results of a query. They are drawn again only when the query changes.
+#[derive(PartialEq)]
+struct Results(String);
+
+impl Memo for Results {
+    fn draw(&self) -> Html {
+        INDEX.with_borrow_mut(|index| {
+            index.take_if(|(was_translating, _)| *was_translating != is_translating());
+            let (_, index) =
+                index.get_or_insert_with(|| (is_translating(), Index::new(&language::present())));
+            results(&self.0, &index.search(&self.0))
+        })
+    }
 }
 
 fn results(query: &str, found: &[&Document]) -> Html {

@@ -1,0 +1,73 @@
+//! Content that has to be downloaded before it can be shown.
+
+use crate::web::browser::StyleSheet;
+use crate::web::browser::lazy::Loading;
+use std::rc::Rc;
+use yew::prelude::*;
+use yew::virtual_dom::Key;
+
+/// Turns a finished download into the content, and adds the style sheets that it needs. It is not called if the reader has
+/// moved on in the meantime.
+pub type Show = Box<dyn FnOnce(&mut Vec<StyleSheet>) -> Result<Html, String>>;
+
+/// Draws an error, given the callback that tries again.
+type Failed = dyn Fn(&str, Callback<MouseEvent>) -> Html;
+
+/// Shows `waiting` until the download has finished. It starts again whenever the key changes.
+pub fn loader<F: Future<Output = Show> + 'static>(
+    key: impl Into<Key>,
+    waiting: Html,
+    failed: impl Fn(&str, Callback<MouseEvent>) -> Html + 'static,
+    download: impl Fn() -> F + 'static,
+) -> Html {
+    let props =
+        Props { waiting, failed: Rc::new(failed), download: Rc::new(move || Box::pin(download())) };
+    html! { <Loader key={key.into()} ..props /> }
+}
+
+#[derive(Clone, Properties)]
+struct Props {
+    waiting: Html,
+    failed: Rc<Failed>,
+    download: Rc<dyn Fn() -> Loading<Show>>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, _: &Props) -> bool {
+        true
+    }
+}
+
+#[derive(Default)]
+struct Loader {
+    content: Option<Result<Html, String>>,
+    styles: Vec<StyleSheet>,
+}
+
+impl Component for Loader {
+    /// A finished download, or `None` to start one.
+    type Message = Option<Show>;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        ctx.link().send_message(None);
+        Loader::default()
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, show: Option<Show>) -> bool {
+        if show.is_none() {
+            let download = (ctx.props().download)();
+            ctx.link().send_future(async { Some(download.await) });
+        }
+        self.content = show.map(|show| show(&mut self.styles));
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        match &self.content {
+            None => ctx.props().waiting.clone(),
+            Some(Ok(content)) => content.clone(),
+            Some(Err(problem)) => (ctx.props().failed)(problem, ctx.link().callback(|_| None)),
+        }
+    }
+}
