@@ -6,7 +6,6 @@
 mod address;
 mod clock;
 mod command;
-mod guide;
 mod layout;
 mod page;
 mod panel;
@@ -16,13 +15,13 @@ mod sheets;
 mod squares;
 mod views;
 
-pub use guide::{Enter, Guide};
+pub use page::FleetPage;
+pub use runs::refusal;
 
 use super::browser::lazy::lazy;
 use super::player::page::Page;
 use super::player::player;
 use crate::live::style_sheets;
-use page::FleetPage;
 use yew::prelude::*;
 
 pub const STYLE: &str = style_sheets!("fleet.css", "fleet-pictures.css", "editor.css");
@@ -31,9 +30,4 @@ lazy!(CODE: fn(&Page, &str, &str) -> Html, fleet_after_scenarios, STYLE, alone);
 
 fn alone(page: &Page, _: &str, query: &str) -> Html {
     player(page, query, |remote, query| Box::new(FleetPage::open(remote, query)))
-}
-
-/// The page next to the text of a lesson.
-pub fn guided(page: &Page, query: &str, enter: Enter) -> Html {
-    player(page, query, move |remote, _| Box::new(FleetPage::guided(remote, enter.clone())))
 }

@@ -9,7 +9,7 @@ use super::learn::{continue_link, syllabus};
 use super::pages::Draw;
 use super::player::header::header;
 use super::player::page::Page;
-use super::player::{Playable, Remote, Snapshot, bare, player};
+use super::player::{Playable, Remote, Snapshot, bare, built_around, player};
 use super::widgets::icon::{self, icon};
 use super::widgets::root::Root;
 use super::widgets::shell::lost;
@@ -53,6 +53,8 @@ impl Hero {
 }
 
 impl Playable for Hero {
+    built_around!(0);
+
     fn class(&self) -> String {
         "lab hero-lab".to_string()
     }
@@ -75,14 +77,6 @@ impl Playable for Hero {
                 <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
             </>
         }
-    }
-
-    fn inner(&self) -> Option<&dyn Playable> {
-        Some(&self.0)
-    }
-
-    fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
-        Some(&mut self.0)
     }
 
     fn root(&self) -> Root {

@@ -24,5 +24,6 @@ mod tasks;
 pub use address::{Addressed, Keep, Snapshot};
 pub use component::{lasting_player, player};
 pub use handle::{Handle, Remote};
+pub(crate) use playable::built_around;
 pub use playable::{Caption, Layout, Playable, Playhead, Steps, bare, document, find, unhandled};
 pub use shell::Shell;

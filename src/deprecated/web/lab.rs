@@ -11,7 +11,7 @@ use crate::web::lab::rule_source::Sources;
 use crate::web::lab::scrolling::Scrolling;
 use crate::web::lab::state::LabState;
 use crate::web::player::page::Page;
-use crate::web::player::{Playable, Remote, bare, lasting_player};
+use crate::web::player::{Playable, Remote, bare, built_around, lasting_player};
 use crate::web::widgets::shell::lost;
 use gloo_events::EventListener;
 use std::convert::Infallible;
@@ -104,20 +104,14 @@ impl Component for Lab {
 struct Copying(LabPage, Callback<Message>);
 
 impl Playable for Copying {
+    built_around!(0);
+
     fn class(&self) -> String {
         self.0.class()
     }
 
     fn view(&self) -> Html {
         self.0.view()
-    }
-
-    fn inner(&self) -> Option<&dyn Playable> {
-        Some(&self.0)
-    }
-
-    fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
-        Some(&mut self.0)
     }
 
     fn refresh(&mut self) {

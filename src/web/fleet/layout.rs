@@ -30,10 +30,10 @@ impl FleetPage {
         let (headline, why) = moment.claim();
         html! {
             <>
-                { self.story(&moment) }
+                { self.story.clone() }
                 <div class="floor" ref={&self.floor.node}>
                     <div>
-                        <@{if self.guide.is_some() { "h2" } else { "h1" }} class="says">{ headline }</@>
+                        <@{if self.story.is_some() { "h2" } else { "h1" }} class="says">{ headline }</@>
                         <p class="because">{ why }</p>
                         if let Some((name, at)) = self.departure.as_ref().filter(|_| moment.has_left_scenario()) {
                             <p class="departure">
@@ -57,18 +57,13 @@ impl FleetPage {
         };
         html! {
             <div class="fleet">
-                { self.story(&moment) }
+                { self.story.clone() }
                 <div class="floor" ref={&self.floor.node}>{ self.stage(&moment) }</div>
                 { self.curve(&moment) }
                 if self.selected.is_some() { <aside class="panel">{ self.range(&moment) }</aside> }
                 { self.progress() }
             </div>
         }
-    }
-
-    fn story(&self, moment: &Moment) -> Option<Html> {
-        let (is_past, is_replaying) = (self.past.is_some(), self.clock.is_replaying());
-        Some(self.guide()?.story(moment.session, is_past, is_replaying, &self.act))
     }
 
     fn placeholder(&self) -> Html {
@@ -94,20 +89,21 @@ impl FleetPage {
         }
     }
 
-    pub(super) fn own_toolbar(&self) -> Toolbar {
+    /// The switch between the views.
+    pub fn tabs(&self) -> Html {
         let tab = |view: View, data, name| {
             view_tab(Command::View(view.word().to_string()).into(), data, name, view == self.view)
         };
-        let tabs = views(html! {
+        views(html! {
             <>
                 { tab(View::Stores, STORES, tr!("Stores")) }
                 { tab(View::Ranges, icon::TABLES, tr!("Ranges")) }
                 { tab(View::Balance, BALANCE, tr!("Balance")) }
             </>
-        });
-        if let Some(guide) = self.guide() {
-            return guide.toolbar(tabs);
-        }
+        })
+    }
+
+    pub(super) fn own_toolbar(&self) -> Toolbar {
         let branch = self.branches.get(self.branch).map_or("", |branch| &branch.name);
         let rules_off = self.session.iter().flat_map(|it| &it.fleet().options().rules_off);
         let rules_off: Vec<&str> = rules_off.map(|rule| rule.id).collect();
@@ -128,7 +124,7 @@ impl FleetPage {
                 { rules_off_chip(&rules_off, "sheet editor") }
             </>
         };
-        Toolbar { title, center: tabs, tools: Html::default(), can_present: true }
+        Toolbar { title, center: self.tabs(), tools: Html::default(), can_present: true }
     }
 
     pub(super) fn own_controls(&self, moment: &Moment) -> Html {

@@ -3,7 +3,6 @@
 use super::address::{self, Wanted};
 use super::clock::Clock;
 use super::command::Command;
-use super::guide::{Enter, Guide};
 use super::runs::{Branch, Purpose, refusal};
 use super::views::{Drawn, View};
 use crate::fleet::descriptor::RangeId;
@@ -17,13 +16,12 @@ use crate::render::stylesheet::{Theme, stylesheet};
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::scenario::statement::AnnotationKind;
 use crate::session::fleet::FleetSession;
-use crate::web::action::{Commands, LessonCommand, Sheet, UiAction};
+use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::{self, location};
 use crate::web::keys::Key;
 use crate::web::player::header::Toolbar;
 use crate::web::player::page::Mode;
 use crate::web::player::{Caption, Handle, Layout, Playable, Playhead, Remote, Snapshot};
-use crate::web::present::visit_presenting;
 use crate::web::widgets::editor::Rejected;
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::still_buttons::Stills;
@@ -31,15 +29,18 @@ use std::borrow::Cow;
 use yew::prelude::*;
 
 pub struct FleetPage {
-    pub(super) handle: Handle<FleetPage>,
+    pub handle: Handle<FleetPage>,
     /// Performs actions. It is created once, so that the components that get it are not drawn again.
-    pub(super) act: Callback<UiAction>,
-    pub(super) session: Option<FleetSession>,
+    pub act: Callback<UiAction>,
+    pub session: Option<FleetSession>,
     /// The text that the reader typed or opened, as long as the current run began with it.
     pub(super) wording: Option<String>,
     /// A run that is being simulated without being drawn. The current one stays on the screen until that is done.
     pub(super) loading: Option<(FleetSession, Purpose)>,
-    pub(super) guide: Option<(Box<dyn Guide>, Enter)>,
+    /// The text of the lesson that is played on this page, if there is one.
+    pub story: Option<Html>,
+    /// The range that this text is about, whose replicas are marked.
+    pub story_range: Option<RangeId>,
     /// The built-in scenario that is shown, as long as the reader has not acted on it.
     pub(super) preset: Option<String>,
     /// The built-in scenario that the reader has left by acting on it, and the time of that action.
@@ -47,7 +48,7 @@ pub struct FleetPage {
     pub(super) branches: Vec<Branch>,
     /// The index of the current branch.
     pub(super) branch: usize,
-    pub(super) clock: Clock,
+    pub clock: Clock,
     /// The state of the ranges and stores at the current time, if that is in the past.
     pub(super) past: Option<(Micros, Overview)>,
     pub(super) drawn: Drawn,
@@ -72,7 +73,8 @@ impl FleetPage {
             session: None,
             wording: None,
             loading: None,
-            guide: None,
+            story: None,
+            story_range: None,
             preset: None,
             departure: None,
             branches: Vec::new(),
@@ -102,25 +104,16 @@ impl FleetPage {
         page
     }
 
-    pub fn guided(remote: &Remote, enter: Enter) -> FleetPage {
-        let mut page = FleetPage::new(remote);
-        match enter() {
-            Ok((guide, session)) => {
-                page.guide = Some((guide, enter));
-                page.show(session);
-            }
-            Err(problem) => remote.notify(problem),
-        }
+    /// The page of a lesson's run.
+    pub fn for_lesson(remote: &Remote, session: FleetSession) -> FleetPage {
+        let mut page = FleetPage { story: Some(Html::default()), ..FleetPage::new(remote) };
+        page.show(session);
         page
-    }
-
-    pub(super) fn guide(&self) -> Option<&dyn Guide> {
-        self.guide.as_ref().map(|(guide, _)| &**guide)
     }
 
     pub(super) fn moment(&self) -> Option<Moment<'_>> {
         let session = self.session.as_ref()?;
-        let marked = self.selected.or_else(|| self.guide()?.range());
+        let marked = self.selected.or(self.story_range);
         Some(match &self.past {
             Some((at, seen)) => Moment { session, at: *at, seen: Cow::Borrowed(seen), marked },
             None => Moment { marked, ..Moment::new(session, session.fleet().now()) },
@@ -160,37 +153,25 @@ impl FleetPage {
         }
     }
 
-    fn lesson_command(&mut self, command: LessonCommand) -> Result<(), String> {
-        let (Some((guide, enter)), Some(session)) = (&mut self.guide, &mut self.session) else {
-            return Ok(());
-        };
-        match command {
-            LessonCommand::Restart => *self = FleetPage::guided(&self.handle, enter.clone()),
-            LessonCommand::OpenInLab => {
-                let (snapshot, handle) =
-                    (self.wanted().unwrap_or_default().snapshot(), self.handle.clone());
-                yew::platform::spawn_local(async move {
-                    snapshot
-                        .address()
-                        .await
-                        .map_or_else(|why| handle.notify(lookup(why)), |it| location::visit(&it))
-                });
-            }
-            command => {
-                if let Some(from) = guide.command(session, command).map_err(|why| refusal(&why))? {
-                    self.clock.replay(session, from);
-                    (self.past, self.drawn) = (None, Drawn::default());
-                }
-            }
-        }
-        Ok(())
+    /// Opens a lesson's run without the lesson.
+    pub fn open_alone(&self) {
+        let (snapshot, handle) =
+            (self.wanted().unwrap_or_default().snapshot(), self.handle.clone());
+        yew::platform::spawn_local(async move {
+            let address = snapshot.address().await;
+            address.map_or_else(|why| handle.notify(lookup(why)), |it| location::visit(&it));
+        });
     }
 
-    /// True if the next step is the lesson's own.
-    fn waits(&self) -> bool {
-        self.guide().is_some_and(Guide::waits)
-            && self.clock.past.is_none()
-            && !self.clock.is_running()
+    /// Replays what a lesson has done to the run since a time.
+    pub fn replay_from(&mut self, from: Micros) {
+        self.session.iter().for_each(|session| self.clock.replay(session, from));
+        (self.past, self.drawn) = (None, Drawn::default());
+    }
+
+    /// True while another run is being simulated to replace this one.
+    pub fn is_loading(&self) -> bool {
+        self.loading.is_some()
     }
 
     fn is_simulating(&self) -> bool {
@@ -200,7 +181,7 @@ impl FleetPage {
 
 impl Playable for FleetPage {
     fn class(&self) -> String {
-        format!("app lab fleet{}", if self.guide.is_some() { " led" } else { "" })
+        format!("app lab fleet{}", if self.story.is_some() { " led" } else { "" })
     }
 
     fn view(&self) -> Html {
@@ -220,7 +201,7 @@ impl Playable for FleetPage {
         let (headline, why) = moment.claim();
         let own =
             Some(lookup(moment.caption(AnnotationKind::Title))).filter(|title| !title.is_empty());
-        let title = self.guide().map_or(own.unwrap_or("Multi-Raft").to_string(), Guide::title);
+        let title = own.unwrap_or("Multi-Raft").to_string();
         Some(Caption { protocol: MULTI_RAFT, title, headline, why, cite: String::new() })
     }
 
@@ -251,11 +232,11 @@ impl Playable for FleetPage {
     }
 
     fn snapshot(&self) -> Option<Snapshot> {
-        self.guide.is_none().then(|| self.wanted()).flatten().map(Wanted::snapshot)
+        self.story.is_none().then(|| self.wanted()).flatten().map(Wanted::snapshot)
     }
 
     fn script(&self) -> Option<String> {
-        self.moment().filter(|_| self.guide.is_none()).map(|it| self.text_until(it.session, it.at))
+        self.moment().filter(|_| self.story.is_none()).map(|it| self.text_until(it.session, it.at))
     }
 
     fn stills(&self) -> Option<Stills> {
@@ -280,12 +261,6 @@ impl Playable for FleetPage {
             UiAction::Text(text) => self.load(&text, Purpose::Show(Wanted::default())),
             _ if self.loading.is_some() => {}
             UiAction::Statement(lines) => return self.act(&lines),
-            _ if let Some(command) = LessonCommand::of(&action) => {
-                return self.lesson_command(command);
-            }
-            UiAction::StepBy(1) | UiAction::TogglePlay if self.waits() => {
-                return self.lesson_command(LessonCommand::Continue);
-            }
             action => {
                 self.session.iter_mut().for_each(|session| self.clock.apply(session, &action))
             }
@@ -293,29 +268,14 @@ impl Playable for FleetPage {
         Ok(())
     }
 
-    fn turn(&mut self, is_forward: bool, is_page: bool) -> Result<(), String> {
-        match self.guide() {
-            Some(guide) if is_forward && guide.waits() => {
-                self.lesson_command(LessonCommand::Continue)
-            }
-            Some(guide) => {
-                guide.neighbor(is_forward).iter().for_each(|address| visit_presenting(address));
-                Ok(())
-            }
-            None if is_page => self.apply(UiAction::Headline(is_forward)),
-            None => self.apply(UiAction::StepBy(if is_forward { 1 } else { -1 })),
-        }
-    }
-
     fn key_action(&self, key: &Key) -> Option<UiAction> {
         let opens = key.name == "Enter" && !key.on_button && self.selected.is_some();
         let closes = key.name == "Escape" && self.selected.is_some();
-        let own = opens.then(|| Command::OpenRange.into()).or(closes.then_some(UiAction::Close));
-        self.guide().and_then(|guide| guide.key_action(key)).or(own)
+        opens.then(|| Command::OpenRange.into()).or(closes.then_some(UiAction::Close))
     }
 
     fn layout(&self) -> Layout {
-        if self.guide.is_some() { Layout::Whole } else { Layout::Figure }
+        if self.story.is_some() { Layout::Whole } else { Layout::Figure }
     }
 
     fn is_busy(&self) -> bool {
@@ -346,19 +306,12 @@ impl Playable for FleetPage {
                 self.past = self.clock.past.map(|at| (at, session.fleet().history().at(at)));
             }
             self.clock.keep_in_sight(session);
-            if let Some((guide, _)) = self.guide.as_mut().filter(|_| !self.clock.is_replaying()) {
-                guide.update(session);
-            }
         }
         let mut drawn = std::mem::take(&mut self.drawn);
         if let Some(moment) = self.moment() {
             drawn.follow(&moment, self.view, self.selected, self.curve.size.width);
         }
         self.drawn = drawn;
-    }
-
-    fn after_render(&mut self) {
-        self.guide.iter_mut().for_each(|(guide, _)| guide.after_render());
     }
 
     fn measure(&mut self) -> bool {

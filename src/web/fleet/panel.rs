@@ -36,7 +36,7 @@ fn on_scale(speed: f64) -> u32 {
 
 impl FleetPage {
     pub(super) fn panel(&self, moment: &Moment) -> Html {
-        let is_alone = self.guide.is_none();
+        let is_alone = self.story.is_none();
         html! {
             if is_alone || self.selected.is_some() {
                 <aside class="panel" aria-label={tr!("Controls")}>

@@ -10,7 +10,7 @@ use crate::render::layout::Beside;
 use crate::web::embed::mailbox;
 use crate::web::embed::options::{Controls, Panel};
 use crate::web::player::page::Page;
-use crate::web::player::{Layout, Playable, bare, player};
+use crate::web::player::{Layout, Playable, bare, built_around, player};
 use crate::web::widgets::shell::lost;
 use yew::prelude::*;
 
@@ -34,6 +34,8 @@ pub fn page(page: &Page, protocol: &str, query: &str) -> Html {
 struct EmbeddedLab(LabPage);
 
 impl Playable for EmbeddedLab {
+    built_around!(0);
+
     fn class(&self) -> String {
         self.0.class()
     }
@@ -66,14 +68,6 @@ impl Playable for EmbeddedLab {
                 if options.has_faults && options.controls == Controls::Full { { acts(state) } }
             </>
         }
-    }
-
-    fn inner(&self) -> Option<&dyn Playable> {
-        Some(&self.0)
-    }
-
-    fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
-        Some(&mut self.0)
     }
 
     fn layout(&self) -> Layout {

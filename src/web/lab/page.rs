@@ -16,7 +16,9 @@ use crate::protocols::ProtocolEntry;
 use crate::web::action::UiAction;
 use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
-use crate::web::player::{Addressed, Playable, Remote, Snapshot, bare, lasting_player};
+use crate::web::player::{
+    Addressed, Playable, Remote, Snapshot, bare, built_around, lasting_player,
+};
 use crate::web::widgets::shell::lost;
 use crate::web::{browser, player};
 use gloo_timers::future::TimeoutFuture;
@@ -112,6 +114,8 @@ impl LabPage {
 }
 
 impl Playable for LabPage {
+    built_around!(lab);
+
     fn class(&self) -> String {
         self.lab.class()
     }
@@ -127,14 +131,6 @@ impl Playable for LabPage {
                 { parts.dock(true, true) }
             </>
         }
-    }
-
-    fn inner(&self) -> Option<&dyn Playable> {
-        Some(&self.lab)
-    }
-
-    fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
-        Some(&mut self.lab)
     }
 
     fn snapshot(&self) -> Option<Snapshot> {

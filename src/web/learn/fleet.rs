@@ -3,7 +3,6 @@
 use super::article::RunState;
 use super::part::{LessonPart, button};
 use super::score::Grader;
-use crate::fleet::descriptor::RangeId;
 use crate::language::tr;
 use crate::lesson::Lesson;
 use crate::lesson::player::{Player, perform};
@@ -14,12 +13,14 @@ use crate::render::fleet::{Moment, still};
 use crate::render::still::COLUMN;
 use crate::render::stylesheet::{Theme, stylesheet};
 use crate::session::fleet::FleetSession;
-use crate::web::action::{LessonCommand, UiAction};
+use crate::web::action::{Commands, LessonCommand, UiAction};
 use crate::web::browser::lazy::lazy;
-use crate::web::fleet::{self, Guide};
+use crate::web::fleet::{self, FleetPage, refusal};
 use crate::web::keys::Key;
 use crate::web::player::header::Toolbar;
 use crate::web::player::page::Page;
+use crate::web::player::{Caption, Playable, built_around, player};
+use crate::web::present::visit_presenting;
 use crate::web::widgets::still_buttons::Stills;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -31,7 +32,7 @@ pub type PartOf = (Rc<Lesson>, LessonSource, usize);
 #[derive(Clone, Copy)]
 pub struct FleetLessons {
     /// Draws a part, given the query of its address.
-    pub draw: fn(&Page, &str, PartOf) -> Html,
+    pub draw: fn(&Page, &str, PartOf) -> Result<Html, String>,
     pub grade: Grader,
     /// Makes the picture of a part as it begins.
     pub stills: fn(Rc<Lesson>, usize) -> Option<Stills>,
@@ -41,17 +42,17 @@ lazy!(CODE: FleetLessons, fleet_lesson_after_scenarios, fleet::STYLE, FleetLesso
 
 const GRADE: Grader = Solution::grade::<FleetSession>;
 
-fn draw(page: &Page, query: &str, (lesson, source, at): PartOf) -> Html {
-    let context = page.clone();
-    let enter = move || {
-        let entered = Player::enter_on(lesson.clone(), at);
-        let (player, session) = entered
-            .map_err(|wrong| tr!("Couldn't open this part: {why}.", why = wrong.error.message))?;
-        let guide: Box<dyn Guide> =
-            Box::new(LessonPart::new(&context, source.clone(), player, GRADE));
-        Ok((guide, session))
-    };
-    fleet::guided(page, query, Rc::new(enter))
+fn enter(page: &Page, (lesson, source, at): PartOf) -> Result<(LessonPart, FleetSession), String> {
+    let (reader, session) = Player::enter_on(lesson, at)
+        .map_err(|wrong| tr!("Couldn't open this part: {why}.", why = wrong.error.message))?;
+    Ok((LessonPart::new(page, source, reader, GRADE), session))
+}
+
+fn draw(page: &Page, query: &str, part: PartOf) -> Result<Html, String> {
+    let (part, session) = enter(page, part)?;
+    Ok(player(page, query, |remote, _| {
+        Box::new(FleetLesson { part, page: FleetPage::for_lesson(remote, session) })
+    }))
 }
 
 fn stills(lesson: Rc<Lesson>, part: usize) -> Option<Stills> {
@@ -61,85 +62,101 @@ fn stills(lesson: Rc<Lesson>, part: usize) -> Option<Stills> {
     Some(Stills { picture, diagram: None, caption: moment.claim().0 })
 }
 
-impl Guide for LessonPart {
-    fn title(&self) -> String {
-        self.lesson.title.clone()
-    }
+struct FleetLesson {
+    part: LessonPart,
+    page: FleetPage,
+}
 
-    fn toolbar(&self, views: Html) -> Toolbar {
-        LessonPart::toolbar(self, views, tr!("Open full page"))
-    }
-
-    fn story(
-        &self,
-        session: &FleetSession,
-        is_past: bool,
-        is_replaying: bool,
-        act: &Callback<UiAction>,
-    ) -> Html {
-        // The buttons of these goals perform actions rather than set options, so none of them stays selected.
-        let options = Vec::new();
-        LessonPart::story(
-            self,
-            &RunState {
-                facts: session.fleet(),
-                options,
-                is_past,
-                is_replaying,
-                figure: Html::default(),
-            },
-            act,
-        )
-    }
-
-    fn range(&self) -> Option<RangeId> {
-        self.now.drawn.range()
-    }
-
-    fn waits(&self) -> bool {
-        LessonPart::waits(self)
-    }
-
-    fn command(
-        &mut self,
-        session: &mut FleetSession,
-        command: LessonCommand,
-    ) -> Result<Option<Micros>, String> {
-        let now = &mut self.now;
-        let mut from = session.fleet().now();
-        let outcome = match command {
-            LessonCommand::Continue => now.player.go_on(session),
-            LessonCommand::ShowSolution(block) => {
-                from = now.player.goals_from().map_or(from, Micros);
-                now.player.show_solution(block, session)
+impl FleetLesson {
+    fn run(&mut self, command: LessonCommand) -> Result<(), String> {
+        let (part, Some(session)) = (&mut self.part, &mut self.page.session) else { return Ok(()) };
+        let from = match command {
+            LessonCommand::Restart => {
+                let (part, session) =
+                    enter(&part.page, (part.lesson.clone(), part.source.clone(), part.at))?;
+                *self =
+                    FleetLesson { part, page: FleetPage::for_lesson(&self.page.handle, session) };
+                None
+            }
+            LessonCommand::OpenInLab => {
+                self.page.open_alone();
+                None
             }
             LessonCommand::Press(block, index) => {
-                let performed = perform(session, button(&now.player, block, index));
-                return performed.map(|()| Some(from)).map_err(|error| error.message);
+                let from = session.fleet().now().0;
+                perform(session, button(&part.now.player, block, index))
+                    .map_err(|it| refusal(&it.message))?;
+                Some(from)
             }
-            command => {
-                LessonPart::command(self, command);
-                return Ok(None);
-            }
+            command => part.command(command, session.fleet().now().0, session),
         };
-        now.problem = outcome.err().map(|wrong| wrong.error.message).unwrap_or_default();
-        Ok(Some(from))
+        from.into_iter().for_each(|from| self.page.replay_from(Micros(from)));
+        Ok(())
+    }
+}
+
+impl Playable for FleetLesson {
+    built_around!(page);
+
+    fn class(&self) -> String {
+        self.page.class()
     }
 
-    fn neighbor(&self, is_forward: bool) -> Option<String> {
-        LessonPart::neighbor(self, is_forward)
+    fn view(&self) -> Html {
+        self.page.view()
+    }
+
+    fn toolbar(&self) -> Option<Toolbar> {
+        Some(self.part.toolbar(self.page.tabs(), tr!("Open full page")))
+    }
+
+    fn caption(&self) -> Option<Caption> {
+        Some(Caption { title: self.part.lesson.title.clone(), ..self.page.caption()? })
+    }
+
+    fn apply(&mut self, action: UiAction) -> Result<(), String> {
+        let clock = &self.page.clock;
+        let waits = self.part.waits() && clock.past.is_none() && !clock.is_running();
+        match action {
+            _ if self.page.is_loading() => self.page.apply(action),
+            _ if let Some(command) = LessonCommand::of(&action) => self.run(command),
+            UiAction::StepBy(1) | UiAction::TogglePlay if waits => {
+                self.run(LessonCommand::Continue)
+            }
+            _ => self.page.apply(action),
+        }
+    }
+
+    fn turn(&mut self, is_forward: bool, _: bool) -> Result<(), String> {
+        if is_forward && self.part.waits() {
+            return self.run(LessonCommand::Continue);
+        }
+        self.part.neighbor(is_forward).iter().for_each(|address| visit_presenting(address));
+        Ok(())
     }
 
     fn key_action(&self, key: &Key) -> Option<UiAction> {
-        LessonPart::key_action(self, key)
+        self.part.key_action(key).or_else(|| self.page.key_action(key))
     }
 
-    fn update(&mut self, session: &mut FleetSession) {
-        self.now.player.update_goals(session);
-        self.catch_up(session);
+    fn refresh(&mut self) {
+        let FleetLesson { part, page } = self;
+        let (is_past, is_replaying) = (page.clock.past.is_some(), page.clock.is_replaying());
+        if let Some(session) = &mut page.session {
+            if !is_replaying {
+                part.now.player.update_goals(session);
+                part.catch_up(session);
+            }
+            // The buttons of these goals perform actions rather than set options, so none of them stays selected.
+            let (options, figure) = (Vec::new(), Html::default());
+            let run = RunState { facts: session.fleet(), options, is_past, is_replaying, figure };
+            (page.story, page.story_range) =
+                (Some(part.story(&run, &page.act)), part.now.drawn.range());
+        }
+        page.refresh();
     }
 
     fn after_render(&mut self) {
-        LessonPart::after_render(self);
+        self.part.after_render();
     }
 }

@@ -24,7 +24,7 @@ use crate::web::lab::toolbar::tabs;
 use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
 use crate::web::player::presenter::NewPresenter;
-use crate::web::player::{Playable, Snapshot, player};
+use crate::web::player::{Playable, Snapshot, built_around, player};
 use crate::web::speed::Speed;
 use yew::prelude::*;
 
@@ -89,19 +89,7 @@ impl LabLesson {
 
     pub fn run(&mut self, command: LessonCommand) {
         let (state, now) = (&mut self.lab.state, &mut self.part.now);
-        let from = state.run.session().position();
         match command {
-            LessonCommand::Continue => {
-                self.stops.push(from);
-                let done = now.player.go_on(state.run.session_mut());
-                now.problem = done.err().map(|wrong| wrong.error.message).unwrap_or_default();
-                state.replay_from(from);
-            }
-            LessonCommand::ShowSolution(block) => {
-                let shown = now.player.show_solution(block, state.run.session_mut());
-                now.problem = shown.err().map(|wrong| wrong.error.message).unwrap_or_default();
-                state.replay_from(now.player.goals_from().unwrap_or(from));
-            }
             LessonCommand::Press(block, index) => {
                 for (_, line) in statements(button(&now.player, block, index)) {
                     state.apply(UiAction::Statement(line.to_string()));
@@ -131,7 +119,12 @@ impl LabLesson {
                 }
                 Err(wrong) => now.problem = wrong.error.message,
             },
-            command => self.part.command(command),
+            command => {
+                let position = state.run.session().position();
+                self.stops.extend((command == LessonCommand::Continue).then_some(position));
+                let from = self.part.command(command, position, state.run.session_mut());
+                from.into_iter().for_each(|from| state.replay_from(from));
+            }
         }
     }
 
@@ -148,6 +141,8 @@ impl LabLesson {
 }
 
 impl Playable for LabLesson {
+    built_around!(lab);
+
     fn class(&self) -> String {
         let hidden = Detail::ALL.into_iter().filter(|detail| self.part.hides(*detail));
         let hidden: String = hidden.map(|detail| format!(" no-{}", detail.name())).collect();
@@ -190,14 +185,6 @@ impl Playable for LabLesson {
                 }
             </>
         }
-    }
-
-    fn inner(&self) -> Option<&dyn Playable> {
-        Some(&self.lab)
-    }
-
-    fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
-        Some(&mut self.lab)
     }
 
     fn presenter(&self) -> Option<Lazy<NewPresenter>> {

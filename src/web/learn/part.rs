@@ -3,7 +3,7 @@
 use super::score::{self, Grader};
 use super::{order, storage};
 use crate::language::{lookup, tr};
-use crate::lesson::player::{Pending, Player, ShownBlock, Simulation};
+use crate::lesson::player::{Pending, PlayError, Player, ShownBlock, Simulation};
 use crate::lesson::progress::Progress;
 use crate::lesson::prose::LinkTarget;
 use crate::lesson::solution::Solution;
@@ -162,10 +162,26 @@ impl LessonPart {
         self.lesson.parts.get(self.at).is_some_and(|part| part.hides.contains(&detail))
     }
 
-    /// Runs the commands that do not affect the simulation.
-    pub(super) fn command(&mut self, command: LessonCommand) {
+    /// Runs a command that means the same on every page. `position` is the run's step, or its time in Multi-Raft. If the run has
+    /// advanced, this returns the position from which to replay it.
+    pub(super) fn command(
+        &mut self,
+        command: LessonCommand,
+        position: u64,
+        session: &mut dyn Simulation,
+    ) -> Option<u64> {
         let now = &mut self.now;
+        let problem =
+            |wrong: Option<PlayError>| wrong.map(|it| it.error.message).unwrap_or_default();
         match command {
+            LessonCommand::Continue => {
+                now.problem = problem(now.player.go_on(session).err());
+                return Some(position);
+            }
+            LessonCommand::ShowSolution(block) => {
+                now.problem = problem(now.player.show_solution(block, session).err());
+                return Some(now.player.goals_from().unwrap_or(position));
+            }
             LessonCommand::Choose(answer) => now.player.choose(answer),
             LessonCommand::Hint(block) => {
                 now.player.hint(block);
@@ -181,6 +197,7 @@ impl LessonPart {
             LessonCommand::Back => self.neighbor(false).iter().for_each(|it| location::visit(it)),
             _ => {}
         }
+        None
     }
 
     /// Grades the solution before saving it, so that a student finds out now if it will not count, rather than from the

@@ -20,8 +20,8 @@ use yew::prelude::*;
 
 /// A page. Only its class and its view are required: each further method that it implements turns on a feature.
 ///
-/// A page may be built around another one, as a lesson is built around a lab. It then returns that page from
-/// [`Playable::inner`], and inherits the methods that it does not implement.
+/// A page may be built around another one, as a lesson is built around a lab. It then names that page with
+/// `built_around!`, and inherits the methods that it does not implement.
 pub trait Playable: Any {
     /// The CSS classes of the page.
     fn class(&self) -> String;
@@ -60,7 +60,7 @@ pub trait Playable: Any {
 
     /// The picture alone, for a slide or an embed.
     fn figure(&self) -> Html {
-        self.view()
+        self.inner().map_or_else(|| self.view(), Playable::figure)
     }
 
     /// The words above the [`Playable::figure`].
@@ -86,7 +86,7 @@ pub trait Playable: Any {
 
     /// The page's own controls, which follow the playback controls.
     fn controls(&self) -> Html {
-        Html::default()
+        self.inner().map(Playable::controls).unwrap_or_default()
     }
 
     /// A timeline that replaces the plain slider.
@@ -144,7 +144,7 @@ pub trait Playable: Any {
 
     /// The current view as a standalone picture.
     fn stills(&self) -> Option<Stills> {
-        None
+        self.inner()?.stills()
     }
 
     /// The fingerprint of the simulated state.
@@ -205,6 +205,20 @@ pub trait Playable: Any {
         self.inner_mut().is_some_and(Playable::measure)
     }
 }
+
+/// Implements [`Playable::inner`] and [`Playable::inner_mut`] for a page that has its inner page in this field.
+macro_rules! built_around {
+    ($field:tt) => {
+        fn inner(&self) -> Option<&dyn Playable> {
+            Some(&self.$field)
+        }
+
+        fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
+            Some(&mut self.$field)
+        }
+    };
+}
+pub(crate) use built_around;
 
 /// The page of type `P`: this page itself, or one that it is built around.
 pub fn find<P: Playable>(mut page: &mut dyn Playable) -> Option<&mut P> {

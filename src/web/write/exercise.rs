@@ -12,7 +12,7 @@ use crate::web::lab::state::LabState;
 use crate::web::lab::toolbar::{branch, tabs};
 use crate::web::player::header::{Toolbar, header};
 use crate::web::player::share::Offer;
-use crate::web::player::{Playable, Remote, Snapshot};
+use crate::web::player::{Playable, Remote, Snapshot, built_around};
 use gloo_events::EventListener;
 use gloo_utils::window;
 use wasm_bindgen::JsCast;
@@ -79,6 +79,8 @@ fn toolbar(desk: &Desk, state: &LabState) -> Toolbar {
 }
 
 impl Playable for ExercisePage {
+    built_around!(lab);
+
     fn class(&self) -> String {
         format!("app lab write {}", if self.desk.screen.shows_lab { "on-lab" } else { "on-code" })
     }
@@ -96,14 +98,6 @@ impl Playable for ExercisePage {
                 { desk.lab_pane(state, parts, &self.steps) }
             </>
         }
-    }
-
-    fn inner(&self) -> Option<&dyn Playable> {
-        Some(&self.lab)
-    }
-
-    fn inner_mut(&mut self) -> Option<&mut dyn Playable> {
-        Some(&mut self.lab)
     }
 
     fn offer(&self, has_link: bool) -> Option<Offer> {
