@@ -60,9 +60,9 @@ pub fn package(
     }
     package.check(base)?;
     package.link_publicly(base, site)?;
-    // This comes after all edits. Measuring the download has already compressed the unedited files.
-    for weight in &weights {
-        package.precompress(&weight.path, &project.root.join(size::CACHE))?;
+    // This comes after all edits. The static pages need copies too, because some versions of `brotli_static` turn gzip off.
+    for name in package.written.clone() {
+        package.precompress(&name, &project.root.join(size::CACHE))?;
     }
     package.write(size::OFFLINE, &read(&project.dist().join(size::OFFLINE))?)?;
     let (count, place) = (package.written.len(), out.display());
@@ -120,7 +120,7 @@ impl Package {
 
     /// Writes a file's copy for servers such as nginx with `brotli_static`. Fonts and PNG pictures are compressed already.
     fn precompress(&mut self, name: &str, cache: &Path) -> Result<()> {
-        if name.ends_with(".woff2") || name.ends_with(".png") {
+        if name.starts_with('.') || name.ends_with(".woff2") || name.ends_with(".png") {
             return Ok(());
         }
         let compressed = size::cached_brotli(name, &read(&self.folder.join(name))?, cache)

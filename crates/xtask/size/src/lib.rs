@@ -245,8 +245,12 @@ fn weigh_file(dist: &Path, path: String, cache: &Path) -> io::Result<Weight> {
 
 /// The file of `dist/` with this path and these bytes under brotli. The result is kept in the folder `cache`.
 pub fn cached_brotli(path: &str, bytes: &[u8], cache: &Path) -> io::Result<Vec<u8>> {
-    // The lessons' pictures add up to many megabytes. The best quality would take four times as long and save 5%.
-    let quality = if path.starts_with(&format!("{EARLY}/learn/")) { 10 } else { 11 };
+    // Each of these two folders holds many megabytes and has no cap, and the best quality would take much longer.
+    let quality = match path {
+        _ if path.starts_with(STATIC_PAGES) => 9,
+        _ if path.starts_with(&format!("{EARLY}/learn/")) => 10,
+        _ => 11,
+    };
     let mut hasher = DefaultHasher::new();
     (bytes, quality).hash(&mut hasher);
     let entry = cache.join(format!("{:016x}.br", hasher.finish()));
