@@ -99,8 +99,11 @@ fn an_address_shows_its_own_title_and_downloads_its_files_alongside_the_program(
             println!("{address}");
             gate.hold(page, address).await?;
             // The other files are requested once an early picture has arrived.
-            page.until("the picture", "!document.querySelector('.pictured:not(:has(.early))')")
-                .await?;
+            page.until(
+                "the picture",
+                "!document.querySelector('#early-fetch, .pictured:not(:has(.early))')",
+            )
+            .await?;
             page.until("the other files", &format!("{preloads}.every({arrivals})")).await?;
             page.sees("h1", title).await?;
             let is_start_page = page.text("body").await?.contains("An interactive guide");

@@ -33,6 +33,8 @@ const earlyPicture = (() => {
    */
   const counterpart = (shape, parent) => {
     const both = [/** @type {Element} */ (shape.parentNode), parent].map(it => [...it.children]);
+    const twin = both[1][both[0].indexOf(shape)];
+    if (both[0].length === both[1].length && twin.classList[0] === shape.classList[0]) return twin;
     const alike = both.map(all => all.filter(it => it.tagName === shape.tagName && it.classList[0] === shape.classList[0]));
     // If one size has room for more shapes of this kind, their text tells them apart.
     const [own, other] = alike.map(all => all.filter(it => alike[0].length === alike[1].length || it.textContent === shape.textContent));
@@ -46,6 +48,7 @@ const earlyPicture = (() => {
    */
   const interpolate = (elements, weights) => {
     for (const attribute of elements[0].attributes) {
+      if (elements.every(it => it.getAttribute(attribute.name) === attribute.value)) continue;
       const texts = elements.map(it => (it.getAttribute(attribute.name) ?? "").split(/(-?\d*\.?\d+)/));
       if (/^(class|data)/.test(attribute.name) || texts.some(it => it.length !== texts[0].length)) continue;
       const sum = (/** @type {number} */ at) => texts.reduce((sum, it, index) => sum + Number(it[at]) * weights[index], 0);
@@ -109,7 +112,14 @@ const earlyPicture = (() => {
     find(".early .site").append(find(".brand").cloneNode(true));
     const [page, stage, status] = [".early", ".stage", "#boot-status > span"].map(find);
     const waiting = status.textContent;
-    const sizes = new ResizeObserver(() => draw(stage, picture));
+    let drawn = "";
+    const redraw = () => {
+      const size = `${stage.clientWidth} ${stage.clientHeight}`;
+      if (size !== drawn) draw(stage, picture);
+      drawn = size;
+    };
+    redraw();
+    const sizes = new ResizeObserver(redraw);
     sizes.observe(stage);
     /** @type {string[]} */
     let actions = [];
@@ -137,24 +147,28 @@ const earlyPicture = (() => {
     };
   };
 
-  const link = /** @type {HTMLLinkElement | null} */ (document.getElementById("early-picture"));
+  const script = document.getElementById("early-fetch");
+  const requested = new Promise(done => (script ? (script.onload = script.onerror = done) : done(null))).then(
+    () => /** @type {HTMLLinkElement | null} */ (document.getElementById("early-picture")),
+  );
   /** @type {Promise<Picture | null>} */
-  const download = link ? fetch(link.href).then(it => it.json()).catch(() => null) : Promise.resolve(null);
+  const download = requested.then(link => link && fetch(link.href).then(it => it.json())).catch(() => null);
 
   /** @param {HTMLElement} screen The loading screen. It gets the event `close` when the program takes over. */
   const addTo = async screen => {
-    // The pictures are in English.
-    if (!link || !/^en\b/.test(document.documentElement.dataset.lang ?? "en")) return;
     const shown = new AbortController();
     const hide = () => {
       screen.classList.remove("pictured");
       shown.abort();
     };
-    screen.classList.add("pictured");
     addEventListener("hashchange", hide);
-    matchMedia(link.media).onchange = hide;
     // The picture's own listener has to run first.
     screen.addEventListener("close", () => queueMicrotask(hide));
+    const link = await requested;
+    // The pictures are in English.
+    if (!link || !/^en\b/.test(document.documentElement.dataset.lang ?? "en")) return;
+    screen.classList.add("pictured");
+    matchMedia(link.media).onchange = hide;
     try {
       const picture = await download;
       const isWanted = !shown.signal.aborted && !document.documentElement.classList.contains("failed");

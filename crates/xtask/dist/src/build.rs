@@ -145,9 +145,12 @@ fn program(
     let worker = dist.write_hashed("worker", "js", worker.as_bytes())?;
     let tags = &npm.tags;
     preloads.extend([js, later]);
-    let preload = |name: &String| format!("<link rel=\"modulepreload\" href=\"./{name}\">\n");
+    let preload = |name: &String| {
+        format!("<link rel=\"modulepreload\" fetchpriority=\"low\" href=\"./{name}\">\n")
+    };
     // Each preload saves a round trip, because the browser need not read the boot script to discover the file. The boot
-    // script runs after the preceding styles have loaded, and before the first paint.
+    // script runs after the preceding styles have loaded, and before the first paint. The modules are not needed until the
+    // wasm file has arrived, so they leave their connections to the files of the first picture.
     let html = format!(
         "{tags}{}<link rel=\"preload\" href=\"./{wasm}\" as=\"fetch\" type=\"application/wasm\" crossorigin>\n\
          <meta name=\"worker\" content=\"./{worker}\">\n\

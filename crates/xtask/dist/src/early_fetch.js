@@ -20,4 +20,6 @@
     const link = { id: "early-picture", rel: "preload", as: "fetch", crossOrigin: "", media, href };
     document.head.append(Object.assign(document.createElement("link"), link));
   }
+  // This tells `early_picture.js` that it need not wait for this script.
+  document.currentScript?.remove();
 }

@@ -9,7 +9,7 @@ use xtask::generator::Generator;
 use xtask::output::{Output, slim};
 use xtask::project::printed;
 
-/// Returns the line with the script's tag, which must come before the style sheet. `dist` must already have the lessons.
+/// Returns the line with the script's tag, which must come before the style sheet so that it need not wait for it. `dist` must already have the lessons.
 pub fn write(generator: &Generator, dist: &mut Output) -> Result<String> {
     let list = printed(generator.command().arg("early-pictures").arg(&dist.folder))?;
     let pictures: BTreeMap<String, BTreeMap<String, Value>> =
@@ -25,5 +25,7 @@ pub fn write(generator: &Generator, dist: &mut Output) -> Result<String> {
     let addresses = serde_json::to_string(&pictures.keys().collect::<Vec<_>>())?;
     let script = slim(include_str!("early_fetch.js")).replace("[/* addresses */]", &addresses);
     let name = dist.write_hashed(EARLY, "js", script.as_bytes())?;
-    Ok(format!("<script src=\"./{name}\"></script>\n"))
+    Ok(format!(
+        "<script id=\"early-fetch\" async fetchpriority=\"high\" src=\"./{name}\"></script>\n"
+    ))
 }
