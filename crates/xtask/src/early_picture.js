@@ -27,17 +27,14 @@ const earlyPicture = (() => {
   };
 
   /**
-   * The element that shows the same shape as `shape` among the children of `parent`, which is drawn in another size.
+   * The element that has the place of `shape` among the children of `parent`, which is drawn in another size.
    * @param {Element} shape
    * @param {Element} parent
    */
   const counterpart = (shape, parent) => {
-    const both = [/** @type {Element} */ (shape.parentNode), parent].map(it => [...it.children]);
-    const twin = both[1][both[0].indexOf(shape)];
-    if (both[0].length === both[1].length && twin.classList[0] === shape.classList[0]) return twin;
-    const alike = both.map(all => all.filter(it => it.tagName === shape.tagName && it.classList[0] === shape.classList[0]));
-    // If one size has room for more shapes of this kind, their text tells them apart.
-    const [own, other] = alike.map(all => all.filter(it => alike[0].length === alike[1].length || it.textContent === shape.textContent));
+    const [own, other] = [/** @type {Element} */ (shape.parentNode), parent].map(({ children }) =>
+      [...children].filter(it => it.tagName === shape.tagName && it.classList[0] === shape.classList[0]),
+    );
     return other[own.indexOf(shape)] ?? shape;
   };
 
@@ -60,15 +57,16 @@ const earlyPicture = (() => {
   };
 
   /**
-   * Draws the stage in its current size. The nearest size that the build has drawn decides which shapes there are.
+   * Draws the stage in its current size. Its shapes are those of the next narrower width, because all of them fit.
    * @param {Element} stage
    * @param {Picture} picture
    */
   const draw = (stage, { widths, heights, stages }) => {
     const svg = stage.children[0];
-    const corners = around(widths, stage.clientWidth)
-      .flatMap(([x, across]) => around(heights, stage.clientHeight).map(([y, down]) => ({ html: stages[x][y], weight: across * down })))
-      .sort((a, b) => b.weight - a.weight);
+    const rows = around(heights, stage.clientHeight).sort((a, b) => b[1] - a[1]);
+    const corners = around(widths, stage.clientWidth).flatMap(([x, across]) =>
+      rows.map(([y, down]) => ({ html: stages[x][y], weight: across * down })),
+    );
     const elements = corners.map(({ html }) => Object.assign(/** @type {Element} */ (svg.cloneNode()), { innerHTML: html }));
     interpolate(elements, corners.map(it => it.weight));
     svg.replaceWith(elements[0]);
