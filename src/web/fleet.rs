@@ -6,10 +6,10 @@
 mod address;
 mod clock;
 mod command;
+mod gauge;
 mod layout;
 mod page;
 mod panel;
-mod parts;
 mod runs;
 mod sheets;
 mod squares;

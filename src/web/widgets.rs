@@ -1,5 +1,6 @@
-//! Small parts that know no page: fields, icons, pictures, dialogs, the text editor and the playback controls.
+//! Small parts that know no page: buttons, fields, icons, pictures, dialogs, the text editor and the playback controls.
 
+pub mod buttons;
 pub mod editor;
 pub mod field;
 pub mod icon;

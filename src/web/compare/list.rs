@@ -3,6 +3,7 @@
 use super::page::Command;
 use crate::compare::{COMPARISONS, ComparisonPreset};
 use crate::language::{lookup, tr};
+use crate::web::widgets::buttons::card;
 use yew::prelude::*;
 
 /// The list. `has_failed` is true if the comparison in the address could not be loaded.
@@ -12,19 +13,12 @@ pub fn list(has_failed: bool) -> Html {
             <h1>{ tr!("Compare protocols side by side") }</h1>
             <p class="mid">{ tr!("Each comparison runs the same actions at the same times with the same seed, so only the protocol differs.") }</p>
             if has_failed { <p><button type="button" class="btn" data-do={Command::Retry}>{ tr!("Try again") }</button></p> }
-            <ul class="cards">{ for COMPARISONS.iter().map(card) }</ul>
+            <ul class="cards">{ for COMPARISONS.iter().map(link) }</ul>
         </div>
     }
 }
 
-fn card(named: &ComparisonPreset) -> Html {
+fn link(named: &ComparisonPreset) -> Html {
     let (question, about) = named.asks();
-    html! {
-        <li>
-            <a class="card" href={format!("#/compare/{}", named.name)}>
-                <b>{ lookup(question) }</b>
-                <span class="dim">{ lookup(about) }</span>
-            </a>
-        </li>
-    }
+    card(format!("#/compare/{}", named.name), lookup(question), lookup(about))
 }

@@ -9,16 +9,13 @@ use crate::protocols::theory;
 use crate::web::player::Playable;
 use crate::web::player::header::Toolbar;
 use crate::web::topics::rules::topic_at;
+use crate::web::widgets::buttons::card;
 use yew::prelude::*;
 
 pub struct List(pub &'static dyn AnyProtocol);
 
 fn topic(case: &Case) -> Option<&'static str> {
     topic_at(case.rule.id).map(lookup)
-}
-
-fn card(address: String, title: &str, about: &str) -> Html {
-    html! { <li><a class="card" href={address}><b>{ title }</b><span class="dim">{ about }</span></a></li> }
 }
 
 impl Playable for List {

@@ -3,7 +3,6 @@
 use super::clock::times;
 use super::command::Command;
 use super::page::FleetPage;
-use super::parts::button;
 use super::views::View;
 use crate::language::{lookup, tr};
 use crate::protocol::value::grouped;
@@ -14,6 +13,7 @@ use crate::web::player::Playable;
 use crate::web::player::header::{
     Toolbar, branch_button, labeled, rules_off_chip, view_tab, views,
 };
+use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;

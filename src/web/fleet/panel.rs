@@ -2,8 +2,8 @@
 
 use super::clock::times;
 use super::command::Command;
+use super::gauge::bar;
 use super::page::FleetPage;
-use super::parts::{bar, button};
 use super::views::View;
 use crate::fleet::history::{Health, RangeStatus};
 use crate::fleet::options::{KEYS, Keepalive};
@@ -14,6 +14,7 @@ use crate::protocol::value::grouped;
 use crate::render::fleet::{Moment, range};
 use crate::sim::load::RATE;
 use crate::web::player::header::tool;
+use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;

@@ -2,7 +2,6 @@
 
 use super::command::Command;
 use super::page::FleetPage;
-use super::parts::button;
 use super::runs::Branch;
 use crate::assist::check::{Check, all_errors, with_warnings};
 use crate::assist::values::Values;
@@ -14,6 +13,7 @@ use crate::session::fleet::FleetSession;
 use crate::session::fleet::presets::PRESETS;
 use crate::web::action::{Sheet, UiAction};
 use crate::web::player::Playable;
+use crate::web::widgets::buttons::button;
 use crate::web::widgets::editor::Editor;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The three views of a Multi-Raft cluster: its stores, its ranges in key order, and its balance.
 
 use super::command::Command;
+use super::gauge::bar;
 use super::page::FleetPage;
-use super::parts::{bar, button};
 use super::squares::Squares;
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::history::{Health, StoreStatus};
@@ -13,6 +13,7 @@ use crate::protocol::value::grouped;
 use crate::render::fleet::{Moment, Square, counted, range, seconds, state};
 use crate::scenario::word::worded;
 use crate::web::player::header::tool;
+use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon;
 use std::rc::Rc;
 use yew::prelude::*;

@@ -14,7 +14,7 @@ use crate::language::tr;
 use crate::link::View;
 use crate::protocol::command::written;
 use crate::session::scene::Scene;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::buttons::{close_button, segment};
 use crate::web::widgets::memo::memo;
 use steps::Steps;
 use target::target_panel;
@@ -37,9 +37,7 @@ pub fn panel(state: &LabState, views: &ViewCache, sources: &Sources, list: &Node
                     { for Panel::ALL.iter().map(|panel| tab(*panel, *panel == open)) }
                 </div>
                 <span class="grow" />
-                <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} data-do="close">
-                    { icon(icon::CROSS) }
-                </button>
+                { close_button("close") }
             </div>
             { match open {
                 Panel::Target => target_panel(state),
@@ -57,12 +55,7 @@ fn tab(panel: Panel, is_on: bool) -> Html {
         Panel::Steps => tr!("Steps"),
     };
     // Clicking the open tab does nothing, because the panel has a separate close button.
-    let action = (!is_on).then(|| format!("panel {}", panel.name()));
-    html! {
-        <button type="button" class={if is_on { "on" } else { "" }} aria-pressed={is_on.to_string()} data-do={action}>
-            { name }
-        </button>
-    }
+    segment(name, is_on, (!is_on).then(|| format!("panel {}", panel.name())))
 }
 
 fn steps(state: &LabState, list: &NodeRef) -> Steps {

@@ -17,6 +17,7 @@ use crate::web::player::header::{Toolbar, crumb};
 use crate::web::player::page::Mode;
 use crate::web::player::{Caption, Handle, Playable, Remote, Snapshot, unhandled};
 use crate::web::present::visit_presenting;
+use crate::web::widgets::buttons::card;
 use crate::web::widgets::editor::{Editor, Rejected};
 use crate::web::widgets::still_buttons::Stills;
 use std::rc::Rc;
@@ -174,9 +175,9 @@ impl Experiments {
     /// The main plots, the first with the breakdown of a write above it, and links to the other experiments.
     fn overview(&self) -> Html {
         let figure = |it: &Listed| html! { <Figure text={it.text.clone()} room={Room::Column} name={it.name.clone()} /> };
-        let card = |it: &Listed| {
+        let link = |it: &Listed| {
             let (title, note) = claim(&it.text);
-            html! { <li><a class="card" href={format!("#/speed/{}", it.name)}><b>{ lookup(title) }</b><span class="dim">{ lookup(note) }</span></a></li> }
+            card(format!("#/speed/{}", it.name), lookup(title), lookup(note))
         };
         html! {
             <>
@@ -192,7 +193,7 @@ impl Experiments {
                         { tr!("Each experiment is a short script that you can edit.") }{ " " }
                         <a href="#/learn/where-3-ms-go">{ tr!("The lessons on performance start with the latency of a single write.") }</a>
                     </p>
-                    <ul class="cards">{ for self.listed.iter().filter(|it| !it.is_in_front).map(card) }</ul>
+                    <ul class="cards">{ for self.listed.iter().filter(|it| !it.is_in_front).map(link) }</ul>
                 </section>
             </>
         }

@@ -1,5 +1,6 @@
 //! Dialogs and notices that lie over a page, and how the keyboard focus enters and leaves them.
 
+use super::buttons::close_button;
 use super::icon::{self, icon};
 use crate::language::tr;
 use crate::live::style_sheets;
@@ -30,9 +31,7 @@ pub fn frame(sheet: Sheet, title: &str, body: Html, outcome: &str) -> Html {
                 <div class="ph">
                     <h2>{ title }</h2>
                     <span class="grow" />
-                    <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} data-do="close">
-                        { icon(icon::CROSS) }
-                    </button>
+                    { close_button("close") }
                 </div>
                 <div class="body" tabindex="0">
                     { body }

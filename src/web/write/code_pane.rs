@@ -6,6 +6,7 @@ use super::draft::Unsaved;
 use crate::language::tr;
 use crate::web::browser::location;
 use crate::web::player::Remote;
+use crate::web::widgets::buttons::{button, segment};
 use crate::web::widgets::editor::CodeEditor;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
@@ -23,10 +24,6 @@ impl Callbacks {
             on_submit: lab.dispatch().reform(|()| Command::Test.into()),
         }
     }
-}
-
-pub fn button(class: &'static str, command: Command, label: &str) -> Html {
-    html! { <button type="button" {class} data-do={command}>{ label }</button> }
 }
 
 /// A message in a row of its own, followed by its buttons.
@@ -75,9 +72,7 @@ impl Desk {
     }
 
     fn bar(&self) -> Html {
-        let tab = |command: Command, label: &str, is_on: bool| {
-            html! { <button type="button" class={is_on.then_some("on")} aria-pressed={is_on.to_string()} data-do={command}>{ label }</button> }
-        };
+        let tab = |command: Command, label, is_on| segment(label, is_on, Some(command.into()));
         let guests = self.guests.iter().enumerate().map(|(index, guest)| {
             tab(Command::ShowGuest(index), guest.kind.name(), self.screen.guest == Some(index))
         });
@@ -90,7 +85,7 @@ impl Desk {
                     </div>
                 }
                 <span class="grow" />
-                if self.guests.is_empty() { { button("btn quiet resets", Command::Reset, tr!("Reset code")) } }
+                if self.guests.is_empty() { { button("btn quiet resets", tr!("Reset code"), Command::Reset) } }
                 <button type="button" class="btn" title={tr!("Watch your code in the lab")} data-do={Command::Run}>{ icon(icon::PLAY) }{ tr!("Run") }</button>
                 <button type="button" class="btn pri" title={tr!("Look for a run in which your code fails")} aria-keyshortcuts="Control+Enter" data-do={Command::Test}>
                     { tr!("Test") }<kbd aria-hidden="true">{ "Ctrl+Enter" }</kbd>
@@ -111,17 +106,17 @@ impl Desk {
                 if is_open {
                     <div class="scrim" data-do="close" />
                     <div class="popup">
-                        { button("", Command::SaveCode, tr!("Save to a file")) }
+                        { button("", tr!("Save to a file"), Command::SaveCode) }
                         <label>
                             { tr!("Open a file…") }
                             <input class="sr opens-code" type="file" accept=".js,.txt,.scenario" data-do={Command::OpenFile} />
                         </label>
-                        { button("", Command::Reset, tr!("Reset code")) }
-                        if self.inherited_from.is_some() { { button("", Command::UseStarter, tr!("Start from our code instead")) } }
+                        { button("", tr!("Reset code"), Command::Reset) }
+                        if self.inherited_from.is_some() { { button("", tr!("Start from our code instead"), Command::UseStarter) } }
                         if !previous.is_empty() && **previous != **self.draft.text() {
-                            { button("", Command::RestorePrevious, tr!("Restore previous code")) }
+                            { button("", tr!("Restore previous code"), Command::RestorePrevious) }
                         }
-                        { button("", Command::ShowSolution, tr!("Show solution")) }
+                        { button("", tr!("Show solution"), Command::ShowSolution) }
                     </div>
                 }
             </div>
@@ -135,21 +130,21 @@ impl Desk {
                 GuestKind::Solution => tr!("This is our solution. Your code is unchanged."),
                 GuestKind::Link => tr!("Someone shared this code. Your code is unchanged."),
             };
-            let adopt = button("btn", Command::Adopt, tr!("Use as my code"));
+            let adopt = button("btn", tr!("Use as my code"), Command::Adopt);
             return strip(
                 "",
                 message,
-                html! { <>{ adopt }{ button("btn quiet", Command::CloseGuest, tr!("Close")) }</> },
+                html! { <>{ adopt }{ button("btn quiet", tr!("Close"), Command::CloseGuest) }</> },
             );
         }
         if let Some((what, _)) = &self.replaced {
-            return strip("", what, button("btn", Command::Undo, tr!("Undo")));
+            return strip("", what, button("btn", tr!("Undo"), Command::Undo));
         }
         match self.inherited_from.filter(|_| *self.draft.text() == self.draft.start) {
             Some(part) => strip(
                 "",
                 &tr!("This is your code from exercise {number}.", number = part + 1),
-                button("btn", Command::UseStarter, tr!("Start from our code instead")),
+                button("btn", tr!("Start from our code instead"), Command::UseStarter),
             ),
             None => Html::default(),
         }
@@ -167,10 +162,10 @@ impl Desk {
                 if let Some(problem) = self.problem() {
                     <div class="strip wrong problem">
                         <p>{ tr!("The code cannot run.") }<span class="sr">{ " " }{ &problem.message }</span></p>
-                        { button("btn", Command::GoToProblem, &tr!("Go to line {line}", line = problem.line)) }
+                        { button("btn", &tr!("Go to line {line}", line = problem.line), Command::GoToProblem) }
                     </div>
                 }
-                if let Some(message) = unsaved { { strip(class, message, button("btn", Command::SaveCode, tr!("Save to a file"))) } }
+                if let Some(message) = unsaved { { strip(class, message, button("btn", tr!("Save to a file"), Command::SaveCode)) } }
             </>
         }
     }

@@ -13,6 +13,7 @@ use crate::web::lab::toolbar::{branch, tabs};
 use crate::web::player::header::{Toolbar, header};
 use crate::web::player::share::Offer;
 use crate::web::player::{Playable, Remote, Snapshot, built_around};
+use crate::web::widgets::buttons::segment;
 use gloo_events::EventListener;
 use gloo_utils::window;
 use wasm_bindgen::JsCast;
@@ -61,9 +62,7 @@ impl ExercisePage {
 }
 
 fn toolbar(desk: &Desk, state: &LabState) -> Toolbar {
-    let tab = |command: Command, label: &str, is_on: bool| {
-        html! { <button type="button" class={is_on.then_some("on")} aria-pressed={is_on.to_string()} data-do={command}>{ label }</button> }
-    };
+    let tab = |command: Command, label, is_on| segment(label, is_on, Some(command.into()));
     let has_run = desk.runs.opened.is_some();
     Toolbar {
         title: html! {

@@ -1,6 +1,6 @@
 //! The lab next to the code, with its list of steps, and the excerpt of the code that a slide shows.
 
-use super::code_pane::{button, strip};
+use super::code_pane::strip;
 use super::commands::Command;
 use super::desk::{Desk, GuestKind};
 use super::lines;
@@ -10,6 +10,7 @@ use crate::link::quotable;
 use crate::sim::trace::TraceLine;
 use crate::web::lab::LabParts;
 use crate::web::lab::state::LabState;
+use crate::web::widgets::buttons::button;
 use crate::web::widgets::editor::MarkKind;
 use crate::web::widgets::memo::{Memo, memo_keyed};
 use std::cmp::Ordering;
@@ -59,7 +60,7 @@ impl Desk {
             <section class="gate" aria-label={tr!("Lab")}>
                 <h2>{ title }</h2>
                 <p>{ about }</p>
-                { button("btn pri", Command::Start, tr!("Run this code")) }
+                { button("btn pri", tr!("Run this code"), Command::Start) }
             </section>
         }
     }
@@ -70,7 +71,7 @@ impl Desk {
                 Some(_) => (tr!("The lab shows different code."), tr!("Replay on this code")),
                 None => (tr!("The lab shows older code."), tr!("Replay on the new code")),
             };
-            return strip("older", message, button("btn", Command::Replay, label));
+            return strip("older", message, button("btn", label, Command::Replay));
         }
         let class = if self.runs.has_failed { "wrong" } else { "" };
         html! { if !self.runs.outcome.is_empty() { { strip(class, &self.runs.outcome, Html::default()) } } }

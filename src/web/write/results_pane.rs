@@ -1,12 +1,12 @@
 //! The results of the tests: a line for each layer, and what follows a pass.
 
-use super::code_pane::button;
 use super::commands::Command;
 use super::desk::Desk;
 use super::results::Results;
 use crate::exercise::report::{LayerReport, Verdict};
 use crate::language::tr;
 use crate::lesson::Block;
+use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
@@ -43,7 +43,7 @@ impl Desk {
                 <div class="head">
                     <h2 id="tests-title" tabindex="-1">{ tr!("Tests") }</h2>
                     <p>{ note }</p>
-                    if let Some((command, label)) = action { { button("btn", command, label) } }
+                    if let Some((command, label)) = action { { button("btn", label, command) } }
                 </div>
                 <div class="layers" tabindex="0" role="group" aria-label={tr!("Test results")}>
                     <ul>
@@ -92,7 +92,7 @@ impl Desk {
                     if let Some(next) = self.next() {
                         <a class="btn pri" href={next.place.address()} title={next.title}>{ tr!("Next exercise") }{ icon(icon::ONWARD) }</a>
                     }
-                    if is_final { { button("btn", Command::SaveSolution, tr!("Save solution")) } }
+                    if is_final { { button("btn", tr!("Save solution"), Command::SaveSolution) } }
                 </div>
             </div>
         }

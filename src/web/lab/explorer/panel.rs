@@ -15,7 +15,7 @@ use crate::web::lab::live::LiveLab;
 use crate::web::lab::side_panel::SidePanel;
 use crate::web::lab::state::LabState;
 use crate::web::player::Handle;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::buttons::close_button;
 use yew::prelude::*;
 
 /// The entry points of this lazily loaded chunk.
@@ -52,9 +52,7 @@ fn view(state: &LabState, lab: &Handle<LiveLab>) -> Html {
             <div class="tabs">
                 <h2>{ tr!("Can this happen?") }</h2>
                 <span class="grow" />
-                <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} data-do={Command::Close}>
-                    { icon(icon::CROSS) }
-                </button>
+                { close_button(Command::Close) }
             </div>
             <div class="questions" ref={list}>
                 { form(state, lab) }

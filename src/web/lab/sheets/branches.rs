@@ -6,8 +6,9 @@ use crate::session::branch_name::shown_name;
 use crate::session::scene::BranchSummary;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
+use crate::web::player::header;
 use crate::web::widgets::field::Field;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon;
 use crate::web::widgets::memo::memo;
 use yew::prelude::*;
 
@@ -63,13 +64,8 @@ fn line(state: &LabState, place: usize, branch: &BranchSummary) -> Html {
         }
         None => tr!("ends at step {last}", last = branch.last_step),
     };
-    let tool = |says: &str, data: &'static str, action: String| {
-        let says = format!("{says} \"{name}\"");
-        html! {
-            <button type="button" class="btn icon quiet" aria-label={says.clone()} title={says} data-do={action}>
-                { icon(data) }
-            </button>
-        }
+    let tool = |verb: &str, data, task: LabTask| {
+        header::tool(data, &format!("{verb} \"{name}\""), &String::from(task))
     };
     html! {
         <li class={if branch.is_current { "on" } else { "" }}>
@@ -83,8 +79,8 @@ fn line(state: &LabState, place: usize, branch: &BranchSummary) -> Html {
                 <span class="dim">{ left }</span>
             </button>
             if branch.parent.is_some() {
-                { tool(tr!("Rename"), icon::PEN, LabTask::StartRenaming(place.to_string()).into()) }
-                { tool(tr!("Delete"), icon::WIPE, LabTask::Delete(place).into()) }
+                { tool(tr!("Rename"), icon::PEN, LabTask::StartRenaming(place.to_string())) }
+                { tool(tr!("Delete"), icon::WIPE, LabTask::Delete(place)) }
             }
         </li>
     }

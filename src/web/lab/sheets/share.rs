@@ -4,6 +4,7 @@ use crate::language::tr;
 use crate::web::lab::sharing::LabTask;
 use crate::web::lab::state::LabState;
 use crate::web::player::share::Offer;
+use crate::web::widgets::buttons::button;
 use yew::prelude::*;
 
 /// `is_own_link` is false if the link opens the page around the lab, rather than the current step.
@@ -24,23 +25,20 @@ pub fn offer(state: &LabState, is_own_link: bool) -> Offer {
 }
 
 fn as_text() -> Html {
-    let button = |name: &'static str, task: LabTask| {
-        html! { <button type="button" class="btn" data-do={task}>{ name }</button> }
-    };
     html! {
         <>
             <h3>{ tr!("As text") }</h3>
             <div class="ways">
-                { button(tr!("Copy as scenario"), LabTask::CopyScenario) }
-                { button(tr!("Copy all branches"), LabTask::CopyAllBranches) }
+                { button("btn", tr!("Copy as scenario"), LabTask::CopyScenario) }
+                { button("btn", tr!("Copy all branches"), LabTask::CopyAllBranches) }
             </div>
             <p class="dim">
                 { tr!("\"Copy as scenario\" copies the run up to this step. \"Copy all branches\" copies every branch in full.") }
             </p>
             <h3>{ tr!("For a lesson") }</h3>
             <div class="ways">
-                { button(tr!("Copy as scenario block"), LabTask::CopyBlock) }
-                { button(tr!("Copy as solution"), LabTask::CopySolution) }
+                { button("btn", tr!("Copy as scenario block"), LabTask::CopyBlock) }
+                { button("btn", tr!("Copy as solution"), LabTask::CopySolution) }
             </div>
             <p class="dim">{ tr!("\"Copy as solution\" copies only the actions, without the cluster setup.") }</p>
         </>

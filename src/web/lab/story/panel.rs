@@ -17,6 +17,7 @@ use crate::web::lab::live::LiveLab;
 use crate::web::lab::side_panel::SidePanel;
 use crate::web::lab::state::LabState;
 use crate::web::player::Handle;
+use crate::web::widgets::buttons::{button, close_button, segment};
 use crate::web::widgets::editor::{Editor, Rejected, Status};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::saved::{SavedList, unsaved_warning};
@@ -41,28 +42,20 @@ fn update(state: &mut LabState, lab: &Handle<LiveLab>) {
 fn view(state: &LabState, open: StoryTab, lab: &Handle<LiveLab>) -> Html {
     let (stops, list) = (state.run.session().stops(), NodeRef::default());
     let passed = stops.partition_point(|stop| stop.step <= state.run.step());
-    let tab = |tab: StoryTab, name: String, command: Command| {
-        html! {
-            <button type="button" class={(tab == open).then_some("on")} aria-pressed={(tab == open).to_string()} data-do={command}>
-                { name }
-            </button>
-        }
-    };
+    let tab = |tab, name: &str, command: Command| segment(name, tab == open, Some(command.into()));
     html! {
         <SidePanel name="story" label={tr!("Story")} first=".story .seg .on" list={list.clone()} follows=".now" position={passed as u64}>
             <div class="tabs">
                 <h2>{ tr!("Story") }</h2>
                 <div class="seg" role="group" aria-label={tr!("Story")}>
-                    { tab(StoryTab::Stops, tr!("Stops ({count})", count = stops.len()), Command::ShowStops) }
-                    { tab(StoryTab::Text, tr!("As text").to_string(), Command::ShowText) }
+                    { tab(StoryTab::Stops, &tr!("Stops ({count})", count = stops.len()), Command::ShowStops) }
+                    { tab(StoryTab::Text, tr!("As text"), Command::ShowText) }
                 </div>
                 <span class="grow" />
                 <button type="button" class="btn pri add" aria-keyshortcuts="N" data-do={Command::Add}>
                     { icon(icon::FLAG) }<span>{ tr!("Add a stop here") }</span><kbd aria-hidden="true">{ "N" }</kbd>
                 </button>
-                <button type="button" class="btn icon quiet" aria-label={tr!("Close (Esc)")} data-do={Command::Close}>
-                    { icon(icon::CROSS) }
-                </button>
+                { close_button(Command::Close) }
             </div>
             if open == StoryTab::Text {
                 { editor(state, lab) }
@@ -186,9 +179,6 @@ fn share_buttons(draft: Option<(String, AttrValue)>) -> Html {
 /// Reports what the last command did, with a button that deals with it.
 fn report(state: &LabState, open: StoryTab) -> Html {
     let (edits, outcome) = (&state.story.edits, &state.sharing.outcome);
-    let button = |name: &'static str, command: Command| {
-        html! { <button type="button" class="btn quiet" data-do={command}>{ name }</button> }
-    };
     // Playback may extend the run, and that would make the undo stale.
     let undo = edits.undo.as_ref().filter(|_| !state.playback.is_playing);
     html! {
@@ -196,10 +186,10 @@ fn report(state: &LabState, open: StoryTab) -> Html {
             <p>{ outcome }</p>
         } else if let Some((name, _)) = state.story.bad_file.as_ref().filter(|_| open == StoryTab::Text) {
             <p>{ tr!("\"{name}\" has errors. Fix them here to open it.", name = quotable(name)) }</p>
-            if edits.can_open_anyway { { button(tr!("Open anyway"), Command::OpenAnyway) } }
+            if edits.can_open_anyway { { button("btn quiet", tr!("Open anyway"), Command::OpenAnyway) } }
         } else if let Some(report) = undo.and_then(|undo| undo.report) {
             <p>{ report }</p>
-            { button(tr!("Undo"), Command::Undo) }
+            { button("btn quiet", tr!("Undo"), Command::Undo) }
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::language::{lookup, msg, tr};
 use crate::web::lab::view_options::Spacing;
+use crate::web::widgets::buttons::segment;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
 use yew::prelude::*;
@@ -43,19 +44,9 @@ pub fn space_time(diagram: Picture, spacing: Spacing, room: &NodeRef, words: Htm
 }
 
 fn choice(spacing: Spacing, present: Spacing) -> Html {
-    let is_on = spacing == present;
     let name = match spacing {
         Spacing::Time => tr!("Time"),
         Spacing::Steps => tr!("Steps"),
     };
-    html! {
-        <button
-            type="button"
-            class={if is_on { "on" } else { "" }}
-            aria-pressed={is_on.to_string()}
-            data-do={format!("spacing {}", spacing.name())}
-        >
-            { name }
-        </button>
-    }
+    segment(name, spacing == present, Some(format!("spacing {}", spacing.name())))
 }

@@ -1,10 +1,6 @@
-//! The small parts that all views of the Multi-Raft page use.
+//! The gauge that the views and the panel of the Multi-Raft page use.
 
 use yew::prelude::*;
-
-pub fn button(class: &'static str, label: &str, action: impl Into<String>) -> Html {
-    html! { <button type="button" {class} data-do={action.into()}>{ label }</button> }
-}
 
 /// A gauge with a mark on it. Both are given in percent.
 pub fn bar(filled: u32, mark: u32) -> Html {
