@@ -10,12 +10,10 @@ use crate::protocol::headline::capitalised;
 use crate::protocol::time::Micros;
 use crate::render::layout::Beside;
 use crate::render::stage::{self, StageParams};
-use crate::render::{Frame, Shape, hue};
+use crate::render::{Frame, hue};
 use crate::session::scene::{NodeScene, Scene};
 use crate::sim::trace::TraceLine;
-use crate::web::widgets::memo::memo;
-use crate::web::widgets::svg::Picture;
-use std::rc::Rc;
+use crate::web::widgets::svg::image;
 use yew::prelude::*;
 
 /// The layout and size available to a run.
@@ -29,9 +27,9 @@ pub enum Room {
 
 /// The picture of a run at an instant.
 pub struct Column {
-    stage: Picture,
+    stage: Html,
     /// The leaders over time. On the shared timeline, this also shows the replication of the watched command.
-    band: Picture,
+    band: Html,
     epoch: Epoch,
     word: &'static str,
     sent: u64,
@@ -66,16 +64,13 @@ impl Column {
                 let band = picture::band(comparison, run, &names, at, frame.width);
                 let below = Frame { width: frame.width, height: picture::BAND_HEIGHT };
                 let words = stage_words(&scene, session.protocol_title());
-                (still(shapes, frame, words), still(band, below, leaders))
+                (image(shapes, frame, words), image(band, below, leaders))
             }
             Room::Clock(width) => {
                 let shapes = timeline::timeline(comparison, run, &names, at, width);
                 let frame = Frame { width, height: timeline::HEIGHT };
                 let copies = timeline::described(comparison, run, names.len());
-                (
-                    still(Vec::new(), frame, String::new()),
-                    still(shapes, frame, format!("{leaders}. {copies}")),
-                )
+                (Html::default(), image(shapes, frame, format!("{leaders}. {copies}")))
             }
         };
         let safe = run.fate.as_ref().and_then(|fate| fate.committed.as_ref());
@@ -89,10 +84,6 @@ impl Column {
             is_safe: safe.is_some_and(|line| line.event.step <= scene.step),
         }
     }
-}
-
-fn still(shapes: Vec<Shape>, frame: Frame, label: String) -> Picture {
-    Picture { shapes: Rc::new(shapes), frame, label, role: "img" }
 }
 
 /// The leader's epoch, or the highest epoch of any node if there is no leader.
@@ -143,8 +134,8 @@ impl ComparePage {
                     }
                     <span class="dim">{ tr!("{count} messages", count = column.sent) }</span>
                 </header>
-                <div class="small stage" ref={first}>{ memo(column.stage.clone()) }</div>
-                <div class="leaders">{ memo(column.band.clone()) }</div>
+                <div class="small stage" ref={first}>{ column.stage.clone() }</div>
+                <div class="leaders">{ column.band.clone() }</div>
                 { answer(comparison, run, column) }
             </section>
         }
@@ -167,7 +158,7 @@ impl ComparePage {
                         <p class="verdict">{ tr!("{command} is not committed yet", command) }</p>
                     }
                 </header>
-                <div class="leaders" ref={if place == 0 { self.row.node.clone() } else { NodeRef::default() }}>{ memo(column.band.clone()) }</div>
+                <div class="leaders" ref={if place == 0 { self.row.node.clone() } else { NodeRef::default() }}>{ column.band.clone() }</div>
                 if let Some((says, why, section)) = safe.map(TraceLine::brief) {
                     <p class="because"><b>{ says.to_string() }</b>{ format!(" {why} ") }<span class="cite">{ section.to_string() }</span></p>
                 }

@@ -6,10 +6,8 @@ use crate::compare::{Comparison, picture};
 use crate::language::{lookup, tr};
 use crate::render::Frame;
 use crate::web::widgets::icon::{self, icon};
-use crate::web::widgets::memo::memo;
 use crate::web::widgets::number_field::NumberField;
-use crate::web::widgets::svg::Picture;
-use std::rc::Rc;
+use crate::web::widgets::svg::image;
 use yew::prelude::*;
 
 impl ComparePage {
@@ -47,14 +45,11 @@ impl ComparePage {
             .map_or(String::new(), |group| tr!(", after {statements}", statements = group.says));
         let text =
             |group: &picture::MoveGroup| format!("{}: {}", milliseconds(group.at), group.says);
+        let label =
+            tr!("Script. {moves}", moves = moves.iter().map(text).collect::<Vec<_>>().join("; "));
         html! {
             <div class="script" ref={&self.script.node}>
-                { memo(Picture {
-                    shapes: Rc::new(picture::script(comparison, self.playback.at, width)),
-                    frame: Frame { width, height: picture::SCRIPT_HEIGHT },
-                    label: tr!("Script. {moves}", moves = moves.iter().map(text).collect::<Vec<_>>().join("; ")),
-                    role: "img",
-                }) }
+                { image(picture::script(comparison, self.playback.at, width), Frame { width, height: picture::SCRIPT_HEIGHT }, label) }
                 <input
                     class="scrub"
                     type="range"

@@ -19,11 +19,9 @@ use crate::web::player::header::Toolbar;
 use crate::web::player::{Caption, Handle, Playable, Playhead, Remote, Snapshot, unhandled};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
-use crate::web::widgets::memo::memo;
 use crate::web::widgets::still_buttons::Stills;
-use crate::web::widgets::svg::Picture;
+use crate::web::widgets::svg::image;
 use crate::web::widgets::transport::Speeds;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The milliseconds of a step at normal speed.
@@ -161,10 +159,10 @@ impl Adversary {
             }
         };
         let label = tr!("Chart of the run: how many more steps Paxos would need to choose one of the two values, tea or coffee").to_string();
-        let shapes = Rc::new(picture(&self.run.marks(self.step), values, frame));
+        let shapes = picture(&self.run.marks(self.step), values, frame);
         html! {
             <div class="chart">
-                <div class="drawn" ref={&self.chart.node}>{ memo(Picture { shapes, frame, label, role: "img" }) }</div>
+                <div class="drawn" ref={&self.chart.node}>{ image(shapes, frame, label) }</div>
                 <div class="futures" role="group" aria-label={tr!("Play a possible outcome")}>{ for values.map(outcome) }</div>
             </div>
         }

@@ -7,9 +7,7 @@ use crate::language::{lookup, tr};
 use crate::render::{Frame, hue};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
-use crate::web::widgets::memo::memo;
-use crate::web::widgets::svg::Picture;
-use std::rc::Rc;
+use crate::web::widgets::svg::image;
 use yew::prelude::*;
 
 /// If at most this many steps come before the fork, they stand in the same row as the fork.
@@ -21,7 +19,7 @@ pub fn figure(figure: Option<&Figure>) -> Html {
     let label = figure.map(|it| it.name.clone()).unwrap_or_default();
     html! {
         <span class="figure" aria-hidden="true">
-            { memo(Picture { shapes: Rc::new(pen.0), frame: Frame { width: 52, height: 52 }, label, role: "img" }) }
+            { image(pen.0, Frame { width: 52, height: 52 }, label) }
             if let Some((badge, epoch)) = figure.and_then(|it| Some((it.badge.as_ref()?, it.epoch))) {
                 <i class={hue(epoch)}>{ badge }</i>
             }
@@ -144,7 +142,7 @@ pub fn side_by_side(found: &Counterexample, step: u64, stage: &Measured) -> Html
                 if let Some((shown, shapes)) = found.stage(step, is_on, frame) {
                     <p aria-live="polite"><b>{ &shown.line.says }</b>{ " " }{ &shown.line.why }</p>
                     <div class="cluster" inert=true ref={node}>
-                        { memo(Picture { shapes: Rc::new(shapes), frame, label: shown.scene.headline.clone(), role: "img" }) }
+                        { image(shapes, frame, shown.scene.headline.clone()) }
                     </div>
                     if step == found.off.len() as u64 {
                         <h3>{ if is_on { found.ending() } else { found.because.clone() } }</h3>

@@ -15,9 +15,7 @@ use crate::web::player::header::{
 };
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon::{self, icon};
-use crate::web::widgets::memo::memo;
-use crate::web::widgets::svg::Picture;
-use std::rc::Rc;
+use crate::web::widgets::svg::image;
 use yew::prelude::*;
 
 /// The icons of the three views.
@@ -158,15 +156,11 @@ impl FleetPage {
     /// The timeline, which shows how many ranges have no leader.
     pub(super) fn curve(&self, moment: &Moment) -> Html {
         let (window, width) = (self.clock.window(moment.session), self.curve.size.width);
-        let picture = Picture {
-            shapes: Rc::new(timeline::shapes(moment, window, width as i32)),
-            frame: Frame { width, height: timeline::HEIGHT as u32 },
-            label: tr!("Number of leaderless ranges over time").to_string(),
-            role: "img",
-        };
+        let shapes = timeline::shapes(moment, window, width as i32);
+        let frame = Frame { width, height: timeline::HEIGHT as u32 };
         html! {
             <div class="curve" ref={&self.curve.node}>
-                { memo(picture) }
+                { image(shapes, frame, tr!("Number of leaderless ranges over time").to_string()) }
                 <input type="range" aria-label={tr!("Time")} aria-valuetext={seconds(moment.at)} data-do="seek {}" step="20000"
                     min={window.start.0.to_string()} max={window.end().0.to_string()} ~value={moment.at.0.to_string()} />
             </div>

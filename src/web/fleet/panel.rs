@@ -16,9 +16,7 @@ use crate::sim::load::RATE;
 use crate::web::player::header::tool;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon;
-use crate::web::widgets::memo::memo;
-use crate::web::widgets::svg::Picture;
-use std::rc::Rc;
+use crate::web::widgets::svg::image;
 use yew::prelude::*;
 
 /// The heartbeat strategies, each with its option's value and the milliseconds between heartbeats.
@@ -82,14 +80,6 @@ impl FleetPage {
         let Some(id) = self.selected else {
             return html! { <section><h2>{ tr!("Range details") }</h2><p class="mid">{ tr!("To select a range, click one of its squares or its row in the Ranges view. You can open any range in the Raft lab.") }</p></section> };
         };
-        let picture = |it| {
-            memo(Picture {
-                shapes: Rc::new(range::shapes(moment, it)),
-                frame: range::FRAME,
-                label: tr!("The replicas of {id}", id),
-                role: "img",
-            })
-        };
         html! {
             <section class="range">
                 <div class="name">
@@ -98,7 +88,7 @@ impl FleetPage {
                     { tool(icon::CROSS, tr!("Close"), "close") }
                 </div>
                 if let Some(status) = moment.range(id) {
-                    { picture(status) }
+                    { image(range::shapes(moment, status), range::FRAME, tr!("The replicas of {id}", id)) }
                     <p>{ range::sentence(status) }</p>
                     <div class="orders" key={id.0}>{ orders(moment, status) }</div>
                 } else {

@@ -7,9 +7,7 @@ use crate::practice::problem::{Figure, LogRow, Message};
 use crate::render::Frame;
 use crate::render::flow::Flow;
 use crate::web::widgets::measured::Measured;
-use crate::web::widgets::memo::memo;
-use crate::web::widgets::svg::Picture;
-use std::rc::Rc;
+use crate::web::widgets::svg::image;
 use yew::prelude::*;
 
 pub fn figure(figure: &Figure, is_revealed: bool, room: &Measured) -> Html {
@@ -28,13 +26,7 @@ pub fn figure(figure: &Figure, is_revealed: bool, room: &Measured) -> Html {
             let mut flow = Flow::new(room.size.width as i32);
             draw(&mut flow, figure);
             let frame = Frame { width: room.size.width, height: flow.height.unsigned_abs() };
-            let picture = Picture {
-                shapes: Rc::new(flow.pen.0),
-                frame,
-                label: describe(figure),
-                role: "img",
-            };
-            html! { <div class="drawing" ref={&room.node}>{ memo(picture) }</div> }
+            html! { <div class="drawing" ref={&room.node}>{ image(flow.pen.0, frame, describe(figure)) }</div> }
         }
     }
 }

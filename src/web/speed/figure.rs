@@ -14,8 +14,7 @@ use crate::web::browser::{files, is_low, listen, location};
 use crate::web::dom_events;
 use crate::web::player::Snapshot;
 use crate::web::player::address::in_lab;
-use crate::web::widgets::memo::memo;
-use crate::web::widgets::svg::Picture;
+use crate::web::widgets::svg::image;
 use gloo_events::EventListener;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -410,9 +409,7 @@ impl Figure {
         // The grip stays with the strip, whatever is pointed at.
         let lit = self.pointed.filter(|_| self.strip.is_none()).or(chosen);
         let mut plot = experiment.plot(&self.results, frame, lit, self.strip.is_some());
-        let shapes = Rc::new(std::mem::take(&mut plot.shapes));
-        let picture =
-            Picture { shapes, frame: plot.frame, label: experiment.measured(), role: "img" };
+        let picture = image(std::mem::take(&mut plot.shapes), plot.frame, experiment.measured());
         let pitch = plot.marks.get(..2).map_or(1, |pair| (pair[1].x - pair[0].x).max(1));
         let plot = Rc::new(plot);
         let pointer = |message: fn(Option<usize>) -> Option<Message>| {
@@ -441,7 +438,7 @@ impl Figure {
             <div class={classes!("plot", self.pointed.map(|_| "pointed"))} tabindex="0" role="application"
                 aria-label={tr!("Plot. Use the arrow keys to select a run, and press Enter to open it in the lab.")}
                 {onkeydown} {onclick} {onmousemove} onmouseleave={link.callback(|_| Message::Point(None))} onpointerdown={Figure::grab(ctx, pitch)}>
-                { memo(picture) }
+                { picture }
             </div>
         }
     }

@@ -8,10 +8,8 @@ use crate::render::Frame;
 use crate::session::Session;
 use crate::web::browser;
 use crate::web::widgets::icon::{self, icon};
-use crate::web::widgets::memo::memo;
-use crate::web::widgets::svg::Picture;
+use crate::web::widgets::svg::image;
 use gloo_render::AnimationFrame;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The slow-motion factor for playing a write.
@@ -51,8 +49,7 @@ impl Playing {
 pub fn breakdown(session: &Session) -> Option<[Html; 2]> {
     let strip = Strip::of_last_write(session)?;
     Some(Strip::LOW.map(|frame| {
-        let (shapes, label) = (Rc::new(strip.draw_low(frame)), strip.words());
-        html! { <div class="plot t1">{ memo(Picture { shapes, frame, label, role: "img" }) }</div> }
+        html! { <div class="plot t1">{ image(strip.draw_low(frame), frame, strip.words()) }</div> }
     }))
 }
 
@@ -71,7 +68,7 @@ impl Figure {
                 _ => 280,
             },
         };
-        let shapes = Rc::new(strip.draw(frame, self.playing.as_ref().map(|it| it.now)));
+        let shapes = strip.draw(frame, self.playing.as_ref().map(|it| it.now));
         let choice = |place: usize| {
             let (run, is_on) = (experiment.run_at((place, value)), place == series);
             html! {
@@ -109,7 +106,7 @@ impl Figure {
                     aria-valuemin="0" aria-valuemax={(experiment.values.len() - 1).to_string()} aria-valuenow={value.to_string()}
                     aria-valuetext={format!("{label}: {}", strip.words())} onkeydown={keys} onpointerdown={Figure::grab(ctx, PITCH)}>
                     if width > 0 {
-                        { memo(Picture { shapes, frame, label: strip.words(), role: "img" }) }
+                        { image(shapes, frame, strip.words()) }
                     }
                 </div>
                 <p class="about">{ tr!("Drag the handle to change {parameter}, which is now ", parameter) }<b>{ label }</b></p>

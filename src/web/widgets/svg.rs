@@ -1,6 +1,6 @@
 //! Pictures: a keyed element for each shape, left alone while its shape stays equal.
 
-use super::memo::{Memo, memo_keyed};
+use super::memo::{Memo, memo, memo_keyed};
 use crate::render::{Form, Frame, Shape, svg};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -17,6 +17,11 @@ pub struct Picture {
     pub label: String,
     /// `group` if there are buttons in it, otherwise `img`.
     pub role: &'static str,
+}
+
+/// Draws a picture that has no buttons in it.
+pub fn image(shapes: impl Into<Rc<Vec<Shape>>>, frame: Frame, label: String) -> Html {
+    memo(Picture { shapes: shapes.into(), frame, label, role: "img" })
 }
 
 impl Memo for Picture {
