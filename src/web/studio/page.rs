@@ -10,8 +10,8 @@ use crate::render::stylesheet::with_fixed_theme;
 use crate::web::browser::lazy::lazy;
 use crate::web::browser::{files, is_dark, is_from, location, on, png};
 use crate::web::language::present;
-use crate::web::player::document;
 use crate::web::player::page::Page;
+use crate::web::player::{Handle, Playable, Remote, player};
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
 use gloo_events::EventListener;
@@ -27,43 +27,12 @@ lazy!(CODE: fn(&Page, &str, &str) -> Html, studio_after_scenarios, STYLE, page);
 
 /// Draws the studio for a URL's name and query.
 pub fn page(page: &Page, name: &str, query: &str) -> Html {
-    document(page, "", html! { <Studio name={name.to_string()} query={query.to_string()} /> })
+    let (name, query) = (name.to_string(), query.to_string());
+    player(page, "", move |remote, _| Box::new(Studio::open(remote, &name, &query)))
 }
 
-/// The name and the query of an address.
-#[derive(Clone, PartialEq, Properties)]
-pub struct StudioProps {
-    name: AttrValue,
-    query: AttrValue,
-}
-
-impl StudioProps {
-    /// Parses the choice from the URL, along with any problems.
-    fn read(&self) -> (Spec, Vec<String>) {
-        let (spec, problems) = Spec::parse(&self.name, &self.query);
-        (Spec { language: spec.language.or_else(|| language(&present())), ..spec }, problems)
-    }
-}
-
-/// An event that the component handles.
-pub enum Message {
-    /// The reader changed the form.
-    Chosen(Box<Spec>),
-    /// Rendering the stills for this URL succeeded or failed.
-    Drawn(String, Option<Stills>),
-    /// The reader chose another tool.
-    Tool(Tool),
-    /// The reader asked to copy this text.
-    Copy(String),
-    /// Copying succeeded or failed.
-    Copied(bool),
-    /// The embed reported its current and last steps.
-    Step(u64, u64),
-    /// The embed's content has this height.
-    Height(u32),
-}
-
-pub struct Studio {
+struct Studio {
+    handle: Handle<Studio>,
     spec: Spec,
     problems: Vec<String>,
     tool: Tool,
@@ -72,79 +41,22 @@ pub struct Studio {
     /// The step that the embed shows, and the last one.
     seen: Option<(u64, u64)>,
     height: u32,
-    done: &'static str,
+    /// The outcome of the last attempt to copy.
+    outcome: &'static str,
     frame: NodeRef,
     _listener: EventListener,
 }
 
-impl Component for Studio {
-    type Message = Message;
-    type Properties = StudioProps;
-
-    fn create(ctx: &Context<Self>) -> Self {
-        let frame = NodeRef::default();
-        let (link, of) = (ctx.link().clone(), frame.clone());
-        let listener = on(&window(), "message", move |event| {
-            if let Some(message) = heard(event, &of) {
-                link.send_message(message);
-            }
-        });
-        let (spec, problems) = ctx.props().read();
-        Studio {
-            spec,
-            problems,
-            tool: Tool::Html,
-            stills: Default::default(),
-            seen: None,
-            height: HEIGHTS.0,
-            done: "",
-            frame,
-            _listener: listener,
-        }
+impl Playable for Studio {
+    fn class(&self) -> String {
+        String::new()
     }
 
-    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
-        match message {
-            Message::Chosen(spec) => {
-                if spec.name != self.spec.name {
-                    self.seen = None;
-                }
-                self.spec = *spec;
-                self.done = "";
-                self.problems.clear();
-                location::set_address(&self.spec.address(), false);
-            }
-            Message::Drawn(moment, stills) if moment == self.stills.0 => self.stills.1 = stills,
-            Message::Drawn(..) => return false,
-            Message::Tool(tool) => (self.tool, self.done) = (tool, ""),
-            Message::Copy(text) => {
-                let copied = files::copy(&text);
-                ctx.link().send_future(async { Message::Copied(copied.await) });
-                return false;
-            }
-            Message::Copied(true) => self.done = tr!("Copied."),
-            Message::Copied(false) => {
-                self.done = tr!(
-                    "The browser blocked access to the clipboard. Select the code and copy it yourself."
-                );
-            }
-            Message::Step(step, last) => {
-                return self.seen.replace((step, last)) != Some((step, last));
-            }
-            Message::Height(height) => {
-                return std::mem::replace(&mut self.height, height) != height;
-            }
-        }
-        true
-    }
-
-    fn view(&self, ctx: &Context<Self>) -> Html {
-        let link = ctx.link();
-        let chosen = link.callback(|spec: Spec| Message::Chosen(Box::new(spec)));
+    fn view(&self) -> Html {
         html! {
             <div class="studio">
                 <h1>{ tr!("Embed a cluster in your page") }</h1>
-                { form(&self.spec, self.seen, &chosen) }
+                { form(&self.spec, self.seen, &self.handle.callback(Studio::choose)) }
                 <section class="preview" aria-label={tr!("Preview")}>
                     if !self.problems.is_empty() {
                         <p class="problem" role="alert">{ self.problems.join(" ") }</p>
@@ -153,17 +65,21 @@ impl Component for Studio {
                         { self.preview() }
                     </div>
                 </section>
-                { self.lines(link) }
+                { self.lines() }
             </div>
         }
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+    fn after_render(&mut self) {
         if self.stills.0 != self.spec.outside() {
             self.stills = (self.spec.outside(), None);
             let spec = self.spec.clone();
-            ctx.link()
-                .send_future(async move { Message::Drawn(spec.outside(), stills(&spec).await) });
+            let drawn = async move { (spec.outside(), stills(&spec).await) };
+            self.handle.spawn(drawn, |studio, drawn| {
+                if drawn.0 == studio.stills.0 {
+                    studio.stills = drawn;
+                }
+            });
         }
         let Some(frame) = self.frame.cast::<HtmlElement>() else { return };
         let height = self.spec.size.height.unwrap_or(self.height);
@@ -174,6 +90,58 @@ impl Component for Studio {
 }
 
 impl Studio {
+    fn open(remote: &Remote, name: &str, query: &str) -> Studio {
+        let (spec, problems) = Spec::parse(name, query);
+        let (handle, frame) = (remote.handle::<Studio>(), NodeRef::default());
+        let preview = frame.clone();
+        let listener = on(&window(), "message", move |event| {
+            if let Some(report) = read_report(event, &preview) {
+                handle.update_if(|studio| studio.follow(report));
+            }
+        });
+        Studio {
+            handle: remote.handle(),
+            spec: Spec { language: spec.language.or_else(|| language(&present())), ..spec },
+            problems,
+            tool: Tool::Html,
+            stills: Default::default(),
+            seen: None,
+            height: HEIGHTS.0,
+            outcome: "",
+            frame,
+            _listener: listener,
+        }
+    }
+
+    /// Takes a change to the form.
+    fn choose(&mut self, spec: Spec) {
+        self.seen.take_if(|_| spec.name != self.spec.name);
+        (self.spec, self.outcome) = (spec, "");
+        self.problems.clear();
+        location::set_address(&self.spec.address(), false);
+    }
+
+    /// Records a report of the embed. Returns true if it changes anything.
+    fn follow(&mut self, report: Report) -> bool {
+        let before = (self.seen, self.height);
+        match report {
+            Report::Ready { step, last } | Report::Step { step, last } => {
+                self.seen = Some((step, last))
+            }
+            Report::Resize { height } => self.height = height.clamp(100, 1_600),
+        }
+        (self.seen, self.height) != before
+    }
+
+    fn copy(&mut self, text: String) {
+        self.handle.spawn(files::copy(&text), |studio, is_copied| {
+            studio.outcome = match is_copied {
+                true => tr!("Copied."),
+                false => tr!("The browser blocked access to the clipboard. Select the code and copy it yourself."),
+            };
+        });
+    }
+
     /// Draws the embed. Its URL must differ from the studio's, because browsers refuse to load a page inside itself.
     fn preview(&self) -> Html {
         if !location::has_folder() {
@@ -205,7 +173,8 @@ impl Studio {
         self.stills.1.as_ref().filter(|_| self.stills.0 == self.spec.outside())
     }
 
-    fn lines(&self, link: &yew::html::Scope<Self>) -> Html {
+    fn lines(&self) -> Html {
+        let choose_tool = self.handle.callback(|it, tool: Tool| (it.tool, it.outcome) = (tool, ""));
         let stills = self.stills();
         let caption = stills.map_or(&self.spec.name, |it| &it.caption);
         let made = snippet(self.tool, &self.spec, &public_page(), caption);
@@ -217,7 +186,7 @@ impl Studio {
                     type="button"
                     class={if is_on { "on" } else { "" }}
                     aria-pressed={is_on.to_string()}
-                    onclick={link.callback(move |_| Message::Tool(tool))}
+                    onclick={choose_tool.reform(move |_: MouseEvent| tool)}
                 >
                     { *name }
                 </button>
@@ -229,7 +198,7 @@ impl Studio {
                 <div class="lines">
                     <p class="mid">{ says.to_string() }</p>
                     <pre class="mono" tabindex="0">{ lines.to_string() }</pre>
-                    <button type="button" class="btn" aria-label={name} onclick={link.callback(move |_| Message::Copy(text.clone()))}>
+                    <button type="button" class="btn" aria-label={name} onclick={self.handle.callback(Studio::copy).reform(move |_: MouseEvent| text.clone())}>
                         { icon(icon::COPY) }<span>{ tr!("Copy") }</span>
                     </button>
                 </div>
@@ -250,7 +219,7 @@ impl Studio {
                     <p class="mid">{ tr!("Save {file} next to your page. This image is shown while the embed loads, when scripts are disabled, and in print.", file) }</p>
                 }
                 if let Some((says, lines)) = &made.once { { block(says, lines, tr!("Copy the one-time setup code")) } }
-                <p class="done" role="status">{ self.done }</p>
+                <p class="done" role="status">{ self.outcome }</p>
             </section>
         }
     }
@@ -268,21 +237,15 @@ fn public_page() -> String {
 /// The messages of an embed that the studio reads.
 #[derive(Deserialize)]
 #[serde(tag = "type", rename_all = "lowercase")]
-enum Heard {
+enum Report {
     Ready { step: u64, last: u64 },
     Step { step: u64, last: u64 },
     Resize { height: u32 },
 }
 
 /// Parses a message from the preview frame, ignoring other windows.
-fn heard(event: &web_sys::Event, frame: &NodeRef) -> Option<Message> {
+fn read_report(event: &web_sys::Event, frame: &NodeRef) -> Option<Report> {
     let event = event.dyn_ref::<MessageEvent>()?;
     let frame = frame.cast::<HtmlIFrameElement>()?.content_window()?;
-    if !is_from(event, &frame) {
-        return None;
-    }
-    Some(match serde_wasm_bindgen::from_value(event.data()).ok()? {
-        Heard::Ready { step, last } | Heard::Step { step, last } => Message::Step(step, last),
-        Heard::Resize { height } => Message::Height(height.clamp(100, 1_600)),
-    })
+    is_from(event, &frame).then(|| serde_wasm_bindgen::from_value(event.data()).ok())?
 }
