@@ -4,6 +4,7 @@ use super::spec::{Size, Spec};
 use crate::find::undecided::Undecided;
 use crate::language::tr;
 use crate::link::{Kind, Query};
+use crate::text::escaped;
 
 /// A publishing tool.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -285,8 +286,10 @@ fn block(spec: &Spec) -> String {
 fn iframe(spec: &Spec, page: &str) -> String {
     let Size { width, height } = spec.size;
     // A plain iframe cannot resize to fit its content, so it needs a fixed height.
-    let height = height.unwrap_or(TALL);
-    let address = spec.localized(page) + &without_fit(spec).frame();
+    let height = height.unwrap_or(DEFAULT_HEIGHT);
+    let mut fixed = spec.clone();
+    fixed.options.fits_content = false;
+    let address = spec.localized(page) + &fixed.frame();
     format!(
         "<iframe src=\"{}\" width=\"{width}\" height=\"{height}\" title=\"Quorarium: {}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\"></iframe>",
         escaped(&address),
@@ -303,18 +306,7 @@ fn jupyter(spec: &Spec, page: &str, still: &str) -> String {
 }
 
 /// The default height of an iframe, in pixels.
-const TALL: u32 = 480;
-
-fn without_fit(spec: &Spec) -> Spec {
-    let mut spec = spec.clone();
-    spec.options.fits_content = false;
-    spec
-}
-
-/// A value, escaped for an HTML attribute.
-fn escaped(value: &str) -> String {
-    value.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
-}
+const DEFAULT_HEIGHT: u32 = 480;
 
 #[cfg(test)]
 mod tests {
@@ -356,7 +348,7 @@ mod tests {
     }
 
     #[test]
-    fn a_block_of_mdbook_is_about_what_has_a_name() {
+    fn only_built_in_content_gets_an_mdbook_block() {
         assert_eq!(
             lines(Tool::MdBook, "zab/truncate", "size=720xauto"),
             "```quorarium scenario=zab/truncate step=0\n```"
@@ -406,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn a_caption_keeps_its_signs() {
+    fn special_characters_in_a_caption_are_escaped() {
         let still =
             Still { file: "a.svg".into(), caption: "<b>T</b> & \"q_1\"".into(), link: None };
         let alt = "&#60;b&#62;T&#60;/b&#62; &#38; &#34;q&#95;1&#34;";
@@ -416,7 +408,7 @@ mod tests {
     }
 
     #[test]
-    fn what_stands_in_an_attribute_stays_in_it() {
+    fn a_hostile_name_cannot_break_out_of_its_attribute() {
         let hostile = lines(Tool::Html, "raft/\"><script>alert(1)</script>", "");
         assert_eq!(hostile.matches('<').count(), 5, "{hostile}");
         let hostile = lines(Tool::Jupyter, "raft/'+import os", "b='");
