@@ -9,11 +9,12 @@ use crate::experiment::{Experiment, claim, figure};
 use crate::language::{lookup, tr};
 use crate::protocol::headline::capitalised;
 use crate::render::Frame;
-use crate::web::browser::worker::Running;
+use crate::web::browser::worker::Supervised;
 use crate::web::browser::{files, is_low, listen, location};
 use crate::web::dom_events;
 use crate::web::player::Snapshot;
 use crate::web::player::address::in_lab;
+use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
 use gloo_events::EventListener;
 use std::rc::Rc;
@@ -69,10 +70,7 @@ impl PartialEq for Outcome {
 enum State {
     #[default]
     Opening,
-    Running {
-        _job: Running<Job>,
-        has_begun: bool,
-    },
+    Running(Supervised<Job>),
     /// The runs wait to be started, for this reason.
     Halted(String),
     /// All runs, as CSV.
@@ -107,17 +105,16 @@ pub struct Figure {
     drag: Option<Drag>,
     pub(super) strip: Option<Strip>,
     pub(super) playing: Option<Playing>,
-    /// Those of the plot and of the strip.
-    pub(super) boxes: [NodeRef; 2],
-    pub(super) widths: [u32; 2],
-    /// The height of the plot's box.
-    height: u32,
+    /// The space for the plot, and for the strip.
+    plot_box: Measured,
+    pub(super) strip_box: Measured,
     _resizes: Option<EventListener>,
 }
 
 pub enum Message {
     Opened(Result<Rc<Experiment>, String>, Option<String>),
-    Report(Report),
+    /// A report of the job, or `None` if its worker failed.
+    Report(Option<Report>),
     Start,
     Stop,
     Resized,
@@ -164,21 +161,21 @@ impl Component for Figure {
                 self.choose(ctx, usual.or(first));
                 match ctx.props().known.as_deref() {
                     Some(Outcome { results, csv: Some(csv), .. }) => {
-                        self.hear(ctx, Report::Done(results.clone(), csv.clone()))
+                        (self.results, self.state) = (results.clone(), State::Done(csv.clone()))
                     }
-                    _ => self.start(ctx, true),
+                    _ => self.start(ctx),
                 }
             }
             Message::Opened(Err(problem), _) => self.state = State::Wrong(problem),
             Message::Report(report) => {
-                self.hear(ctx, report);
+                self.hear(report);
                 self.publish(ctx);
             }
-            Message::Start => self.start(ctx, true),
+            Message::Start => self.start(ctx),
             Message::Stop => {
                 self.state = State::Halted(tr!("Stopped after {runs}.", runs = self.progress()))
             }
-            Message::Resized => return self.measure(ctx.props().room),
+            Message::Resized => return self.plot_box.measure() | self.strip_box.measure(),
             Message::Choose(run) => self.choose(ctx, run),
             Message::Turn(value) => self.turn(ctx, value),
             Message::Point(run) => {
@@ -247,7 +244,7 @@ impl Component for Figure {
         let has_claim = !matches!(room, Room::Page | Room::Fitted);
         let (title, note) = claim(text);
         let (title, note) = (lookup(title), lookup(note));
-        let is_busy = matches!(self.state, State::Opening | State::Running { .. });
+        let is_busy = matches!(self.state, State::Opening | State::Running(_));
         html! {
             <>
                 if let (Room::BelowStrip, Some(experiment)) = (room, &self.experiment) {
@@ -258,7 +255,7 @@ impl Component for Figure {
                         <h2>{ title }</h2>
                     }
                     { self.status(ctx) }
-                    <div class="result" ref={self.boxes[0].clone()}>
+                    <div class="result" ref={self.plot_box.node.clone()}>
                         { for self.experiment.iter().map(|it| if self.shows_table { self.table(ctx, it) } else { self.plot(ctx, it) }) }
                     </div>
                     { for self.experiment.iter().map(|it| self.foot(ctx, it)) }
@@ -272,45 +269,25 @@ impl Component for Figure {
 }
 
 impl Figure {
-    /// Measures the space for the plot. Returns true if it has changed.
-    fn measure(&mut self, room: Room) -> bool {
-        let widths = self
-            .boxes
-            .each_ref()
-            .map(|it| it.cast::<Element>().map_or(0, |it| it.client_width() as u32));
-        let height = self.boxes[0].cast::<Element>().map_or(0, |it| it.client_height() as u32);
-        let has_new_height =
-            room == Room::Fitted && std::mem::replace(&mut self.height, height) != height;
-        std::mem::replace(&mut self.widths, widths) != widths || has_new_height
-    }
-
-    fn start(&mut self, ctx: &Context<Self>, tries_worker: bool) {
+    fn start(&mut self, ctx: &Context<Self>) {
         let job = Job { text: ctx.props().text.to_string(), may_take_long: self.may_take_long };
-        let hear = ctx
-            .link()
-            .callback(|report: Option<Report>| Message::Report(report.unwrap_or(Report::Lost)));
         self.results = Results::default();
-        self.state =
-            State::Running { has_begun: false, _job: Running::start(job, hear, tries_worker) };
+        self.state = State::Running(Supervised::start(job, ctx.link().callback(Message::Report)));
     }
 
-    fn hear(&mut self, ctx: &Context<Self>, report: Report) {
-        match report {
-            Report::Progress(results) => {
-                if let State::Running { has_begun, .. } = &mut self.state {
-                    (self.results, *has_begun) = (results, true);
-                }
+    fn hear(&mut self, report: Option<Report>) {
+        let State::Running(job) = &mut self.state else { return };
+        match job.hear(report) {
+            Some(Report::Progress(results)) => self.results = results,
+            Some(Report::Done(results, csv)) => {
+                (self.results, self.state) = (results, State::Done(csv))
             }
-            Report::Done(results, csv) => (self.results, self.state) = (results, State::Done(csv)),
-            Report::TakesLong(warning) => {
+            Some(Report::TakesLong(warning)) => {
                 (self.state, self.may_take_long) = (State::Halted(warning), true)
             }
-            Report::Failed(problem) => self.state = State::Wrong(problem),
-            // What broke a worker down is not tried in the page.
-            Report::Lost if matches!(self.state, State::Running { has_begun: false, .. }) => {
-                self.start(ctx, false)
-            }
-            Report::Lost => {
+            Some(Report::Failed(problem)) => self.state = State::Wrong(problem),
+            None if !job.has_crashed => {}
+            None => {
                 self.state = State::Halted(tr!(
                     "The experiment crashed after {runs}.",
                     runs = self.progress()
@@ -321,8 +298,7 @@ impl Figure {
 
     fn publish(&self, ctx: &Context<Self>) {
         let Some(experiment) = self.experiment.clone() else { return };
-        let (results, is_running) =
-            (self.results.clone(), matches!(self.state, State::Running { .. }));
+        let (results, is_running) = (self.results.clone(), matches!(self.state, State::Running(_)));
         let csv = if let State::Done(csv) = &self.state { Some(csv.clone()) } else { None };
         ctx.props().on_outcome.emit(Rc::new(Outcome { experiment, results, is_running, csv }));
     }
@@ -376,7 +352,7 @@ impl Figure {
         let (says, button, message): (_, _, fn(MouseEvent) -> Message) = match &self.state {
             State::Opening | State::Done(_) => return Html::default(),
             State::Wrong(problem) => return html! { <p class="wrong" role="alert">{ problem }</p> },
-            State::Running { .. } => ("", tr!("Stop"), |_| Message::Stop),
+            State::Running(_) => ("", tr!("Stop"), |_| Message::Stop),
             State::Halted(why) => (&**why, tr!("Run all"), |_| Message::Start),
         };
         let runs = self.experiment.as_ref().map_or(0, |it| it.runs());
@@ -394,14 +370,14 @@ impl Figure {
 
     fn plot(&self, ctx: &Context<Self>, experiment: &Experiment) -> Html {
         let (link, room, width @ 1.., chosen) =
-            (ctx.link(), ctx.props().room, self.widths[0], self.chosen)
+            (ctx.link(), ctx.props().room, self.plot_box.size.width, self.chosen)
         else {
             return Html::default();
         };
         let frame = Frame {
             width,
             height: match room {
-                Room::Fitted => self.height.max(200),
+                Room::Fitted => self.plot_box.size.height.max(200),
                 Room::Page if width > 600 && !is_low() => 420,
                 _ => 284,
             },
@@ -413,7 +389,7 @@ impl Figure {
         let pitch = plot.marks.get(..2).map_or(1, |pair| (pair[1].x - pair[0].x).max(1));
         let plot = Rc::new(plot);
         let pointer = |message: fn(Option<usize>) -> Option<Message>| {
-            let (plot, place) = (plot.clone(), self.boxes[0].clone());
+            let (plot, place) = (plot.clone(), self.plot_box.node.clone());
             link.batch_callback(move |event: MouseEvent| message(run_under(&event, &plot, &place)))
         };
         let (onmousemove, onclick) =

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 const REPORT_EVERY: f64 = 200.0;
 
 /// What is to be run.
-#[derive(Serialize, Deserialize)]
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Job {
     pub text: String,
     /// True if the reader knows that it takes long.
@@ -28,8 +28,6 @@ pub enum Report {
     /// It would take this long.
     TakesLong(String),
     Failed(String),
-    /// The worker did not start, or broke down.
-    Lost,
 }
 
 impl worker::Job for Job {
@@ -67,7 +65,7 @@ async fn measure(job: &Job, tell: &dyn Fn(Report) -> bool, pauses: bool) -> Resu
         }
         if now - told >= REPORT_EVERY {
             if !tell(Report::Progress(measurement.results())) {
-                return Ok(Report::Lost);
+                break;
             }
             told = Date::now();
         }

@@ -59,7 +59,7 @@ impl Figure {
             return html! { <h1 class="sr">{ tr!("Performance") }</h1> };
         };
         let (link, (series, value)) = (ctx.link(), experiment.point_of(chosen));
-        let width = self.widths[1];
+        let width = self.strip_box.size.width;
         let frame = Frame {
             width,
             height: match width {
@@ -102,7 +102,7 @@ impl Figure {
                     }
                     <button type="button" class="btn lg" onclick={link.callback(|_| Message::Play)}>{ icon(sign) }{ plays }</button>
                 </div>
-                <div class="plot t1" ref={self.boxes[1].clone()} tabindex="0" role="slider" aria-label={parameter.clone()}
+                <div class="plot t1" ref={self.strip_box.node.clone()} tabindex="0" role="slider" aria-label={parameter.clone()}
                     aria-valuemin="0" aria-valuemax={(experiment.values.len() - 1).to_string()} aria-valuenow={value.to_string()}
                     aria-valuetext={format!("{label}: {}", strip.words())} onkeydown={keys} onpointerdown={Figure::grab(ctx, PITCH)}>
                     if width > 0 {

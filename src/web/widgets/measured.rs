@@ -10,6 +10,12 @@ pub struct Measured {
     pub size: Frame,
 }
 
+impl Default for Measured {
+    fn default() -> Measured {
+        Measured::new(0, 0)
+    }
+}
+
 impl Measured {
     /// An element that is assumed to have this size until it has been measured.
     pub fn new(width: u32, height: u32) -> Measured {
