@@ -95,8 +95,6 @@ pub struct Props {
     /// never during rendering, so it may read a component through `Scope::get_component`.
     #[prop_or_default]
     pub values: Option<Callback<(), Values>>,
-    #[prop_or_default]
-    pub go_to: Option<GoTo>,
     /// Receives the status whenever it changes. The editor's own footer already reports errors and offers to discard the draft.
     #[prop_or_default]
     pub on_status: Callback<Status>,
@@ -253,7 +251,7 @@ impl Component for Editor {
             problems: Vec::new(),
             is_checking: false,
             pause: None,
-            go_to: ctx.props().go_to,
+            go_to: None,
             values: Rc::default(),
             reported: Status::default(),
         };
@@ -268,9 +266,6 @@ impl Component for Editor {
 
     fn changed(&mut self, ctx: &Context<Self>, previous: &Props) -> bool {
         let props = ctx.props();
-        if let Some(request) = props.go_to.filter(|_| props.go_to != previous.go_to) {
-            self.go_to_line(request.line);
-        }
         if props.text != previous.text {
             let follows = !self.is_draft();
             self.running = props.text.clone();

@@ -11,10 +11,9 @@ pub trait Memo: PartialEq + 'static {
 }
 
 /// A part with its type erased: every component costs a few kilobytes of download, so all parts share one.
-trait DynMemo {
+trait DynMemo: Any {
     fn draw(&self) -> Html;
     fn is(&self, other: &dyn DynMemo) -> bool;
-    fn any(&self) -> &dyn Any;
 }
 
 impl<P: Memo> DynMemo for P {
@@ -22,10 +21,7 @@ impl<P: Memo> DynMemo for P {
         Memo::draw(self)
     }
     fn is(&self, other: &dyn DynMemo) -> bool {
-        other.any().downcast_ref::<P>() == Some(self)
-    }
-    fn any(&self) -> &dyn Any {
-        self
+        (other as &dyn Any).downcast_ref::<P>() == Some(self)
     }
 }
 

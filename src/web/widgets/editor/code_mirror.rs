@@ -1,6 +1,5 @@
 //! Downloads a CodeMirror bundle and creates an editor from it. The other side of this interface is in `bundles/codemirror`.
 
-use super::annotations::{Annotated, Mark, Problem};
 use crate::bundle;
 use crate::language::tr;
 use js_sys::{Object, Reflect};
@@ -12,7 +11,7 @@ use yew::prelude::*;
 #[wasm_bindgen]
 extern "C" {
     pub(super) type Bundle;
-    type View;
+    pub(super) type View;
 
     #[wasm_bindgen(method, catch)]
     fn mount(
@@ -22,19 +21,22 @@ extern "C" {
         page: &Object,
     ) -> Result<View, JsValue>;
     #[wasm_bindgen(method, js_name = setText)]
-    fn set_text(this: &View, text: &str);
+    pub(super) fn set_text(this: &View, text: &str);
     #[wasm_bindgen(method, js_name = setProblems)]
-    fn set_problems(this: &View, problems: JsValue);
+    pub(super) fn set_problems(this: &View, problems: JsValue);
     #[wasm_bindgen(method, js_name = setReadOnly)]
-    fn set_read_only(this: &View, is_read_only: bool);
+    pub(super) fn set_read_only(this: &View, is_read_only: bool);
+    /// Only the JavaScript editor has marks.
     #[wasm_bindgen(method, js_name = setMarks)]
-    fn set_marks(this: &View, text: &str, marks: JsValue);
+    pub(super) fn set_marks(this: &View, text: &str, marks: JsValue);
+    /// Scrolls to a line of the text that the marks refer to.
     #[wasm_bindgen(method)]
-    fn reveal(this: &View, line: u32);
+    pub(super) fn reveal(this: &View, line: u32);
     #[wasm_bindgen(method, js_name = goToLine)]
-    fn go_to_line(this: &View, line: u32);
+    pub(super) fn go_to_line(this: &View, line: u32);
+    /// Takes the keyboard focus, with the cursor at this offset in UTF-16 units.
     #[wasm_bindgen(method)]
-    fn focus(this: &View, cursor: u32);
+    pub(super) fn focus(this: &View, cursor: u32);
     #[wasm_bindgen(method)]
     fn destroy(this: &View);
 }
@@ -104,41 +106,8 @@ impl Setup {
 
 /// An editor on the page. Dropping it destroys the editor.
 pub(super) struct CodeMirror {
-    view: View,
+    pub view: View,
     _answers: Vec<Answer>,
-}
-
-impl CodeMirror {
-    pub fn set_text(&self, text: &str) {
-        self.view.set_text(text);
-    }
-
-    pub fn set_problems(&self, problems: &[Problem]) {
-        self.view.set_problems(to_js(&problems));
-    }
-
-    pub fn set_read_only(&self, is_read_only: bool) {
-        self.view.set_read_only(is_read_only);
-    }
-
-    /// Only the JavaScript editor has marks.
-    pub fn set_marks(&self, marks: &Annotated<Mark>) {
-        self.view.set_marks(&marks.text, to_js(&marks.items));
-    }
-
-    /// Scrolls to a line of the text that the marks refer to.
-    pub fn reveal(&self, line: u32) {
-        self.view.reveal(line);
-    }
-
-    pub fn go_to_line(&self, line: u32) {
-        self.view.go_to_line(line);
-    }
-
-    /// Takes the keyboard focus, with the cursor at this offset in UTF-16 units.
-    pub fn focus(&self, cursor: u32) {
-        self.view.focus(cursor);
-    }
 }
 
 impl Drop for CodeMirror {

@@ -1,7 +1,7 @@
 //! The field that holds an editor's text. It is a plain text area until CodeMirror has been downloaded, and stays one if that fails.
 
 use super::annotations::{Annotated, Mark, Problem};
-use super::code_mirror::{CodeMirror, Setup};
+use super::code_mirror::{CodeMirror, Setup, to_js};
 use super::{GoTo, plain};
 use crate::web::browser::lazy::Loading;
 use std::mem;
@@ -133,7 +133,7 @@ impl Component for Field {
         let given = &mut self.given;
         let go_to = new_line(&mut given.go_to, props.go_to);
         let reveal = new_line(&mut given.reveal, props.reveal);
-        let Some(editor) = &self.editor else {
+        let Some(CodeMirror { view: editor, .. }) = &self.editor else {
             // Browsers put the cursor at the end of a text that a script has set.
             if let Some(line) = go_to.or(is_first.then_some(1)) {
                 plain::go_to_line(&self.area, &props.text, line);
@@ -152,11 +152,11 @@ impl Component for Field {
             (given.text, given.problems) = (Some(props.text.clone()), None);
         }
         if props.is_checked && given.problems.as_ref() != Some(&props.problems) {
-            editor.set_problems(&props.problems);
+            editor.set_problems(to_js(&props.problems));
             given.problems = Some(props.problems.clone());
         }
         if given.marks != props.marks {
-            editor.set_marks(&props.marks);
+            editor.set_marks(&props.marks.text, to_js(&props.marks.items));
             given.marks = props.marks.clone();
         }
         if mem::replace(&mut given.read_only, props.read_only) != props.read_only {
