@@ -7,7 +7,6 @@ mod answer;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod asking;
 #[cfg(any(test, target_arch = "wasm32"))]
-#[cfg(any(test, target_arch = "wasm32"))]
 mod common;
 #[cfg(target_arch = "wasm32")]
 mod job;

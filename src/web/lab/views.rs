@@ -75,6 +75,7 @@ fn view(views: &ViewCache, state: &LabState, frame: Frame, room: &NodeRef, words
 }
 
 /// The cached pictures other than the stage, and the inputs that they were drawn from.
+#[derive(Default)]
 pub struct ViewCache {
     /// The timeline's container element.
     pub track: NodeRef,
@@ -100,22 +101,7 @@ pub struct ViewCache {
 
 impl ViewCache {
     pub fn new() -> ViewCache {
-        ViewCache {
-            track: NodeRef::default(),
-            scrub: NodeRef::default(),
-            timeline: Timeline::default(),
-            shapes: Rc::default(),
-            flags: Rc::default(),
-            timeline_of: None,
-            diagram: Rc::default(),
-            title: String::new(),
-            known: None,
-            quorums: Vec::new(),
-            reasons: NodeRef::default(),
-            diagram_of: None,
-            width: 1_408,
-            hovered: None,
-        }
+        ViewCache { width: 1_408, ..ViewCache::default() }
     }
 
     /// Measures the dock; true if its width has changed.

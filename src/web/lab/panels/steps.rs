@@ -4,9 +4,10 @@ use crate::language::tr;
 use crate::protocol::cluster::NodeId;
 use crate::sim::network::Endpoint;
 use crate::sim::trace::{Sentence, TraceLine};
-use crate::web::lab::view_model::StepLine as Told;
+use crate::web::lab::view_model::StepLine;
 use crate::web::lab::view_options::EventFilter;
 use crate::web::widgets::memo::{Memo, memo_keyed};
+use std::cmp::Ordering;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -19,7 +20,7 @@ const AFTER: usize = 6;
 #[derive(Clone, PartialEq)]
 pub struct Steps {
     /// Consecutive steps of the branch with their descriptions, in order.
-    pub lines: Rc<Vec<Told>>,
+    pub lines: Rc<Vec<StepLine>>,
     /// Whether to hide heartbeats that change nothing.
     pub hides_quiet: bool,
     pub only: Option<EventFilter>,
@@ -37,8 +38,8 @@ pub struct Steps {
 
 impl Memo for Steps {
     fn draw(&self) -> Html {
-        let step_of = |line: &Told| line.trace.event.step;
-        let shown: Vec<&Told> = self.lines.iter().filter(|line| self.shows(line)).collect();
+        let step_of = |line: &StepLine| line.trace.event.step;
+        let shown: Vec<&StepLine> = self.lines.iter().filter(|line| self.shows(line)).collect();
         let present = shown.partition_point(|line| step_of(line) < self.step);
         let from = present.saturating_sub(BEFORE + self.earlier as usize);
         let to = (present + 1 + AFTER).min(shown.len());
@@ -50,7 +51,7 @@ impl Memo for Steps {
         html! {
             <section class="events" aria-label={tr!("Steps")}>
                 <div class="ph">
-                    { self.narrowing() }
+                    { self.filter_menu() }
                     <span class="grow" />
                     <label class="row">
                         <input type="checkbox" checked={self.hides_quiet} data-do="heartbeats {}" />
@@ -72,7 +73,7 @@ impl Memo for Steps {
                     <ol>
                         { for shown[from..to].iter().map(|line| {
                             let step = step_of(line);
-                            let time = Time::of(step, self.step);
+                            let time = step.cmp(&self.step);
                             memo_keyed(step, Line { line: line.trace.clone(), time })
                         }) }
                     </ol>
@@ -89,7 +90,7 @@ impl Memo for Steps {
 
 impl Steps {
     /// True if a line passes the filters. The current step always passes.
-    fn shows(&self, line: &Told) -> bool {
+    fn shows(&self, line: &StepLine) -> bool {
         let event = &line.trace.event;
         let is_about = match &self.only {
             None => true,
@@ -106,7 +107,7 @@ impl Steps {
         event.step == self.step || (is_about && !(self.hides_quiet && line.is_idle_heartbeat))
     }
 
-    fn narrowing(&self) -> Html {
+    fn filter_menu(&self) -> Html {
         let nodes =
             (0..).zip(&self.names).map(|(place, name)| (EventFilter::Node(place), name.as_str()));
         let commands = self.commands.iter();
@@ -129,28 +130,11 @@ impl Steps {
     }
 }
 
-/// The position of a step relative to the current one.
-#[derive(Clone, Copy, PartialEq)]
-enum Time {
-    Past,
-    Now,
-    Future,
-}
-
-impl Time {
-    fn of(step: u64, present: u64) -> Time {
-        match step.cmp(&present) {
-            std::cmp::Ordering::Less => Time::Past,
-            std::cmp::Ordering::Equal => Time::Now,
-            std::cmp::Ordering::Greater => Time::Future,
-        }
-    }
-}
-
 #[derive(Clone, PartialEq)]
 struct Line {
     line: Rc<TraceLine>,
-    time: Time,
+    /// How the step compares with the current one.
+    time: Ordering,
 }
 
 impl Memo for Line {
@@ -158,16 +142,16 @@ impl Memo for Line {
         let line = &self.line;
         let step = line.event.step;
         let (class, current) = match self.time {
-            Time::Past => ("ev", None),
-            Time::Now => ("ev now", Some("step")),
-            Time::Future => ("ev fut", None),
+            Ordering::Less => ("ev", None),
+            Ordering::Equal => ("ev now", Some("step")),
+            Ordering::Greater => ("ev fut", None),
         };
         html! {
             <li>
                 <button type="button" {class} aria-current={current} data-do={format!("seek {step}")}>
                     <span class="no">{ step }</span>
                     <span class="what">
-                        if self.time == Time::Future {
+                        if self.time == Ordering::Greater {
                             { &line.says }
                         } else {
                             { for (1..).zip(&line.sentences).map(|(number, it)| {

@@ -305,19 +305,12 @@ fn of_message(scene: &Scene, message: &MessageScene) -> Menu {
 
 fn of_link(scene: &Scene, (from, a): (usize, &NodeScene), (to, b): (usize, &NodeScene)) -> Menu {
     let (a, b) = (&a.name, &b.name);
-    let way = |start: usize, end: usize, text: String| match scene.cuts.contains(&(start, end)) {
-        true => act(
-            icon::LINK,
-            tr!("Heal {text}", text),
-            None,
-            format!("heal {}", text.replace(" → ", "->")),
-        ),
-        false => act(
-            icon::SCISSORS,
-            tr!("Cut {text}", text),
-            None,
-            format!("cut {}", text.replace(" → ", "->")),
-        ),
+    let way = |link: (usize, usize), a: &str, b: &str| {
+        let text = format!("{a} → {b}");
+        match scene.cuts.contains(&link) {
+            true => act(icon::LINK, tr!("Heal {text}", text), None, format!("heal {a}->{b}")),
+            false => act(icon::SCISSORS, tr!("Cut {text}", text), None, format!("cut {a}->{b}")),
+        }
     };
     let is_cut = scene.cuts.contains(&(from, to)) || scene.cuts.contains(&(to, from));
     Menu {
@@ -328,8 +321,8 @@ fn of_link(scene: &Scene, (from, a): (usize, &NodeScene), (to, b): (usize, &Node
                 true => act(icon::LINK, tr!("Heal both ways"), None, format!("heal {a}-{b}")),
                 false => act(icon::SCISSORS, tr!("Cut both ways"), None, format!("cut {a}-{b}")),
             },
-            way(from, to, format!("{a} → {b}")),
-            way(to, from, format!("{b} → {a}")),
+            way((from, to), a, b),
+            way((to, from), b, a),
         ],
     }
 }

@@ -30,11 +30,6 @@ impl Memo for Variables {
     }
 }
 
-/// Splits the variables into the paper's groups, keeping their order.
-fn groups(variables: &[NodeVariable]) -> Vec<&[NodeVariable]> {
-    variables.chunk_by(|one, other| one.group == other.group).collect()
-}
-
 impl Variables {
     fn variables(&self) -> Html {
         let mut number = 0;
@@ -52,7 +47,7 @@ impl Variables {
                 </>
             }
         };
-        groups(&self.node.variables).into_iter().map(group).collect()
+        self.node.variables.chunk_by(|one, other| one.group == other.group).map(group).collect()
     }
 
     /// Draws a variable, which the reader can click for an explanation. If the current step changed the value, the old

@@ -13,16 +13,16 @@ pub fn about(state: &LabState) -> Html {
         <>
             <p class="mid">{ entry.map_or("", |entry| lookup(entry.description)) }</p>
             <h3>{ tr!("Our design choices where the sources leave a detail open or disagree") }</h3>
-            <dl class="checks">{ for state.run.session().design_choices().iter().map(stance) }</dl>
+            <dl class="checks">{ for state.run.session().design_choices().iter().map(choice) }</dl>
         </>
     }
 }
 
-fn stance(stance: &DesignChoice) -> Html {
+fn choice(choice: &DesignChoice) -> Html {
     html! {
         <div>
-            <dt>{ lookup(stance.asks) }</dt>
-            <dd>{ lookup(stance.says) }{ " " }<span class="cite">{ lookup(stance.section) }</span></dd>
+            <dt>{ lookup(choice.asks) }</dt>
+            <dd>{ lookup(choice.says) }{ " " }<span class="cite">{ lookup(choice.section) }</span></dd>
         </div>
     }
 }

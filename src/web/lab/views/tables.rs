@@ -118,6 +118,7 @@ fn words(heads: &[&str]) -> Vec<String> {
 fn variables(scene: &Scene, before: Option<&Scene>) -> Table {
     let mut rows = Vec::new();
     let mut group = "";
+    let used = || scene.nodes.iter().enumerate().filter(|(_, node)| !node.is_unused());
     for (of_group, name) in names_of_variables(scene) {
         if of_group != group {
             group = of_group;
@@ -134,22 +135,12 @@ fn variables(scene: &Scene, before: Option<&Scene>) -> Table {
             let is_new = is_written && was.is_none_or(|was| was.value != found.value);
             Cell { is_new, ..plain(found.value.abridged()) }
         };
-        let cells = scene
-            .nodes
-            .iter()
-            .enumerate()
-            .filter(|(_, node)| !node.is_unused())
-            .map(cell)
-            .collect();
+        let cells = used().map(cell).collect();
         rows.push(Row { head: name.to_string(), cells });
     }
     let caption = tr!("Variables after step {step}", step = scene.step);
-    Table {
-        class: "vartable",
-        caption,
-        heads: heads(tr!("Variable"), scene.nodes.iter().filter(|node| !node.is_unused())),
-        rows,
-    }
+    let heads = heads(tr!("Variable"), used().map(|(_, node)| node));
+    Table { class: "vartable", caption, heads, rows }
 }
 
 /// Lists the heading and name of every variable on any node. Nodes with different roles have different variables.
@@ -237,18 +228,20 @@ fn entry(node: &NodeScene, index: u64, decided: &str) -> Cell {
 fn messages(scene: &Scene) -> Table {
     let mut rows = Vec::new();
     for message in &scene.messages {
-        let mut fields = String::new();
-        for (name, value) in &message.fields {
-            let comma = if fields.is_empty() { "" } else { ", " };
-            fields.push_str(&format!("{comma}{name} {value}"));
-        }
+        let fields: Vec<_> =
+            message.fields.iter().map(|(name, value)| format!("{name} {value}")).collect();
         let arrives = match scene.network_manual {
             true => tr!("when you deliver it").to_string(),
             false => tr!("at {time}", time = message.due),
         };
         let (from, to) = (scene.name_of(&message.from), scene.name_of(&message.to));
-        let cells =
-            vec![plain(message.kind), plain(from), plain(to), plain(fields), plain(arrives)];
+        let cells = vec![
+            plain(message.kind),
+            plain(from),
+            plain(to),
+            plain(fields.join(", ")),
+            plain(arrives),
+        ];
         rows.push(Row { head: format!("#{}", message.number), cells });
     }
     let caption = match rows.len() {
