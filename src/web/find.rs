@@ -10,7 +10,7 @@ mod status;
 
 use super::browser::lazy::lazy;
 use super::browser::worker;
-use super::player::header::crumb;
+use super::player::header::{Toolbar, crumb};
 use super::player::page::Page;
 use super::player::{Playable, Remote, player};
 use crate::catalog::{entries, find_protocol};
@@ -88,11 +88,9 @@ fn read_link(remote: &Remote, query: &Query) -> Link {
     link
 }
 
-/// The title in the toolbar of a page that belongs to a protocol.
-fn title(protocol: &str, current: &str) -> Html {
-    crumb(
-        format!("#/find/{protocol}"),
-        tr!("Find a bug"),
-        html! { <span class="heading">{ current }</span> },
-    )
+/// The toolbar of a page that belongs to a protocol.
+fn toolbar(protocol: &str, heading: &str) -> Toolbar {
+    let heading = html! { <span class="heading">{ heading }</span> };
+    let title = crumb(format!("#/find/{protocol}"), tr!("Find a bug"), heading);
+    Toolbar { title, can_present: true, ..Toolbar::default() }
 }

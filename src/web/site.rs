@@ -41,46 +41,42 @@ pub fn lab(entry: &ProtocolEntry) -> Entry {
 
 /// All labs, including Multi-Raft.
 pub fn labs() -> Vec<Entry> {
-    let multi_raft = Entry {
-        address: "#/multi-raft".to_string(),
-        title: "Multi-Raft",
-        description: tr!("Run thousands of Raft groups, as CockroachDB and TiKV do."),
-        keywords: "range, region, shard",
-    };
+    let multi_raft = entry(
+        "#/multi-raft",
+        "Multi-Raft",
+        tr!("Run thousands of Raft groups, as CockroachDB and TiKV do."),
+        "range, region, shard",
+    );
     catalog::entries().map(lab).chain([multi_raft]).collect()
 }
 
 /// The pages that run many simulations to answer one question.
 pub fn tools() -> Vec<Entry> {
     vec![
-        Entry {
-            address: "#/compare".to_string(),
-            title: tr!("Compare"),
-            description: tr!("Run the same scenario on several protocols, side by side."),
-            keywords: "side by side",
-        },
-        Entry {
-            address: "#/speed".to_string(),
-            title: tr!("Performance"),
-            description: tr!(
-                "Measure latency and throughput, and compare them with what theory predicts."
-            ),
-            keywords: "speed, benchmark, experiment, plot, chart",
-        },
-        Entry {
-            address: "#/find".to_string(),
-            title: tr!("Find a bug"),
-            description: tr!("Turn off one rule and find a minimal counterexample."),
-            keywords: "model checker, counterexample, turn off a rule",
-        },
-        Entry {
-            address: "#/find/adversary".to_string(),
-            title: tr!("The adversary"),
-            description: tr!(
-                "The adversary delivers every message, yet Paxos never chooses a value."
-            ),
-            keywords: "FLP, livelock, termination",
-        },
+        entry(
+            "#/compare",
+            tr!("Compare"),
+            tr!("Run the same scenario on several protocols, side by side."),
+            "side by side",
+        ),
+        entry(
+            "#/speed",
+            tr!("Performance"),
+            tr!("Measure latency and throughput, and compare them with what theory predicts."),
+            "speed, benchmark, experiment, plot, chart",
+        ),
+        entry(
+            "#/find",
+            tr!("Find a bug"),
+            tr!("Turn off one rule and find a minimal counterexample."),
+            "model checker, counterexample, turn off a rule",
+        ),
+        entry(
+            "#/find/adversary",
+            tr!("The adversary"),
+            tr!("The adversary delivers every message, yet Paxos never chooses a value."),
+            "FLP, livelock, termination",
+        ),
     ]
 }
 

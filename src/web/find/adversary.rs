@@ -2,7 +2,7 @@
 
 mod panels;
 
-use super::{read_link, title};
+use super::{read_link, toolbar};
 use crate::find::undecided::{Hand, PROTOCOL, Undecided};
 use crate::find::{ADVERSARY, still};
 use crate::language::tr;
@@ -193,11 +193,7 @@ impl Playable for Adversary {
     }
 
     fn toolbar(&self) -> Option<Toolbar> {
-        Some(Toolbar {
-            title: title(PROTOCOL, tr!("The adversary")),
-            can_present: true,
-            ..Toolbar::default()
-        })
+        Some(toolbar(PROTOCOL, tr!("The adversary")))
     }
 
     fn caption(&self) -> Option<Caption> {

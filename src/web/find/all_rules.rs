@@ -1,7 +1,7 @@
 //! All rules on: every reachable state of a small cluster is checked, and the page says what that does not cover.
 
 use super::job::{Search, Searching};
-use super::{NO_RULE, read_link, title};
+use super::{NO_RULE, read_link, toolbar};
 use crate::find::search::sizes;
 use crate::find::still;
 use crate::language::tr;
@@ -179,11 +179,7 @@ impl Playable for AllRules {
 
     fn toolbar(&self) -> Option<Toolbar> {
         let profile = self.protocol.profile();
-        Some(Toolbar {
-            title: title(profile.name, profile.title),
-            can_present: true,
-            ..Toolbar::default()
-        })
+        Some(toolbar(profile.name, profile.title))
     }
 
     fn caption(&self) -> Option<Caption> {

@@ -68,13 +68,13 @@ impl Job for Search {
 /// A search as the page knows it.
 pub struct Searching {
     job: Supervised<Search>,
-    /// The last report; none before the first.
-    report: Option<Report>,
+    /// The last report.
+    report: Report,
 }
 
 impl Searching {
     pub fn start(search: Search, hear: Hear<Search>) -> Searching {
-        Searching { job: Supervised::start(search, hear), report: None }
+        Searching { job: Supervised::start(search, hear), report: (Progress::NOT_BEGUN, 0.0) }
     }
 
     pub fn hear(&mut self, report: Option<Report>) {
@@ -82,7 +82,7 @@ impl Searching {
         if report.0.is_done {
             self.job.stop();
         }
-        self.report = Some(report);
+        self.report = report;
     }
 
     pub fn stop(&mut self) {
@@ -98,11 +98,10 @@ impl Searching {
     }
 
     pub fn progress(&self) -> &Progress {
-        static NOT_BEGUN: Progress = Progress::NOT_BEGUN;
-        self.report.as_ref().map_or(&NOT_BEGUN, |(progress, _)| progress)
+        &self.report.0
     }
 
     pub fn milliseconds(&self) -> f64 {
-        self.report.as_ref().map_or(0.0, |(_, it)| *it)
+        self.report.1
     }
 }

@@ -1,7 +1,7 @@
 //! One rule off: the reader guesses what goes wrong, a search runs, and its counterexample is shown.
 
 use super::job::{Search, Searching};
-use super::{diagram, read_link, status, title};
+use super::{diagram, read_link, status, toolbar};
 use crate::find::counterexample::Counterexample;
 use crate::find::search::milestones;
 use crate::find::{Case, describe_violation, still};
@@ -275,12 +275,8 @@ impl Playable for OneRule {
             )
         };
         let tabs = html! { <>{ tab(View::SpaceTime, icon::SPACE_TIME, tr!("Both endings")) }{ tab(View::Stage, icon::STAGE, tr!("Side by side")) }</> };
-        Some(Toolbar {
-            title: title(self.protocol(), self.case.protocol.profile().title),
-            center: html! { if self.found.is_some() { { views(tabs) } } },
-            tools: Html::default(),
-            can_present: true,
-        })
+        let center = html! { if self.found.is_some() { { views(tabs) } } };
+        Some(Toolbar { center, ..toolbar(self.protocol(), self.case.protocol.profile().title) })
     }
 
     fn caption(&self) -> Option<Caption> {

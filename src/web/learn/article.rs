@@ -122,7 +122,7 @@ impl LessonPart {
                 },
                 // Notes are for the lecturer.
                 ShownBlock::Plain(_) | ShownBlock::Moves(true) => return Html::default(),
-                ShownBlock::Moves(false) => go_on(tr!("Continue")),
+                ShownBlock::Moves(false) => continue_button(),
                 ShownBlock::Question(question) => {
                     self.question(at, question, state.is_replaying, act)
                 }
@@ -155,7 +155,7 @@ impl LessonPart {
                 <nav class="turn" aria-label={tr!("Lesson navigation")}>
                     if let Some(part) = self.before() {
                         <a class="btn quiet" href={self.address_of(part)}>
-                            { chevron("m15 5-7 7 7 7") }
+                            { icon("m15 5-7 7 7 7") }
                             <span>{ self.own(self.lesson.parts.get(part).map_or("", |page| &page.title)) }</span>
                         </a>
                     }
@@ -164,7 +164,7 @@ impl LessonPart {
                         { icon(icon::RESET) }
                     </button>
                     <a class={classes!("btn", (waits == Pending::Nothing).then_some("pri"))} href={next}>
-                        <span>{ tr!("Next: ") }{ title }</span>{ chevron("m9 5 7 7-7 7") }
+                        <span>{ tr!("Next: ") }{ title }</span>{ icon("m9 5 7 7-7 7") }
                     </a>
                 </nav>
             </article>
@@ -208,11 +208,7 @@ impl LessonPart {
                     });
                     html! { <li>{ for inside }</li> }
                 };
-                let items = items.iter().map(item);
-                match is_numbered {
-                    true => html! { <ol>{ for items }</ol> },
-                    false => html! { <ul>{ for items }</ul> },
-                }
+                html! { <@{if *is_numbered { "ol" } else { "ul" }}>{ for items.iter().map(item) }</@> }
             }
         }
     }
@@ -272,16 +268,9 @@ impl LessonPart {
                     </button>
                 }
             }
-            Inline::Link(text, target @ (LinkTarget::Rule(_) | LinkTarget::Term(_))) => {
-                let (class, kind, name) = match target {
-                    LinkTarget::Rule(id) => ("cite", "rule", id),
-                    LinkTarget::Term(name)
-                    | LinkTarget::Look(name)
-                    | LinkTarget::Lesson(name)
-                    | LinkTarget::Find(name)
-                    | LinkTarget::Write(name)
-                    | LinkTarget::Web(name) => ("term", "term", name),
-                };
+            Inline::Link(text, target @ (LinkTarget::Rule(name) | LinkTarget::Term(name))) => {
+                let is_rule = matches!(target, LinkTarget::Rule(_));
+                let (class, kind) = if is_rule { ("cite", "rule") } else { ("term", "term") };
                 let is_open = self
                     .now
                     .opened
@@ -488,10 +477,10 @@ fn is_set(moves: &str, state: &RunState) -> bool {
 }
 
 /// Draws the button that performs the lesson's pending actions.
-fn go_on(says: &'static str) -> Html {
+fn continue_button() -> Html {
     html! {
         <p class="go">
-            <button type="button" class="btn pri lg" data-do={LessonCommand::Continue}>{ icon(icon::FORWARD) }{ says }<kbd>{ "." }</kbd></button>
+            <button type="button" class="btn pri lg" data-do={LessonCommand::Continue}>{ icon(icon::FORWARD) }{ tr!("Continue") }<kbd>{ "." }</kbd></button>
         </p>
     }
 }
@@ -509,10 +498,6 @@ fn compare(name: &str) -> Html {
             <p><a class="btn" href={format!("#/compare/{name}")}>{ tr!("Open the comparison") }</a></p>
         </aside>
     }
-}
-
-fn chevron(data: &'static str) -> Html {
-    icon(data)
 }
 
 /// Capitalizes a text and ends it with a period, unless it already ends with a period or a question mark.
