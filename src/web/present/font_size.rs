@@ -48,19 +48,19 @@ mod tests {
     }
 
     #[test]
-    fn the_sentence_of_the_mock_is_as_large_as_there() {
+    fn a_typical_caption_gets_the_second_largest_size() {
         let reason =
             "B's log (term 2, index 5) is at least as up to date as C's (2, 4). Raft §5.4.1";
         assert_eq!(SIZES[fit("C grants its vote to B.".len(), reason.len())], (76, 37));
     }
 
     #[test]
-    fn more_choices_are_smaller() {
+    fn more_choices_never_get_a_larger_size() {
         assert!(fit_choices(60, &[20, 20]) <= fit_choices(60, &[90, 90, 90, 90]));
     }
 
     #[test]
-    fn what_is_long_beyond_all_sizes_has_the_smallest() {
+    fn a_caption_that_fits_no_size_gets_the_smallest() {
         assert_eq!(fit(5_000, 5_000), SIZES.len() - 1);
     }
 }

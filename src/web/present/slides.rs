@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn back_and_forth_the_stops_are_the_same() {
+    fn going_back_and_forward_shows_the_same_slides() {
         let mut trail = Slides::new(mark(0));
         let stops = [Pending::Moves(1), Pending::Question(3), Pending::Question(3)];
         for (step, stop) in (1..).zip(stops) {
