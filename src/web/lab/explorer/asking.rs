@@ -6,6 +6,7 @@ use crate::find::reach::bounds::assumptions;
 use crate::find::reach::{Answer, Bounds, Ending, Query, Report, Schedule};
 use crate::language::tr;
 use crate::link;
+use crate::protocol::headline::capitalised;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse_statement;
 use crate::session::Session;
@@ -226,8 +227,7 @@ impl LabState {
             "" => Some(tr!("Type a condition, or pick a common question.").to_string()),
             _ => conditions
                 .iter()
-                .find_map(|it| self.run.session().read_goal(it).err())
-                .map(sentence),
+                .find_map(|it| Some(sentence(self.run.session().read_goal(it).err()?, it))),
         };
         let start = self.earlier_start().map(|(start, _)| start);
         if self.explorer.asking.error.is_some() || start.is_some_and(|start| !self.go(&start)) {
@@ -416,10 +416,10 @@ fn open_schedule(
 }
 
 /// An error as a sentence, which begins with a capital letter unless it begins by quoting the condition.
-fn sentence(error: Diagnostic) -> String {
-    let mut sentence = error.on_line(0).sentence();
-    if ["unknown ", "expected ", "cannot ", "the "].iter().any(|it| sentence.starts_with(it)) {
-        sentence[..1].make_ascii_uppercase();
-    }
-    sentence
+pub(super) fn sentence(error: Diagnostic, condition: &str) -> String {
+    let sentence = error.on_line(0).sentence();
+    let is_gap = |it: char| !it.is_alphanumeric();
+    let first = sentence.split(is_gap).next();
+    let is_quoted = condition.split(is_gap).any(|word| Some(word) == first);
+    if is_quoted { sentence } else { capitalised(&sentence) }
 }

@@ -1,11 +1,12 @@
 //! Questions and answers, from the panel's commands to the lab's branches and its address.
 
-use super::asking::{Command, update};
+use super::asking::{Command, sentence, update};
 use super::common::{example, questions};
 use crate::find::reach::{Answer, Reach, Report};
 use crate::link::Link;
 use crate::presets::PRESETS;
 use crate::render::target::Target;
+use crate::scenario::diagnostic::Diagnostic;
 use crate::web::lab::sharing::ScenarioText;
 use crate::web::lab::state::{LabState, open_session};
 
@@ -109,6 +110,18 @@ fn a_mistake_keeps_the_text_and_starts_no_search() {
     let asking = &lab.explorer.asking;
     assert!(asking.error.as_ref().unwrap().contains("did you mean \"S2\"?"));
     assert!(asking.text == " leader = s2 " && asking.query.is_none());
+}
+
+#[test]
+fn an_error_is_capitalized_unless_it_starts_with_a_word_of_the_condition() {
+    for (message, expected) in [
+        ("unknown node \"Z\"", "Unknown node \"Z\"."),
+        ("unexpected \"=\"", "Unexpected \"=\"."),
+        ("role can never hold that", "role can never hold that."),
+        ("count() cannot be nested", "count() cannot be nested."),
+    ] {
+        assert_eq!(sentence(Diagnostic::invalid(message), "count(role = Z) = = 1"), expected);
+    }
 }
 
 #[test]
