@@ -103,13 +103,13 @@ pub fn save_blob(name: &str, blob: Blob) {
 pub fn copy(text: &str) -> impl Future<Output = bool> + use<> {
     let clipboard = window().navigator().clipboard();
     // The clipboard API is available only in a secure context.
-    let copied = (!clipboard.is_undefined()).then(|| clipboard.write_text(text));
-    async move {
-        match copied {
-            Some(copied) => JsFuture::from(copied).await.is_ok(),
-            None => false,
-        }
-    }
+    is_fulfilled((!clipboard.is_undefined()).then(|| clipboard.write_text(text).unchecked_into()))
+}
+
+/// True if there is a promise, and it succeeds.
+pub(super) async fn is_fulfilled(promise: Option<Promise>) -> bool {
+    let Some(promise) = promise else { return false };
+    JsFuture::from(promise).await.is_ok()
 }
 
 /// The browser's local storage, or `None` if it is unavailable or the page is an embed.

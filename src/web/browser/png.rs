@@ -44,12 +44,7 @@ pub fn copy(svg: String) -> impl Future<Output = bool> {
         let item = ClipboardItem::new_with_record_from_str_to_blob_promise(&formats).ok()?;
         Some(clipboard.write(&Array::of1(&item)))
     });
-    async move {
-        match written.flatten() {
-            Some(written) => JsFuture::from(written).await.is_ok(),
-            None => false,
-        }
-    }
+    files::is_fulfilled(written.flatten().map(JsCast::unchecked_into))
 }
 
 /// Draws a still, and returns the PNG as a blob.

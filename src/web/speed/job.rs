@@ -65,6 +65,7 @@ async fn measure(job: &Job, tell: &dyn Fn(Report) -> bool, pauses: bool) -> Resu
         }
         if now - told >= REPORT_EVERY {
             if !tell(Report::Progress(measurement.results())) {
+                // The job was canceled, so the last report has no reader.
                 break;
             }
             told = Date::now();

@@ -142,18 +142,12 @@ fn call_marks(lines: &[u32], labeled: Option<u32>, label: &str) -> Vec<Mark> {
 fn step_marks(ran: &Ran, step: u64, source: &str) -> Vec<Mark> {
     let (label, called) = (tr!("Called node in step {step}", step), lines::called(ran));
     let mut marks = call_marks(&called, lines::focus(ran).map(|(first, _)| first), &label);
-    marks.extend(ran.handler.map(|(first, last)| {
-        let label = if called.is_empty() { tr!("Ran in step {step}", step) } else { String::new() };
-        Mark { first, last, kind: MarkKind::Handler, label }
-    }));
+    let handler = |(first, last), label| Mark { first, last, kind: MarkKind::Handler, label };
+    let label = if called.is_empty() { tr!("Ran in step {step}", step) } else { String::new() };
+    marks.extend(ran.handler.map(|lines| handler(lines, label)));
     // The conditions that decided the step call nothing, so the whole function around the calls is marked faintly.
     let around = lines::focus(ran).and_then(|(first, _)| lines::function_around(source, first));
-    marks.extend(around.filter(|it| Some(*it) != ran.handler).map(|(first, last)| Mark {
-        first,
-        last,
-        kind: MarkKind::Handler,
-        label: String::new(),
-    }));
+    marks.extend(around.filter(|it| Some(*it) != ran.handler).map(|it| handler(it, String::new())));
     marks.extend(ran.fault.map(|line| {
         let label = tr!("Error in step {step}", step);
         Mark { first: line, last: line, kind: MarkKind::Fault, label }

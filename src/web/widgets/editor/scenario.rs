@@ -6,6 +6,7 @@ use crate::assist::check::is_error;
 use crate::assist::values::Values;
 use crate::assist::{Completion, SCENARIOS};
 use crate::language::tr;
+use crate::protocol::headline::capitalised;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::first_word;
 use crate::scenario::section;
@@ -80,10 +81,7 @@ fn note_lines(text: &str) -> Vec<u32> {
 
 pub(super) fn problem(diagnostic: &Diagnostic) -> Problem {
     // The message is shown below its line, so it needs no position.
-    let mut message = diagnostic.clone().on_line(0).sentence();
-    if let Some(first) = message.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
+    let message = capitalised(&diagnostic.clone().on_line(0).sentence());
     let Diagnostic { line, column, .. } = *diagnostic;
     Problem { line, column, message, is_error: is_error(diagnostic) }
 }
