@@ -46,7 +46,7 @@ fn a_clicker_goes_from_headline_to_headline() {
 }
 
 #[test]
-fn a_press_shows_what_can_be_done_and_another_hides_it() {
+fn pressing_a_target_toggles_its_panel() {
     let shown = |actions: &[&str]| {
         let ViewOptions { selected, panel, inspected_node, .. } = done(actions).view_options;
         (selected, panel, inspected_node)
@@ -63,7 +63,7 @@ fn a_press_shows_what_can_be_done_and_another_hides_it() {
 }
 
 #[test]
-fn what_is_impossible_is_refused_and_nothing_changes() {
+fn an_impossible_statement_is_rejected_and_takes_no_step() {
     for action in ["do restart A", "do crash Z", "do x = = 1", "do drop #999"] {
         let lab = done(&["step", action]);
         assert!(!lab.refusal.is_empty(), "{action}");
@@ -72,7 +72,7 @@ fn what_is_impossible_is_refused_and_nothing_changes() {
 }
 
 #[test]
-fn an_order_that_the_leader_refuses_is_a_step_and_says_why() {
+fn a_membership_change_that_the_leader_rejects_is_still_a_step() {
     let lab = done(&["do run until leader != none", "do remove C", "do remove B"]);
     assert!(lab.refusal.contains("rejects the"), "{}", lab.refusal);
     assert!(lab.run.shown.line().is_some(), "it can be gone back to");
@@ -85,7 +85,7 @@ fn acting_in_the_past_keeps_the_old_future() {
 }
 
 #[test]
-fn what_is_asked_about_is_explained() {
+fn the_why_panel_explains_the_step_or_the_selected_variable() {
     let explained = |actions: &[&str]| {
         let mut lab = done(actions);
         lab.explain();
@@ -113,11 +113,11 @@ fn one_sheet_is_open_at_a_time() {
 }
 
 #[test]
-fn what_is_put_away_can_be_brought_back() {
+fn a_run_can_be_restored_after_a_reset_or_a_new_cluster() {
     let mut lab = done(&["step", "step", "step", "do crash A", "back"]);
     let (state, branches) = (lab.run.shown.fingerprint, lab.run.shown.branches.clone());
     for begins_anew in ["reset", "set-up cluster 3"] {
-        lab.apply(UiAction::parse(begins_anew).expect("a action"));
+        lab.apply(UiAction::parse(begins_anew).expect("an action"));
         assert_eq!((lab.run.step(), lab.run.shown.last_step), (0, 0), "{begins_anew}");
         assert!(lab.sharing.notice.contains("4 steps"), "{}", lab.sharing.notice);
         lab.apply(UiAction::BringBack);
@@ -128,7 +128,7 @@ fn what_is_put_away_can_be_brought_back() {
 }
 
 #[test]
-fn moves_of_one_instant_are_played_one_by_one() {
+fn simultaneous_steps_are_played_one_by_one() {
     let figure = crate::presets::named("raft", "figure-8").expect("a preset").text;
     let Ok(reading) = crate::session::open::open_within(figure, None) else { panic!() };
     let mut lab = LabState::new(reading.session);
@@ -171,11 +171,11 @@ fn votes_are_seen_in_flight_and_silence_passes_quickly() {
 }
 
 #[test]
-fn before_an_audience_what_is_done_happens_on_a_line_of_its_own() {
+fn an_action_in_presenter_mode_starts_a_detour() {
     let mut lab = done(&["by 8", "do run until leader != none", "step", "step", "back", "present"]);
     let (step, last, before) = (lab.run.step(), lab.run.shown.last_step, lab.run.shown.fingerprint);
     for lines in [2, 3] {
-        lab.apply(UiAction::parse("do crash A").expect("a action"));
+        lab.apply(UiAction::parse("do crash A").expect("an action"));
         assert_eq!((lab.run.shown.branches.len(), lab.run.step()), (lines, step + 1));
         let bookmark = lab.run.bookmark.clone().expect("a place to come back to");
         lab.apply(UiAction::go_to(&bookmark));
@@ -190,7 +190,7 @@ fn before_an_audience_what_is_done_happens_on_a_line_of_its_own() {
 }
 
 #[test]
-fn before_an_audience_what_is_impossible_or_changes_nothing_begins_no_line() {
+fn an_impossible_action_or_a_wait_starts_no_detour() {
     for action in ["do restart A", "do crash Z", "do run 5ms", "step"] {
         let lab = done(&["do run until leader != none", "present", action]);
         assert_eq!((lab.run.shown.branches.len(), &lab.run.bookmark), (1, &None), "{action}");
@@ -198,7 +198,7 @@ fn before_an_audience_what_is_impossible_or_changes_nothing_begins_no_line() {
 }
 
 #[test]
-fn a_line_of_its_own_begins_at_the_end_too() {
+fn an_action_at_the_last_step_also_starts_a_detour() {
     let lab = done(&["do run until leader != none", "present", "do crash A", "step"]);
     let bookmark = lab.run.bookmark.clone().expect("a place to come back to");
     let main = &lab.run.shown.branches[0];
