@@ -53,7 +53,7 @@ impl View {
     }
 
     fn markup(&self, mut shape: Shape) -> Option<String> {
-        let target = Target::shown_by(&shape.key);
+        let target = shape.owner();
         if !self.focus.is_empty() && target.is_some_and(|it| !self.focus.contains(&it)) {
             shape.class.push_str(" dimmed");
         }

@@ -83,11 +83,7 @@ impl LabParts<'_> {
     /// Draws the headline, with the description of the last step below it.
     pub fn words(&self) -> Html {
         let headline = &self.state.on_stage().0.headline;
-        let class = match headline.chars().count() {
-            ..=22 => "headline",
-            23..=30 => "headline long",
-            _ => "headline longer",
-        };
+        let class = stage::headline_class(headline);
         self.in_turn(Part::Words, || {
             html! {
                 <div class="claim">

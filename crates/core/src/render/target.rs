@@ -24,22 +24,7 @@ pub enum Target {
     Branch(usize),
 }
 
-impl Target {
-    /// The target that a shape belongs to. Captions, timers and badges belong to their node, and a trail to its message.
-    #[doc(hidden)]
-    pub fn shown_by(key: &str) -> Option<Target> {
-        if let Ok(target) = key.parse() {
-            return Some(target);
-        }
-        let (kind, number) = key.split_once('-')?;
-        let number = number.parse().ok()?;
-        match kind {
-            "trail" => Some(Target::Message(number)),
-            "badge" | "timer" | "caption" => usize::try_from(number).ok().map(Target::Node),
-            _ => None,
-        }
-    }
-}
+impl Target {}
 
 impl fmt::Display for Target {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
