@@ -7,13 +7,14 @@
 //! A chunk's file repeats the code that it shares with other chunks. If only the chunk `OTHER` loads it, name it
 //! `NAME_after_OTHER`, and its file leaves out whatever that chunk has brought.
 //!
-//! The chunk `scenarios` holds the parser and the conditions (see [`crate::chunks`]). A chunk that uses either must be named
-//! `NAME_after_scenarios`. Loading it then loads `scenarios` first, and its file is called just `NAME`.
+//! The chunk `scenarios` holds the parser and the conditions (see [`crate::chunks`]). A chunk that uses either must come after
+//! it, directly or by way of another chunk. Loading `NAME_after_scenarios` loads `scenarios` first, and its file is called just
+//! `NAME`. The console is the exception: it opens at once, and the lab holds its commands back until the parser is there.
 
 use super::StyleSheet;
 use crate::catalog::{custom, find_protocol};
 use crate::chunks::fetch_scenarios;
-use crate::language::tr;
+use crate::language::{lookup, msg, tr};
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::stage;
 use crate::scenario::parse::parse;
@@ -21,6 +22,9 @@ use crate::scenario::section::SectionKind;
 use std::any::Any;
 use std::pin::Pin;
 use yew::prelude::*;
+
+pub const NOT_LOADED: &str =
+    msg!("Couldn't load this part of the page. Try again, or reload the page.");
 
 /// A download in progress.
 pub type Loading<T> = Pin<Box<dyn Future<Output = T>>>;
@@ -149,6 +153,11 @@ impl Chunks {
         self.0.retain(|(_, state)| !matches!(state, State::Failed));
     }
 
+    /// True if the download of this chunk has failed.
+    pub(crate) fn has_failed(&self, chunk: &str) -> bool {
+        self.0.iter().any(|(name, state)| *name == chunk && matches!(state, State::Failed))
+    }
+
     /// True while a chunk is being downloaded.
     pub fn is_loading(&self) -> bool {
         self.0.iter().any(|(_, state)| matches!(state, State::Loading))
@@ -159,7 +168,7 @@ impl Chunks {
         html! {
             if self.0.iter().any(|(_, state)| matches!(state, State::Failed)) {
                 <div class="later" role="alert">
-                    <p>{ tr!("Couldn't load this part of the page. Try again, or reload the page.") }</p>
+                    <p>{ lookup(NOT_LOADED) }</p>
                     <button type="button" class="btn" data-do="fetch">{ tr!("Try again") }</button>
                 </div>
             }

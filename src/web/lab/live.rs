@@ -9,10 +9,10 @@ use super::state::LabState;
 use super::turns::Part;
 use super::{LabParts, console, deck, links, sheets, views};
 use crate::chunks::has_scenarios;
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::link::View;
 use crate::web::action::{Panel, Sheet, UiAction};
-use crate::web::browser::lazy::Lazy;
+use crate::web::browser::lazy::{Lazy, NOT_LOADED};
 use crate::web::browser::{self, SizeWatch};
 use crate::web::crash;
 use crate::web::player::presenter::NewPresenter;
@@ -262,6 +262,9 @@ impl Playable for LiveLab {
             std::mem::take(&mut self.state.waiting)
                 .into_iter()
                 .for_each(|action| drop(self.apply(action)));
+        } else if !self.state.waiting.is_empty() && self.handle.has_failed(links::CODE) {
+            self.state.waiting.clear();
+            self.state.refusal = lookup(NOT_LOADED).to_string();
         }
         let (state, handle) = (&mut self.state, &self.handle);
         if !self.has_ticked {

@@ -10,10 +10,12 @@ use super::toolbar::toolbar;
 use super::turns::Part;
 use super::{sheets, views};
 use crate::catalog::find_protocol;
+use crate::language::lookup;
 use crate::link::Query;
 use crate::link::route::no_protocol;
 use crate::protocols::ProtocolEntry;
 use crate::web::action::UiAction;
+use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
 use crate::web::player::{
@@ -174,13 +176,17 @@ impl Playable for LabPage {
     }
 
     fn is_busy(&self) -> bool {
-        self.lab.is_busy() || (self.needs_links() && self.links().is_none())
+        let is_loading = self.links().is_none() && !self.lab.handle.has_failed(links::CODE);
+        self.lab.is_busy() || (self.needs_links() && is_loading)
     }
 
     fn refresh(&mut self) {
         let handle = self.lab.handle.clone();
         if let Some(code) = self.needs_links().then(|| handle.load(links::CODE)).flatten() {
             self.wanted.drain(..).for_each(|wanted| (code.open)(&mut self.lab, wanted));
+        } else if !self.wanted.is_empty() && handle.has_failed(links::CODE) {
+            self.wanted.clear();
+            self.lab.state.not_opened(lookup(NOT_LOADED).to_string());
         }
         let state = &mut self.lab.state;
         if state.view_options.is_exploring || !state.explorer.queue.is_empty() {

@@ -4,17 +4,15 @@ use super::address::{self, Code};
 use super::component::{Message, Player};
 use super::page::Mode;
 use super::{Addressed, Keep, Snapshot};
-use crate::language::{msg, tr};
+use crate::language::tr;
 use crate::link::Query;
 use crate::web::action::Sheet;
+use crate::web::browser::lazy::NOT_LOADED;
 use crate::web::browser::location;
 use gloo_timers::callback::Timeout;
 
 /// How long the address waits after a change, in milliseconds, because browsers limit how often it may be replaced.
 const REST_MS: u32 = 500;
-
-const NOT_LOADED: &str =
-    msg!("Couldn't load this part of the page. Try again, or reload the page.");
 
 /// What to do with an address once it has been made.
 pub(super) type Then = Box<dyn FnOnce(Option<String>)>;

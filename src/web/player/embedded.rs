@@ -133,6 +133,7 @@ fn hand_back(player: &Player, key: &Key) -> Option<UiAction> {
 /// Carries out the parent's next command. A command that arrives early waits until the embed is ready.
 fn wake(player: &mut Player) {
     let Some(command) = player.reported.is_ready().then(mailbox::next).flatten() else { return };
+    player.remote.chunks.borrow_mut().try_again();
     let Shell { notice, refusal, .. } = player.shell();
     let keeps_notice = refusal.map(String::clear).is_some();
     if !keeps_notice || matches!(command, EmbedCommand::Open(_)) {

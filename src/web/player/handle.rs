@@ -57,6 +57,11 @@ impl Remote {
         self.loaded(chunk)
     }
 
+    /// True if the download of a chunk has failed, and the reader has not tried again.
+    pub fn has_failed<T>(&self, chunk: Lazy<T>) -> bool {
+        self.chunks.borrow().has_failed(chunk.name)
+    }
+
     fn receive(&self, loading: Loading<Arrival>) {
         let remote = self.clone();
         yew::platform::spawn_local(async move {
