@@ -225,6 +225,8 @@ impl Playable for LiveLab {
         self.focus.follow(&action);
         match action {
             _ if self.ends_drag(&action) => {}
+            // Actions keep their order behind one that waits for the parser.
+            _ if !self.state.waiting.is_empty() => self.state.waiting.push(action),
             UiAction::Story(_) | UiAction::Explore(_) if !self.has_story => {}
             UiAction::Command(..) if let Some(code) = self.handle.loaded(sheets::CODE) => {
                 (code.apply)(self, &action)
@@ -245,7 +247,8 @@ impl Playable for LiveLab {
     }
 
     fn is_moving(&self) -> bool {
-        self.state.playback.is_moving()
+        // An action that waits must happen at the step that was shown.
+        self.state.playback.is_moving() && self.state.waiting.is_empty()
     }
 
     fn tick(&mut self, at: f64) {
