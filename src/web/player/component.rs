@@ -5,7 +5,7 @@ use super::embedded::{Frame, Reported};
 use super::page::{Mode, Page};
 use super::presenter::Presenter;
 use super::shell::StoredShell;
-use super::{Playable, Remote, Shell, Snapshot, bare, search, sheets};
+use super::{Layout, Playable, Remote, Shell, Snapshot, bare, search, sheets};
 use crate::language::in_english;
 use crate::link::Query;
 use crate::web::action::{Commands, CommonTask, Sheet, UiAction};
@@ -169,6 +169,7 @@ impl Component for Player {
                     return false;
                 }
             }
+            Message::File(_) if self.page.layout() == Layout::AboveBar => return false,
             Message::File(file) => self.read_file(file),
             Message::Update(change) => {
                 if !in_language_of(mode, || change(self)) {

@@ -21,7 +21,7 @@ use yew::prelude::*;
 /// A page. Only its class and its view are required: each further method that it implements turns on a feature.
 ///
 /// A page may be built around another one, as a lesson is built around a lab. It then names that page with
-/// `built_around!`, and inherits the methods that it does not implement.
+/// `built_around!`, and inherits the methods that it does not implement, except for `toolbar`, `key_action` and `turn`.
 pub trait Playable: Any {
     /// The CSS classes of the page.
     fn class(&self) -> String;
@@ -136,6 +136,9 @@ pub trait Playable: Any {
 
     /// Takes the name and the text of a file that the reader chose or dropped, or the reason why it could not be read.
     fn open_file(&mut self, file: Result<(String, String), String>) -> Result<(), String> {
+        if let Some(inner) = self.inner_mut() {
+            return inner.open_file(file);
+        }
         match self.script() {
             Some(_) => self.apply(UiAction::Text(file?.1)),
             None => Ok(()),
