@@ -58,7 +58,7 @@ pub enum Keep {
     #[default]
     AddressOrStorage,
     AddressAndStorage,
-    /// In the address bar, if it fits there.
+    /// Likewise, except that a run that fits in no link at all is not kept.
     Address,
     /// Nowhere. The link is made only to be shared.
     Nowhere,

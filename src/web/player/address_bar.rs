@@ -21,8 +21,8 @@ pub(super) type Then = Box<dyn FnOnce(Option<String>)>;
 pub(super) struct AddressBar {
     /// The address from its `#` on, or why there is none. It is `None` until it has been made.
     pub current: Option<Result<String, &'static str>>,
-    /// Counts the changes, so that an address that was made for an earlier one is dropped.
-    revision: u32,
+    /// Counts the changes and the updates, so that an address that was made for an earlier one is dropped.
+    pub revision: u32,
     /// The revision of the current address.
     made: u32,
     /// What the address bar should hold. If it holds anything else, the reader is leaving the page.
@@ -71,6 +71,9 @@ impl Player {
         if self.shown.sheet.is_some_and(Sheet::needs_address) {
             return self.update_address(None, None);
         }
+        self.address.revision += 1;
+        // A lab's address needs the whole run as text, so it waits until the reader has stopped.
+        self.address.rest.take_if(|_| self.page.steps().is_some());
         let send = self.remote.send.clone();
         let rest = || Timeout::new(REST_MS, move || send.emit(Message::Rested));
         self.address.rest.get_or_insert_with(rest);
@@ -112,8 +115,12 @@ impl Player {
         let keep = source.as_ref().map(|(snapshot, _)| snapshot.keep).unwrap_or_default();
         if self.is_at_own_address() && keep != Keep::Nowhere && (is_latest || replaced.is_some()) {
             let mut shown = addressed.address.clone().ok().filter(|_| !addressed.is_abridged);
-            if (keep == Keep::AddressAndStorage
-                || (keep == Keep::AddressOrStorage && shown.is_none()))
+            let needs_saving = match keep {
+                Keep::AddressAndStorage => true,
+                Keep::Address => addressed.is_abridged && addressed.address.is_ok(),
+                _ => shown.is_none(),
+            };
+            if needs_saving
                 && let Some((snapshot, code)) = &source
                 && let Some((address, text)) = (code.save)(snapshot, &self.address.saved)
             {

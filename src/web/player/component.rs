@@ -181,6 +181,12 @@ impl Component for Player {
                 self.address_changed();
                 return false;
             }
+            // A lab says so again when it pauses.
+            Message::Rested
+                if self.page.steps().and(self.page.playhead()).is_some_and(|it| it.is_playing) =>
+            {
+                return false;
+            }
             Message::Rested => self.update_address(None, None),
             Message::Keep(replaced) => self.update_address(Some(*replaced), None),
             Message::WithAddress(then) => self.update_address(None, Some(then)),

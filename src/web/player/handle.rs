@@ -139,7 +139,10 @@ impl Remote {
     /// Saves a run in the browser at once, and shows the address that refers to it there. Returns the text that was saved.
     pub fn save(&self, snapshot: Snapshot) -> Option<String> {
         let (address, text) = snapshot.save("")?;
-        self.change(move |player| player.write_address(&address, Some(&snapshot), None));
+        self.change(move |player| {
+            player.address.revision += 1;
+            player.write_address(&address, Some(&snapshot), None);
+        });
         Some(text)
     }
 

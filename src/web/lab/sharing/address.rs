@@ -14,7 +14,7 @@ pub const TOO_LONG: &str =
 pub struct Address {
     /// The URL or an error message, or `None` while the URL is being built.
     pub text: Option<Result<String, &'static str>>,
-    /// Counts the changes that affect the URL, so that work started for an older revision can be discarded.
+    /// Counts the changes that affect the URL, so that the deprecated tasks can discard work for an older revision.
     pub revision: u64,
     /// True if the deprecated `run_task` was asked to copy the URL before it was ready.
     pub(crate) is_awaited: bool,
