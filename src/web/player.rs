@@ -27,3 +27,4 @@ pub use handle::{Handle, Remote};
 pub(crate) use playable::built_around;
 pub use playable::{Caption, Layout, Playable, Playhead, Steps, bare, document, find, unhandled};
 pub use shell::Shell;
+pub use tasks::SAVE_INSTEAD;

@@ -1,5 +1,5 @@
-//! The chunk `scenarios`, which holds what a new lab does not need: the parser, conditions, the checks of `given` lines, and the
-//! pictures of states that take some actions to reach.
+//! The chunk `scenarios`, which holds what a new lab does not need: the parser, conditions, the checks of `given` lines, the
+//! marks of consequences, and the stage of a membership change.
 
 use crate::protocols::{self, Missing};
 use crate::render::stage;

@@ -19,11 +19,11 @@ use super::live::LiveLab;
 use super::sharing::branch_edits::UNDO_MS;
 use super::sharing::{BrowserEffect, LabTask};
 use super::state::LabState;
-use crate::language::{lookup, msg, tr};
+use crate::language::{lookup, tr};
 use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::lazy::lazy;
-use crate::web::player::Remote;
 use crate::web::player::share::Offer;
+use crate::web::player::{Remote, SAVE_INSTEAD};
 use gloo_timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
 use yew::prelude::*;
@@ -41,9 +41,6 @@ lazy!(CODE: Code, sheets_after_scenarios, "", Code { sheet, offer: share::offer,
 
 /// The title and the body of a sheet.
 type Content = (&'static str, Html);
-
-pub(crate) const SAVE_INSTEAD: &str =
-    msg!("The browser blocked access to the clipboard. Save the run to a file instead.");
 
 /// Carries out a command of a sheet.
 fn apply(lab: &mut LiveLab, action: &UiAction) {

@@ -4,12 +4,15 @@ use super::address::{self, TOO_LONG};
 use super::component::Player;
 use crate::language::{lookup, msg, tr};
 use crate::link::Query;
-use crate::web::action::CommonTask;
+use crate::web::action::{CommonTask, Sheet};
 use crate::web::browser::{files, location};
 use web_sys::File;
 
 const COPY_BY_HAND: &str =
     msg!("The browser blocked access to the clipboard. Select the link and copy it yourself.");
+
+pub const SAVE_INSTEAD: &str =
+    msg!("The browser blocked access to the clipboard. Save the run to a file instead.");
 
 impl Player {
     pub fn run(&mut self, task: CommonTask) {
@@ -29,8 +32,10 @@ impl Player {
     /// Copies the link at once if it is ready, because some browsers allow that only during a click.
     fn copy_link(&mut self) {
         let remote = self.remote.clone();
+        let advice =
+            if self.shown.sheet == Some(Sheet::Share) { COPY_BY_HAND } else { SAVE_INSTEAD };
         let copy = move |address: Option<String>| match address {
-            Some(address) => remote.copy(&(location::page() + &address), COPY_BY_HAND),
+            Some(address) => remote.copy(&(location::page() + &address), advice),
             None => remote.report(lookup(TOO_LONG)),
         };
         match (self.pause(), self.address.fresh()) {
