@@ -75,7 +75,7 @@ impl LabParts<'_> {
         html! {
             <div class={classes!("workbench", is_open.then_some("open"))}>
                 { stage }
-                { console.map(|console| (console.view)(self.state)) }
+                { console.map(|console| (console.view)(self.state)).unwrap_or_default() }
             </div>
         }
     }

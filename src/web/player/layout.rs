@@ -27,11 +27,13 @@ impl Player {
             fingerprint: page.fingerprint(),
             ..page.root()
         };
+        // Yew matches children from the end, so an `Option` here would make it recreate the whole page.
+        let sheet = chunks.code(sheets::CODE).map(|it| it.draw(self)).unwrap_or_default();
         let content = html! {
             <>
                 { content }
                 { notice(&self.shown.notice, Html::default(), CommonTask::Dismiss.into()) }
-                { chunks.code(sheets::CODE).map(|it| it.draw(self)) }
+                { sheet }
                 { chunks.apology() }
             </>
         };
@@ -54,7 +56,7 @@ impl Player {
             <>
                 { header(self.page.toolbar(), self.shown.sheet) }
                 { self.page.view() }
-                { self.page.playhead().map(dock) }
+                { self.page.playhead().map(dock).unwrap_or_default() }
             </>
         }
     }

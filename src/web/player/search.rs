@@ -24,7 +24,7 @@ pub fn search(query: &str, results: Option<fn(&str) -> Html>, events: Option<Htm
                 <input type="search" class="field" placeholder={tr!("Ask a question, or type a term")} autocomplete="off"
                     data-do={CommonTask::Search("{}".to_string())} />
             </label>
-            { results.map(|draw| draw(query)) }
+            { results.map(|draw| draw(query)).unwrap_or_default() }
             if !query.is_empty() { { events } }
         </div>
     }
