@@ -206,9 +206,10 @@ impl LabState {
             UiAction::Source(rule) => options.toggle_source(rule),
             UiAction::Statement(text) => self.perform_line(&text),
             UiAction::SetUp(line) => {
-                match (READER.expect().with_setup_line)(run.session(), &line) {
-                    Ok(session) => self.stash_and_open(session),
-                    Err(message) => self.refusal = message,
+                match READER.get().map(|it| (it.with_setup_line)(run.session(), &line)) {
+                    Some(Ok(session)) => self.stash_and_open(session),
+                    Some(Err(message)) => self.refusal = message,
+                    None => self.waiting.push(UiAction::SetUp(line)),
                 }
             }
             UiAction::Reset => match run.session().restarted() {
