@@ -18,12 +18,12 @@ const unpack = bytes => {
   return list.map(([name, length]) => [name, bytes.slice(at, (at += length))]);
 };
 
-const modules = {};
+const instances = {};
 const instantiate = async file => {
   const answer = await fetch(new URL(file, import.meta.url));
   if (!answer.ok) throw new TypeError(`${file}: ${answer.status}`);
   for (const [name, bytes] of unpack(await answer.arrayBuffer())) {
-    await (modules[name] ??= WebAssembly.instantiate(bytes, shared()));
+    await (instances[name] ??= WebAssembly.instantiate(bytes, shared()));
   }
 };
 
