@@ -63,8 +63,10 @@ fn a_node_can_be_crashed_with_only_the_files_that_the_caps_count() {
                 page.open(&address).await?;
                 let (total, before) = (downloaded(page).await?, page.fingerprint().await?);
                 page.evaluate(HOLD_DOWNLOADS).await?;
-                page.keys("k").await?;
+                // The page stays busy while its downloads are held, so the test must not wait for it to settle.
+                page.action_chain().send_keys("k").perform().await?;
                 page.query(By::Css(".node.down")).first().await?;
+                page.evaluate("release()").await?;
                 assert_ne!(page.fingerprint().await?, before);
                 println!("{address}: {:.1} KB", total as f64 / 1024.0);
                 assert!(
@@ -84,15 +86,16 @@ fn the_first_clicks_need_no_parser_and_other_actions_wait_for_it() {
         page.save_data().await?;
         page.open("#/lab/raft").await?;
         page.evaluate(HOLD_DOWNLOADS).await?;
-        page.keys(" ").await?;
-        page.reach_control(".acts-now button", "Write at").await?;
-        page.keys(" ").await?;
+        let key = async |key: &str| page.action_chain().send_keys(key).perform().await;
+        key(" ").await?;
+        page.query(By::Css("[data-do^='do request']")).first().await?;
+        key(" ").await?;
         for (button, result) in [("request", ".client"), ("crash", ".node.down")] {
             assert!(page.find_all(By::Css(result)).await?.is_empty(), "{result}");
             page.find(By::Css(format!("[data-do^='do {button}']"))).await?.click().await?;
             page.query(By::Css(result)).first().await?;
         }
-        page.keys("i").await?;
+        key("i").await?;
         assert!(page.find_all(By::Css("[data-do='do heal']")).await?.is_empty());
         page.evaluate("release()").await?;
         page.query(By::Css("[data-do='do heal']")).first().await?;
