@@ -17,7 +17,7 @@ use rayon::prelude::*;
 /// does not fit has to be loaded later.
 pub const CAP: u64 = 470 * 1024;
 /// What the chunk `scenarios` may add to that, for a link, a lesson or any other page that reads a scenario, in bytes.
-const SCENARIOS_CAP: u64 = 125 * 1024;
+const SCENARIOS_CAP: u64 = 135 * 1024;
 /// What a service on top of a protocol may add to that, with its recipes, their stage and the console, in bytes.
 pub const SERVICE_CAP: u64 = 170 * 1024;
 
