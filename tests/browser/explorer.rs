@@ -26,7 +26,11 @@ fn a_question_is_typed_answered_linked_and_stopped() {
         page.sees(".schedule .now", "S3 grants its vote").await?;
         assert_eq!(page.step().await?, 3);
 
-        page.until("the question in the address", "/k=3/.test(location.hash) && /start=0/.test(location.hash)").await?;
+        page.until(
+            "the question in the address",
+            "/k=3/.test(location.hash) && /start=0/.test(location.hash)",
+        )
+        .await?;
         let address: String = page.evaluate("return location.hash").await?.convert()?;
         page.open("#/learn").await?;
         page.open(&address).await?;

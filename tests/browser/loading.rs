@@ -144,7 +144,9 @@ fn a_file_that_fails_in_the_first_load_gets_an_error_with_a_way_out() {
                 assert!(!page.is_true(AGAIN).await?);
             } else {
                 page.until("a way on", AGAIN).await?;
-                let says = format!("{AGAIN}.closest('#boot-status, .later, main').textContent.length > 30");
+                let says = format!(
+                    "{AGAIN}.closest('#boot-status, .later, main').textContent.length > 30"
+                );
                 assert!(page.is_true(&says).await?, "a button without a sentence");
                 page.lose(&[]).await?;
                 page.evaluate(&format!("{AGAIN}.click()")).await?;
