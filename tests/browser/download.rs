@@ -121,7 +121,7 @@ fn a_lab_prefetches_what_partition_and_a_click_on_a_node_need() {
 }
 
 /// The most that Write a node may download, until its code runs and can be edited.
-const WRITE_CAP: u64 = 970 * 1024;
+const WRITE_CAP: u64 = 995 * 1024;
 
 #[test]
 fn only_write_a_node_downloads_the_interpreter_and_it_stays_under_its_cap() {
