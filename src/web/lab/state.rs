@@ -205,13 +205,7 @@ impl LabState {
             UiAction::Quorum => options.shows_quorums = !options.shows_quorums,
             UiAction::Source(rule) => options.toggle_source(rule),
             UiAction::Statement(text) => self.perform_line(&text),
-            UiAction::SetUp(line) => {
-                match READER.get().map(|it| (it.with_setup_line)(run.session(), &line)) {
-                    Some(Ok(session)) => self.stash_and_open(session),
-                    Some(Err(message)) => self.refusal = message,
-                    None => self.waiting.push(UiAction::SetUp(line)),
-                }
-            }
+            UiAction::SetUp(line) => self.set_up(line),
             UiAction::Reset => match run.session().restarted() {
                 Ok(session) => self.stash_and_open(session),
                 Err(message) => self.refusal = message,
@@ -249,6 +243,15 @@ impl LabState {
             | UiAction::HostCommand(_)
             | UiAction::Command(..)
             | UiAction::ToLesson => {}
+        }
+    }
+
+    /// Starts a new run whose setup differs in one line.
+    fn set_up(&mut self, line: String) {
+        match READER.get().map(|it| (it.with_setup_line)(self.run.session(), &line)) {
+            Some(Ok(session)) => self.stash_and_open(session),
+            Some(Err(message)) => self.refusal = message,
+            None => self.waiting.push(UiAction::SetUp(line)),
         }
     }
 

@@ -233,7 +233,7 @@ type Complete = fn(&mut [Persistent], &Stated, &Cluster) -> Result<(), String>;
 /// The check of `given` lines is large, and a lab needs it only to open a scenario.
 static COMPLETE: Deferred<Complete> = Deferred::new(super::given::complete);
 
-pub(in crate::protocols) fn provide_given() {
+pub(crate) fn provide_given() {
     COMPLETE.provide(super::given::complete);
 }
 
