@@ -147,8 +147,8 @@ mod tests {
         let (find, rename) = (Sample::Find(String::new()), Sample::Rename(2, "what if".into()));
         for command in [Sample::Next, Sample::NextPage, find, rename] {
             let action = UiAction::parse(&String::from(command.clone())).unwrap();
-            assert_eq!(action, command.clone().into());
-            assert_eq!(Sample::of(&action), Some(command));
+            assert_eq!(Sample::of(&action), Some(command.clone()));
+            assert_eq!(Sample::of(&command.clone().into()), Some(command));
         }
     }
 
