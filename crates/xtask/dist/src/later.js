@@ -21,7 +21,7 @@ const unpack = bytes => {
 const instances = {};
 const instantiate = async file => {
   const answer = await fetch(new URL(file, import.meta.url));
-  if (!answer.ok) throw new TypeError(`${file}: ${answer.status}`);
+  if (!answer.ok) throw new Error(`${file}: ${answer.status}`);
   for (const [name, bytes] of unpack(await answer.arrayBuffer())) {
     await (instances[name] ??= WebAssembly.instantiate(bytes, shared()));
   }
@@ -34,7 +34,9 @@ const load = file => async (callback, data) => {
   try {
     await (files[file] ??= instantiate(file));
   } catch (error) {
-    console.error(error);
+    // `fetch` throws a TypeError also when the reader leaves the page during a prefetch, which is not an error.
+    if (error instanceof TypeError) console.warn(error);
+    else console.error(error);
     delete files[file];
     came = false;
   }
