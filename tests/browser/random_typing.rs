@@ -13,6 +13,9 @@ use crate::page::Page;
 const ERROR: &str = "@";
 const BREAK: &str = "\n";
 
+/// In a wrapped line, the first press of Home or End stops at the boundary of the row.
+const TO_LINE_BOUNDARY: usize = 2;
+
 /// The end of a text as a list of tokens. They are valid in any order, so only [`ERROR`] causes an error.
 struct Model {
     tokens: Vec<String>,
@@ -44,12 +47,12 @@ impl Model {
     fn home(&mut self) {
         let before = self.tokens[..self.cursor].iter().rposition(|it| it == BREAK);
         self.cursor = before.map_or(0, |at| at + 1);
-        self.press(Key::Home, 1);
+        self.press(Key::Home, TO_LINE_BOUNDARY);
     }
 
     fn end(&mut self) {
         self.cursor += self.tokens[self.cursor..].iter().take_while(|it| *it != BREAK).count();
-        self.press(Key::End, 1);
+        self.press(Key::End, TO_LINE_BOUNDARY);
     }
 
     /// Deletes the token before the cursor with Backspace, or the one after it with Delete.
