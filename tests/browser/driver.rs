@@ -4,7 +4,7 @@ use std::env;
 use std::ffi::OsString;
 use std::fs;
 use std::io::{BufRead, BufReader, ErrorKind};
-use std::net::{TcpListener, TcpStream};
+use std::net::TcpStream;
 use std::ops::Range;
 use std::path::Path;
 use std::process::{self, Child, Command, Stdio};
@@ -189,9 +189,8 @@ fn free_port() -> u16 {
             process::id().wrapping_mul(499).wrapping_add(TRIED.fetch_add(1, Ordering::Relaxed));
         (PORTS.start + offset % (PORTS.end - PORTS.start)) as u16
     };
-    let is_taken = |host: &str, port: u16| {
-        TcpListener::bind((host, port)).is_err_and(|error| error.kind() == ErrorKind::AddrInUse)
-    };
+    // Binding the port would not do: a process that another thread is starting can briefly inherit the listener.
+    let is_taken = |host: &str, port: u16| TcpStream::connect((host, port)).is_ok();
     let free =
         PORTS.map(next).find(|port| !is_taken("127.0.0.1", *port) && !is_taken("::1", *port));
     free.expect("a free port for the driver")
