@@ -34,7 +34,7 @@ impl Layout {
                     { qr::small(&self.address) }
                 </header>
                 { self.picture }
-                { self.progress.map(|(step, last)| band(step, last)) }
+                { self.progress.map(|(step, last)| band(step, last)).unwrap_or_default() }
             </div>
         }
     }

@@ -53,7 +53,7 @@ impl Desk {
                             { line("failed", icon::CROSS, tr!("Failing run"), &failed.sentence, shown_in_lab()) }
                         }
                     </ul>
-                    { results.map(|it| self.conclusion(it)) }
+                    { results.map(|it| self.conclusion(it)).unwrap_or_default() }
                 </div>
                 <p class="sr" role="status">{ results.map(|it| announcement(it, is_running)) }</p>
             </section>
