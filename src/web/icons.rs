@@ -1,6 +1,6 @@
 //! The outlines of the icons, as path data in a square of 24 units.
 
-/// There is a list.
+/// A chevron that points down.
 pub const MORE: &str = "M7 10l5 5 5-5";
 /// To the first step.
 pub const FIRST: &str = "M18 6l-6 6 6 6M11 6l-6 6 6 6";
@@ -14,37 +14,37 @@ pub const FORWARD: &str = "M17 5v14M6 6v12l8-6z";
 pub const PLAY: &str = "M8 5v14l11-7z";
 /// Pause.
 pub const PAUSE: &str = "M8 5v14M16 5v14";
-/// It holds.
+/// A check mark.
 pub const TICK: &str = "M5 12.5l4.5 4.5L19 7.500";
-/// It is broken.
+/// A cross.
 pub const CROSS: &str = "M6 6l12 12M18 6L6 18";
-/// To write.
+/// A pen.
 pub const PEN: &str = "M4 20l1-5L16 4l4 4L9 19zM13.500 6.500l4 4";
-/// On to more.
+/// An arrow that points forward.
 pub const ONWARD: &str = "M5 12h14M13 6l6 6-6 6";
-/// From the start.
+/// A circular arrow.
 pub const RESET: &str = "M5 5v5h5M5.500 10a7.500 7.500 0 1 1-1 5";
 
-/// A node stops or starts.
+/// A power symbol.
 pub const POWER: &str = "M12 3v8M6.500 6.500a8 8 0 1 0 11 0";
-/// An empty disk.
+/// A trash can.
 pub const WIPE: &str = "M5 7h14M9 7V4h6v3M7 7l1 13h8l1-13";
-/// Links are whole.
+/// A chain link.
 pub const LINK: &str = "M9 12h6M10 7H8a5 5 0 0 0 0 10h2M14 7h2a5 5 0 0 1 0 10h-2";
-/// Links are cut.
+/// Scissors.
 pub const SCISSORS: &str =
     "M8 8.500 20 17M8 15.500 20 7M6 4.500a2.500 2.500 0 1 0 .1 0zM6 14.500a2.500 2.500 0 1 0 .1 0z";
-/// A timer fires.
+/// A lightning bolt.
 pub const BOLT: &str = "M13 3 5 14h6l-1 7 8-11h-6z";
 /// A disk.
 pub const DISK: &str = "M5 5h11l3 3v11H5zM8 5v5h7V5M8 19v-5h8v5";
 /// A client.
 pub const CLIENT: &str = "M4 5h16v14H4zM8 10l3 2.500L8 15M13 15h4";
-/// A message arrives.
+/// An arrow that points down to a line.
 pub const DELIVER: &str = "M12 4v11M7 10.500l5 5 5-5M5 20h14";
 /// A clock.
 pub const CLOCK: &str = "M12 4a8 8 0 1 0 .1 0zM12 8v4.500l3 2";
-/// Two of the same.
+/// Two overlapping squares.
 pub const COPY: &str = "M9 9h11v11H9zM15 9V4H4v11h5";
 
 /// Settings.
@@ -53,11 +53,11 @@ pub const SLIDERS: &str = "M4 8h8M17 8h3M4 16h3M12 16h8M14.500 5.500a2.500 2.500
 pub const BOOK: &str = "M5 4h11a3 3 0 0 1 3 3v13H8a3 3 0 0 1-3-3zM5 17a3 3 0 0 1 3-3h11";
 /// A magnifying glass.
 pub const SEARCH: &str = "M11 5a6 6 0 1 0 .1 0zM15.500 15.500 20 20";
-/// Light and dark.
+/// A crescent moon.
 pub const THEME: &str = "M20 13.500A8 8 0 1 1 10.500 4 6.500 6.500 0 0 0 20 13.500z";
 /// A question mark.
 pub const HELP: &str = "M9 9a3 3 0 1 1 4.500 2.600c-1 .6-1.500 1.200-1.500 2.400M12 18v.1";
-/// A screen before an audience.
+/// A presentation screen.
 pub const SCREEN: &str = "M3 5h18v11H3zM12 16v4M8 20h8";
 /// An arrow out of a box.
 pub const SHARE: &str = "M12 15V4M8 7.500 12 4l4 3.500M5 12v8h14v-8";
@@ -73,7 +73,7 @@ pub const MENU: &str = "M4 7h16M4 12h16M4 17h16";
 pub const RETURN: &str = "M19 12H5M11 6l-6 6 6 6";
 /// The stage.
 pub const STAGE: &str = "M12 7.500 7 16.500M12 7.500l5 9M8.500 18h7M12 3.500a2 2 0 1 0 .1 0zM6 16.500a2 2 0 1 0 .1 0zM18 16.500a2 2 0 1 0 .1 0z";
-/// Lines of time.
+/// A space-time diagram.
 pub const SPACE_TIME: &str = "M4 6h16M4 12h16M4 18h16M8 6l4 6M13 12l4 6";
 /// Rows and columns.
 pub const TABLES: &str = "M4 5h16v14H4zM4 10h16M10 10v9";
