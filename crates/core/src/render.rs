@@ -6,11 +6,13 @@
 
 mod attachment;
 pub mod ballots;
+mod client;
 pub mod consequences;
 pub mod count;
 mod css;
 pub mod emphasis;
 pub mod etcd;
+mod figures;
 mod flatten;
 pub mod fleet;
 #[doc(hidden)]
@@ -18,6 +20,7 @@ pub mod flow;
 mod footer;
 mod gauges;
 pub mod layout;
+mod links;
 pub mod members;
 pub mod mermaid;
 pub mod message;

@@ -2,8 +2,9 @@
 
 use super::*;
 use crate::presets::PRESETS;
-use crate::render::svg;
+use crate::render::layout::{Bounds, count};
 use crate::render::test_support::{check_inside, check_keys};
+use crate::render::{Anchor, Form, Point, svg};
 use crate::session::Session;
 use crate::session::open::open_within;
 use std::collections::BTreeMap;
