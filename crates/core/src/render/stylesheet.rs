@@ -23,7 +23,8 @@ pub fn stylesheet(theme: Theme) -> String {
         Theme::Dark => dark,
         Theme::Auto => format!("{DARK_QUERY}{{{dark}}}"),
     };
-    let parts = [style_sheets!("tokens.css"), &dark, style_sheets!("picture.css")];
+    let pictures = style_sheets!("picture.css", "message-pictures.css", "service-pictures.css");
+    let parts = [style_sheets!("tokens.css"), &dark, pictures];
     compact(current_styles(&parts.concat()))
 }
 
