@@ -9,6 +9,7 @@ mod noise;
 mod bounds;
 mod branches;
 mod bugs;
+mod colors;
 mod compare;
 mod custom;
 mod find;

@@ -227,8 +227,8 @@ impl Shape {
     }
 }
 
-/// The CSS class for the color of a term, ballot or epoch. The colors repeat in a cycle of eight, and `t0` means no term
-/// yet.
+/// The CSS class for the color of a term, ballot or epoch in a fixed cycle of eight, where `t0` means no term yet. It is
+/// for pictures without a run: those of a run assign colors in order of appearance.
 pub fn hue(epoch: Epoch) -> String {
     format!("t{}", epoch.hue())
 }

@@ -69,7 +69,7 @@ use crate::scenario::statement::Statement;
 use crate::sim::action::Action;
 use crate::sim::event::Event;
 use crate::sim::history::{
-    Annotation, AnnotationKind, Branch, Comparison, History, HistoryPoint, Record,
+    Annotation, AnnotationKind, Branch, Comparison, History, HistoryPoint, Palette, Record,
 };
 use crate::sim::linearize::{CallRecord, Verdict};
 use crate::sim::trace::TraceLine;
@@ -299,7 +299,12 @@ impl Session {
     }
     /// Everything that the stage, the logs and the inspector show of the present step.
     pub fn scene(&self) -> Scene {
-        scene::scene(self.world(), self.context.history.changes_members())
+        scene::scene_with(self.world(), self.context.history.changes_members(), self.palette())
+    }
+    /// The colors of the terms, epochs or ballots on the current branch.
+    #[doc(hidden)]
+    pub fn palette(&self) -> Palette {
+        self.context.history.palette()
     }
     /// Each configuration on the current branch, with the step at which it took effect.
     pub fn members(&self) -> Vec<&(u64, Configuration)> {
@@ -329,7 +334,8 @@ impl Session {
     pub fn previous_scene(&self) -> Option<Scene> {
         let step = self.world().steps().checked_sub(1)?;
         let history = &self.context.history;
-        Some(scene::scene(&history.world_at(step), history.changes_members()))
+        let palette = history.palette_at(step);
+        Some(scene::scene_with(&history.world_at(step), history.changes_members(), palette))
     }
     /// Calls `look` with the session at another step of the current branch, and then restores the position.
     pub fn at_step<T>(&mut self, step: u64, look: impl FnOnce(&Session) -> T) -> T {

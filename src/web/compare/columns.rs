@@ -8,9 +8,9 @@ use crate::language::{lookup, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::headline::capitalised;
 use crate::protocol::time::Micros;
+use crate::render::Frame;
 use crate::render::layout::Beside;
 use crate::render::stage::{self, StageParams};
-use crate::render::{Frame, hue};
 use crate::session::scene::{NodeScene, Scene};
 use crate::sim::trace::TraceLine;
 use crate::web::widgets::svg::image;
@@ -130,7 +130,7 @@ impl ComparePage {
                 <header>
                     <h2>{ title(run, place) }</h2>
                     if column.epoch.number > 0 {
-                        <span class={format!("pill tb {}", hue(column.epoch))}>{ number }</span>
+                        <span class={format!("pill tb {}", run.session.palette().hue(column.epoch))}>{ number }</span>
                     }
                     <span class="dim">{ tr!("{count} messages", count = column.sent) }</span>
                 </header>

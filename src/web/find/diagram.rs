@@ -4,7 +4,7 @@ use super::one_rule::Command;
 use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use crate::find::{Case, describe_violation};
 use crate::language::{lookup, tr};
-use crate::render::{Frame, hue};
+use crate::render::Frame;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use crate::web::widgets::svg::image;
@@ -20,8 +20,8 @@ pub fn figure(figure: Option<&Figure>) -> Html {
     html! {
         <span class="figure" aria-hidden="true">
             { image(pen.0, Frame { width: 52, height: 52 }, label) }
-            if let Some((badge, epoch)) = figure.and_then(|it| Some((it.badge.as_ref()?, it.epoch))) {
-                <i class={hue(epoch)}>{ badge }</i>
+            if let Some((badge, hue)) = figure.and_then(|it| Some((it.badge.as_ref()?, &it.hue))) {
+                <i class={hue.clone()}>{ badge }</i>
             }
         </span>
     }

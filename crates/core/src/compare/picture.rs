@@ -8,7 +8,7 @@ use crate::protocol::epoch::Epoch;
 use crate::protocol::time::Micros;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::target::Target;
-use crate::render::{Anchor, Form, Length, Point, Shape, hue, px};
+use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::scenario::phrase::NodeVerb;
 use crate::scenario::statement::Statement;
 use crate::session::scene::{NodeScene, Scene};
@@ -172,7 +172,7 @@ pub(super) fn leaders(
             parts.push(Shape::text("word", "", Point::new(x, 162), anchor, text.clone()));
         }
         let kind = if reign.leader.is_some() { "leads" } else { "nobody" };
-        let class = format!("band {kind} {}", hue(reign.epoch));
+        let class = format!("band {kind} {}", run.session.palette().hue(reign.epoch));
         let at = Point::new(left, top);
         shapes.push(Shape::new(format!("band{place}"), class, at, Form::Group { parts }));
     }

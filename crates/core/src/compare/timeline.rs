@@ -5,7 +5,7 @@ use super::{Comparison, Run};
 use crate::language::tr;
 use crate::protocol::headline::in_words;
 use crate::protocol::time::Micros;
-use crate::render::{Anchor, Form, Length, Point, Shape, hue, px};
+use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::session::command_outcome::Copies;
 
 /// Its height, in whole pixels.
@@ -72,14 +72,14 @@ fn command(
                 false => format!("{command} {}", says[0]),
             },
         );
-        let class = format!("value open {}", hue(copies.epoch));
+        let class = format!("value open {}", run.session.palette().hue(copies.epoch));
         shapes.extend(bar(format!("copies{place}"), class, scale, (copies.from, to), &says));
     }
     let Some(safe) = safe else { return shapes };
     let copies = fate.copies.iter().rfind(|copies| copies.from <= safe);
     let epoch = copies.map(|it| it.epoch).unwrap_or_default();
     let says = [tr!("{command} is committed", command), tr!("committed").to_string()];
-    let class = format!("value {}", hue(epoch));
+    let class = format!("value {}", run.session.palette().hue(epoch));
     shapes.extend(bar("safe".to_string(), class, scale, (safe, at), &says));
     let middle = BAR.0 + BAR.1 / 2;
     let parts = vec![

@@ -8,7 +8,7 @@ use crate::render::layout::Beside;
 use crate::render::node::{kind_of, outline};
 use crate::render::pen::Pen;
 use crate::render::stage::{self, Seen, StageParams};
-use crate::render::{Frame, Shape, hue};
+use crate::render::{Frame, Shape};
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
 use crate::scenario::statement::Statement;
@@ -33,6 +33,9 @@ pub struct Figure {
     pub epoch: Epoch,
     /// The epoch as text, if it is higher than in all earlier steps.
     pub badge: Option<String>,
+    /// The CSS class of the epoch's color.
+    #[doc(hidden)]
+    pub hue: String,
 }
 
 impl Figure {
@@ -41,10 +44,10 @@ impl Figure {
     pub fn draw(figure: Option<&Figure>, dot_class: &str) -> Pen {
         let (mut pen, mut parts) = (Pen::default(), Pen::default());
         match figure {
-            Some(Figure { name, glyph, epoch, .. }) => {
+            Some(Figure { name, glyph, hue, .. }) => {
                 parts.add("body", 26, 26, outline(glyph.unwrap_or(Glyph::Circle), 210));
                 parts.centred("nm", 26, 32, &name.chars().take(2).collect::<String>());
-                let class = format!("node {} {}", glyph.map_or("down", kind_of), hue(*epoch));
+                let class = format!("node {} {hue}", glyph.map_or("down", kind_of));
                 pen.group(&class, parts, None, "");
             }
             None => pen.circle(dot_class, 26, 26, 7),
@@ -124,7 +127,8 @@ fn trace(session: &mut Session, last: u64) -> Vec<TraceStep> {
                 .filter(|it| epoch > highest && !it.badge.is_empty())
                 .map(|it| it.badge.clone());
             highest = highest.max(epoch);
-            Figure { name: node.name.clone(), glyph: view.map(|it| it.glyph), epoch, badge }
+            let (name, glyph) = (node.name.clone(), view.map(|it| it.glyph));
+            Figure { name, glyph, epoch, badge, hue: scene.hue(epoch) }
         });
         TraceStep { line, figure, scene }
     };

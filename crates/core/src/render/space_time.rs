@@ -9,7 +9,7 @@ mod lanes;
 mod words;
 
 use super::target::Target;
-use super::{Anchor, Form, Frame, Length, Point, Shape, hue, node, px};
+use super::{Anchor, Form, Frame, Length, Point, Shape, node, px};
 use crate::language::{lookup, tr};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Glyph;
@@ -206,7 +206,8 @@ impl Diagram<'_> {
                 "open"
             }
         };
-        let class = format!("ev2 {kind} {strength} {}", hue(event.appearance.epoch));
+        let class =
+            format!("ev2 {kind} {strength} {}", self.weave.palette.hue(event.appearance.epoch));
         let says = tr!("Step {step}: {says}", step = event.step, says = event.says);
         let mut shape =
             Shape::new(Target::Step(event.step).to_string(), class, at, Form::Group { parts })
@@ -239,7 +240,7 @@ impl Diagram<'_> {
                 ),
             ];
             let epoch = if guise.figure.is_some() { guise.epoch } else { Epoch::default() };
-            let class = format!("node {kind} {}", hue(epoch));
+            let class = format!("node {kind} {}", self.weave.palette.hue(epoch));
             let at = Point::new(520, self.y(place));
             let words = format!(
                 "{name}, {}, {} {}",

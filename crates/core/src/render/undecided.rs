@@ -46,7 +46,9 @@ pub fn picture(marks: &[Mark], values: [&str; 2], frame: Frame) -> Vec<Shape> {
     let x = |place: usize| now - PITCH * (marks.len() - 1 - place) as i32;
     let mut first = 0;
     for ballot in marks.chunk_by(|one, other| one.ballot == other.ballot) {
-        let (end, class) = (first + ballot.len(), hue(ballot[0].ballot));
+        // As in the picture of the cluster, the first proposer has the first color, and so on.
+        let proposer = ballot[0].ballot.proposer.map_or(0, |index| u64::from(index) + 1);
+        let (end, class) = (first + ballot.len(), hue(proposer.into()));
         let points: Vec<String> = (first.saturating_sub(1)..end)
             .map(|at| format!("{} {}", x(at), y(&marks[at])))
             .collect();

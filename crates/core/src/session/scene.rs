@@ -20,6 +20,7 @@ use crate::protocol::value::Value;
 use crate::scenario::statement::{KUBECTL, Statement};
 use crate::scenario::word::Word;
 use crate::services::recipe;
+use crate::sim::history::Palette;
 use crate::sim::network::{Body, CLIENT_KINDS, Endpoint, Packet};
 use crate::sim::world::World;
 use crate::sim::world::queries::{NodeVariable, fields};
@@ -79,6 +80,9 @@ pub struct Scene {
     pub broken: Vec<&'static str>,
     /// The overwritten entries, stale reads and other consequences since the user last acted.
     pub consequences: Consequences,
+    /// The colors of the run's terms, epochs or ballots.
+    #[doc(hidden)]
+    pub palette: Palette,
 }
 
 /// What is known about the protocol that a learner's code implements.
@@ -91,6 +95,12 @@ pub enum CodeKind {
 }
 
 impl Scene {
+    /// The CSS class for the color of a term, ballot or epoch of this run.
+    #[doc(hidden)]
+    pub fn hue(&self, epoch: Epoch) -> String {
+        self.palette.hue(epoch)
+    }
+
     /// True if the node is a proposer. In a protocol with proposers, the other nodes accept no requests.
     fn proposes(&self, node: &NodeScene) -> bool {
         matches!(self.workload, Workload::Proposals(part) if node.part.is_some_and(|it| it.plays(part)))
@@ -354,6 +364,11 @@ fn members(nodes: &[NodeScene]) -> Option<MembersView> {
 
 /// Builds the scene of a world. `has_changes` is true if the membership changes at any point in the run.
 pub fn scene(world: &World, has_changes: bool) -> Scene {
+    scene_with(world, has_changes, Palette::new(world))
+}
+
+/// Builds the scene of a world with the colors of its run.
+pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> Scene {
     let clients =
         world.clients().iter().filter(|_| !world.cluster().has_programs()).map(|(id, client)| {
             ClientScene {
@@ -401,6 +416,7 @@ pub fn scene(world: &World, has_changes: bool) -> Scene {
         extras,
         ballots,
         lower_ballots,
+        palette,
         broken: world.breaches().iter().map(|breach| breach.invariant).collect(),
     }
 }

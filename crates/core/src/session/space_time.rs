@@ -9,7 +9,7 @@ use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::time::Micros;
 use crate::sim::client::Client;
 use crate::sim::event::{Event, EventKind, MessageLabel};
-use crate::sim::history::History;
+use crate::sim::history::{History, Palette};
 use crate::sim::network::{Body, CLIENT_KINDS, CLIENT_NETWORK};
 use crate::sim::trace::TraceLine;
 use crate::sim::world::World;
@@ -28,6 +28,9 @@ pub struct SpaceTime {
     /// The messages that are in flight at some point in the section, in order of number. Client requests and replies that
     /// bypass the network come first.
     pub messages: Vec<MessagePath>,
+    /// The colors of the branch's terms, epochs or ballots.
+    #[doc(hidden)]
+    pub palette: Palette,
 }
 
 /// The appearance of a node at some instant.
@@ -120,7 +123,7 @@ pub fn space_time(history: &History, from: u64, to: u64) -> SpaceTime {
         names.pop();
         before.pop();
     }
-    weaver.weave
+    SpaceTime { palette: history.palette_at(to), ..weaver.weave }
 }
 
 #[derive(Default)]

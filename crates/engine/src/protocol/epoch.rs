@@ -12,12 +12,12 @@ pub struct Epoch {
     pub proposer: Option<u8>,
 }
 
-/// The number of colours.
-const HUES: u64 = 8;
+/// The number of colors.
+pub(crate) const HUES: u64 = 8;
 
 impl Epoch {
-    /// Its color, from 1, or 0 if there is no epoch yet. With up to three proposers, ballots of the same round or of
-    /// consecutive rounds have different colors.
+    /// Its color in a fixed cycle, from 1, or 0 if there is no epoch yet. The pictures of a run assign colors in order of
+    /// appearance instead, because rivals can share a color in this cycle.
     pub fn hue(self) -> u64 {
         let Some(before) = self.number.checked_sub(1) else { return 0 };
         match self.proposer {

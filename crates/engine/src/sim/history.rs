@@ -6,15 +6,19 @@
 
 mod branches;
 mod compare;
+mod palette;
 mod replay;
 
 pub use branches::{Annotation, AnnotationKind, Branch, HistoryPoint};
 pub use compare::{Comparison, Difference};
+#[doc(hidden)]
+pub use palette::Palette;
 
 use super::action::{Action, DiskAction};
 use super::event::{Cause, Event, EventKind};
 use super::world::{Setup, World};
 use crate::protocol::cluster::NodeId;
+use crate::protocol::epoch::Epoch;
 use crate::protocol::membership::{AdminRequest, Configuration};
 use crate::protocol::time::Micros;
 use branches::Branches;
@@ -120,7 +124,7 @@ impl History {
     /// A history at step 0.
     pub fn new(setup: Setup) -> Result<Self, String> {
         let world = World::new(&setup)?;
-        let first = Branch::new(MAIN.to_string(), None, world.clone());
+        let first = Branch::new(MAIN.to_string(), None, world.clone(), Palette::new(&world));
         Ok(History { setup, branches: Branches(vec![first]), current: 0, world, deleted: None })
     }
 
@@ -184,6 +188,18 @@ impl History {
     /// Each configuration on the current branch, with the step at which it took effect.
     pub fn members(&self) -> Vec<&(u64, Configuration)> {
         self.branches.members(self.current)
+    }
+
+    /// The colors of the terms, epochs or ballots on the current branch.
+    #[doc(hidden)]
+    pub fn palette(&self) -> Palette {
+        self.palette_at(self.world.steps())
+    }
+
+    /// The same colors, for the scene of another step.
+    #[doc(hidden)]
+    pub fn palette_at(&self, step: u64) -> Palette {
+        self.branches.0[self.current].palette.at(step)
     }
 
     /// The time of the next step: the recorded one in the past, otherwise the next event.
@@ -412,8 +428,17 @@ impl History {
     fn open_branch(&mut self, name: String) {
         self.deleted = None;
         let parent = self.branches.left_at(self.current, self.world.steps());
-        self.branches.0.push(Branch::new(name, Some(parent), self.world.clone()));
+        let palette = self.palette().fork(self.world.steps(), self.last_leader());
+        self.branches.0.push(Branch::new(name, Some(parent), self.world.clone(), palette));
         self.current = self.branches.0.len() - 1;
+    }
+
+    /// The epoch of the most recent leader up to the present step.
+    fn last_leader(&self) -> Epoch {
+        let records = (1..=self.world.steps()).rev().filter_map(|step| self.record(step));
+        let vocabulary = self.world.protocol().profile().vocabulary;
+        let mut led = records.filter(|record| record.leader != NOBODY);
+        led.next().map_or(Epoch::default(), |it| vocabulary.epoch_of(it.leader_epoch, it.leader))
     }
 
     fn push_record(&mut self, event: &Event) {
@@ -421,6 +446,7 @@ impl History {
         let branch = &mut self.branches.0[self.current];
         branch.records.push(record);
         branch.note_members(&self.world);
+        branch.palette.note(&self.world);
         if self.world.steps().is_multiple_of(CHECKPOINT_EVERY) {
             branch.checkpoints.push(self.world.clone());
         }

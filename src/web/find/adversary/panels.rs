@@ -5,7 +5,6 @@ use crate::find::counterexample::Figure;
 use crate::find::undecided::Hand;
 use crate::language::tr;
 use crate::protocol::value::grouped;
-use crate::render::hue;
 use crate::session::scene::{MessageEnd, MessageScene, NodeScene};
 use crate::sim::adversary;
 use crate::web::find::diagram::figure;
@@ -31,7 +30,7 @@ impl Adversary {
                 let (number, is_late) = (it.number, is_acceptor && it.epoch < highest);
                 highest = highest.max(it.epoch);
                 html! {
-                    <button type="button" class={classes!("message", hue(it.epoch), it.is_reply.then_some("reply"))} disabled={now.chosen().is_some()} data-do={Command::Deliver(number)}>
+                    <button type="button" class={classes!("message", scene.hue(it.epoch), it.is_reply.then_some("reply"))} disabled={now.chosen().is_some()} data-do={Command::Deliver(number)}>
                         <b>{ it.kind }</b><span>{ it.epoch.to_string() }</span>
                         if is_late { <small>{ tr!("too late") }</small> }
                     </button>
@@ -44,6 +43,7 @@ impl Adversary {
                 glyph: Some(view.glyph),
                 epoch: view.epoch,
                 badge: None,
+                hue: scene.hue(view.epoch),
             };
             // Keys have to reach a row that scrolls, also when its buttons are disabled.
             let tabindex = now.chosen().map(|_| "0");

@@ -2,9 +2,9 @@
 
 use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use crate::language::tr;
+use crate::render::Form;
 use crate::render::flow::{BODY, Flow, Font, MARGIN, SMALL, STRONG};
 use crate::render::pen::Pen;
-use crate::render::{Form, hue};
 
 /// The width of a step, and the distance from its top to the line, in pixels.
 const STEP: i32 = 134;
@@ -125,11 +125,11 @@ impl Diagram<'_> {
         }
         cell.pen.centred("lab2 m", middle, 12, &step.to_string());
         let mut figure = Figure::draw(shown.figure.as_ref(), "network");
-        if let Some(Figure { badge: Some(badge), epoch, .. }) = &shown.figure {
+        if let Some(Figure { badge: Some(badge), hue, .. }) = &shown.figure {
             let (mut parts, width) = (Pen::default(), 10 + 7 * badge.chars().count() as i32);
             parts.rect("", (36, -2), (width, 18), 9);
             parts.centred("", 36 + width / 2, 11, badge);
-            figure.group(&format!("bdg {}", hue(*epoch)), parts, None, "");
+            figure.group(&format!("bdg {hue}"), parts, None, "");
         }
         cell.pen.add("step", middle - 26, AXIS - 26, Form::Group { parts: figure.0 });
         cell.height = AXIS + 30;

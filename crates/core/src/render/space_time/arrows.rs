@@ -1,7 +1,7 @@
 //! The messages: solid arrows for requests, dashed ones for answers, a cross where one was lost.
 
 use super::{Diagram, LEFT, Strength};
-use crate::render::{Form, Point, Shape, hue};
+use crate::render::{Form, Point, Shape};
 use crate::session::scene::MessageEnd;
 use crate::session::space_time::{Delivery, MessagePath};
 
@@ -122,7 +122,8 @@ impl Diagram<'_> {
             parts.push(Shape::new("head", "head", Point::default(), Form::Path { data }));
         }
         let kind = if flight.is_reply { "reply" } else { "request" };
-        let class = format!("arrow {kind} {} {}", strength.class(), hue(flight.epoch));
+        let class =
+            format!("arrow {kind} {} {}", strength.class(), self.weave.palette.hue(flight.epoch));
         let key = format!("arrow{}", flight.number);
         Some(Shape::new(key, class, Point::default(), Form::Group { parts }))
     }

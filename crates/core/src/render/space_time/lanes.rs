@@ -3,7 +3,7 @@
 use super::{Diagram, LEFT, RIGHT};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Glyph;
-use crate::render::{Form, Length, Point, Shape, hue};
+use crate::render::{Form, Length, Point, Shape};
 use crate::session::space_time::Appearance;
 
 impl Diagram<'_> {
@@ -79,7 +79,7 @@ impl Diagram<'_> {
             }
             parts.push(Shape::new("hatch", "hatch", Point::default(), Form::Path { data }));
         }
-        let class = format!("lane {kind} {}{time}", hue(guise.epoch));
+        let class = format!("lane {kind} {}{time}", self.weave.palette.hue(guise.epoch));
         Shape::new(key, class, at, Form::Group { parts })
     }
 }

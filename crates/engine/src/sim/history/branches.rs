@@ -1,6 +1,6 @@
 //! The branches of a history: the steps and actions on each, and the replay of a recorded step.
 
-use super::Record;
+use super::{Palette, Record};
 use crate::protocol::membership::Configuration;
 use crate::sim::action::Action;
 use crate::sim::event::Event;
@@ -72,13 +72,14 @@ pub struct Branch {
     members: Vec<(u64, Configuration)>,
     /// Its own annotations, in the order of their points.
     remarks: Vec<Annotation>,
+    pub(super) palette: Palette,
 }
 
 impl Branch {
-    pub(super) fn new(name: String, parent: Option<usize>, world: World) -> Self {
+    pub(super) fn new(name: String, parent: Option<usize>, world: World, palette: Palette) -> Self {
         let (actions, records, remarks) = (Vec::new(), Vec::new(), Vec::new());
-        let members = Vec::new();
-        Branch { name, parent, checkpoints: vec![world], actions, records, members, remarks }
+        let (members, checkpoints) = (Vec::new(), vec![world]);
+        Branch { name, parent, checkpoints, actions, records, members, remarks, palette }
     }
 
     /// The step at which it forked from its parent. Its own records begin after that step.
