@@ -250,6 +250,8 @@ pub struct TimerScene {
     pub due: Micros,
     /// The duration that was picked for it.
     pub length: Micros,
+    /// The longest duration that could have been picked.
+    pub longest: Micros,
 }
 
 /// A message in flight. Its position on the stage is computed from `sent`, `due` and the clock.
@@ -437,7 +439,8 @@ fn node_scene(world: &World, node: NodeId) -> NodeScene {
     let timers = host.timers.iter().enumerate().filter_map(|(place, pending)| {
         let (timer, pending) = (world.protocol().timer(place), pending.as_ref()?);
         let (name, is_extension) = (timer.name, timer.is_extension);
-        Some(TimerScene { is_extension, name, due: pending.due, length: pending.length })
+        let (due, length, longest) = (pending.due, pending.length, pending.longest);
+        Some(TimerScene { is_extension, name, due, length, longest })
     });
     let region = world.locals().region(node).map(|it| it.title().to_string());
     let disk = world.locals().disk(node).map(|it| tr!("disk: {time}", time = it.in_millis()));

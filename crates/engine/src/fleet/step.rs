@@ -168,6 +168,7 @@ impl Fleet {
             (due != NEVER).then_some(PendingTimer {
                 due,
                 length: Micros::ZERO,
+                longest: Micros::ZERO,
                 order: 0,
                 set_in: 0,
             })

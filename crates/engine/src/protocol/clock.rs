@@ -9,6 +9,8 @@ pub struct PendingTimer {
     pub due: Micros,
     /// The duration that was picked for it.
     pub length: Micros,
+    /// The longest duration that could have been picked.
+    pub longest: Micros,
     /// The order in which it was scheduled, which breaks ties in time.
     pub order: u64,
     /// The step that set it.

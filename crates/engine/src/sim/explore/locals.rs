@@ -400,7 +400,8 @@ impl Parts {
         };
         let (mut output, mut inputs) = (Output::default(), VecDeque::from([first]));
         while let Some(input) = inputs.pop_front() {
-            let set = PendingTimer { due: Micros(1), length: Micros(1), order: 0, set_in: 0 };
+            let length = Micros(1);
+            let set = PendingTimer { due: length, length, longest: length, order: 0, set_in: 0 };
             let timers: Vec<_> = (0..u16::BITS)
                 .map(|timer| (node.timers >> timer & 1 == 1).then_some(set))
                 .collect();

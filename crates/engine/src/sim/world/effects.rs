@@ -237,7 +237,7 @@ impl World {
     }
 
     fn set_timer(&mut self, node: NodeId, timer: usize, after: &std::ops::RangeInclusive<Micros>) {
-        let own = self.locals.election_timeout(node);
+        let (own, usual) = (self.locals.election_timeout(node), *after.end());
         let after = own.filter(|_| self.protocol.timer(timer).name == "election").unwrap_or(after);
         let drawn = self.streams.length(Source::Timer(u16::from(node.0)), after);
         self.scheduled += 1;
@@ -246,6 +246,7 @@ impl World {
         let pending = PendingTimer {
             due: self.now + length,
             length: drawn,
+            longest: usual.max(*after.end()),
             order: self.scheduled,
             set_in: self.steps,
         };
