@@ -43,6 +43,8 @@ pub struct Count {
     pub known: NodeSet,
     /// The nodes that qualify, but whose replies the counting node has not received yet.
     pub unheard: NodeSet,
+    /// The nodes whose rejections the counting node has received.
+    pub rejected: NodeSet,
     /// The index of the counted entry, if the count is about an entry. In that case the `unheard` nodes count too.
     pub entry: Option<u64>,
     /// The number of nodes that are eligible.

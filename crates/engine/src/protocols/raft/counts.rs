@@ -1,6 +1,7 @@
 //! The counts that a picture can show besides an entry's replicas: votes, and the confirmations of a read.
 
 use super::node::{Raft, Role};
+use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::{Count, CountKind, Moment};
 use crate::translation::{msg, tr};
 
@@ -13,13 +14,15 @@ pub fn all(now: &Moment<Raft>) -> Vec<Count> {
 pub fn votes(now: &Moment<Raft>, server: &Raft) -> Option<Count> {
     let vote = (server.stable.current_term, Some(server.me));
     let given = now.disks(|disk| (disk.current_term, disk.voted_for) == vote);
-    let (granted, given, kind) = match server.role {
+    let (granted, given, rejected, kind) = match server.role {
         Role::Follower => return None,
-        Role::PreCandidate { votes_granted, .. } => {
-            (votes_granted, votes_granted, CountKind::PreVotes)
+        Role::PreCandidate { votes_granted, votes_refused } => {
+            (votes_granted, votes_granted, votes_refused, CountKind::PreVotes)
         }
-        Role::Candidate { votes_granted, .. } => (votes_granted, given, CountKind::Votes),
-        Role::Leader(_) => (given, given, CountKind::Votes),
+        Role::Candidate { votes_granted, votes_refused } => {
+            (votes_granted, given, votes_refused, CountKind::Votes)
+        }
+        Role::Leader(_) => (given, given, NodeSet::EMPTY, CountKind::Votes),
     };
     let (voters, name) = (server.reluctant(granted), now.cluster().name(server.me));
     let enough = match kind {
@@ -27,7 +30,7 @@ pub fn votes(now: &Moment<Raft>, server: &Raft) -> Option<Count> {
         _ => msg!("{n} needed to elect a leader."),
     };
     let count = Count::toward(name, granted & voters, given & voters, voters.len(), enough);
-    Some(count.of_kind(kind, server.me))
+    Some(Count { rejected: rejected & voters, ..count.of_kind(kind, server.me) })
 }
 
 /// The servers that have confirmed a leader's oldest pending read, or else its latest round of heartbeats.
