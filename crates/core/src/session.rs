@@ -11,6 +11,7 @@ pub mod code;
 pub mod command_outcome;
 pub mod consequences;
 pub mod cost;
+pub(crate) mod decided;
 mod departure;
 mod excerpt;
 pub mod explanation;

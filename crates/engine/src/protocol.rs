@@ -47,7 +47,7 @@ use cluster::{Cluster, NodeId, NodeSet};
 use epoch::Epoch;
 use given::{GivenState, Stated};
 use headline::{Count, Headline, Moment};
-use inspect::{BallotRow, Inspect, NodeView};
+use inspect::{BallotRow, Inspect, LogCell, NodeView};
 use invariant::{Check, Invariant, Report, Witness};
 use membership::{AdminRequest, Configuration};
 use options::Settings;
@@ -175,6 +175,11 @@ pub trait Protocol: Clone + Debug + PartialEq + Eq + 'static {
     }
     /// The counts that a picture can show instead of the headline's, such as the votes of an election that is already won.
     fn counts(_now: &Moment<Self>) -> Vec<Count> {
+        Vec::new()
+    }
+    /// The entries that the cluster has ever committed or chosen, in order. An entry has no number if its ballot does not
+    /// matter, and is not marked as committed while no node has learned that it is chosen.
+    fn decided(_ghost: &Self::Ghost) -> Vec<LogCell> {
         Vec::new()
     }
     /// The invariants, each with its check.

@@ -5,6 +5,7 @@ use super::disk::Saved;
 use super::headlines::{HEADLINES, headline};
 use super::message::Letter;
 use super::node::{Cause, Node};
+use super::view::applied_cells;
 use super::{ANY, RAFT};
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::domain::{Domain, Numbering};
@@ -13,7 +14,7 @@ use crate::protocol::erased::{
 };
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Claim;
-use crate::protocol::inspect::{BallotRow, Glyph, Vocabulary};
+use crate::protocol::inspect::{BallotRow, Glyph, LogCell, Vocabulary};
 use crate::protocol::invariant::Invariant;
 use crate::protocol::membership::Configuration;
 use crate::protocol::options::{OptionKind, OptionSpec, Settings};
@@ -190,6 +191,11 @@ impl AnyProtocol for Custom {
         _: &[(NodeId, NodeId)],
     ) -> (&'static str, Claim) {
         headline(ghost.read(), witness)
+    }
+
+    fn decided(&self, ghost: &AnyGhost) -> Vec<LogCell> {
+        let ghost = ghost.read::<Ghost>();
+        if self.is_raft { ghost.raft.cells() } else { applied_cells(ghost) }
     }
 
     fn headlines(&self) -> Vec<&'static str> {

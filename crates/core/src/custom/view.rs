@@ -1,5 +1,6 @@
 //! A learner's node as the inspector and the picture show it.
 
+use super::checks::Ghost;
 use super::command;
 use super::disk::inspect_persistent;
 use super::figure_2::PERSISTENT;
@@ -75,6 +76,18 @@ pub fn command_of(entry: &Json) -> Option<Command> {
     command::from_json(entry.get("command").unwrap_or(entry)).ok()
 }
 
+fn cell(index: u64, term: u64, label: String, committed: bool) -> LogCell {
+    let number = if term == 0 { String::new() } else { term.to_string() };
+    let (epoch, kind) = (term.into(), CommandKind::Other);
+    LogCell { index, epoch, number, label, committed, kind, origin: None }
+}
+
+/// The writes that any node has ever applied, in order.
+pub fn applied_cells(ghost: &Ghost) -> Vec<LogCell> {
+    let writes = (1..).zip(ghost.writes.iter());
+    writes.map(|(index, (it, _))| cell(index, 0, it.operation().brief(), true)).collect()
+}
+
 impl Node {
     /// True if the node has the status that Viewstamped Replication gives a replica between two views.
     pub fn is_changing_view(&self) -> bool {
@@ -101,18 +114,6 @@ impl Node {
 
     /// The state's `log`, or else the commands that the node has applied.
     fn log(&self) -> Vec<LogCell> {
-        let cell = |index, term: u64, label, committed| {
-            let number = if term == 0 { String::new() } else { term.to_string() };
-            LogCell {
-                index,
-                epoch: term.into(),
-                number,
-                label,
-                committed,
-                kind: CommandKind::Other,
-                origin: None,
-            }
-        };
         if let Some(server) = &self.raft {
             let entry = |(index, Entry { term, command }): (u64, &Entry)| {
                 cell(index, *term, command.operation().brief(), index <= server.commit_index)

@@ -13,7 +13,7 @@ use crate::protocol::erased::{
 };
 use crate::protocol::given::Stated;
 use crate::protocol::headline::Claim;
-use crate::protocol::inspect::{BallotRow, Glyph, Inspect, NodeView};
+use crate::protocol::inspect::{BallotRow, Glyph, Inspect, LogCell, NodeView};
 use crate::protocol::invariant::Invariant;
 use crate::protocol::membership::Configuration;
 use crate::protocol::options::Settings;
@@ -395,6 +395,10 @@ impl<S: Service> AnyProtocol for Layer<S> {
 
     fn members<'g>(&self, ghost: &'g AnyGhost) -> Option<&'g Configuration> {
         self.below().members(&ghost.read::<Ghosts<S>>().0)
+    }
+
+    fn decided(&self, ghost: &AnyGhost) -> Vec<LogCell> {
+        self.below().decided(&ghost.read::<Ghosts<S>>().0)
     }
 
     fn overhear(&self, ghost: &mut AnyGhost, from: NodeId, node: NodeId, message: &AnyMessage) {

@@ -26,6 +26,9 @@ pub struct Extras {
     /// The English template of the headline, so that a picture can avoid repeating it.
     #[doc(hidden)]
     pub headline_template: &'static str,
+    /// The entries that the cluster has ever committed or chosen, in order.
+    #[doc(hidden)]
+    pub decided: Vec<LogCell>,
 }
 
 /// The replies that elect a leader.
@@ -55,7 +58,7 @@ fn received(mut count: Count, world: &World, nodes: &[NodeScene], needed: Quorum
 impl Extras {
     pub(super) fn of(world: &World, nodes: &[NodeScene], needed: QuorumSize) -> Extras {
         let counts = world.counts().into_iter().map(|count| received(count, world, nodes, needed));
-        Extras { counts: counts.collect(), ..Extras::default() }
+        Extras { counts: counts.collect(), decided: world.decided(), ..Extras::default() }
     }
 
     /// The count that says most about what is going on. A pending read comes before the headline's count, and a new

@@ -14,7 +14,7 @@ use super::cluster::{Cluster, MemberRole, NodeId, NodeSet};
 use super::command::{Command, Origin};
 use super::given::Stated;
 use super::headline::{Claim, Count, Moment};
-use super::inspect::BallotRow;
+use super::inspect::{BallotRow, LogCell};
 use super::invariant::{self, Invariant};
 use super::membership::Configuration;
 use super::options::Settings;
@@ -121,6 +121,10 @@ pub trait AnyProtocol: Sync {
     ) -> (&'static str, Claim);
     /// The counts that a picture can show instead of the headline's.
     fn counts(&self, _ghost: &AnyGhost, _witness: &dyn Witness) -> Vec<Count> {
+        Vec::new()
+    }
+    /// The entries that the cluster has ever committed or chosen, in order.
+    fn decided(&self, _ghost: &AnyGhost) -> Vec<LogCell> {
         Vec::new()
     }
     /// The sentences of all headlines, in order.
@@ -252,6 +256,9 @@ impl<P: Protocol> AnyProtocol for Erased<P> {
     }
     fn counts(&self, ghost: &AnyGhost, witness: &dyn Witness) -> Vec<Count> {
         P::counts(&Moment { witness: &Typed::<P>::new(witness), ghost: ghost.read(), cuts: &[] })
+    }
+    fn decided(&self, ghost: &AnyGhost) -> Vec<LogCell> {
+        P::decided(ghost.read())
     }
     fn headlines(&self) -> Vec<&'static str> {
         P::headlines().iter().map(|(says, _)| *says).collect()

@@ -5,6 +5,7 @@ use super::quorums::{commit_quorum, election_quorum};
 use super::slots::{Decree, Slots, Vote};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::digest::Digest;
+use crate::protocol::inspect::LogCell;
 use crate::protocol::invariant::{Witness, invariants};
 use crate::protocol::theory::Explorable;
 use crate::protocols::ballot::Ballot;
@@ -141,6 +142,20 @@ fn is_cast(disk: &Slots<Vote>, slot: u64, vote: &Vote) -> bool {
 }
 
 impl Ghost {
+    /// The chosen values, as they are drawn. A value stays chosen under every later ballot, so the cells have none.
+    pub(super) fn cells(&self) -> Vec<LogCell> {
+        let cell = |(slot, Decree { command, .. }): (u64, &Decree)| LogCell {
+            index: slot,
+            epoch: Default::default(),
+            number: String::new(),
+            label: command.to_string(),
+            committed: self.executed.has(slot),
+            kind: command.operation().kind(),
+            origin: None,
+        };
+        self.chosen.iter().map(cell).collect()
+    }
+
     fn cast(&self, slot: u64, ballot: Ballot) -> Option<&Cast> {
         self.votes.get(slot)?.get(&ballot)
     }

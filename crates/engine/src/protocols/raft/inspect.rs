@@ -342,19 +342,7 @@ pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
         }
         Role::Leader(_) => (Glyph::Hexagon, String::new()),
     };
-    let cell = |(index, entry): (u64, &Entry)| LogCell {
-        index,
-        epoch: entry.term.into(),
-        number: entry.term.to_string(),
-        label: match entry.command.config() {
-            Some(config) if config.is_joint() => "C_old,new".to_string(),
-            Some(config) => config.names(config.voters).join(" "),
-            None => entry.command.operation().brief(),
-        },
-        committed: index <= server.commit_index,
-        kind: entry.command.operation().kind(),
-        origin: None,
-    };
+    let cell = |(index, entry): (u64, &Entry)| entry.cell(index, index <= server.commit_index);
     NodeView {
         doing,
         members: Some(members(server, cluster)),
@@ -365,5 +353,25 @@ pub fn node_view(server: &Raft, cluster: &Cluster) -> NodeView {
             .map(cell)
             .collect(),
         ..NodeView::new(status, glyph, Raft::PROFILE.vocabulary.letter)
+    }
+}
+
+impl Entry {
+    /// The entry as it is drawn at this index.
+    #[doc(hidden)]
+    pub fn cell(&self, index: u64, committed: bool) -> LogCell {
+        LogCell {
+            index,
+            epoch: self.term.into(),
+            number: self.term.to_string(),
+            label: match self.command.config() {
+                Some(config) if config.is_joint() => "C_old,new".to_string(),
+                Some(config) => config.names(config.voters).join(" "),
+                None => self.command.operation().brief(),
+            },
+            committed,
+            kind: self.command.operation().kind(),
+            origin: None,
+        }
     }
 }

@@ -18,7 +18,7 @@ use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::{GivenState, Stated};
 use crate::protocol::headline::{Count, Headline, Moment};
-use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
+use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::membership::{AdminRequest, Configuration};
 use crate::protocol::outbox::{Effect, Outbox, Request, When, WriteId};
@@ -500,6 +500,10 @@ impl Protocol for Raft {
 
     fn counts(now: &Moment<Self>) -> Vec<Count> {
         super::counts::all(now)
+    }
+
+    fn decided(ghost: &Self::Ghost) -> Vec<LogCell> {
+        ghost.cells()
     }
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {

@@ -6,7 +6,7 @@ use super::state::{Leading, Phase, Role};
 use super::vote::Vote;
 pub use crate::deprecated::inspect::zab::*;
 use crate::protocol::cluster::{Cluster, NodeSet};
-use crate::protocol::command::{Command, Origin};
+use crate::protocol::command::Command;
 use crate::protocol::given::HOLES;
 use crate::protocol::inspect::{
     DisplayList, Glyph, Inspect, LogCell, NodeView, PhaseState, PhaseView, Variable,
@@ -186,15 +186,7 @@ pub fn node_view(server: &Zab, cluster: &Cluster) -> NodeView {
         format!("acceptedEpoch {}", disk.accepted_epoch),
         format!("currentEpoch {}", disk.current_epoch),
     ];
-    let cell = |(index, transaction): (u64, &Transaction)| LogCell {
-        index,
-        epoch: transaction.zxid.epoch.into(),
-        number: transaction.zxid.to_string(),
-        label: transaction.command.to_string(),
-        committed: index <= server.delivered,
-        kind: transaction.command.operation().kind(),
-        origin: Some(Origin { epoch: transaction.zxid.epoch, counter: transaction.zxid.counter }),
-    };
+    let cell = |(index, it): (u64, &Transaction)| it.cell(index, index <= server.delivered);
     shown.log = (1..).zip(disk.history.iter()).map(cell).collect();
     if let Role::Following(following) = &server.role
         && let Some(incoming) = &following.incoming
@@ -249,4 +241,19 @@ fn phases(leading: &Leading, size: usize, need: usize) -> Vec<PhaseView> {
     all.into_iter()
         .map(|(name, says, phase)| PhaseView { name, says, state: state(phase) })
         .collect()
+}
+
+impl Transaction {
+    /// The transaction as it is drawn at this index.
+    pub(super) fn cell(&self, index: u64, committed: bool) -> LogCell {
+        LogCell {
+            index,
+            epoch: self.zxid.epoch.into(),
+            number: self.zxid.to_string(),
+            label: self.command.to_string(),
+            committed,
+            kind: self.command.operation().kind(),
+            origin: Some(self.zxid.origin()),
+        }
+    }
 }

@@ -14,7 +14,7 @@ use crate::protocol::domain::{Domain, Numbering};
 use crate::protocol::fact::facts;
 use crate::protocol::given::Stated;
 use crate::protocol::headline::{Count, Headline, Moment};
-use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
+use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
 use crate::protocol::options::Settings;
 use crate::protocol::outbox::{Outbox, Request, When, WriteId};
@@ -267,6 +267,10 @@ impl Protocol for Zab {
 
     fn counts(now: &Moment<Self>) -> Vec<Count> {
         super::counts::all(now)
+    }
+
+    fn decided(ghost: &Self::Ghost) -> Vec<LogCell> {
+        ghost.cells()
     }
 
     fn invariants() -> &'static [(Invariant, Check<Self>)] {

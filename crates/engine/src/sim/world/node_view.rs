@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::protocol::headline::Count;
-use crate::protocol::inspect::{BallotRow, NodeView};
+use crate::protocol::inspect::{BallotRow, LogCell, NodeView};
 
 impl World {
     /// The index of the last committed entry in a running node's view, without building that view.
@@ -25,6 +25,12 @@ impl World {
     /// The counts that a picture can show instead of the headline's.
     pub fn counts(&self) -> Vec<Count> {
         self.protocol.counts(&self.ghost, &self.witness())
+    }
+
+    /// The entries that the cluster has ever committed or chosen, in order.
+    #[doc(hidden)]
+    pub fn decided(&self) -> Vec<LogCell> {
+        self.protocol.decided(&self.ghost)
     }
 
     /// The service as its stage draws it, if there is one.

@@ -3,6 +3,7 @@
 use super::view::AnyServers;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::digest::Digest;
+use crate::protocol::inspect::LogCell;
 use crate::protocol::invariant::Witness;
 use crate::protocol::membership::Configuration;
 use crate::protocol::shared_vec::SharedVec;
@@ -53,6 +54,13 @@ impl Ghost {
     /// The last index that any server has ever committed.
     pub(in crate::protocols::raft) fn committed(&self) -> u64 {
         self.committed.last_index()
+    }
+
+    /// The entries that any server has ever committed, as they are drawn.
+    #[doc(hidden)]
+    pub fn cells(&self) -> Vec<LogCell> {
+        let entries = (self.committed.start().index + 1..).zip(self.committed.iter());
+        entries.map(|(index, entry)| entry.cell(index, true)).collect()
     }
 
     /// The digest of a log up to an index. For a prefix that a snapshot covers, it uses the committed entries.

@@ -6,6 +6,7 @@ use super::super::state::{Leading, Phase, Role};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::Command;
 use crate::protocol::digest::Digest;
+use crate::protocol::inspect::LogCell;
 use crate::protocol::invariant::Witness;
 use crate::protocol::shared_vec::SharedVec;
 use crate::protocol::theory::Explorable;
@@ -44,6 +45,11 @@ pub(super) struct Remembered {
 }
 
 impl Ghost {
+    /// The transactions that any server has ever delivered, as they are drawn.
+    pub(in crate::protocols::zab) fn cells(&self) -> Vec<LogCell> {
+        (1..).zip(self.delivered.iter()).map(|(index, it)| it.cell(index, true)).collect()
+    }
+
     /// The command first seen under a zxid.
     pub(super) fn broadcast(&self, zxid: Zxid) -> Option<&Command> {
         let position = usize::try_from(zxid.counter.checked_sub(1)?).ok()?;
