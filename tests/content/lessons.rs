@@ -37,7 +37,7 @@ static FILES: LazyLock<Vec<File>> = LazyLock::new(|| {
 });
 
 /// The course, assembled.
-static COURSE: LazyLock<Collection> = LazyLock::new(|| assemble(&FILES));
+pub static COURSE: LazyLock<Collection> = LazyLock::new(|| assemble(&FILES));
 
 fn gather(folder: &Path, files: &mut Vec<File>) {
     for entry in fs::read_dir(folder).unwrap() {

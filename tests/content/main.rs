@@ -3,6 +3,8 @@
 
 #[path = "../support/files.rs"]
 mod files;
+#[path = "../support/full_run.rs"]
+mod full_run;
 #[path = "../support/generated.rs"]
 mod generated;
 #[path = "../support/program.rs"]
@@ -13,6 +15,7 @@ mod handouts;
 mod headlines;
 mod languages;
 mod lessons;
+mod pictures;
 mod presets;
 mod reference;
 mod rule_sources;

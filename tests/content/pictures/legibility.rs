@@ -1,0 +1,42 @@
+//! Checks that no text is too small, leaves the picture, or overlaps other text or a node.
+
+use super::walk::Picture;
+use quorarium::protocol::cluster::NodeId;
+use quorarium::render::layout::Bounds;
+use quorarium::render::target::Target;
+
+/// The smallest font size, in pixels.
+const SMALLEST: f32 = 12.0;
+
+pub fn check(picture: &Picture) -> Vec<String> {
+    let (texts, layout) = (picture.fonts.texts(&picture.shapes, picture.class), picture.layout());
+    // This square lies inside every figure, even a diamond.
+    let side = layout.radius * 11 / 10;
+    let figures: Vec<(usize, Bounds)> = (layout.places.iter().enumerate())
+        .filter(|(node, _)| !layout.without_figure.contains(NodeId(*node as u8)))
+        .map(|(node, place)| (node, Bounds::around(*place, side, side)))
+        .collect();
+    let mut wrong = Vec::new();
+    for (number, one) in texts.iter().enumerate() {
+        let mut complain = |what: &str| {
+            let kind = one.owner.trim_end_matches(|it: char| it.is_ascii_digit() || it == '-');
+            wrong.push(format!("\"{}\" ({kind}) {what}", one.text));
+        };
+        if one.size < SMALLEST {
+            complain("is too small");
+        }
+        if !one.bounds.is_in(picture.params.frame) {
+            complain("leaves the picture");
+        }
+        for other in texts[..number].iter().filter(|other| other.bounds.meets(&one.bounds)) {
+            complain(&format!("overlaps \"{}\"", other.text));
+        }
+        for (node, _) in figures.iter().filter(|(_, figure)| figure.meets(&one.bounds)) {
+            let shape = picture.shapes.iter().find(|shape| shape.key == one.owner);
+            if shape.and_then(|it| it.owner()) != Some(Target::Node(*node)) {
+                complain(&format!("overlaps node {}", picture.scene.nodes[*node].name));
+            }
+        }
+    }
+    wrong
+}

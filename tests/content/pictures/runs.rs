@@ -1,0 +1,124 @@
+//! The runs whose pictures are checked, and the sizes at which each is shown.
+
+use crate::lessons::COURSE;
+use quorarium::lesson::player::{Pending, Player, perform};
+use quorarium::lesson::{Detail, Lesson};
+use quorarium::presets::PRESETS;
+use quorarium::render::Frame;
+use quorarium::render::emphasis::Emphasis;
+use quorarium::render::layout::Beside;
+use quorarium::session::Session;
+use quorarium::session::open::open_within;
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+/// The stage of a lab in windows of 1366×650 and 1366×768, beside the console, in an embed of 688 pixels, on a phone, and
+/// in an embed on a phone.
+const LAB: &[Frame] = &[
+    Frame { width: 1_366, height: 438 },
+    Frame { width: 1_366, height: 536 },
+    Frame { width: 946, height: 438 },
+    Frame { width: 688, height: 312 },
+    Frame { width: 390, height: 596 },
+    Frame { width: 358, height: 270 },
+];
+
+/// The stage of a lesson in a window of 1366×650, alone and beside the console, and in windows of 688 and 390 pixels.
+const LESSON: &[Frame] = &[
+    Frame { width: 846, height: 389 },
+    Frame { width: 546, height: 357 },
+    Frame { width: 673, height: 291 },
+    Frame { width: 375, height: 291 },
+];
+
+/// Clusters of other sizes, long names and long commands.
+const UNUSUAL: &str = include_str!("../../data/unusual-clusters.txt");
+
+/// Consecutive steps of a run that are all drawn in the same way.
+pub struct Stretch {
+    pub steps: RangeInclusive<u64>,
+    pub emphasis: Emphasis,
+    pub beside: Beside,
+    /// True if the picture outlines the quorums.
+    pub has_quorums: bool,
+    /// The classes of the element around the picture.
+    pub class: String,
+}
+
+/// A session that has been run to its end.
+pub struct Run {
+    pub session: Session,
+    pub stretches: Vec<Stretch>,
+    pub frames: &'static [Frame],
+}
+
+/// A run's name, and a function that performs it.
+pub type Source = (String, Box<dyn Fn() -> Run>);
+
+/// The built-in scenarios, the unusual clusters, and each part of each lesson that shows a single cluster.
+pub fn all() -> Vec<Source> {
+    let mut all: Vec<Source> = Vec::new();
+    for preset in PRESETS {
+        let name = format!("{}/{}", preset.protocol, preset.name);
+        all.push((name, Box::new(|| scenario(preset.text))));
+    }
+    for text in UNUSUAL.split("\n\n").filter(|text| text.starts_with("cluster")) {
+        let name = text.lines().next().unwrap_or_default().to_string();
+        all.push((name, Box::new(|| scenario(text))));
+    }
+    for (_, source) in &COURSE.lessons {
+        let lesson = Rc::new(source.lesson.clone());
+        let has_stage =
+            |it: &usize| !lesson.has_fleet(*it) && lesson.parts[*it].exercise().is_none();
+        for number in (0..lesson.own_parts()).filter(has_stage) {
+            let (name, lesson) = (format!("lesson {}/{}", lesson.id, number + 1), lesson.clone());
+            all.push((name, Box::new(move || part(&lesson, number))));
+        }
+    }
+    all
+}
+
+fn scenario(text: &str) -> Run {
+    let session = open_within(text, None).unwrap_or_else(|error| panic!("{error}\n{text}")).session;
+    let whole = Stretch {
+        steps: 0..=session.last_step(),
+        emphasis: Emphasis::default(),
+        beside: Beside::All,
+        has_quorums: false,
+        class: format!("stage {}", session.protocol()),
+    };
+    Run { session, stretches: vec![whole], frames: LAB }
+}
+
+/// Plays a part as its author does: it runs each question, and then the solution of each goal.
+fn part(lesson: &Rc<Lesson>, number: usize) -> Run {
+    let (mut player, mut session) = Player::enter(lesson.clone(), number).unwrap();
+    let hides = &lesson.parts[number].hides;
+    let hidden: String = hides.iter().map(|it| format!(" no-{}", it.name())).collect();
+    let mut stretches = Vec::new();
+    loop {
+        let (first, emphasis, pending) = (session.position(), player.emphasis(), player.pending());
+        let has_quorums = player.outlines_quorums();
+        match pending {
+            Pending::Moves(_) | Pending::Question(_) => player.go_on(&mut session).unwrap(),
+            Pending::Goals => {
+                let (_, goal) = player.goals().find(|(_, goal)| !goal.is_reached).unwrap();
+                perform(&mut session, &goal.task.solution).unwrap();
+                player.update_goals(&mut session);
+            }
+            Pending::Nothing => {}
+        }
+        let hides_count = hides.contains(&Detail::Count) || emphasis.hides_count();
+        stretches.push(Stretch {
+            steps: first.min(session.position())..=session.position(),
+            emphasis,
+            has_quorums,
+            beside: if hides_count { Beside::Logs } else { Beside::All },
+            class: format!("stage {}{hidden}", session.protocol()),
+        });
+        if matches!(pending, Pending::Nothing) {
+            return Run { session, stretches, frames: LESSON };
+        }
+        assert!(stretches.len() < 100, "part {} of {} does not end", number + 1, lesson.id);
+    }
+}
