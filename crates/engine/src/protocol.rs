@@ -5,6 +5,7 @@
 //! Its variables ([`inspect`]), the rules it cites ([`rule::Rule`]), its headlines ([`headline::Headline`]) and its
 //! invariants ([`invariant::Invariant`]) are part of the contract, so that nothing outside needs a protocol's types.
 
+pub mod card;
 pub mod clock;
 pub mod cluster;
 pub mod code;
@@ -242,6 +243,13 @@ pub trait Message: Clone + Debug + PartialEq + Eq + Hash + 'static {
     fn summary(&self) -> String;
     /// Its content in a word: "RequestVote", "granted", "x←2". It is empty for a plain heartbeat.
     fn word(&self) -> String;
+    /// What its card in the picture shows. By default, that is its kind and its summary.
+    fn card(&self, _cluster: &Cluster) -> card::Card {
+        match self.word().is_empty() {
+            true => card::Card::heartbeat(self.is_reply()),
+            false => card::Card::new(self.kind()).with_note(self.summary()),
+        }
+    }
     /// Hashes the message as release 97bc6ca did, to check its links. Only a message that gained a field without wrapping it in
     /// [`digest::Extension`] needs to override this.
     fn hash_original(&self, digest: &mut digest::Digest) {

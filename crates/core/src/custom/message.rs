@@ -4,11 +4,13 @@ use super::command;
 use super::figure_2::{self, entries_to_json};
 use super::json::{Object, Shown};
 use crate::language::tr;
+use crate::protocol::card::Card;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Inspect;
 use crate::protocol::{Given, Message};
+use crate::protocols::raft::log::Entry;
 use crate::protocols::raft::node::Persistent;
 use serde_json::{Map, Value as Json};
 
@@ -66,11 +68,12 @@ impl Letter {
     }
 
     /// Replies are the learner's own, so this tries the usual names of the field that says yes or no.
-    fn verdict(&self) -> Option<&'static str> {
+    fn verdict(&self) -> Option<(bool, &'static str)> {
         let truth = |name| self.body.get(name)?.parse::<bool>().ok();
         let vote = truth("granted").or_else(|| truth("voteGranted")).map(|it| (it, tr!("granted")));
         let other = || truth("success").or_else(|| truth("ok")).map(|it| (it, tr!("ack")));
-        vote.or_else(other).map(|(is_yes, yes)| if is_yes { yes } else { tr!("rejected") })
+        let (is_yes, yes) = vote.or_else(other)?;
+        Some((is_yes, if is_yes { yes } else { tr!("rejected") }))
     }
 
     fn entries(&self) -> Option<Vec<Json>> {
@@ -114,7 +117,7 @@ impl Message for Letter {
             Some(0) => tr!("heartbeat").to_string(),
             Some(1) => tr!("+1 entry").to_string(),
             Some(n) => tr!("+{n} entries", n),
-            None => self.verdict().unwrap_or_default().to_string(),
+            None => self.verdict().unwrap_or_default().1.to_string(),
         }
     }
 
@@ -127,7 +130,22 @@ impl Message for Letter {
         };
         match named.filter(|it| !it.is_unstated() && !self.is_reply()) {
             Some(command) => written(&command.to_string()),
-            None => self.verdict().unwrap_or(self.kind).to_string(),
+            None => self.verdict().map_or(self.kind, |it| it.1).to_string(),
+        }
+    }
+
+    fn card(&self, _: &Cluster) -> Card {
+        let read = |all: Vec<Json>| all.iter().map(figure_2::entry).collect::<Result<Vec<_>, _>>();
+        match (self.verdict(), self.entries().map(read)) {
+            (Some((is_yes, says)), _) => Card::reply(is_yes, says),
+            (None, Some(Ok(entries))) => {
+                let card = Entry::card(self.body.number("prevLogIndex").unwrap_or(0), &entries);
+                if card.is_heartbeat { card } else { Card { name: self.kind.to_string(), ..card } }
+            }
+            (None, _) => {
+                let note = Some(self.word()).filter(|word| word != self.kind);
+                Card::new(self.kind).with_note(note.unwrap_or_default())
+            }
         }
     }
 }

@@ -4,6 +4,7 @@ use super::consequences::Consequences;
 use super::extras::Extras;
 use super::partition::quorum_size;
 use crate::language::tr;
+use crate::protocol::card::Card;
 use crate::protocol::cluster::{MemberRole, NodeId};
 use crate::protocol::command::{Reply, written};
 use crate::protocol::epoch::Epoch;
@@ -275,6 +276,8 @@ pub struct MessageScene {
     pub summary: String,
     /// Its content in one word, or empty for a plain heartbeat.
     pub word: String,
+    /// What its card in the picture shows.
+    pub card: Card,
     /// All its fields, by the paper's names.
     pub fields: Vec<(&'static str, Value)>,
     /// The time when it was sent.
@@ -461,7 +464,7 @@ fn node_scene(world: &World, node: NodeId) -> NodeScene {
     }
 }
 
-fn message_scene(world: &World, packet: &Packet) -> MessageScene {
+pub(super) fn message_scene(world: &World, packet: &Packet) -> MessageScene {
     let number = |sequence: u64| Value::Number(i64::try_from(sequence).unwrap_or(i64::MAX));
     let word = |name: &'static str, text: &str| (name, Value::from_text(text));
     let summary = summary(world, &packet.body);
@@ -484,6 +487,7 @@ fn message_scene(world: &World, packet: &Packet) -> MessageScene {
         Body::Request { .. } | Body::Reply { .. } => summary.clone(),
     };
     let (number, sent, due) = (packet.number, packet.sent, packet.due);
+    let card = card(world, packet, &summary);
     let can_duplicate = !world.arrives_once(packet);
     MessageScene {
         number,
@@ -495,9 +499,25 @@ fn message_scene(world: &World, packet: &Packet) -> MessageScene {
         epoch,
         summary,
         word,
+        card,
         fields,
         sent,
         due,
+    }
+}
+
+fn card(world: &World, packet: &Packet, summary: &str) -> Card {
+    match &packet.body {
+        Body::Protocol(message) => {
+            let card = message.card(world.cluster());
+            // In Raft, only its cause tells the reply to a heartbeat from the reply to an entry.
+            let is_routine = packet.made_in > world.last_notable_step()
+                && card.verdict == Some(true)
+                && message.epoch().number > 0;
+            if is_routine { Card::heartbeat(true) } else { card }
+        }
+        Body::Request { .. } => Card::new(summary),
+        Body::Reply { reply, .. } => Card::reply(!matches!(reply, Reply::NotLeader(_)), summary),
     }
 }
 

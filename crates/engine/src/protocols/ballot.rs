@@ -1,10 +1,13 @@
 //! Proposal numbers, which are unique to each proposer and totally ordered.
 
+use crate::protocol::card::Card;
 use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::command::Command;
 use crate::protocol::digest::Digest;
 use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::Variable;
+use crate::protocol::inspect::{LogCell, Variable};
 use crate::protocol::value::{COUNTER_MAX, Value};
+use crate::translation::tr;
 
 /// A ballot: ordered by round, then by the proposer's position in the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -24,6 +27,24 @@ impl Ballot {
     /// The ballot as a protocol-independent epoch.
     pub fn epoch(self) -> Epoch {
         Epoch { number: self.round, proposer: Some(self.node.0) }
+    }
+
+    /// A value that is proposed or accepted under this ballot, as it is drawn.
+    pub(super) fn cell(self, index: u64, value: &Command, cluster: &Cluster) -> LogCell {
+        LogCell {
+            index,
+            epoch: self.epoch(),
+            number: self.shown(cluster),
+            label: value.to_string(),
+            committed: false,
+            kind: value.operation().kind(),
+            origin: None,
+        }
+    }
+
+    /// The card of a Nack from an acceptor that has promised this ballot.
+    pub(super) fn nack(self, cluster: &Cluster) -> Card {
+        Card::reply(false, "Nack").with_note(tr!("promised {ballot}", ballot = self.shown(cluster)))
     }
 
     /// Reads `1.P1`, or returns the error as a sentence. Rounds count from 1.

@@ -32,6 +32,7 @@
 //! The extensions are off by default, and the membership changes only on request. Without them, a run follows Figure 2.
 
 pub mod append_entries;
+mod card;
 mod counts;
 pub mod design_choices;
 pub mod election;

@@ -37,6 +37,7 @@
 //! phases). Its published state counts are therefore not reproduced here yet.
 
 pub mod broadcast;
+mod card;
 mod counts;
 pub mod design_choices;
 pub mod discovery;

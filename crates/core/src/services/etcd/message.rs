@@ -5,6 +5,8 @@ use super::kubernetes::api::{Response, Verb};
 use super::kubernetes::object::Objects;
 use super::store::KeyValue;
 use crate::protocol;
+use crate::protocol::card::Card;
+use crate::protocol::cluster::Cluster;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Inspect;
 use crate::protocol::service::Payload;
@@ -139,6 +141,24 @@ impl protocol::Message for Message {
             ) => "failed".to_string(),
             _ if summary.len() > 9 => summary.split(' ').next().unwrap_or_default().to_string(),
             _ => summary,
+        }
+    }
+
+    fn card(&self, _: &Cluster) -> Card {
+        let (summary, word) = (self.summary(), self.word());
+        match self {
+            Message::Request(..) | Message::ApiRequest(..) | Message::Write(_) => {
+                Card::new(&summary).or_short(&word)
+            }
+            Message::Reply(_, answer) | Message::LeaseRenewReply(_, answer) => {
+                let has_failed =
+                    matches!(answer.outcome, Outcome::Error(_) | Outcome::Txn(false, _));
+                Card::reply(!has_failed, &summary).or_short(&word)
+            }
+            Message::ApiReply(_, response) => Card::reply(response.is_ok(), &summary),
+            Message::Removed => Card::reply(false, &summary),
+            Message::Cancel(_) => Card::new(self.kind()),
+            _ => Card::new(self.kind()).with_note(summary),
         }
     }
 }

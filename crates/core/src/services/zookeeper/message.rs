@@ -4,6 +4,8 @@ use super::command::{Outcome, Request};
 use super::tree::{Packet, Session, Zxid};
 use super::watches::{Event, Watches};
 use crate::protocol;
+use crate::protocol::card::Card;
+use crate::protocol::cluster::Cluster;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Inspect;
 use crate::protocol::time::Micros;
@@ -177,6 +179,23 @@ impl protocol::Message for Message {
             Message::Reply(_, _, Outcome::Exists(_)) => "exists".to_string(),
             Message::Reply(_, _, Outcome::Error(_)) => "failed".to_string(),
             _ => summary.split(' ').next().unwrap_or_default().to_string(),
+        }
+    }
+
+    fn card(&self, _: &Cluster) -> Card {
+        let (summary, word) = (self.summary(), self.word());
+        match self {
+            _ if self.is_upkeep() => Card::heartbeat(self.is_reply()),
+            Message::Connect(_) | Message::Request(_) | Message::Write(_) => {
+                Card::new(&summary).or_short(&word)
+            }
+            Message::ConnectReply(timeout, _) | Message::RevalidateReply(_, _, timeout) => {
+                Card::reply(timeout.is_some(), &summary)
+            }
+            Message::Reply(_, _, outcome) => {
+                Card::reply(!matches!(outcome, Outcome::Error(_)), &summary).or_short(&word)
+            }
+            _ => Card::new(self.kind()).with_note(summary),
         }
     }
 }

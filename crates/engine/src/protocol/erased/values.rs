@@ -1,5 +1,6 @@
 //! Messages, durable states and ghosts without their types: the world holds them and cannot open them.
 
+use crate::protocol::card::Card;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::digest::Digest;
 use crate::protocol::epoch::Epoch;
@@ -29,6 +30,7 @@ trait Content: Any {
     fn inspect(&self, see: &mut dyn Inspect);
     fn summary(&self) -> String;
     fn word(&self) -> String;
+    fn card(&self, cluster: &Cluster) -> Card;
     fn feed(&self, digest: &mut Digest);
 }
 
@@ -50,6 +52,9 @@ impl<M: Message> Content for M {
     }
     fn word(&self) -> String {
         Message::word(self)
+    }
+    fn card(&self, cluster: &Cluster) -> Card {
+        Message::card(self, cluster)
     }
     fn feed(&self, digest: &mut Digest) {
         if digest.is_original() { self.hash_original(digest) } else { self.hash(digest) }
@@ -108,6 +113,11 @@ impl AnyMessage {
     /// What it says, in a word that needs no paper.
     pub fn word(&self) -> String {
         self.0.word()
+    }
+
+    /// What its card in the picture shows.
+    pub fn card(&self, cluster: &Cluster) -> Card {
+        self.0.card(cluster)
     }
 
     /// Adds all of it to a digest.

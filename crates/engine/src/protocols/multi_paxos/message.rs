@@ -2,6 +2,8 @@
 
 use super::slots::{Decree, Slots, Vote};
 use crate::protocol::Message;
+use crate::protocol::card::Card;
+use crate::protocol::cluster::Cluster;
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::Inspect;
@@ -167,6 +169,28 @@ impl Message for PaxosMessage {
             PaxosMessage::Heartbeat { .. } | PaxosMessage::HeartbeatReply { .. } => String::new(),
             PaxosMessage::Commit { .. } => "Commit".to_string(),
             _ => self.kind().to_string(),
+        }
+    }
+
+    fn card(&self, cluster: &Cluster) -> Card {
+        let kind = self.kind();
+        let cell =
+            |slot, ballot: Ballot, decree: &Decree| ballot.cell(slot, &decree.command, cluster);
+        match self {
+            PaxosMessage::Prepare { .. } => Card::new(kind).with_note(self.summary()),
+            PaxosMessage::Promise { accepted, .. } => {
+                let mut cells = accepted.iter().map(|(slot, it)| cell(slot, it.ballot, &it.decree));
+                Card::reply(true, kind).with_cells(accepted.iter().count(), &mut cells)
+            }
+            PaxosMessage::Accept { ballot, slot, decree } => Card::new(kind)
+                .with_cell(cell(*slot, *ballot, decree))
+                .with_note(tr!("slot {slot}", slot)),
+            PaxosMessage::Accepted { .. } => Card::reply(true, kind).with_note(self.summary()),
+            PaxosMessage::Commit { .. } => Card::new(kind).with_note(self.summary()),
+            PaxosMessage::Nack { promised, .. } => promised.nack(cluster),
+            PaxosMessage::Heartbeat { .. } | PaxosMessage::HeartbeatReply { .. } => {
+                Card::heartbeat(self.is_reply())
+            }
         }
     }
 }

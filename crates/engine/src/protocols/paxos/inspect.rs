@@ -159,15 +159,7 @@ pub(super) fn node_view(node: &Paxos, cluster: &Cluster) -> NodeView {
 }
 
 fn cell(vote: &Vote, cluster: &Cluster, committed: bool) -> LogCell {
-    LogCell {
-        index: 1,
-        epoch: vote.n.epoch(),
-        number: vote.n.shown(cluster),
-        label: vote.value.to_string(),
-        committed,
-        kind: vote.value.operation().kind(),
-        origin: None,
-    }
+    LogCell { committed, ..vote.n.cell(1, &vote.value, cluster) }
 }
 
 fn accepting(acceptor: &Acceptor, blank: NodeView, cluster: &Cluster) -> NodeView {

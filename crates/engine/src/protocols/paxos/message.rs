@@ -4,6 +4,7 @@
 //! promise, and the names of the messages follow Paxos.tla's 1a, 1b, 2a and 2b.
 
 use crate::protocol::Message;
+use crate::protocol::card::Card;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::command::Command;
 use crate::protocol::digest::Digest;
@@ -134,5 +135,21 @@ impl Message for PaxosMessage {
     }
     fn word(&self) -> String {
         self.kind().to_string()
+    }
+
+    fn card(&self, cluster: &Cluster) -> Card {
+        let (kind, cell) = (self.kind(), |vote: &Vote| vote.n.cell(1, &vote.value, cluster));
+        match self {
+            PaxosMessage::Prepare { .. } => Card::new(kind),
+            PaxosMessage::Promise { accepted: None, .. } => Card::reply(true, kind),
+            PaxosMessage::Promise { accepted: Some(vote), .. } => {
+                Card::reply(true, kind).with_cell(cell(vote)).with_note(tr!("accepted").to_string())
+            }
+            PaxosMessage::Accept { proposal } => Card::new(kind).with_cell(cell(proposal)),
+            PaxosMessage::Accepted { proposal } => {
+                Card::reply(true, kind).with_cell(cell(proposal))
+            }
+            PaxosMessage::Nack { promised, .. } => promised.nack(cluster),
+        }
     }
 }

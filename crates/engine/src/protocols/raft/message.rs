@@ -5,6 +5,8 @@
 use super::log::{Entry, Position};
 use super::snapshot::Piece;
 use crate::protocol::Message;
+use crate::protocol::card::Card;
+use crate::protocol::cluster::Cluster;
 use crate::protocol::command::written;
 use crate::protocol::digest::{Digest, Extension};
 use crate::protocol::epoch::Epoch;
@@ -305,5 +307,9 @@ impl Message for RaftMessage {
                 tr!("rejected").to_string()
             }
         }
+    }
+
+    fn card(&self, _: &Cluster) -> Card {
+        self.to_card()
     }
 }

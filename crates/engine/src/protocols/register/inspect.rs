@@ -5,7 +5,7 @@ use super::node::{Persistent, Register};
 pub use crate::deprecated::inspect::register::*;
 use crate::protocol::cluster::Cluster;
 use crate::protocol::command::Command;
-use crate::protocol::inspect::{Glyph, Inspect, LogCell, NodeView};
+use crate::protocol::inspect::{Glyph, Inspect, NodeView};
 use crate::protocol::value::parse_counter;
 use crate::protocol::{Given, Protocol, Stable};
 use crate::translation::msg;
@@ -41,15 +41,7 @@ impl Stable for Persistent {
 pub fn node_view(node: &Register, _cluster: &Cluster) -> NodeView {
     let writes: LiteMap<Stamp, &Command> =
         node.stable.register.values().map(|(stamp, command)| (*stamp, command)).collect();
-    let cell = |(index, (stamp, command)): (u64, (&Stamp, &&Command))| LogCell {
-        index,
-        epoch: stamp.counter.into(),
-        number: stamp.counter.to_string(),
-        label: command.to_string(),
-        committed: true,
-        kind: command.operation().kind(),
-        origin: None,
-    };
+    let cell = |(index, (stamp, command)): (u64, (&Stamp, &&Command))| stamp.cell(index, command);
     NodeView {
         log: (1..).zip(writes.iter()).map(cell).collect(),
         ..NodeView::new(node.status(), Glyph::Circle, Register::PROFILE.vocabulary.letter)

@@ -1,11 +1,12 @@
 //! The one message, and the stamp that orders writes.
 
 use crate::protocol::Message;
+use crate::protocol::card::Card;
 use crate::protocol::cluster::{Cluster, NodeId};
 use crate::protocol::command::{Command, written};
 use crate::protocol::digest::Digest;
 use crate::protocol::epoch::Epoch;
-use crate::protocol::inspect::{Inspect, Variable};
+use crate::protocol::inspect::{Inspect, LogCell, Variable};
 use crate::protocol::value::Value;
 
 /// The time of a write, on a clock that only counts: a node's counter is above every counter that it has seen.
@@ -15,6 +16,21 @@ pub struct Stamp {
     pub counter: u64,
     /// The writer, so that no two writes have the same stamp.
     pub writer: NodeId,
+}
+
+impl Stamp {
+    /// A write with this stamp, as it is drawn.
+    pub(super) fn cell(self, index: u64, command: &Command) -> LogCell {
+        LogCell {
+            index,
+            epoch: self.counter.into(),
+            number: self.counter.to_string(),
+            label: command.to_string(),
+            committed: true,
+            kind: command.operation().kind(),
+            origin: None,
+        }
+    }
 }
 
 /// `3.A` in sentences.
@@ -60,5 +76,9 @@ impl Message for Write {
     }
     fn word(&self) -> String {
         written(&self.command.to_string())
+    }
+
+    fn card(&self, _: &Cluster) -> Card {
+        Card::new(self.kind()).with_cell(self.stamp.cell(0, &self.command))
     }
 }

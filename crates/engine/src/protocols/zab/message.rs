@@ -3,6 +3,8 @@
 use super::history::{History, Transaction, Zxid};
 use super::vote::{Notification, ServerState};
 use crate::protocol::Message;
+use crate::protocol::card::Card;
+use crate::protocol::cluster::Cluster;
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::{DisplayList, Inspect};
@@ -304,5 +306,9 @@ impl Message for ZabMessage {
             ZabMessage::Notification(_) | ZabMessage::Ping { .. } => String::new(),
             _ => self.kind().to_string(),
         }
+    }
+
+    fn card(&self, cluster: &Cluster) -> Card {
+        self.to_card(cluster)
     }
 }

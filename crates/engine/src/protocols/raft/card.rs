@@ -1,0 +1,72 @@
+//! What the picture shows of each message.
+
+use super::log::{Entry, Position};
+use super::message::{Outcome, RaftMessage};
+use crate::protocol::Message;
+use crate::protocol::card::Card;
+use crate::translation::tr;
+
+impl RaftMessage {
+    pub(super) fn to_card(&self) -> Card {
+        let named = Card::new(self.kind());
+        match self {
+            RaftMessage::RequestVote { last, .. } => {
+                named.or_short(tr!("Vote?")).with_note(end_of_log(*last))
+            }
+            RaftMessage::PreVote { last, .. } => named.with_note(end_of_log(*last)),
+            RaftMessage::RequestVoteReply { granted, .. } => {
+                Card::reply(*granted, if *granted { tr!("vote") } else { tr!("no vote") })
+            }
+            RaftMessage::PreVoteReply { granted, .. } => {
+                Card::reply(*granted, if *granted { tr!("would vote") } else { tr!("no vote") })
+            }
+            RaftMessage::AppendEntries { prev, entries, .. } => Entry::card(prev.index, entries),
+            RaftMessage::AppendEntriesReply { term, request_term, .. } if term > request_term => {
+                Card::reply(false, tr!("stale term"))
+            }
+            RaftMessage::AppendEntriesReply { outcome, .. } => match *outcome {
+                Outcome::Matches { match_index: 0 } => Card::reply(true, tr!("ack")),
+                Outcome::Matches { match_index } => {
+                    Card::reply(true, &tr!("has {indexes}", indexes = range(1, match_index)))
+                }
+                Outcome::Conflicts { prev_log_index: index, .. } => {
+                    Card::reply(false, &tr!("no match at {index}", index)).or_short(tr!("no match"))
+                }
+            },
+            RaftMessage::InstallSnapshot(_) => {
+                named.or_short(tr!("Snapshot")).with_note(self.summary())
+            }
+            RaftMessage::InstallSnapshotReply { term, request_term, .. } => {
+                Card::reply(term <= request_term, &self.summary())
+            }
+            RaftMessage::TimeoutNow { .. } => named,
+        }
+    }
+}
+
+impl Entry {
+    /// The card of an AppendEntries with these entries, which follow the index `prev`.
+    #[doc(hidden)]
+    pub fn card(prev: u64, entries: &[Entry]) -> Card {
+        if entries.is_empty() {
+            return Card::heartbeat(false);
+        }
+        let (first, last) = (prev.saturating_add(1), prev.saturating_add(entries.len() as u64));
+        let mut cells = (first..=last).zip(entries).map(|(index, entry)| entry.cell(index, false));
+        Card::new("AppendEntries")
+            .or_short("Append")
+            .with_cells(entries.len(), &mut cells)
+            .with_note(tr!("index {index}", index = range(first, last)))
+    }
+}
+
+fn end_of_log(Position { term, index }: Position) -> String {
+    match index {
+        0 => tr!("log is empty").to_string(),
+        _ => tr!("log ends at {index}, term {term}", index, term),
+    }
+}
+
+fn range(first: u64, last: u64) -> String {
+    if first == last { first.to_string() } else { format!("{first}–{last}") }
+}

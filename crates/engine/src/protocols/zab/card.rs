@@ -1,0 +1,74 @@
+//! What the picture shows of each message.
+
+use super::history::{History, Transaction};
+use super::message::ZabMessage;
+use super::vote::ServerState;
+use crate::protocol::Message;
+use crate::protocol::card::Card;
+use crate::protocol::cluster::Cluster;
+use crate::protocol::inspect::LogCell;
+use crate::translation::tr;
+
+impl ZabMessage {
+    pub(super) fn to_card(&self, cluster: &Cluster) -> Card {
+        let (named, acknowledged) = (Card::new(self.kind()), Card::reply(true, self.kind()));
+        match self {
+            ZabMessage::Notification(notice) => {
+                let (leader, zxid) = (cluster.name(notice.vote.leader), notice.vote.zxid);
+                match notice.state {
+                    ServerState::Looking => Card::new(&tr!("Vote for {leader}", leader))
+                        .or_short(&tr!("for {leader}", leader))
+                        .with_note(tr!("last zxid {zxid}", zxid)),
+                    _ => Card::new(&tr!("leader is {leader}", leader)),
+                }
+            }
+            ZabMessage::FollowerInfo { accepted_epoch, .. } => {
+                named.with_note(format!("acceptedEpoch {accepted_epoch}"))
+            }
+            ZabMessage::LeaderInfo { epoch, .. } => {
+                named.with_note(tr!("the epoch is {epoch}", epoch))
+            }
+            ZabMessage::AckEpoch { last, .. } => {
+                acknowledged.with_note(tr!("last zxid {zxid}", zxid = last))
+            }
+            ZabMessage::NewLeader { history: Some(history), .. } | ZabMessage::Snap { history } => {
+                with_history(named, history)
+            }
+            ZabMessage::Diff { zxid } => named.with_note(tr!("catch up to {zxid}", zxid)),
+            ZabMessage::Trunc { zxid } => named.with_note(tr!("truncate after {zxid}", zxid)),
+            ZabMessage::Propose { transaction, .. } => named.with_cell(transaction.cell(0, false)),
+            ZabMessage::Ack { zxid } if zxid.counter == 0 => {
+                acknowledged.with_note(tr!("of NEWLEADER").to_string())
+            }
+            ZabMessage::Ack { zxid } => Card::reply(true, &format!("ACK {zxid}")).or_short("ACK"),
+            ZabMessage::AckLeader { .. } => acknowledged,
+            ZabMessage::Commit { zxid } => Card::new(&format!("COMMIT {zxid}")).or_short("COMMIT"),
+            ZabMessage::Ping { is_answer, .. } => Card::heartbeat(*is_answer),
+            ZabMessage::Sync { is_answer: true, .. } => acknowledged,
+            ZabMessage::NewLeader { .. }
+            | ZabMessage::CommitLeader { .. }
+            | ZabMessage::UpToDate { .. }
+            | ZabMessage::Sync { .. } => named,
+        }
+    }
+}
+
+fn with_history(card: Card, history: &History) -> Card {
+    let mut cells = (1..).zip(history.iter()).map(|(index, it)| it.cell(index, false));
+    card.with_cells(history.len() as usize, &mut cells)
+}
+
+impl Transaction {
+    /// The transaction as it is drawn at this index.
+    pub(super) fn cell(&self, index: u64, committed: bool) -> LogCell {
+        LogCell {
+            index,
+            epoch: self.zxid.epoch.into(),
+            number: self.zxid.to_string(),
+            label: self.command.to_string(),
+            committed,
+            kind: self.command.operation().kind(),
+            origin: Some(self.zxid.origin()),
+        }
+    }
+}
