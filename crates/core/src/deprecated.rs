@@ -7,10 +7,12 @@ pub mod compare;
 pub mod find;
 pub mod kubernetes;
 pub mod language;
+pub mod message;
 pub mod render;
 pub mod root;
 pub mod scenario;
 pub mod session;
+pub mod watching;
 
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::Session;

@@ -44,6 +44,8 @@ pub mod stops;
 pub mod swarm_export;
 mod tell;
 #[doc(hidden)]
+pub mod traffic;
+#[doc(hidden)]
 pub mod trust;
 mod wait;
 #[doc(hidden)]

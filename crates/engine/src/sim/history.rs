@@ -210,6 +210,20 @@ impl History {
         }
     }
 
+    /// The number of the message that reaches its receiver in the next step, if there is one.
+    #[doc(hidden)]
+    pub fn next_arrival(&self) -> Option<u64> {
+        let Some(record) = self.record(self.world.steps() + 1) else {
+            return self.world.next_arrival();
+        };
+        if record.is_intervention() || !matches!(record.kind, EventKind::Deliver | EventKind::Lose)
+        {
+            return None;
+        }
+        let event = self.branches.replay_step(self.current, &mut self.world.clone(), false)?;
+        Some(event.message?.number)
+    }
+
     /// Performs an action at the present step, and returns its event if it is one.
     ///
     /// In the past this opens a new branch, and the old future is kept.

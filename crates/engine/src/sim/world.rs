@@ -387,7 +387,8 @@ impl Host {
     }
 
     /// True if it runs and is not paused.
-    fn is_awake(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_awake(&self) -> bool {
         self.process.is_some() && !self.paused
     }
 }

@@ -4,7 +4,6 @@ use super::NARROW;
 use crate::protocol::time::Micros;
 use crate::render::Length;
 use crate::session::watching;
-use crate::sim::event::EventKind;
 use crate::sim::history::Record;
 
 /// The room for the names, in tenths of a pixel.
@@ -17,9 +16,8 @@ const NARROW_SIDE: i32 = 140;
 /// The real milliseconds that have room at first.
 const CAPACITY: u64 = 12_000;
 
-/// The least real milliseconds of a step, and of one by hand, after which a reader looks.
+/// The least real milliseconds of a step.
 const LEAST: u64 = 30;
-const BY_HAND: u64 = 300;
 
 /// From steps to lengths and back. Marks stay where they are while steps are added, until the capacity doubles.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -39,15 +37,7 @@ impl Scale {
         let mut watched = vec![0];
         let (mut now, mut time) = (0, Micros::ZERO);
         for record in records {
-            let length = record.time.saturating_sub(time);
-            let takes = match record.kind {
-                _ if record.by_hand => BY_HAND,
-                EventKind::Deliver if record.changed => {
-                    length.0 * 1_000 / (2 * watching::LATENCY.0)
-                }
-                _ => watching::silence(length),
-            };
-            now += takes.max(LEAST);
+            now += watching::step(record, record.time.saturating_sub(time)).max(LEAST);
             time = record.time;
             watched.push(now);
         }

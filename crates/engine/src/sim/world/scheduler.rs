@@ -27,6 +27,14 @@ impl World {
         self.next().map(|((due, _), _)| due.max(self.now))
     }
 
+    /// The number of the message that arrives in the next event, if that event is an arrival.
+    pub(crate) fn next_arrival(&self) -> Option<u64> {
+        match self.next()? {
+            (_, Due::Message(place)) => Some(self.in_flight[place].number),
+            _ => None,
+        }
+    }
+
     /// Runs the next event, or returns `None` if no event is scheduled.
     pub fn advance(&mut self, explain: bool) -> Option<Event> {
         let ((at, _), due) = self.next()?;

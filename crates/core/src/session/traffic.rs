@@ -1,0 +1,239 @@
+//! The messages as a viewer sees them. A message moves by real time since its departure, and its delivery waits for it.
+//!
+//! Traffic only decides when the next step is taken, and never which step that is, so pacing cannot change a run. Real
+//! times are in microseconds.
+
+mod trip;
+
+pub use trip::Trip;
+
+use super::Session;
+use super::scene::message_scene;
+use super::watching::{self, TRAVEL_MS};
+use crate::protocol::time::Micros;
+use crate::sim::event::EventKind;
+use crate::sim::network::{LATENCY, Packet};
+use crate::sim::world::World;
+
+/// The real time between the messages of a broadcast, and between the messages on one link.
+const BROADCAST_SPACING: u64 = 80_000;
+const LINK_SPACING: u64 = 350_000;
+
+/// The longest that a message waits for its turn to leave.
+const WAIT_MAX: u64 = 1_050_000;
+
+/// An idle period of at least this length is long enough to watch the timers run.
+const VISIBLE_GAP: Micros = Micros::from_millis(10);
+
+/// The name of the leader's heartbeat timer, which is the same in every protocol.
+pub const HEARTBEAT: &str = "heartbeat";
+
+/// How fast the run is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Tempo {
+    /// The speed, in quarters of normal speed.
+    pub quarters: u64,
+    /// True if heartbeats never hold the clock.
+    pub skips_heartbeats: bool,
+}
+
+impl Tempo {
+    /// The tempo at a speed, in quarters of normal speed.
+    pub fn new(quarters: u32) -> Tempo {
+        let tempo = Tempo { quarters: quarters.max(1).into(), skips_heartbeats: false };
+        Tempo { skips_heartbeats: !tempo.shows_cards(), ..tempo }
+    }
+
+    /// False at the highest speed, where only the trails of messages are drawn.
+    pub fn shows_cards(self) -> bool {
+        self.quarters < 64
+    }
+}
+
+/// The messages on the screen, and the time until the next step.
+#[derive(Clone, Debug, Default)]
+pub struct Traffic {
+    /// In order of number.
+    trips: Vec<Trip>,
+    /// The numbers of steps and of actions that the session had when it was last followed.
+    followed: Option<(u64, u64)>,
+    /// The message that arrives in the next step.
+    next_arrival: Option<u64>,
+    /// The real time at normal speed that must pass before the next step, and the same if heartbeats are skipped.
+    gap: (u64, u64),
+    /// True while the cluster is healthy and has nothing to show but heartbeats.
+    is_calm: bool,
+}
+
+impl Traffic {
+    /// The messages on the screen, in order of number. Some may already have been delivered or lost.
+    pub fn trips(&self) -> &[Trip] {
+        &self.trips
+    }
+
+    /// Catches up with a session that has taken a step or performed an action. Returns false if it has done neither.
+    pub fn follow(&mut self, session: &Session) -> bool {
+        let world = session.world();
+        let place = Some((world.steps(), world.actions()));
+        if std::mem::replace(&mut self.followed, place) == place {
+            return false;
+        }
+        let is_delivery =
+            session.record(world.steps()).is_some_and(|it| it.kind == EventKind::Deliver);
+        for trip in &mut self.trips {
+            let packet = find(world.in_flight(), trip);
+            trip.follow(
+                packet,
+                world,
+                (self.next_arrival == Some(trip.message.number), is_delivery),
+            );
+        }
+        self.trips.retain(Trip::is_on_screen);
+        self.add_new_trips(world);
+        self.plan(session);
+        true
+    }
+
+    /// Adds the messages that have been sent since the last call.
+    fn add_new_trips(&mut self, world: &World) {
+        let last = self.trips.last().map_or(0, |trip| trip.message.number);
+        let new = &world.in_flight()[world.in_flight().partition_point(|it| it.number <= last)..];
+        if new.is_empty() {
+            return;
+        }
+        let (latency, mut telling) = (world.settings().range(&LATENCY), None);
+        let is_healthy = is_healthy(world);
+        for packet in new {
+            let message = message_scene(world, packet);
+            let seems_routine =
+                message.card.is_heartbeat || packet.made_in > world.last_notable_step();
+            let is_routine = seems_routine
+                && !world.network_manual()
+                && !telling
+                    .get_or_insert_with(|| world.telling_flights().0)
+                    .contains(&(packet.sent, packet.due));
+            let travel = match seems_routine {
+                true => TRAVEL_MS,
+                false => watching::travel(packet.due.saturating_sub(packet.sent), &latency),
+            };
+            let mut trip = Trip::new(message, travel, is_routine);
+            trip.follow(Some(packet), world, (false, false));
+            if is_routine {
+                trip.share_link(&self.trips, is_healthy);
+            } else if !seems_routine {
+                trip.wait = self.time_until_turn(&trip, packet, new);
+            }
+            self.trips.push(trip);
+        }
+    }
+
+    /// The real time at normal speed until a message leaves. `wave` are the packets that were sent together with its own.
+    fn time_until_turn(&self, trip: &Trip, packet: &Packet, wave: &[Packet]) -> u64 {
+        let is_earlier = |it: &&Packet| it.to != packet.to && it.due < packet.due;
+        let turn = wave.iter().take(8).filter(is_earlier).count() as u64 * BROADCAST_SPACING;
+        let ahead = self.trips.iter().rfind(|it| it.has_link_of(trip));
+        let behind = ahead.map_or(0, |ahead| ahead.time_until_ahead_by(LINK_SPACING));
+        // A request lets the late replies of the last round arrive first, so that the two waves do not cross.
+        let is_late_reply = |it: &&Trip| {
+            it.is_telling()
+                && it.message.is_reply
+                && !trip.message.is_reply
+                && it.message.to == trip.message.from
+                && it.message.due <= packet.due
+        };
+        let late = self.trips.iter().filter(is_late_reply).map(|it| it.time_left(Tempo::new(4)));
+        (late.max().unwrap_or_default() + turn).max(behind).min(WAIT_MAX)
+    }
+
+    /// Works out how long the time until the next step lasts on the screen.
+    fn plan(&mut self, session: &Session) {
+        let world = session.world();
+        let idle = session.next_due().unwrap_or_default().saturating_sub(world.now());
+        let is_by_hand = session.record(world.steps() + 1).is_some_and(|it| it.by_hand);
+        self.next_arrival = session.context.history.next_arrival();
+        for trip in self.trips.iter_mut().filter(|it| Some(it.message.number) == self.next_arrival)
+        {
+            trip.release(is_by_hand);
+        }
+        self.is_calm = is_healthy(world) && !self.trips.iter().any(Trip::is_telling);
+        // An fsync that takes time is shown for as long as a message, except under a service.
+        let hosts = world.cluster().nodes().map(|node| world.host(node));
+        let syncs = hosts.filter(|it| it.is_awake()).filter_map(|it| it.disk.syncing.as_ref());
+        let shortest = syncs.map(|sync| sync.due.saturating_sub(sync.began).0).min();
+        let syncing = shortest.filter(|_| !world.cluster().has_programs());
+        let syncing = syncing.map_or(0, |length| idle.0.min(length) * TRAVEL_MS / length.max(1));
+        let gap = watching::silence(idle).max(if is_by_hand { TRAVEL_MS } else { syncing });
+        let is_watched = self.is_calm && self.next_arrival.is_none() && idle >= VISIBLE_GAP;
+        self.gap = (if is_watched { gap.max(TRAVEL_MS) } else { gap } * 1_000, gap * 1_000);
+    }
+
+    /// The real time until the next step may be taken.
+    pub fn time_left(&self, tempo: Tempo) -> u64 {
+        let follows_heartbeats = self.is_calm && !tempo.skips_heartbeats;
+        let awaited = self.trips.iter().filter(|trip| {
+            Some(trip.message.number) == self.next_arrival && trip.holds_clock(follows_heartbeats)
+        });
+        let gap = if tempo.skips_heartbeats { self.gap.1 } else { self.gap.0 };
+        awaited.map(|trip| trip.time_left(tempo)).fold(gap * 4 / tempo.quarters, u64::max)
+    }
+
+    /// Lets real time pass.
+    pub fn pass(&mut self, passed: u64, tempo: Tempo) {
+        let watched = (passed * tempo.quarters).div_ceil(4);
+        self.gap = (self.gap.0.saturating_sub(watched), self.gap.1.saturating_sub(watched));
+        self.trips.iter_mut().for_each(|trip| trip.pass(passed, tempo));
+        self.trips.retain(Trip::is_on_screen);
+    }
+
+    /// Begins a frame. A message that has left starts to move only now, so that it is first drawn at its sender.
+    pub fn begin_frame(&mut self) {
+        self.trips.iter_mut().for_each(Trip::begin_frame);
+    }
+
+    /// Pauses at this simulated time: exactly the messages that are in flight stay on the screen.
+    pub fn pause(&mut self, clock: Micros) {
+        self.trips.retain(Trip::is_in_flight);
+        self.trips.iter_mut().for_each(|trip| trip.show(clock));
+    }
+
+    /// Moves the messages toward their places at a simulated time, by `share` thousandths of the remaining distance. Going
+    /// forward, the next message to arrive moves toward its receiver.
+    pub fn glide(&mut self, clock: Micros, is_forward: bool, share: u64) {
+        for trip in &mut self.trips {
+            let arrives = is_forward && Some(trip.message.number) == self.next_arrival;
+            trip.glide(clock, (is_forward, arrives), share);
+        }
+    }
+
+    /// Puts all messages in the middle of their links, for readers who prefer reduced motion.
+    pub fn stand_still(&mut self) {
+        self.trips.retain(Trip::is_in_flight);
+        self.trips.iter_mut().for_each(Trip::stand_still);
+    }
+}
+
+/// The packet of a trip, if it is still in flight.
+fn find<'p>(packets: &'p [Packet], trip: &Trip) -> Option<&'p Packet> {
+    let place = packets.partition_point(|packet| packet.number < trip.message.number);
+    packets.get(place).filter(|packet| packet.number == trip.message.number)
+}
+
+/// True if a leader sends heartbeats, and no node has missed one. Under a service, heartbeats are never the subject.
+fn is_healthy(world: &World) -> bool {
+    let timers = |node| {
+        let pending = world.host(node).timers.iter().enumerate();
+        pending.filter_map(|(place, it)| Some((world.protocol().timer(place), it.as_ref()?)))
+    };
+    let leader = world.leader().filter(|it| world.host(*it).is_awake());
+    let heartbeat = leader.and_then(|it| timers(it).find(|(timer, _)| timer.name == HEARTBEAT));
+    let Some((_, heartbeat)) = heartbeat else { return false };
+    let follows = |node: &_| {
+        world.host(*node).is_awake() && world.status(*node).is_some_and(|status| !status.leads)
+    };
+    let mut waiting = world.cluster().nodes().filter(follows).flat_map(timers);
+    let has_missed_one = waiting.any(|(timer, pending)| {
+        let waited = pending.length.saturating_sub(pending.due.saturating_sub(world.now()));
+        !timer.is_extension && waited.0 > heartbeat.length.0.saturating_mul(3) / 2
+    });
+    !has_missed_one && !world.cluster().has_programs()
+}
