@@ -1,225 +1,257 @@
-//! Draws messages in flight. The clock determines how far along its link a message is. A message has a one-word label, or
-//! is a dot if the label does not fit.
+//! Draws messages in flight as cards, which show what each message carries and cover neither a node nor each other.
+//!
+//! A card gets its size and its first place when it departs. From then on it moves only into free space, so it never
+//! flickers: it slides around whatever is in its way, or queues behind it.
 
-use super::attachment::Attachment;
-use super::layout::{Bounds, Layout, along, length};
-use super::{Anchor, Form, Length, Point, Shape, hue, node};
-use crate::language::tr;
-use crate::protocol::time::Micros;
-use crate::session::scene::MessageScene;
+mod crowd;
+mod face;
+mod lane;
+mod room;
 
-/// The messages in flight on one link in the same direction, in order of arrival.
-pub struct Flight<'a> {
-    /// Never empty.
-    pub messages: Vec<&'a MessageScene>,
-    /// The beginning of their path, at the sender's edge.
-    pub from: Point,
-    /// Its end, at the receiver's edge.
-    pub to: Point,
-    /// True if their label is worth showing now.
-    pub is_told: bool,
-    /// True if they wait for manual delivery, so that the clock does not determine their position.
-    pub is_waiting: bool,
-    /// The layout, which determines whether a path is straight or arcs over nodes.
-    pub layout: &'a Layout,
+pub use crate::deprecated::message::*;
+
+use self::face::{Detail, Face};
+use self::lane::Lane;
+use self::room::Room;
+use super::layout::{Bounds, Layout, count, length};
+use super::{Frame, Point, Shape};
+use crate::protocol::sort::sort_by_number;
+use crate::session::scene::Scene;
+use crate::session::traffic::Trip;
+
+/// The places of the cards, which carry over from one frame to the next.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct Board {
+    cards: Vec<Card>,
+    /// The size of the picture and the places of the nodes, for which the cards were placed.
+    layout: Option<(Frame, Vec<Point>)>,
 }
 
-/// The position of the messages along their path, in tenths of a pixel, and whether their label or count is shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Spot {
-    done: i32,
-    /// How far a dot is drawn below its path, because a label covers the path.
-    below: i32,
-    is_told: bool,
-    /// True if there is room around the message for a finger-sized click area.
-    is_roomy: bool,
+/// What to draw on a board.
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+pub struct Flights<'a> {
+    /// The messages, in order of number.
+    pub trips: &'a [Trip],
+    /// The number of the selected message.
+    pub selected: Option<u64>,
+    /// False if only the trails are drawn.
+    pub shows_cards: bool,
 }
 
-const HEIGHT: i32 = 260;
+/// One message, or a stack of messages.
+#[derive(Clone, Debug)]
+struct Card {
+    /// The numbers of its messages.
+    members: Vec<u64>,
+    place: Option<Place>,
+}
 
-/// The minimum size of a target for a finger.
-const FINGER: i32 = 440;
+/// Where a card is.
+#[derive(Clone, Copy, Debug)]
+struct Place {
+    at: Point,
+    detail: Detail,
+    size: (i32, i32),
+    /// The message whose progress moves the card, and that progress in the last frame.
+    lead: (u64, i32),
+    /// The part of the lane on which the card covers neither end, in thousandths.
+    span: (i32, i32),
+    /// The progress at which the card got its place, and how far that place was from the lane.
+    anchor: (i32, Point),
+}
 
-/// The maximum length of a label, which is enough for the longest message name in the papers.
-const LETTERS: usize = "InstallSnapshot".len();
-
-/// The radius of a dot, and of one with a number in it.
-const DOT: i32 = 75;
-const NUMBERED: i32 = 100;
-
-/// The part of its path on which a message is drawn, in percent. At either end it would hide a node.
-const SEEN: (i32, i32) = (12, 82);
-
-/// The distance between the candidate positions on the path.
-const STRIDE: i32 = 60;
-
-impl Flight<'_> {
-    /// Picks the current position, with a label if it fits. Otherwise the message is a dot at the nearest free position.
-    pub fn spot(&self, clock: Micros, taken: &[Bounds]) -> Spot {
-        let whole = length(self.to.x.0 - self.from.x.0, self.to.y.0 - self.from.y.0);
-        let (least, most) = (whole * SEEN.0 / 100, whole * SEEN.1 / 100);
-        // Waiting messages are drawn past the middle, where the paths from one sender have spread out.
-        let share = if self.is_waiting { 650 } else { share(self.messages[0], clock) };
-        let done = i64::from(whole) * i64::from(share) / 1_000;
-        let done = i32::try_from(done).unwrap_or_default().clamp(least, most);
-        let is_free = |spot: &Spot| !taken.iter().any(|other| other.meets(&self.bounds(*spot)));
-        let near = |is_told: bool, is_roomy: bool| {
-            let all = (0..=whole / STRIDE).flat_map(|by| [done + by * STRIDE, done - by * STRIDE]);
-            let all = all.filter(|done| (least..=most).contains(done));
-            all.map(move |done| Spot { done, below: 0, is_told, is_roomy })
-        };
-        // A label stays at its message's exact position, but a count or a waiting message may shift along the path.
-        let reach = if self.messages.len() > 1 || self.is_waiting { usize::MAX } else { 1 };
-        let hides_words =
-            |spot: &Spot| self.layout.lettered.iter().any(|it| it.meets(&self.bounds(*spot)));
-        let is_legible = |spot: &Spot| {
-            !self.text().is_empty()
-                && !hides_words(spot)
-                && self.bounds(*spot).is_in(self.layout.frame)
-        };
-        let rooms = || [true, false].into_iter().filter(|is_roomy| self.is_waiting || !is_roomy);
-        let told = rooms().flat_map(|is_roomy| near(true, is_roomy).take(reach)).filter(is_legible);
-        let mut all = told.chain(near(false, false));
-        all.find(is_free).unwrap_or(Spot { done, below: 0, is_told: false, is_roomy: false })
+impl Place {
+    fn bounds(&self) -> Bounds {
+        room::bounds(self.at, self.size)
     }
+}
 
-    /// Moves a dot that found no free position off the labels of other messages. It may still touch another dot.
-    pub(super) fn avoid(&self, spot: Spot, labels: &[Bounds]) -> Spot {
-        let whole = length(self.to.x.0 - self.from.x.0, self.to.y.0 - self.from.y.0);
-        let near = (0..=whole / STRIDE).flat_map(|by| [by * STRIDE, -by * STRIDE]);
-        let near = near.map(|by| Spot { done: spot.done + by, ..spot });
-        let beside = [1, -1].map(|side| Spot { below: side * (HEIGHT / 2 + NUMBERED), ..spot });
-        near.filter(|it| (0..=whole).contains(&it.done))
-            .chain(beside)
-            .find(|it| !labels.iter().any(|label| label.meets(&self.bounds(*it))))
-            .unwrap_or(spot)
-    }
+/// A card's messages in this frame. The first is the one that the card shows.
+struct Stack<'a> {
+    trips: Vec<&'a Trip>,
+    lane: Lane<'a>,
+    progress: i32,
+}
 
-    /// The bounds of the label, if the message has one at this spot.
-    pub(super) fn label_bounds(&self, spot: Spot) -> Option<Bounds> {
-        spot.is_told.then(|| self.bounds(Spot { is_roomy: false, ..spot }))
-    }
+/// How far a card that goes to several receivers is from its sender, in thousandths of the way.
+const NEAR_SENDER: i32 = 150;
 
-    /// The label of a single message, or the count of several.
-    fn text(&self) -> String {
-        match self.messages[..] {
-            [only] if self.is_waiting && only.word.is_empty() => {
-                node::shortened(only.kind, LETTERS)
+/// The part of the network's area that cards may fill, in percent.
+const FILLED: i64 = 35;
+
+/// The shortest way that a card should have, in tenths of a pixel. On a shorter way it gets smaller.
+const WAY_MIN: i32 = 240;
+
+/// The inputs of a frame.
+struct Drawing<'a> {
+    scene: &'a Scene,
+    layout: &'a Layout,
+    flights: Flights<'a>,
+    room: Room,
+}
+
+impl Board {
+    /// Draws the trails, which lie under the nodes, and the cards, which keep off the `obstacles`.
+    pub(super) fn draw(
+        &mut self,
+        scene: &Scene,
+        layout: &Layout,
+        flights: Flights,
+        obstacles: Vec<Bounds>,
+    ) -> (Vec<Shape>, Vec<Shape>) {
+        let key = Some((layout.frame, layout.places.clone()));
+        if self.layout != key || !flights.shows_cards {
+            *self = Board { cards: Vec::new(), layout: key };
+        }
+        let drawing = Drawing { scene, layout, flights, room: Room::new(layout, obstacles) };
+        if !flights.shows_cards {
+            let drawn: Vec<&Trip> = flights.trips.iter().filter(|trip| trip.is_drawn()).collect();
+            return (lane::trails(scene, layout, &drawn), Vec::new());
+        }
+        crowd::group(&mut self.cards, flights.trips, drawing.room.capacity(), scene.network_manual);
+        self.cards.retain(|card| drawing.stack(card).is_some());
+        self.advance(&drawing);
+        self.enter(&drawing);
+        let (mut trails, mut cards) = (Vec::new(), Vec::new());
+        for (index, card) in self.cards.iter().enumerate() {
+            let (Some(stack), Some(place)) = (drawing.stack(card), card.place) else { continue };
+            match stack.lane.is_shared {
+                true => trails.extend(lane::trails(scene, layout, &stack.trips)),
+                false => trails.push(stack.lane.trail(scene, stack.trips[0], place.at, place.size)),
             }
-            [only] if self.is_told => node::shortened(&only.word, LETTERS),
-            [_] => String::new(),
-            _ => self.messages.len().to_string(),
+            let has_room = |bounds| drawing.room.blocker(bounds, &self.others(index)).is_none();
+            let face = Face::new(scene, &stack.trips, place.detail);
+            cards.push(face.shape(scene, &stack.trips, place.at, flights.selected, &has_room));
         }
+        (trails, cards)
     }
 
-    fn place(&self, spot: Spot) -> Point {
-        let at = along(self.from, self.to, spot.done);
-        Point::new(
-            at.x.0,
-            at.y.0 + spot.below - self.layout.lift(self.from, self.to, self.share(spot)),
-        )
+    /// The bounds of the placed cards other than this one.
+    fn others(&self, index: usize) -> Vec<Bounds> {
+        let others = self.cards.iter().enumerate().filter(|(other, _)| *other != index);
+        others.filter_map(|(_, card)| Some(card.place?.bounds())).collect()
     }
 
-    /// The fraction of the path that has been traveled, in thousandths.
-    fn share(&self, spot: Spot) -> i32 {
-        let whole = length(self.to.x.0 - self.from.x.0, self.to.y.0 - self.from.y.0);
-        1_000 * spot.done / whole.max(1)
-    }
-
-    /// The bounds of the message at this spot.
-    pub fn bounds(&self, spot: Spot) -> Bounds {
-        let (width, height) = self.size(spot);
-        let least = if spot.is_roomy { FINGER } else { 0 };
-        Bounds::around(self.place(spot), width.max(least), height.max(least))
-    }
-
-    fn size(&self, spot: Spot) -> (i32, i32) {
-        match (spot.is_told, self.messages.len()) {
-            (true, 1) => {
-                let width = |letter: char| if letter.is_uppercase() { 105 } else { 83 };
-                (self.text().chars().map(width).sum::<i32>() + 240, HEIGHT)
+    /// Moves each placed card along with its message. A card that no longer fits where it is gets a new place nearby.
+    fn advance(&mut self, drawing: &Drawing) {
+        for index in 0..self.cards.len() {
+            let card = &self.cards[index];
+            let (Some(stack), Some(mut place)) = (drawing.stack(card), card.place) else {
+                continue;
+            };
+            let (others, lead) = (self.others(index), stack.trips[0].message.number);
+            let size = Face::new(drawing.scene, &stack.trips, place.detail).size;
+            if (size, lead) != (place.size, place.lead.0)
+                || drawing.room.blocker(place.bounds(), &others).is_some()
+            {
+                self.cards[index].place =
+                    drawing.place(&stack, place.detail, Some(place.at), &others);
+                continue;
             }
-            (true, _) => (2 * NUMBERED, 2 * NUMBERED),
-            (false, _) if self.is_waiting => (2 * NUMBERED, 2 * NUMBERED),
-            (false, _) => (2 * DOT, 2 * DOT),
+            let moved = (stack.progress - place.lead.1).abs();
+            let reach = moved * stack.lane.length() / 400;
+            let (goal, end) =
+                (stack.lane.goal(&place, stack.progress), stack.lane.goal(&place, 1_000));
+            place.at = drawing.room.slide(&place, (goal, end), reach, &others);
+            place.lead.1 = stack.progress;
+            self.cards[index].place = Some(place);
         }
     }
 
-    /// Draws the traveled part of the path, in the color of the message's term.
-    pub fn trail(&self, spot: Spot) -> Shape {
-        let first = self.messages[0];
-        let form = self.layout.way(self.from, self.to, self.place(spot), self.share(spot));
-        let class =
-            format!("trail {}{}", hue(first.epoch), if first.is_reply { " reply" } else { "" });
-        Shape::new(Attachment::Trail.key(first.number), class, self.from, form)
-    }
-
-    /// Draws the message. `way` names its sender and receiver.
-    pub fn shape(&self, spot: Spot, way: &str) -> Shape {
-        let first = self.messages[0];
-        let (width, height) = self.size(spot);
-        let form =
-            Form::Rect { width: Length(width), height: Length(height), corner: Length(height / 2) };
-        let mut parts = vec![Shape::new("box", "bx", Point::new(-width / 2, -height / 2), form)];
-        let text = if spot.is_told { self.text() } else { String::new() };
-        if spot.is_told && self.messages.len() == 1 {
-            parts.insert(0, self.arrow(spot, width));
+    /// Places the cards that have no place, the most important first. One that finds no room joins the nearest card.
+    fn enter(&mut self, drawing: &Drawing) {
+        let rank = |card: &Card| drawing.stack(card).map_or(0, |it| drawing.rank(it.trips[0]));
+        while let Some(index) = (0..self.cards.len())
+            .filter(|index| self.cards[*index].place.is_none())
+            .min_by_key(|index| rank(&self.cards[*index]))
+        {
+            let Some(stack) = drawing.stack(&self.cards[index]) else { return };
+            let (others, start) = (self.others(index), stack.lane.point(NEAR_SENDER));
+            self.cards[index].place = drawing.place(&stack, Detail::Full, None, &others);
+            if self.cards[index].place.is_none() {
+                let members = self.cards.remove(index).members;
+                let distance = |at: Point| length(at.x.0 - start.x.0, at.y.0 - start.y.0);
+                let placed = self.cards.iter_mut().filter(|card| card.place.is_some());
+                match placed.min_by_key(|card| card.place.map(|place| distance(place.at))) {
+                    Some(nearest) => {
+                        nearest.members.extend(members);
+                        nearest.place = None;
+                    }
+                    // The picture is too small for even one card, so the card has to cover something.
+                    None => self.cards.push(Card { members, place: Some(drawing.forced(&stack)) }),
+                }
+            }
         }
-        if spot.is_roomy {
-            let width = width.max(FINGER);
-            let form =
-                Form::Rect { width: Length(width), height: Length(FINGER), corner: Length(0) };
-            parts.insert(0, Shape::new("hit", "hit", Point::new(-width / 2, -FINGER / 2), form));
-        }
-        if !text.is_empty() {
-            parts.push(Shape::text("word", "ht", Point::new(0, 46), Anchor::Middle, &*text));
-        }
-        let reply = if first.is_reply { " reply" } else { "" };
-        let class = format!("cap {}{reply}", hue(first.epoch));
-        let key = format!("message-{}", first.number);
-        Shape::new(key, class, self.place(spot), Form::Group { parts })
-            .labelled("button", self.describe(&text, way))
     }
+}
 
-    /// Draws an arrowhead on the path, just ahead of the box.
-    fn arrow(&self, spot: Spot, width: i32) -> Shape {
-        let ahead = self.layout.heading(self.from, self.to, self.share(spot));
-        let (x, y) = (ahead.x.0, ahead.y.0);
-        let border = steps_until(x, y, width / 2, HEIGHT / 2);
-        let tip = along(Point::default(), Point::new(x, y), border + 80);
-        let base = along(Point::default(), Point::new(x, y), border - 30);
-        let (across, down) = ((tip.y.0 - base.y.0) * 6 / 10, (tip.x.0 - base.x.0) * 6 / 10);
-        let [one, other] =
-            [1, -1].map(|side| Point::new(base.x.0 - side * across, base.y.0 + side * down));
-        let form = Form::Path { data: format!("M{one}L{tip}L{other}z") };
-        Shape::new("arrow", "chev", Point::default(), form)
-    }
-
-    /// The accessible label. The visible words come first, because speech control matches them.
-    fn describe(&self, seen: &str, way: &str) -> String {
-        let words = |message: &&MessageScene| match message.summary.as_str() {
-            "" => message.kind.to_string(),
-            summary => format!("{} {summary}", message.kind),
+impl<'a> Drawing<'a> {
+    /// The lower the rank, the more a message matters. Among equals, the one that arrives first comes first.
+    fn rank(&self, trip: &Trip) -> u64 {
+        let card = &trip.message.card;
+        let class = match card.verdict {
+            _ if Some(trip.message.number) == self.flights.selected => 0,
+            _ if card.is_heartbeat => 4,
+            Some(false) => 1,
+            None => 2,
+            Some(true) => 3,
         };
-        let all = self.messages.iter().map(words).collect::<Vec<_>>().join(", ");
-        let seen = if seen.is_empty() { String::new() } else { format!("{seen}: ") };
-        seen + &tr!("{messages}, in flight {way}", messages = all, way)
+        (class << 60) | (trip.message.due.0 & (u64::MAX >> 4))
+    }
+
+    /// The messages of a card, or `None` if their ends are not in the picture.
+    fn stack(&self, card: &Card) -> Option<Stack<'a>> {
+        let all = self.flights.trips;
+        let mut trips: Vec<&Trip> =
+            card.members.iter().filter_map(|it| crowd::find(all, *it)).collect();
+        sort_by_number(&mut trips, |trip| self.rank(trip));
+        let lane = Lane::new(self.scene, self.layout, &trips, all)?;
+        let progress = if lane.is_shared { NEAR_SENDER } else { trips[0].progress() };
+        Some(Stack { trips, lane, progress })
+    }
+
+    /// Finds the most detailed form of a card that has room, and its place near `wanted` or else near its message.
+    fn place(
+        &self,
+        stack: &Stack,
+        most: Detail,
+        wanted: Option<Point>,
+        others: &[Bounds],
+    ) -> Option<Place> {
+        let crowd = self.flights.trips.iter().filter(|trip| trip.takes_room()).count();
+        let crowd = i64::from(count(crowd.min(self.room.capacity())));
+        Detail::ALL.into_iter().filter(|detail| *detail >= most).find_map(|detail| {
+            let size = Face::new(self.scene, &stack.trips, detail).size;
+            let span = self.room.span(&stack.lane, size);
+            let way = span.map_or(0, |(first, last)| (last - first) * stack.lane.length() / 1_000);
+            let filled = i64::from(size.0) * i64::from(size.1) * crowd;
+            if detail != Detail::Least && (way < WAY_MIN || filled * 100 > self.room.area * FILLED)
+            {
+                return None;
+            }
+            let mut place = stack.on_lane(detail, size, span.unwrap_or((500, 500)));
+            let on_lane = place.at;
+            place.at = wanted.unwrap_or(on_lane);
+            place.at = self.room.nearest_free(&place, &stack.lane, others)?;
+            place.anchor.1 = Point::new(place.at.x.0 - on_lane.x.0, place.at.y.0 - on_lane.y.0);
+            Some(place)
+        })
+    }
+
+    fn forced(&self, stack: &Stack) -> Place {
+        let size = Face::new(self.scene, &stack.trips, Detail::Least).size;
+        stack.on_lane(Detail::Least, size, (500, 500))
     }
 }
 
-/// The distance along the direction `(x, y)` until the offset reaches `across` horizontally or `upright` vertically.
-fn steps_until(x: i32, y: i32, across: i32, upright: i32) -> i32 {
-    let whole = i64::from(length(x, y).max(1));
-    let until = |limit: i32, side: i32| match side {
-        0 => i64::MAX,
-        _ => i64::from(limit) * whole / i64::from(side).abs(),
-    };
-    i32::try_from(until(across, x).min(until(upright, y))).unwrap_or_default()
-}
-
-/// The fraction of its path that a message has traveled, in thousandths.
-fn share(message: &MessageScene, clock: Micros) -> i32 {
-    let whole = message.due.saturating_sub(message.sent).0.max(1);
-    let done = clock.saturating_sub(message.sent).0.min(whole);
-    i32::try_from(done.saturating_mul(1_000) / whole).unwrap_or(1_000)
+impl Stack<'_> {
+    /// The place of the card if nothing is in its way.
+    fn on_lane(&self, detail: Detail, size: (i32, i32), span: (i32, i32)) -> Place {
+        let (lead, anchor) =
+            ((self.trips[0].message.number, self.progress), (self.progress, Point::default()));
+        let place = Place { at: Point::default(), detail, size, lead, span, anchor };
+        Place { at: self.lane.goal(&place, self.progress), ..place }
+    }
 }

@@ -1,23 +1,24 @@
 //! The stage: the nodes of a cluster, the links between them, and the messages in flight, at one instant.
 
 mod fetched;
-mod flights;
 
 #[doc(hidden)]
 pub use fetched::beside_console;
 pub use fetched::{default_server, fetch};
 
-use super::layout::{Beside, Layout};
+use super::layout::{Beside, Bounds, Layout};
 use super::members::MEMBERS;
+use super::message::{Board, Flights};
 use super::ring::RING;
 use super::target::Target;
 use super::timeline::Lane;
-use super::{Frame, Shape, figures, links};
+use super::{Form, Frame, Point, Shape, figures, links};
 use crate::language::tr;
 use crate::protocol::deferred::Deferred;
 use crate::protocol::headline::in_words;
 use crate::protocol::time::Micros;
 use crate::session::scene::Scene;
+use crate::session::traffic::Trip;
 
 /// The view options of the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -74,8 +75,7 @@ pub fn headline_class(headline: &str) -> &'static str {
 type Marks = fn(&Scene, &Layout, &[&Shape]) -> Vec<Shape>;
 
 // A new lab has neither consequences nor membership changes, so it does not download the code that draws them.
-#[doc(hidden)]
-pub static MARKS: Deferred<Marks> = Deferred::new(super::consequences::marks);
+static MARKS: Deferred<Marks> = Deferred::new(super::consequences::marks);
 static MEMBERS_STAGE: Deferred<&Stage> = Deferred::new(&MEMBERS);
 
 pub(crate) fn provide_deferred() {
@@ -105,21 +105,78 @@ impl Stage {
     pub fn picture(&self, scene: &Scene, seen: Seen, look: StageParams) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
         let mut all = (self.beside)(scene, &layout, seen);
-        all.extend(self.shapes(scene, look));
-        let marks = super::consequences::marks(scene, &layout, &all.iter().collect::<Vec<_>>());
-        all.extend(marks);
+        let selected = seen.selected.and_then(Target::message);
+        let marks = |fixed: &[&Shape]| super::consequences::marks(scene, &layout, fixed);
+        let flights = Flights { trips: &at_rest(scene, look.clock), selected, shows_cards: true };
+        all.extend(compose(scene, &layout, look, (&mut Board::default(), flights), (&all, &marks)));
         all
     }
 
     /// The nodes, the links and the messages.
     pub fn shapes(&self, scene: &Scene, look: StageParams) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
-        let mut all = links::shapes(scene, &layout);
-        let (trails, messages) = flights::flights(scene, look, &layout);
-        all.extend(trails);
-        all.extend(figures::shapes(scene, &layout, look));
-        all.extend(messages);
-        all
+        let flights =
+            Flights { trips: &at_rest(scene, look.clock), selected: None, shows_cards: true };
+        compose(scene, &layout, look, (&mut Board::default(), flights), (&[], &|_| Vec::new()))
+    }
+
+    /// One frame of a moving picture: the nodes, the links, the messages, and the marks of consequences, which keep off
+    /// the shapes `beside` them. The board carries the places of the messages from frame to frame.
+    #[doc(hidden)]
+    pub fn frame(
+        &self,
+        scene: &Scene,
+        look: StageParams,
+        board: &mut Board,
+        flights: Flights,
+        beside: &[Shape],
+    ) -> Vec<Shape> {
+        let layout = (self.layout)(scene, look.frame, look.beside);
+        let marks = |fixed: &[&Shape]| {
+            MARKS.get().map(|marks| marks(scene, &layout, fixed)).unwrap_or_default()
+        };
+        compose(scene, &layout, look, (board, flights), (beside, &marks))
+    }
+}
+
+/// The messages of a scene, where a still picture shows them.
+fn at_rest(scene: &Scene, clock: Micros) -> Vec<Trip> {
+    scene.messages.iter().map(|it| Trip::at_rest(it, clock, scene.network_manual)).collect()
+}
+
+/// Draws the marks of consequences, given the shapes that they must keep off.
+type PlaceMarks<'a> = &'a dyn Fn(&[&Shape]) -> Vec<Shape>;
+
+/// Stacks the layers. The marks are placed before the messages, which would otherwise push them around.
+fn compose(
+    scene: &Scene,
+    layout: &Layout,
+    look: StageParams,
+    (board, flights): (&mut Board, Flights),
+    (beside, place_marks): (&[Shape], PlaceMarks),
+) -> Vec<Shape> {
+    let (mut all, figures) = (links::shapes(scene, layout), figures::shapes(scene, layout, look));
+    let marks = match scene.consequences.marks.is_empty() {
+        true => Vec::new(),
+        false => place_marks(&beside.iter().chain(&all).chain(&figures).collect::<Vec<_>>()),
+    };
+    let mut obstacles = figures::obstacles(scene, layout);
+    add_rectangles(&marks, Point::default(), &mut obstacles);
+    let (trails, cards) = board.draw(scene, layout, flights, obstacles);
+    [trails, figures, marks, cards].into_iter().for_each(|layer| all.extend(layer));
+    all
+}
+
+fn add_rectangles(shapes: &[Shape], origin: Point, found: &mut Vec<Bounds>) {
+    for shape in shapes {
+        let (left, top) = (origin.x.0 + shape.at.x.0, origin.y.0 + shape.at.y.0);
+        match &shape.form {
+            Form::Group { parts } => add_rectangles(parts, Point::new(left, top), found),
+            Form::Rect { width, height, .. } => {
+                found.push(Bounds { left, top, right: left + width.0, bottom: top + height.0 });
+            }
+            _ => {}
+        }
     }
 }
 

@@ -24,7 +24,13 @@ pub enum Target {
     Branch(usize),
 }
 
-impl Target {}
+impl Target {
+    /// The number of the message, if the target is one.
+    #[doc(hidden)]
+    pub fn message(self) -> Option<u64> {
+        if let Target::Message(number) = self { Some(number) } else { None }
+    }
+}
 
 impl fmt::Display for Target {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -1,0 +1,308 @@
+//! What a card shows: the term, a tick or a cross, the name, and copies of the entries that the message carries.
+
+use crate::language::tr;
+use crate::protocol::command::written;
+use crate::protocol::epoch::Epoch;
+use crate::protocol::inspect::LogCell;
+use crate::render::layout::{Bounds, count};
+use crate::render::node::shortened;
+use crate::render::target::Target;
+use crate::render::{Anchor, Form, Length, Point, Shape};
+use crate::session::scene::Scene;
+use crate::session::traffic::Trip;
+
+/// How much a card shows, from the most to the least.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Detail {
+    Full,
+    /// The short name and at most two entries, without the note.
+    Short,
+    /// One line: the badge with the sign, or with the first entry, or else with the short name.
+    Least,
+}
+
+impl Detail {
+    pub const ALL: [Detail; 3] = [Detail::Full, Detail::Short, Detail::Least];
+}
+
+/// The height of a card's first line, of a heartbeat, and of an entry on a card.
+const LINE: i32 = 280;
+const HEARTBEAT: i32 = 220;
+const CELL: i32 = 220;
+
+/// The space between the things on a card.
+const GAP: i32 = 50;
+
+/// The width of a letter in the fixed-width font.
+const MONO: i32 = 72;
+
+/// The minimum size of a target for a finger.
+const FINGER: i32 = 440;
+
+const TICK: &str = "M-4 .4-1.2 3.2 4-2.8";
+const CROSS: &str = "M-3-3 3 3M3-3-3 3";
+const PULSE: &str = "M0 0h3l2-5 3 10 2-5h4";
+
+/// The content of a card, relative to its upper left corner.
+pub(super) struct Face {
+    parts: Vec<Shape>,
+    /// The width and the height.
+    pub size: (i32, i32),
+    /// The start of the next part, and the middle of its line.
+    cursor: Point,
+}
+
+impl Face {
+    /// The face of a stack's first message.
+    pub fn new(scene: &Scene, stack: &[&Trip], detail: Detail) -> Face {
+        let message = &stack[0].message;
+        let (card, badge) = (&message.card, badge(scene, message.epoch));
+        let height = if card.is_heartbeat { HEARTBEAT } else { LINE };
+        let (is_full, is_least) = (detail == Detail::Full, detail == Detail::Least);
+        let note = Some(&card.note).filter(|note| is_full && !note.is_empty());
+        let has_second_line = note.is_some() || (!is_least && !card.cells.is_empty());
+        let padding = if has_second_line && card.verdict.is_some() { 110 } else { 60 };
+        let mut face =
+            Face { parts: Vec::new(), size: (0, height), cursor: Point::new(padding, height / 2) };
+        if card.is_heartbeat {
+            face.sign("pulse", if message.is_reply { TICK } else { PULSE });
+            face.text("term m", &badge, MONO * letters(&badge));
+        } else {
+            face.badge(&badge);
+            match card.verdict {
+                Some(true) => face.sign("yes", TICK),
+                Some(false) => face.sign("no", CROSS),
+                None => {}
+            }
+        }
+        let name = shortened(
+            if is_full { &card.name } else { &card.short_name },
+            if is_full { 22 } else { 15 },
+        );
+        let is_bare = match card.is_heartbeat {
+            true => message.is_reply || !is_full,
+            false => is_least && (card.verdict.is_some() || !card.cells.is_empty()),
+        };
+        if !is_bare || badge.is_empty() {
+            face.words(if card.is_heartbeat { "note" } else { "ht" }, &name);
+        }
+        if is_least && card.verdict.is_none() {
+            face.cells(scene, &stack[0].message.card.cells, card.more_cells, (1, &badge));
+        }
+        if let Some(others) = stack.get(1..).filter(|others| !others.is_empty()) {
+            let says = match others.iter().all(|it| it.message.card == *card) {
+                true => format!("×{}", stack.len()),
+                false => tr!("+{count} more", count = others.len()),
+            };
+            face.words("ht count", &says);
+        }
+        if has_second_line {
+            let line = if card.cells.is_empty() { 120 } else { CELL };
+            face.cursor = Point::new(padding, LINE + line / 2);
+            face.size.1 = LINE + line + 60;
+            face.cells(scene, &card.cells, card.more_cells, (if is_full { 3 } else { 2 }, &badge));
+            face.words("note", &shortened(note.map_or("", |it| it), 26));
+        }
+        face.size.0 += padding + 20;
+        face
+    }
+
+    /// Adds a part that is this wide, and that is drawn `offset` from its start.
+    fn add(&mut self, class: &str, width: i32, offset: (i32, i32), form: Form) {
+        let at = Point::new(self.cursor.x.0 + offset.0, self.cursor.y.0 + offset.1);
+        self.parts.push(Shape::new(self.parts.len().to_string(), class, at, form));
+        if width > 0 {
+            self.size.0 = self.size.0.max(self.cursor.x.0 + width);
+            self.cursor.x.0 += width + GAP;
+        }
+    }
+
+    fn text(&mut self, class: &str, text: &str, width: i32) {
+        if !text.is_empty() {
+            let form = Form::Text { text: text.to_string(), anchor: Anchor::Middle };
+            self.add(class, width, (width / 2, 44), form);
+        }
+    }
+
+    fn words(&mut self, class: &str, text: &str) {
+        let width: i32 = text.chars().map(letter_width).sum();
+        self.text(class, text, if class == "note" { width * 9 / 10 } else { width });
+    }
+
+    fn badge(&mut self, badge: &str) {
+        if !badge.is_empty() {
+            let width = MONO * letters(badge) + 90;
+            self.add("tag", 0, (0, -90), rectangle(width, 180, 90));
+            self.text("number m", badge, width);
+        }
+    }
+
+    fn sign(&mut self, class: &str, data: &str) {
+        let (path, middle) =
+            (Form::Path { data: data.to_string() }, if data == PULSE { 0 } else { 70 });
+        if class == "pulse" {
+            return self.add(class, 140, (middle, 0), path);
+        }
+        self.add(&format!("disc {class}"), 0, (90, 0), Form::Circle { radius: Length(90) });
+        self.add(&format!("answer {class}"), 180, (90, 0), path);
+    }
+
+    /// Adds up to `most` entries, and the number of the others. An entry leaves out a number that is on the badge already.
+    fn cells(
+        &mut self,
+        scene: &Scene,
+        cells: &[LogCell],
+        more: usize,
+        (most, badge): (usize, &str),
+    ) {
+        for cell in cells.iter().take(most) {
+            let command = shortened(&written(&cell.label), if most == 3 { 10 } else { 7 });
+            let number =
+                if cell.number == badge && !command.is_empty() { "" } else { &cell.number };
+            let before = if number.is_empty() || command.is_empty() { 0 } else { 50 }
+                + MONO * letters(number);
+            let (width, base) = (before + MONO * letters(&command) + 100, CELL / 2 + 44);
+            let mut parts =
+                vec![Shape::new("back", "c", Point::default(), rectangle(width, CELL, 40))];
+            let texts = [
+                ("n", 50, Anchor::Start, number),
+                ("v", (width + before) / 2, Anchor::Middle, &command),
+            ];
+            for (class, x, anchor, text) in texts.into_iter().filter(|it| !it.3.is_empty()) {
+                parts.push(Shape::text(class, class, Point::new(x, base), anchor, text));
+            }
+            let sure = if is_decided(scene, cell) { "ok" } else { "hol" };
+            self.add(
+                &format!("cell {sure} {}", scene.hue(cell.epoch)),
+                width,
+                (0, -CELL / 2),
+                Form::Group { parts },
+            );
+            self.cursor.x.0 -= GAP / 2;
+        }
+        match more + cells.len().saturating_sub(most) {
+            0 => self.cursor.x.0 += if cells.is_empty() { 0 } else { GAP / 2 },
+            hidden => self.words("ht", &format!("+{hidden}")),
+        }
+    }
+
+    /// Draws the card. It gets a finger-sized click area if that `has_room`.
+    pub fn shape(
+        self,
+        scene: &Scene,
+        stack: &[&Trip],
+        at: Point,
+        selected: Option<u64>,
+        has_room: &dyn Fn(Bounds) -> bool,
+    ) -> Shape {
+        let (trip, (width, height)) = (stack[0], self.size);
+        let message = &trip.message;
+        let is_pill = message.is_reply || message.card.verdict.is_some();
+        let corner = if is_pill { (height / 2).min(220) } else { 50 };
+        let boxed = |class: &str, by: i32, (width, height): (i32, i32)| {
+            let at = Point::new(by - width / 2, by - height / 2);
+            Shape::new(class, class, at, rectangle(width, height, corner))
+        };
+        let mut parts = Vec::new();
+        if scene.network_manual && has_room(Bounds::around(at, width, FINGER)) {
+            parts.push(boxed("hit", 0, (width, FINGER)));
+        }
+        if selected == Some(message.number) {
+            parts.push(boxed("selection", 0, (width + 80, height + 80)));
+        }
+        if stack.len() > 1 {
+            parts.push(boxed("under", 30, self.size));
+        }
+        parts.push(boxed("bx", 0, self.size));
+        let words = describe(scene, stack, &self.parts);
+        parts.push(Shape::new(
+            "face",
+            "",
+            Point::new(-width / 2, -height / 2),
+            Form::Group { parts: self.parts },
+        ));
+        let mut class = format!("cap {}", scene.hue(message.epoch));
+        if trip.is_struck() {
+            let (start, to) =
+                (Point::new(-width / 2, height / 4), Point::new(width / 2, -height / 4));
+            parts.push(Shape::new("strike", "strike", start, Form::Line { to }));
+        }
+        class += if message.is_reply { " reply" } else { "" };
+        // A message that has already arrived, or been lost, is only finishing its way across the screen.
+        class += if trip.is_in_flight() { "" } else { " past" };
+        let shape = Shape::new(
+            Target::Message(message.number).to_string(),
+            class,
+            at,
+            Form::Group { parts },
+        );
+        if trip.is_in_flight() { shape.labelled("button", words) } else { shape }
+    }
+}
+
+fn rectangle(width: i32, height: i32, corner: i32) -> Form {
+    Form::Rect { width: Length(width), height: Length(height), corner: Length(corner) }
+}
+
+fn letters(text: &str) -> i32 {
+    count(text.chars().count())
+}
+
+/// The width of a letter of a card's name. It is an estimate, because pictures are the same in every browser.
+fn letter_width(letter: char) -> i32 {
+    match letter {
+        'i' | 'l' | 'j' | 'I' | ' ' | '.' | ',' | ':' => 38,
+        'f' | 't' | 'r' | '1' | '/' | '-' => 55,
+        'm' | 'w' | 'M' | 'W' | '←' | '…' | '\u{2e80}'.. => 126,
+        'A'..='Z' => 94,
+        _ => 80,
+    }
+}
+
+/// The term, ballot or epoch of a message, as on a node's badge. It is empty if the message has none.
+fn badge(scene: &Scene, epoch: Epoch) -> String {
+    let proposer = epoch.proposer.and_then(|place| scene.nodes.get(usize::from(place)));
+    match epoch.number {
+        0 => String::new(),
+        number => {
+            scene.vocabulary.number(number, &shortened(proposer.map_or("", |it| &it.name), 6))
+        }
+    }
+}
+
+/// True if a carried entry is committed, so that it looks like its copies in the logs.
+fn is_decided(scene: &Scene, cell: &LogCell) -> bool {
+    let views = scene.nodes.iter().filter_map(|node| node.view.as_ref());
+    views.flat_map(|view| &view.log).any(|it| {
+        it.committed
+            && (cell.index == 0 || it.index == cell.index)
+            && (&it.number, &it.label) == (&cell.number, &cell.label)
+    })
+}
+
+/// The accessible label. The visible words come first, because speech control matches them.
+fn describe(scene: &Scene, stack: &[&Trip], parts: &[Shape]) -> String {
+    fn visible(parts: &[Shape], words: &mut Vec<String>) {
+        for part in parts {
+            match &part.form {
+                Form::Text { text, .. } => words.push(text.clone()),
+                Form::Group { parts } => visible(parts, words),
+                _ => {}
+            }
+        }
+    }
+    let mut seen = Vec::new();
+    visible(parts, &mut seen);
+    let words = |trip: &&Trip| {
+        let message = &trip.message;
+        let way = tr!(
+            "from {from} to {to}",
+            from = scene.name_of(&message.from),
+            to = scene.name_of(&message.to)
+        );
+        let messages = format!("{} {}", message.kind, message.summary);
+        tr!("{messages}, in flight {way}", messages = messages.trim_end(), way)
+    };
+    let listed: Vec<String> = stack.iter().take(8).map(words).collect();
+    format!("{}: {}", seen.join(" "), listed.join("; "))
+}
