@@ -6,6 +6,7 @@ mod chunks;
 pub mod compare;
 #[cfg(target_arch = "wasm32")]
 pub mod lab;
+pub mod pace;
 mod sharing;
 #[cfg(target_arch = "wasm32")]
 mod tasks;

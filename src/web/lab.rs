@@ -7,6 +7,7 @@
 //!
 //! `page` is the lab on its own page. A lesson, an exercise and the start page are built around a `LiveLab` in the same way.
 
+mod captions;
 // Natively, only tests use the console.
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod console;

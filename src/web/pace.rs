@@ -1,8 +1,10 @@
 //! Turns wall time into simulated time, by the rules of `session::watching`.
 
-use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::session::watching;
+
+#[allow(deprecated)]
+pub use crate::deprecated::web::pace::in_words;
 
 /// Real milliseconds per simulated millisecond at 1× speed, when several runs share a clock.
 const REAL_MS_A_SIMULATED: f64 = 12.0;
@@ -11,11 +13,7 @@ const REAL_MS_A_SIMULATED: f64 = 12.0;
 const FRAME_MS_MAX: f64 = 100.0;
 
 /// Real milliseconds between steps for readers who prefer reduced motion.
-const STILL_MS: f64 = 900.0;
-
-/// The real delay at 1× speed before a step that takes no simulated time, in milliseconds. It lets the reader follow a
-/// series of manual actions.
-const MOVE_MS: f64 = 600.0;
+const STILL_MS: f64 = 1_500.0;
 
 /// The playback speed, in quarters of normal speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,7 +53,7 @@ pub enum Advance {
 }
 
 /// The duration of a step's animation in real milliseconds, regardless of the simulated time that it covers.
-const FORWARD_MS: f64 = 420.0;
+const FORWARD_MS: f64 = watching::TRAVEL_MS as f64;
 
 /// A step back is animated faster, because the reader has already seen the step.
 const BACK_MS: f64 = 200.0;
@@ -81,10 +79,14 @@ impl Tween {
         Tween { to, from, length: BACK_MS, began: None }
     }
 
+    /// The part of the animation that is over in the frame at `at` milliseconds, from 0 to 1.
+    pub(crate) fn share(&mut self, at: f64) -> f64 {
+        ((at - *self.began.get_or_insert(at)) / self.length).clamp(0.0, 1.0)
+    }
+
     /// Returns the simulated time for the frame at `at` milliseconds, and whether the animation has finished.
     pub fn tick(&mut self, at: f64) -> (Micros, bool) {
-        let began = *self.began.get_or_insert(at);
-        let share = ((at - began) / self.length).clamp(0.0, 1.0);
+        let share = self.share(at);
         let (from, to) = (self.from.0 as f64, self.to.0 as f64);
         (Micros((from + (to - from) * share) as u64), share >= 1.0)
     }
@@ -96,8 +98,9 @@ pub struct Pace {
     pub speed: Speed,
     last: Option<f64>,
     waited: f64,
-    spoken: Option<f64>,
-    stepped: Option<f64>,
+    /// Only the deprecated methods use these two times.
+    pub(crate) spoken: Option<f64>,
+    pub(crate) stepped: Option<f64>,
 }
 
 impl Pace {
@@ -109,40 +112,6 @@ impl Pace {
     /// Resets the frame timing when playback starts.
     pub fn start(&mut self) {
         (self.last, self.waited, self.stepped) = (None, 0.0, None);
-    }
-
-    /// True if enough real time has passed to show another step that has the same simulated time as the last.
-    pub fn may_follow(&self, at: f64) -> bool {
-        let least = MOVE_MS * 4.0 / f64::from(self.speed.0);
-        self.stepped.is_none_or(|stepped| at - stepped >= least)
-    }
-
-    /// Records that a step was shown at this time.
-    pub fn stepped(&mut self, at: f64) {
-        self.stepped = Some(at);
-    }
-
-    /// True if at least `apart` milliseconds have passed since the last screen reader announcement.
-    pub fn may_speak(&self, at: f64, apart: f64) -> bool {
-        self.spoken.is_none_or(|spoken| at - spoken >= apart)
-    }
-
-    /// Records a screen reader announcement at this time.
-    pub fn spoke(&mut self, at: f64) {
-        self.spoken = Some(at);
-    }
-
-    /// The playback rate in simulated microseconds per real millisecond. It is low while a message is in flight, so that
-    /// the reader can watch it, and high while the cluster is idle. Speeds below 1× slow everything down, but speeds above
-    /// 1× shorten only the idle periods.
-    pub fn rate(&self, flight: Option<Micros>, least: Micros, silence: Micros) -> f64 {
-        let speed = f64::from(self.speed.0) / 4.0;
-        match flight {
-            Some(length) => {
-                length.0.max(1) as f64 / watching::flight(length, least) as f64 * speed.min(1.0)
-            }
-            None => silence.0.max(1) as f64 / watching::silence(silence).max(1) as f64 * speed,
-        }
     }
 
     /// Converts real milliseconds to simulated time at the constant rate used when several runs share a clock.
@@ -189,45 +158,12 @@ pub fn clock(Micros(micros): Micros) -> String {
     }
 }
 
-/// A rate in words: "Speed: 1 ms per 4 s", "Speed: 150 ms per second".
-pub fn in_words(rate: f64) -> String {
-    // This formats only integers, because float formatting would add a lot to the download size.
-    let tenths = |number: f64| match (number * 10.0) as u64 {
-        tenths if tenths < 95 && tenths % 10 > 0 => format!("{}.{}", tenths / 10, tenths % 10),
-        tenths => format!("{}", (tenths + 5) / 10),
-    };
-    match rate {
-        ..0.96 => {
-            tr!("Speed: 1 ms per {seconds} s", seconds = tenths(1.0 / rate.max(0.001) + 0.05))
-        }
-        1_000.0.. => crate::language::tr!(
-            "Speed: {seconds} s per second",
-            seconds = tenths(rate / 1_000.0 + 0.05)
-        ),
-        _ => tr!("Speed: {count} ms per second", count = tenths(rate + 0.05)),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn rates_are_told_in_words() {
-        let told = [1.0, 0.25, 0.67, 150.0, 1.5].map(in_words);
-        let expected = [
-            "Speed: 1 ms per second",
-            "Speed: 1 ms per 4 s",
-            "Speed: 1 ms per 1.5 s",
-            "Speed: 150 ms per second",
-            "Speed: 1.5 ms per second",
-        ];
-        assert_eq!(told, expected);
-    }
-
-    #[test]
     fn long_times_are_given_in_seconds() {
-        assert_eq!(in_words(3_889.0), "Speed: 3.9 s per second");
         assert_eq!([478_560, 116_742_000].map(Micros).map(clock), ["478.5 ms", "116.742 s"]);
     }
 }

@@ -6,7 +6,7 @@ use super::turns::{Part, Turns};
 use super::views::{Look, ViewCache};
 use crate::link::View;
 use crate::render::emphasis::Emphasis;
-use crate::render::layout::{Beside, Layout};
+use crate::render::layout::Beside;
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::target::Target;
 use crate::render::{Frame, Point, Shape, partition};
@@ -147,13 +147,16 @@ impl Drawing {
         if self.turns.is_due(Part::Timeline) {
             self.views.draw(state);
         }
+        let (stage, (scene, clock)) = (state.stage(), state.on_stage());
+        let scene = &self.emphasize(scene, emphasis);
+        self.draw_beside(state, scene, kind, (emphasis, highlights));
         let options = &state.view_options;
         // A node is marked as selected only while the panel is open.
         let selected = options.panel.map(|_| options.inspected_node);
-        let (scene, clock) = state.on_stage();
-        let scene = &self.emphasize(scene, emphasis);
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
-        let mut shapes = state.stage().shapes(scene, params);
+        let message = options.selected.and_then(Target::message);
+        let (board, flights) = state.playback.flights(&state.run, message);
+        let mut shapes = stage.frame(scene, params, board, flights, &self.beside);
         pointer.show(&mut shapes);
         partition::mark_chosen(&mut shapes, options.choosing().unwrap_or_default());
         stage::set_tab_stop(&mut shapes, options.selected);
@@ -163,33 +166,30 @@ impl Drawing {
             self.keep_captions(&mut shapes);
         }
         self.shapes = Rc::new(shapes);
-        let key = (scene.clone(), self.frame, options.selected, kind, highlights.clone());
-        if self.beside_of.as_ref() != Some(&key) {
-            // During playback the view model has no previous scene, so the scene that was drawn last is used instead.
-            let drawn = self.beside_of.as_ref().map(|(scene, ..)| scene);
-            let before = state.run.shown.before.as_ref().or(drawn);
-            let before = before.filter(|before| before.step + 1 == scene.step);
-            let before = before.map(|before| emphasized(before, emphasis));
-            let (stage, seen) =
-                (state.stage(), Seen { selected: key.2, before: before.as_deref() });
-            let mut beside = (stage.beside)(scene, &(stage.layout)(scene, self.frame, kind), seen);
-            highlights.apply(&mut beside);
-            self.beside = Rc::new(beside);
-            self.beside_of = Some(key);
-        }
-        if !scene.consequences.marks.is_empty() {
-            self.mark(scene, &(state.stage().layout)(scene, self.frame, kind));
-        }
     }
 
-    /// Adds the marks of consequences. They ignore the messages, which would push them around.
-    fn mark(&mut self, scene: &Scene, layout: &Layout) {
-        let all = self.beside.iter().chain(self.shapes.iter());
-        let fixed: Vec<&Shape> =
-            all.filter(|shape| !matches!(shape.key.parse(), Ok(Target::Message(_)))).collect();
-        let marks =
-            stage::MARKS.get().map(|marks| marks(scene, layout, &fixed)).unwrap_or_default();
-        Rc::make_mut(&mut self.shapes).extend(marks);
+    fn draw_beside(
+        &mut self,
+        state: &LabState,
+        scene: &Rc<Scene>,
+        kind: Beside,
+        (emphasis, highlights): (&Emphasis, &Highlights),
+    ) {
+        let key =
+            (scene.clone(), self.frame, state.view_options.selected, kind, highlights.clone());
+        if self.beside_of.as_ref() == Some(&key) {
+            return;
+        }
+        // During playback the view model has no previous scene, so the scene that was drawn last is used instead.
+        let drawn = self.beside_of.as_ref().map(|(scene, ..)| scene);
+        let before = state.run.shown.before.as_ref().or(drawn);
+        let before = before.filter(|before| before.step + 1 == scene.step);
+        let before = before.map(|before| emphasized(before, emphasis));
+        let (stage, seen) = (state.stage(), Seen { selected: key.2, before: before.as_deref() });
+        let mut beside = (stage.beside)(scene, &(stage.layout)(scene, self.frame, kind), seen);
+        highlights.apply(&mut beside);
+        self.beside = Rc::new(beside);
+        self.beside_of = Some(key);
     }
 
     /// Applies the emphasis once for each scene, instead of once for each frame.

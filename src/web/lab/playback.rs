@@ -1,9 +1,13 @@
 //! The clock on the screen: playing, stepping, seeking and replaying a run.
 
+use super::captions::Captions;
 use super::run::LabRun;
 use super::transition::Transition;
 use crate::protocol::time::Micros;
+use crate::render::message::{Board, Flights};
 use crate::session::scene::Scene;
+use crate::session::traffic::{Tempo, Traffic};
+use crate::session::watching;
 use crate::web::crash;
 use crate::web::pace::{Advance, Pace, Speed};
 use std::rc::Rc;
@@ -11,14 +15,13 @@ use std::rc::Rc;
 /// The maximum number of steps per frame at any speed, which keeps the page responsive.
 const STEPS_A_FRAME_MAX: usize = 64;
 
-/// How many steps at the end of a replay are animated individually.
-const SLOW_STEPS: u64 = 6;
+/// How much of the end of a replay is played at normal speed, in real milliseconds.
+const REPLAY_MS: u64 = 5_000;
 
-/// Controls how fast a replay skips its earlier steps: each frame skips the remaining steps divided by this number.
-const FAST_FRAMES: u64 = 30;
-
-/// The minimum real time between two screen reader announcements during playback, in milliseconds.
-const NARRATION_MS: f64 = 2_000.0;
+/// Controls how fast a replay skips its earlier steps: each frame skips the remaining steps divided by this number, and at
+/// least a few.
+const FAST_FRAMES: u64 = 8;
+const FAST_STEPS_MIN: u64 = 4;
 
 /// How long a tour stays at a stop, in milliseconds: a fixed time, and a further time for each letter of the note.
 const STOP_MS: (f64, f64) = (1_000.0, 35.0);
@@ -33,11 +36,14 @@ struct Tour {
 pub struct Playback {
     pace: Pace,
     transition: Option<Transition>,
-    /// The final step of the replay in progress.
-    replay_to: Option<u64>,
+    /// The steps of the replay in progress at which it slows down to normal speed, and at which it ends.
+    replay: Option<(u64, u64)>,
     tour: Option<Tour>,
-    /// The send and arrival times of the in-flight messages that will have an effect, and the network's minimum latency.
-    flights: (Vec<(Micros, Micros)>, Micros),
+    traffic: Traffic,
+    board: Board,
+    captions: Captions,
+    /// The message under the pointer, which slows playback down.
+    pub(super) hovered: Option<u64>,
     /// Whether the simulation is playing.
     pub is_playing: bool,
     /// Whether playback pauses at an overwritten entry, an expiry or a stale read. It always pauses at a violation.
@@ -56,9 +62,12 @@ impl Playback {
         Playback {
             pace: Pace::new(),
             transition: None,
-            replay_to: None,
+            replay: None,
             tour: None,
-            flights: Default::default(),
+            traffic: Traffic::default(),
+            board: Board::default(),
+            captions: Captions::default(),
+            hovered: None,
             is_playing: false,
             pauses_at_consequences: true,
             clock,
@@ -84,17 +93,16 @@ impl Playback {
 
     /// True if animation frames are needed for playback, a replay or a transition.
     pub fn is_moving(&self) -> bool {
-        self.is_playing || self.transition.is_some() || self.replay_to.is_some()
+        self.is_playing || self.transition.is_some() || self.replay.is_some()
     }
 
     /// True while playing at more than normal speed.
-    #[cfg(target_arch = "wasm32")]
     pub(super) fn is_fast(&self) -> bool {
         self.is_playing && self.speed().0 > Pace::new().speed.0
     }
 
     pub fn is_replaying(&self) -> bool {
-        self.replay_to.is_some()
+        self.replay.is_some()
     }
 
     /// The scene on the stage and its time. During a transition, this is the scene before the step.
@@ -105,29 +113,84 @@ impl Playback {
         }
     }
 
+    /// The caption that stands in for the step's description while the run plays, or `None` if it is paused.
+    pub fn caption(&self) -> Option<&str> {
+        (self.is_playing || self.is_replaying()).then(|| self.captions.shown())
+    }
+
+    /// The messages on the stage, and the board that keeps their places.
+    pub fn flights(&mut self, run: &LabRun, selected: Option<u64>) -> (&mut Board, Flights<'_>) {
+        if self.transition.is_none() {
+            self.follow(run);
+        }
+        let shows_cards = !self.is_playing || self.reduced_motion || self.tempo().shows_cards();
+        (&mut self.board, Flights { trips: self.traffic.trips(), selected, shows_cards })
+    }
+
+    /// Brings the messages up to date with the run.
+    fn follow(&mut self, run: &LabRun) {
+        if self.traffic.follow(run.session()) && self.reduced_motion {
+            self.board = Board::default();
+        }
+        match self.is_playing || self.is_replaying() {
+            true if self.reduced_motion => self.traffic.stand_still(),
+            true => {}
+            false => self.traffic.pause(self.clock),
+        }
+        let trips = self.traffic.trips();
+        self.hovered.take_if(|it| {
+            !trips.iter().any(|trip| trip.message.number == *it && trip.is_in_flight())
+        });
+    }
+
+    fn tempo(&self) -> Tempo {
+        let tempo = Tempo::new(if self.hovered.is_some() { Speed::ALL[0] } else { self.speed() }.0);
+        Tempo { skips_heartbeats: tempo.skips_heartbeats || self.is_replaying(), ..tempo }
+    }
+
     /// Jumps to the run's current state without animation.
     pub fn cut_to(&mut self, run: &mut LabRun) {
+        // After an action at the displayed time, the messages go on from where they are.
+        let is_continued =
+            self.clock == run.session().now() && run.step() <= run.session().position();
+        self.show(run);
+        if !is_continued {
+            self.place_messages(run, self.clock);
+        }
+    }
+
+    /// Shows the run's current step, and leaves the messages as they are.
+    fn show(&mut self, run: &mut LabRun) {
         self.transition = None;
         self.clock = run.session().now();
         run.refresh(self.is_playing);
         self.narration = run.sentence();
     }
 
+    /// Puts the messages where a still picture shows them at this time.
+    fn place_messages(&mut self, run: &LabRun, clock: Micros) {
+        (self.traffic, self.board) = (Traffic::default(), Board::default());
+        self.traffic.follow(run.session());
+        self.traffic.pause(clock);
+    }
+
     /// Pauses and jumps to the run's current state.
     pub fn stop_at(&mut self, run: &mut LabRun) {
         self.is_playing = false;
-        self.cut_to(run);
+        self.show(run);
+        self.place_messages(run, self.clock);
     }
 
     /// Starts or pauses playback.
     pub fn toggle(&mut self, run: &mut LabRun) {
         self.transition = None;
+        self.follow(run);
         self.is_playing = !self.is_playing;
         // At the end of its scenario a tour is over, and the run plays on as usual.
         let has_more = run.session().position() < run.session().last_step();
         self.tour = self.tour.filter(|_| has_more).map(|_| Tour { leaves_at: None });
         run.refresh(self.is_playing);
-        self.flights = run.session().telling_flights();
+        self.captions = Captions::after(&run.shown.scene);
         self.pace.start();
     }
 
@@ -135,12 +198,15 @@ impl Playback {
     /// if no event is pending.
     pub fn step(&mut self, run: &mut LabRun) -> bool {
         let (scene, clock) = (run.shown.scene.clone(), self.clock);
+        (self.is_playing, self.transition) = (false, None);
+        self.follow(run);
         if !run.take_step() {
-            (self.is_playing, self.transition) = (false, None);
             return false;
         }
-        self.stop_at(run);
-        if !self.reduced_motion && run.shown.scene.broken.len() == scene.broken.len() {
+        if self.reduced_motion || run.session().world().breaches().len() != scene.broken.len() {
+            self.stop_at(run);
+        } else {
+            self.show(run);
             self.transition = Some(Transition::forward(scene, clock, self.clock));
         }
         true
@@ -153,6 +219,7 @@ impl Playback {
         run.session_mut().seek(step);
         self.stop_at(run);
         if is_back && !self.reduced_motion {
+            self.traffic.glide(clock, true, 1_000);
             self.transition = Some(Transition::back(run.shown.scene.clone(), clock, self.clock));
         }
     }
@@ -164,40 +231,45 @@ impl Playback {
         self.replay_from(run, from);
     }
 
-    /// Replays the steps after `from`. A long replay animates only its last few steps.
+    /// Replays the steps after `from`. A long replay plays only its last few seconds at normal speed.
     pub fn replay_from(&mut self, run: &mut LabRun, from: u64) {
         let last = run.session().position();
         run.forget_after(0);
         if !self.reduced_motion && from < last {
+            self.replay = Some((watching::start_of_last(REPLAY_MS, run.session(), from), last));
             run.session_mut().seek(from);
-            self.replay_to = Some(last);
         }
         self.stop_at(run);
+        self.captions = Captions::after(&run.shown.scene);
+        self.pace.start();
     }
 
     /// Skips to the end of the replay. Returns false if no replay was in progress.
     pub fn end_replay(&mut self, run: &mut LabRun) -> bool {
-        let last = self.replay_to.take();
-        if let Some(last) = last {
+        let replay = self.replay.take();
+        if let Some((_, last)) = replay {
             let is_touring = self.is_touring();
             self.seek(run, last);
             self.is_playing = is_touring;
         }
-        last.is_some()
+        replay.is_some()
     }
 
-    /// Takes the next step of a replay.
-    fn replay_next(&mut self, run: &mut LabRun, last: u64) {
+    /// Advances a replay by one frame.
+    fn go_on_replay(&mut self, run: &mut LabRun, (slow, last): (u64, u64), at: f64) {
         let here = run.session().position();
-        let left = last.saturating_sub(here);
-        if left == 0 {
-            self.replay_to = None;
-        } else if left > SLOW_STEPS {
-            let by = left.div_ceil(FAST_FRAMES).min(left - SLOW_STEPS);
-            run.session_mut().seek(here + by);
-            self.cut_to(run);
-        } else {
-            self.step(run);
+        if here < slow {
+            run.session_mut().seek(
+                here + (slow - here).div_ceil(FAST_FRAMES).max(FAST_STEPS_MIN).min(slow - here),
+            );
+            self.stop_at(run);
+            self.captions = Captions::after(&run.shown.scene);
+        } else if here < last {
+            self.play(run, at);
+        }
+        if run.session().position() >= last {
+            (self.replay, self.is_playing) = (None, false);
+            self.show(run);
         }
     }
 
@@ -205,11 +277,11 @@ impl Playback {
     pub fn tick(&mut self, run: &mut LabRun, at: f64) {
         let is_touring = self.is_touring();
         if let Some(transition) = &mut self.transition {
-            if transition.tick(at) {
+            if transition.tick(at, &mut self.traffic) {
                 self.transition = None;
             }
-        } else if let Some(last) = self.replay_to {
-            self.replay_next(run, last);
+        } else if let Some(replay) = self.replay {
+            self.go_on_replay(run, replay, at);
         } else if is_touring {
             self.go_on_tour(run, at);
         } else if self.is_playing {
@@ -248,38 +320,37 @@ impl Playback {
 
     fn play(&mut self, run: &mut LabRun, at: f64) {
         let before = run.session().position();
+        self.follow(run);
+        self.traffic.begin_frame();
+        // At a high speed, waiting for a caption to be read would defeat the purpose.
+        let is_held = self.captions.holds_playback() && !self.is_fast();
         match self.pace.tick(at, self.reduced_motion) {
-            Advance::Time(passed) => {
-                if self.pass(run, passed, at) {
-                    self.flights = run.session().telling_flights();
-                }
-            }
-            Advance::Step => {
-                // Steps that change nothing are skipped rather than shown separately.
-                for _ in 0..STEPS_A_FRAME_MAX {
-                    self.play_step(run);
-                    let flights = run.session().telling_flights();
-                    let before = std::mem::replace(&mut self.flights, flights);
-                    if self.flights != before || !self.is_playing {
-                        break;
-                    }
-                }
-                self.clock = run.session().now();
-            }
-            Advance::Nothing => return,
+            Advance::Time(passed) => self.pass(run, (passed * 1_000.0) as u64, is_held),
+            Advance::Step if !is_held => self.show_next_wave(run),
+            Advance::Step | Advance::Nothing => {}
         }
         if run.session().position() != before {
-            run.refresh(self.is_playing);
-            match self.must_pause(run) {
-                true => self.narration = run.sentence(),
-                false => self.narrate(run, before, at),
-            }
+            run.refresh(self.is_playing || self.is_replaying());
+        }
+        if self.captions.follow(run, at) {
+            self.narration = self.captions.shown().to_string();
+        }
+        if !self.is_playing && !self.is_replaying() {
+            self.narration = run.sentence();
         }
     }
 
-    /// Takes a step during playback, and pauses there if the reader must not miss it.
-    fn play_step(&mut self, run: &mut LabRun) {
-        self.is_playing = run.take_step() && !self.must_pause(run);
+    /// Takes a step during playback. Returns false if playback stops there.
+    fn play_step(&mut self, run: &mut LabRun) -> bool {
+        crash::note_step(run.session().position() + 1);
+        let has_stepped = run.take_step();
+        self.clock = run.session().now();
+        self.traffic.follow(run.session());
+        if let Some((_, last)) = self.replay {
+            return has_stepped && run.session().position() < last;
+        }
+        self.is_playing = has_stepped && !self.must_pause(run);
+        self.is_playing
     }
 
     /// True if the current step violates an invariant, or has a consequence that playback pauses at.
@@ -289,68 +360,51 @@ impl Playback {
         is_violation || (self.pauses_at_consequences && run.has_new_consequence())
     }
 
-    /// The current playback rate, in simulated microseconds per real millisecond.
-    pub fn rate(&self, run: &LabRun) -> f64 {
-        let (flights, least) = &self.flights;
-        let under_way = flights.iter().filter(|(_, due)| *due > self.clock);
-        let shortest = under_way.map(|(sent, due)| due.saturating_sub(*sent)).min();
-        let next = run.session().next_due().unwrap_or_default();
-        self.pace.rate(shortest, *least, next.saturating_sub(run.session().now()))
-    }
-
-    /// Advances by `passed` real milliseconds and takes the steps that fall due. Steps with the same simulated time are
-    /// spaced out so that the reader can follow them. Returns true if the list of flights is out of date afterward.
-    fn pass(&mut self, run: &mut LabRun, mut passed: f64, at: f64) -> bool {
-        let mut is_outdated = false;
+    /// Advances by `passed` real microseconds, and takes the steps that fall due unless playback `is_held`.
+    fn pass(&mut self, run: &mut LabRun, mut passed: u64, is_held: bool) {
+        let tempo = self.tempo();
         for _ in 0..STEPS_A_FRAME_MAX {
-            let (now, position) = (run.session().now(), run.session().position());
-            let Some(next) = run.session().next_due() else {
-                (self.is_playing, self.clock) = (false, now);
-                break;
+            let Some(due) = run.session().next_due() else {
+                // The last messages finish their way before playback stops.
+                self.traffic.pass(passed, tempo);
+                self.is_playing = self.traffic.trips().iter().any(|trip| !trip.is_in_flight());
+                return;
             };
-            let rate = self.rate(run);
-            let takes = next.saturating_sub(self.clock).0 as f64 / rate;
-            if takes > passed {
-                self.clock += Micros((passed * rate) as u64);
-                break;
+            let left = self.traffic.time_left(tempo);
+            self.traffic.pass(passed.min(left.max(if is_held { passed } else { 0 })), tempo);
+            if left > passed || is_held {
+                // The clock stops just short of the event, because an action at the displayed time must come before it.
+                let ahead = due.saturating_sub(self.clock).0.saturating_sub(1);
+                self.clock +=
+                    Micros((ahead as f64 * (passed as f64 / left as f64).min(1.0)).round() as u64);
+                return;
             }
-            let is_at_once = next <= now && position > 0;
-            if is_at_once && !self.pace.may_follow(at) {
-                self.clock = now;
-                break;
-            }
-            crash::note_step(position + 1);
-            self.play_step(run);
-            self.pace.stepped(at);
-            passed -= takes;
-            self.clock = run.session().now();
-            if !self.is_playing {
-                break;
-            }
-            // Finding the flights runs a copy of the world ahead. As long as a known flight sets the pace, once per frame
-            // is enough.
-            is_outdated = self.flights.0.iter().any(|(_, due)| *due > self.clock);
-            if !is_outdated {
-                self.flights = run.session().telling_flights();
+            passed -= left;
+            if !self.play_step(run) {
+                return;
             }
         }
-        is_outdated
     }
 
-    /// Announces elections, commits and manual actions during playback, at most once every two seconds.
-    fn narrate(&mut self, run: &LabRun, before: u64, at: f64) {
-        if !self.pace.may_speak(at, NARRATION_MS) {
-            return;
-        }
-        let is_told = |line: &&super::view_model::StepLine| {
-            let event = &line.trace.event;
-            let is_new = event.step > before && event.step <= run.step();
-            let is_yours = event.by_hand && event.kind.is_intervention();
-            is_new && (event.elected || event.committed || is_yours)
+    /// For reduced motion: delivers the messages that are shown, and goes on to the next step that is worth a look.
+    fn show_next_wave(&mut self, run: &mut LabRun) {
+        let telling = |traffic: &Traffic| {
+            traffic
+                .trips()
+                .iter()
+                .filter(|trip| trip.is_telling())
+                .map(|trip| trip.message.number)
+                .min()
         };
-        if let Some(line) = run.shown.lines.iter().rfind(is_told) {
-            self.narration = line.trace.says.clone();
-            self.pace.spoke(at);
+        let (start, last) =
+            (run.session().position(), self.traffic.trips().last().map(|it| it.message.number));
+        for _ in 0..STEPS_A_FRAME_MAX {
+            let goes_on = self.play_step(run);
+            let is_notable = run.session().world().last_notable_step() > start;
+            if !goes_on || telling(&self.traffic).map_or(is_notable, |oldest| Some(oldest) > last) {
+                break;
+            }
         }
+        self.board = Board::default();
     }
 }

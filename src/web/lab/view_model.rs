@@ -4,6 +4,7 @@ use crate::language::{msg, tr};
 use crate::protocol::fact::fill;
 use crate::session::explanation::Explanation;
 use crate::session::scene::{BranchSummary, Scene};
+use crate::session::traffic::HEARTBEAT;
 use crate::session::{InvariantStatus, Session};
 use crate::sim::event::Cause;
 use crate::sim::trace::TraceLine;
@@ -22,9 +23,6 @@ pub struct StepLine {
     /// A heartbeat, or a reply to one, that changed nothing.
     pub is_idle_heartbeat: bool,
 }
-
-/// The name of the leader's heartbeat timer, which is the same in every protocol.
-const HEARTBEAT: &str = "heartbeat";
 
 /// Everything that the page reads from the session at a step.
 #[derive(Clone, Debug, PartialEq)]

@@ -5,8 +5,12 @@ use crate::language::tr;
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
 
-/// Explains the headline, and cites the paper's section as a button that opens the Why panel.
+/// The caption of the last key event during playback. Otherwise the description of the step, and a button that opens the
+/// Why panel.
 pub fn brief(state: &LabState) -> Html {
+    if let Some(caption) = state.playback.caption() {
+        return html! { <p class="brief"><b>{ caption }</b>{ off(state.run.rules_off()) }</p> };
+    }
     // During a step's animation, the text still describes the scene on the stage.
     let scene = state.on_stage().0;
     let Some(told) = state.run.explanation_at(scene.step) else {
@@ -16,14 +20,12 @@ pub fn brief(state: &LabState) -> Html {
         <p class="brief">
             <b>{ &told.says }</b>
             if !told.why.is_empty() { { " " }{ &told.why } }
-            if !told.section.is_empty() {
-                { " " }<button type="button" class="cite" title={tr!("Why?")} data-do="panel why">{ &told.section }</button>
-            }
+            { " " }<button type="button" class="cite" data-do="panel why">{ tr!("Why?") }</button>
             { off(told.rules_off.clone()) }
             if let Some(lost) = scene.consequences.lost_write() {
                 <span class="addendum lost">{ " " }{ lost.sentence() }</span>
             }
-            if let Some(meanwhile) = told.meanwhile.as_ref().filter(|_| !state.playback.is_playing) {
+            if let Some(meanwhile) = &told.meanwhile {
                 <span class="addendum">{ " " }{ meanwhile }</span>
             }
         </p>
