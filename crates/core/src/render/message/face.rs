@@ -5,7 +5,7 @@ use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::LogCell;
 use crate::render::layout::{Bounds, count};
-use crate::render::node::shortened;
+use crate::render::node::{latest_view, shortened};
 use crate::render::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
 use crate::session::scene::Scene;
@@ -171,13 +171,7 @@ impl Face {
             for (class, x, anchor, text) in texts.into_iter().filter(|it| !it.3.is_empty()) {
                 parts.push(Shape::text(class, class, Point::new(x, base), anchor, text));
             }
-            let sure = if is_decided(scene, cell) { "ok" } else { "hol" };
-            self.add(
-                &format!("cell {sure} {}", scene.hue(cell.epoch)),
-                width,
-                (0, -CELL / 2),
-                Form::Group { parts },
-            );
+            self.add(&cell_class(scene, cell), width, (0, -CELL / 2), Form::Group { parts });
             self.cursor.x.0 -= GAP / 2;
         }
         match more + cells.len().saturating_sub(most) {
@@ -270,14 +264,13 @@ fn badge(scene: &Scene, epoch: Epoch) -> String {
     }
 }
 
-/// True if a carried entry is committed, so that it looks like its copies in the logs.
-fn is_decided(scene: &Scene, cell: &LogCell) -> bool {
-    let views = scene.nodes.iter().filter_map(|node| node.view.as_ref());
-    views.flat_map(|view| &view.log).any(|it| {
-        it.committed
-            && (cell.index == 0 || it.index == cell.index)
-            && (&it.number, &it.label) == (&cell.number, &cell.label)
-    })
+/// The classes of a carried entry, which looks like its copies in the logs. If the message does not know the index, the
+/// logs do.
+fn cell_class(scene: &Scene, cell: &LogCell) -> String {
+    let logs = scene.nodes.iter().filter_map(latest_view).map(|view| &view.log);
+    let copy = || logs.filter_map(|log| log.iter().rfind(|it| it.number == cell.number)).next();
+    let copy = (cell.index == 0 && cell.origin.is_some()).then(copy).flatten();
+    scene.cell_class(copy.unwrap_or(cell))
 }
 
 /// The accessible label. The visible words come first, because speech control matches them.

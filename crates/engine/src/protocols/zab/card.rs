@@ -1,12 +1,11 @@
 //! What the picture shows of each message.
 
-use super::history::{History, Transaction};
+use super::history::History;
 use super::message::ZabMessage;
 use super::vote::ServerState;
 use crate::protocol::Message;
 use crate::protocol::card::Card;
 use crate::protocol::cluster::Cluster;
-use crate::protocol::inspect::LogCell;
 use crate::translation::tr;
 
 impl ZabMessage {
@@ -56,19 +55,4 @@ impl ZabMessage {
 fn with_history(card: Card, history: &History) -> Card {
     let mut cells = (1..).zip(history.iter()).map(|(index, it)| it.cell(index, false));
     card.with_cells(history.len() as usize, &mut cells)
-}
-
-impl Transaction {
-    /// The transaction as it is drawn at this index.
-    pub(super) fn cell(&self, index: u64, committed: bool) -> LogCell {
-        LogCell {
-            index,
-            epoch: self.zxid.epoch.into(),
-            number: self.zxid.to_string(),
-            label: self.command.to_string(),
-            committed,
-            kind: self.command.operation().kind(),
-            origin: Some(self.zxid.origin()),
-        }
-    }
 }
