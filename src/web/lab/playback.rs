@@ -408,3 +408,6 @@ impl Playback {
         self.board = Board::default();
     }
 }
+
+#[cfg(test)]
+mod tests;
