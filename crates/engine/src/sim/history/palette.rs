@@ -9,7 +9,7 @@ use crate::protocol::inspect::NodeView;
 use crate::protocol::profile::Workload;
 use crate::sim::network::{Body, Packet};
 use crate::sim::world::World;
-use std::rc::Rc;
+use std::sync::Arc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Assignment {
@@ -24,7 +24,7 @@ struct Assignment {
 #[derive(Clone, Debug, Default)]
 pub struct Palette {
     /// The assignments, sorted by epoch.
-    assigned: Rc<Vec<Assignment>>,
+    assigned: Arc<Vec<Assignment>>,
     /// True if all ballots of a proposer share a color.
     is_by_proposer: bool,
     /// The epoch of the most recent leader, which the timeline still shows while there is no leader.
@@ -78,7 +78,7 @@ impl Palette {
 
     /// The colors with which a branch begins that forks at a step.
     pub(super) fn fork(&self, step: u64, last_leader: Epoch) -> Palette {
-        let assigned = Rc::new(self.until(step).copied().collect());
+        let assigned = Arc::new(self.until(step).copied().collect());
         Palette { assigned, is_by_proposer: self.is_by_proposer, last_leader, step }
     }
 
@@ -119,7 +119,7 @@ impl Palette {
             _ => self.least_visible_hue(world),
         };
         let assignment = Assignment { epoch: self.key(epoch), step: world.steps(), hue };
-        Rc::make_mut(&mut self.assigned).insert(position, assignment);
+        Arc::make_mut(&mut self.assigned).insert(position, assignment);
     }
 
     /// The next color in the cycle that is not in view. If all are in view, this is the one that lies deepest in the logs.
