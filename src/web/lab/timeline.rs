@@ -42,16 +42,7 @@ pub fn timeline(
                     data-do="seek {}"
                 />
             </div>
-            <div class="below">
-                <p class="told" aria-hidden="true">
-                    if told != step {
-                        <span class="no">{ told }</span>{ says }
-                    }
-                </p>
-                if step < last_step && !state.playback.is_playing && !state.is_recording() {
-                    <p class="hint" hidden={state.playback.is_replaying()}>{ tr!("Any action at this earlier step starts a new branch. The current branch is kept.") }</p>
-                }
-            </div>
+            if told != step { <p class="told" aria-hidden="true"><span class="no">{ told }</span>{ says }</p> }
         </div>
     }
 }

@@ -17,7 +17,6 @@ use crate::render::{Frame, Shape, quorum, space_time as diagram};
 use crate::session::causal_past::{CausalPast, causal_past, is_noticed};
 use crate::session::scene::Scene;
 use crate::session::space_time::SpaceTime;
-use crate::web::browser;
 use crate::web::browser::lazy::lazy;
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::svg::Picture;
@@ -63,9 +62,13 @@ fn prepare(views: &mut ViewCache, state: &mut LabState, frame: Frame, beside: Be
 fn view(views: &ViewCache, state: &LabState, frame: Frame, room: &NodeRef, words: Html) -> Html {
     let shown = &state.run.shown;
     match state.view_options.view {
-        View::SpaceTime => {
-            space_time::space_time(views.diagram(frame), state.spacing(), room, words)
-        }
+        View::SpaceTime => space_time::space_time(
+            views.diagram(frame),
+            views.lanes.clone(),
+            state.spacing(),
+            room,
+            words,
+        ),
         View::Stage | View::Tables => memo(tables::Tables {
             scene: shown.scene.clone(),
             before: state.run.shown.before.clone(),
@@ -88,6 +91,8 @@ pub struct ViewCache {
     timeline_of: Option<(Rc<Scene>, u32)>,
     diagram: Rc<Vec<Shape>>,
     title: String,
+    /// The timeline with all of its lanes, which is shown below the diagram.
+    lanes: Option<Picture>,
     /// The causal past of the current event.
     pub known: Option<PastPanel>,
     /// The quorum outlines, which are drawn behind the stage's shapes.
@@ -101,7 +106,7 @@ pub struct ViewCache {
 
 impl ViewCache {
     pub fn new() -> ViewCache {
-        ViewCache { width: 1_408, ..ViewCache::default() }
+        ViewCache { width: 600, ..ViewCache::default() }
     }
 
     /// Measures the dock; true if its width has changed.
@@ -129,8 +134,7 @@ impl ViewCache {
 
     fn draw_timeline(&mut self, state: &LabState) {
         let (session, shown) = (state.run.session(), &state.run.shown);
-        let is_low = browser::is_low();
-        self.timeline = timeline::of(session, &shown.scene, &shown.branches, is_low, self.width);
+        self.timeline = timeline::of_bar(session, &shown.scene, &shown.branches, self.width);
         self.shapes = Rc::new(std::mem::take(&mut self.timeline.shapes));
         let (scale, step) = (&self.timeline.scale, session.position());
         self.flags = Rc::new(stops::shapes(&session.stops(), scale, step, self.width));
@@ -145,6 +149,11 @@ impl ViewCache {
         let look = diagram::DiagramParams { frame, step, past: &past, is_even };
         self.diagram = Rc::new(diagram::shapes(&space_time, look));
         self.title = diagram::title(&space_time);
+        let (shown, width) = (&state.run.shown, frame.width.max(timeline::NARROW));
+        let Timeline { shapes, height, .. } =
+            timeline::of(state.run.session(), &shown.scene, &shown.branches, false, width);
+        let (frame, label) = (Frame { width, height }, tr!("Lanes of the run").to_string());
+        self.lanes = Some(Picture { shapes: Rc::new(shapes), frame, label, role: "group" });
         self.known = known(state, &space_time, &past);
     }
 
@@ -163,11 +172,7 @@ impl ViewCache {
         let Some(scrub) = self.scrub.cast::<HtmlElement>() else { return };
         let scale = &self.timeline.scale;
         let (from, to) = (scale.x(0).0, scale.x(scale.last_step().max(1)).0);
-        let lengths = [
-            ("left", from / 10 - 8),
-            ("width", (to - from + 5) / 10 + 16),
-            ("height", i32::try_from(self.timeline.track).unwrap_or_default()),
-        ];
+        let lengths = [("left", from / 10 - 8), ("width", (to - from + 5) / 10 + 16)];
         for (name, length) in lengths {
             let _ = scrub.style().set_property(name, &format!("{length}px"));
         }
@@ -235,7 +240,7 @@ fn known(state: &LabState, space_time: &SpaceTime, past: &CausalPast) -> Option<
         let record = state.run.session().record(step);
         record.map(|it| vocabulary.epoch_of(it.epoch, it.node)).unwrap_or_default()
     };
-    let line = |step: &u64| (*step, epoch_of(*step), says(state, *step));
+    let line = |step: &u64| (*step, state.run.shown.scene.hue(epoch_of(*step)), says(state, *step));
     let is_unknown = |other: &&crate::session::space_time::LaneEvent| {
         let is_elsewhere = other.step < step && other.node != event.node;
         is_elsewhere && is_noticed(other.kind) && !past.has(other.step)
@@ -244,7 +249,7 @@ fn known(state: &LabState, space_time: &SpaceTime, past: &CausalPast) -> Option<
     Some(PastPanel {
         node: space_time.names.get(event.node).cloned().unwrap_or_default(),
         step,
-        epoch: event.appearance.epoch,
+        hue: state.run.shown.scene.hue(event.appearance.epoch),
         known: past.steps.iter().take(LISTED).map(line).collect(),
         earlier: past.steps.len().saturating_sub(LISTED),
         unknown: unknown.map(|other| (other.step, other.says.clone())),

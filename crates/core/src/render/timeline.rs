@@ -1,36 +1,41 @@
-//! The timeline: the leaders, the clients' pending calls, the other branches, and the time scale.
+//! The timeline. The bottom bar has one lane, which shows who leads. The space-time view adds lanes for the members, the
+//! clients' calls, the network and the other branches.
 
+mod actions;
 mod branches;
 mod calls;
+mod leaders;
 mod members;
 mod network;
-mod ruler;
 pub mod scale;
 #[doc(hidden)]
 pub mod stops;
 
 use super::target::Target;
-use super::{Anchor, Form, Length, Point, Shape, hue, px, stage};
+use super::{Anchor, Form, Point, Shape, px, stage};
 use crate::language::tr;
 use crate::protocol::inspect::{Glyph, Vocabulary};
 use crate::protocol::membership::Configuration;
 use crate::session::Session;
 use crate::session::scene::{BranchSummary, Scene};
 use crate::sim::consequences::Consequences;
-use crate::sim::event::EventKind;
-use crate::sim::history::{NOBODY, Record};
+use crate::sim::history::{Palette, Record};
 use crate::sim::linearize::CallRecord;
 use scale::Scale;
 
-/// Below this width, in pixels, only the band is drawn.
+/// Below this width, in pixels, only the lane of the leaders is drawn.
 pub const NARROW: u32 = 700;
 
-const BAND: i32 = 20;
-const BAND_TOP: i32 = 8;
-const ROW: i32 = 24;
+/// The upper edge and the height of the lane of the leaders. Stops, forks and the head of the playhead are above it.
+const LEADERS_TOP: i32 = 16;
+const LEADERS: i32 = 24;
 
-/// The height of the ruler, including its duration labels.
-const RULER: i32 = 26;
+/// The height of the bottom bar's timeline, in pixels.
+const HEIGHT: u32 = 42;
+
+/// The height of any other lane, without and with the gap below it.
+const BAND: i32 = 20;
+const ROW: i32 = 24;
 
 /// A lane: its title, and its spans, each with its first step and its label.
 pub type Lane = (&'static str, Vec<(u64, String, Span)>);
@@ -64,6 +69,8 @@ pub struct TimelineData<'a> {
     pub proposers: &'a [usize],
     /// The protocol's words for a term, ballot or epoch.
     pub vocabulary: Vocabulary,
+    /// The colors of the terms.
+    pub palette: &'a Palette,
     /// The present step.
     pub step: u64,
     /// All branches.
@@ -77,7 +84,7 @@ pub struct TimelineData<'a> {
     pub consequences: Option<&'a Consequences>,
     /// The lanes of a service.
     pub lanes: &'a [Lane],
-    /// True if the window is so short that only the leaders and the ruler are drawn.
+    /// True if only the lane of the leaders is drawn.
     pub is_low: bool,
 }
 
@@ -104,30 +111,63 @@ pub fn of(
     is_low: bool,
     width: u32,
 ) -> Timeline {
-    let names = scene.names();
-    let leads = |(glyph, _): &(Glyph, &str)| *glyph == Glyph::Hexagon;
     let mut lanes = (stage::of(scene).lanes)(scene);
     // With a lock, the lanes already show what clients wait for. With Kubernetes, the row of calls is shown from the start.
     let has_lock = scene.recipes().is_some_and(|view| view.lock.is_some());
     let calls =
         Some(session.calls()).filter(|calls| !(has_lock || calls.is_empty() && lanes.is_empty()));
     lanes.extend(Some(network::lane(session)).filter(|(_, spans)| !spans.is_empty()));
-    let history = TimelineData {
+    with_leaders(session, scene, branches, &|leaders| {
+        let (members, first_members) = (&session.members(), &session.first_members());
+        let (calls, consequences) = (calls.as_deref(), Some(session.world().consequences()));
+        TimelineData {
+            members,
+            first_members,
+            calls,
+            consequences,
+            lanes: &lanes,
+            is_low,
+            ..leaders
+        }
+        .draw(width)
+    })
+}
+
+/// The timeline of the bottom bar. A new lab draws only this one, so it does not download the code of the other lanes.
+#[doc(hidden)]
+pub fn of_bar(
+    session: &Session,
+    scene: &Scene,
+    branches: &[BranchSummary],
+    width: u32,
+) -> Timeline {
+    with_leaders(session, scene, branches, &|leaders| leaders.single_lane(width))
+}
+
+/// Calls `draw` with the data that the lane of the leaders needs.
+fn with_leaders(
+    session: &Session,
+    scene: &Scene,
+    branches: &[BranchSummary],
+    draw: &dyn Fn(TimelineData) -> Timeline,
+) -> Timeline {
+    let leads = |(glyph, _): &(Glyph, &str)| *glyph == Glyph::Hexagon;
+    draw(TimelineData {
         has_leaders: scene.roles.iter().any(leads) || !scene.proposers().is_empty(),
-        names: &names,
+        names: &scene.names(),
         records: &session.records(),
         proposers: &scene.proposers(),
         vocabulary: scene.vocabulary,
+        palette: &scene.palette,
         step: session.position(),
         branches,
-        members: &session.members(),
-        first_members: &session.first_members(),
-        calls: calls.as_deref(),
-        consequences: Some(session.world().consequences()),
-        lanes: &lanes,
-        is_low,
-    };
-    history.draw(width)
+        members: &[],
+        first_members: &[],
+        calls: None,
+        consequences: None,
+        lanes: &[],
+        is_low: true,
+    })
 }
 
 impl TimelineData<'_> {
@@ -140,185 +180,59 @@ impl TimelineData<'_> {
         (1..).zip(self.records.iter().flat_map(|piece| piece.iter()))
     }
 
-    /// The whole picture at this width.
-    pub fn draw(&self, width: u32) -> Timeline {
+    fn scale(&self, width: u32) -> Scale {
         let longest = self.branches.iter().map(|branch| branch.last_step).max();
         let records = self.records.iter().flat_map(|piece| piece.iter());
-        let scale = Scale::new(width, longest.unwrap_or_default(), records);
-        let mut shapes = Vec::new();
-        if width < NARROW {
-            self.band(&scale, true, &mut shapes);
-            self.marks(&scale, &mut shapes);
-            network::shade(self, &scale, 320, &mut shapes);
-            shapes.push(knob(scale.x(self.step)));
-            return Timeline { shapes, width, height: 32, track: 32, scale };
-        }
-        self.band(&scale, false, &mut shapes);
-        self.marks(&scale, &mut shapes);
-        let mut bottom = (BAND_TOP + ROW) * 10;
-        if !self.members.is_empty() && !self.is_low {
-            bottom = members::shapes(self, &scale, bottom, &mut shapes);
-        }
-        if self.calls.is_some() && !self.is_low {
-            calls::shapes(self, &scale, bottom, &mut shapes);
-            bottom += ROW * 10;
-        }
-        for (title, spans) in self.lanes.iter().filter(|_| !self.is_low) {
-            members::lane(self, &scale, title, spans, bottom, &mut shapes);
-            bottom += ROW * 10;
-        }
-        network::shade(self, &scale, bottom + if self.is_low { 120 } else { 0 }, &mut shapes);
-        if self.branches.len() > 1 && !self.is_low {
-            let rows = branches::shapes(self.branches, &scale, width, bottom - 20, &mut shapes);
-            bottom += i32::try_from(rows).unwrap_or_default() * 200;
-        }
-        ruler::shapes(self, &scale, bottom + 20, &mut shapes);
-        bottom += RULER * 10;
-        shapes.push(playhead(scale.x(self.step), bottom - 130));
-        let height = (bottom / 10).unsigned_abs();
-        Timeline { shapes, width, height, track: 32, scale }
+        Scale::new(width, longest.unwrap_or_default(), records)
     }
 
-    /// Marks the user's actions as dots on the upper edge of the band of leaders, clear of its labels, and marks the invariant violations.
-    fn marks(&self, scale: &Scale, shapes: &mut Vec<Shape>) {
-        let (mut acts, mut broken) = (String::new(), String::new());
-        for (step, record) in self.steps() {
-            let at = Point { x: scale.x(step), y: px(BAND_TOP - 1) };
-            if record.broke {
-                broken.push_str(&format!("M{} 4V30", at.x));
-            } else if record.by_hand && changes_nodes(record.kind) {
-                // A zero-length line with round caps is a dot as wide as its stroke.
-                acts.push_str(&format!("M{at}h0"));
-            }
+    /// The whole picture at this width.
+    pub fn draw(&self, width: u32) -> Timeline {
+        if self.is_low || width < NARROW {
+            let mut timeline = self.single_lane(width);
+            network::shade(self, &timeline.scale, HEIGHT.cast_signed() * 10, &mut timeline.shapes);
+            return timeline;
         }
-        for (class, data) in [("act edge", acts.clone()), ("act", acts), ("violation", broken)] {
-            if !data.is_empty() {
-                let form = Form::Path { data };
-                shapes.push(Shape::new(class, format!("mark {class}"), Point::default(), form));
-            }
-        }
-    }
-
-    /// Draws the leader of each term, or the proposer with the highest proposal number. The spans cover the whole branch.
-    fn band(&self, scale: &Scale, is_narrow: bool, shapes: &mut Vec<Shape>) {
-        for (place, stretch) in self.stretches().into_iter().enumerate() {
-            let left = scale.edge(stretch.first);
-            let right = if stretch.until > self.last_step() {
-                scale.edge(stretch.until).min(scale.x(self.last_step()).0 + 40)
-            } else {
-                scale.edge(stretch.until)
-            };
-            let gap = if is_narrow { 20 } else { 10 };
-            let width = (right - left - gap).max(5);
-            let (top, height, corner) =
-                if is_narrow { (130, 100, 50) } else { (BAND_TOP * 10, BAND * 10, 40) };
-            let mut parts = vec![Shape::new(
-                "part",
-                "",
-                Point::default(),
-                Form::Rect { width: Length(width), height: Length(height), corner: Length(corner) },
-            )];
-            if !is_narrow && self.has_leaders {
-                let texts = self.span_labels(&stretch);
-                let fits = |text: &&String| 62 * text.chars().count() as i32 + 100 <= width;
-                if let Some(text) = texts.iter().find(fits) {
-                    let (at, anchor) = match stretch.leader {
-                        NOBODY => (Point::new(width / 2, 142), Anchor::Middle),
-                        _ => (Point::new(90, 143), Anchor::Start),
-                    };
-                    parts.push(Shape::text("word", "", at, anchor, text.clone()));
-                }
-            }
-            let kind = match stretch.leader {
-                NOBODY if is_narrow => "gap",
-                NOBODY => "nobody",
-                _ => "leads",
-            };
-            let class = format!(
-                "band {kind} {}",
-                hue(self.vocabulary.epoch_of(stretch.epoch, stretch.leader))
-            );
-            let at = Point::new(left, top);
-            shapes.push(Shape::new(format!("band{place}"), class, at, Form::Group { parts }));
-        }
-        if !is_narrow && self.has_leaders {
-            let at = Point::new(scale.left() - 140, 222);
+        let scale = self.scale(width);
+        let mut shapes = leaders::shapes(self, &scale);
+        if self.has_leaders {
+            let at = Point::new(scale.left() - 140, LEADERS_TOP * 10 + 162);
             let title = if self.proposers.is_empty() { tr!("Leader") } else { tr!("Highest") };
             shapes.push(Shape::text("leader", "lab2", at, Anchor::End, title));
         }
+        let mut bottom = (LEADERS_TOP + LEADERS + ROW - BAND) * 10;
+        if !self.members.is_empty() {
+            bottom = members::shapes(self, &scale, bottom, &mut shapes);
+        }
+        if self.calls.is_some() {
+            calls::shapes(self, &scale, bottom, &mut shapes);
+            bottom += ROW * 10;
+        }
+        for (title, spans) in self.lanes {
+            members::lane(self, &scale, title, spans, bottom, &mut shapes);
+            bottom += ROW * 10;
+        }
+        network::shade(self, &scale, bottom, &mut shapes);
+        if self.branches.len() > 1 {
+            let rows = branches::shapes(self.branches, &scale, width, bottom - 20, &mut shapes);
+            bottom += i32::try_from(rows).unwrap_or_default() * 200;
+        }
+        shapes.push(self.playhead(&scale, bottom / 10));
+        Timeline { shapes, width, height: (bottom / 10).unsigned_abs(), track: HEIGHT, scale }
     }
 
-    fn stretches(&self) -> Vec<LeaderSpan> {
-        let mut all =
-            vec![LeaderSpan { first: 0, until: 1, leader: NOBODY, epoch: 0, tries: false }];
-        for (step, record) in self.steps() {
-            let Some(last) = all.last_mut() else { continue };
-            let (leader, epoch) = self.foremost(record, last);
-            if (leader, epoch) == (last.leader, last.epoch) {
-                last.until = step + 1;
-                last.tries |= record.epoch > 0;
-            } else {
-                let (first, until) = (step, step + 1);
-                all.push(LeaderSpan { first, until, leader, epoch, tries: record.epoch > 0 });
-            }
-        }
-        all
+    fn single_lane(&self, width: u32) -> Timeline {
+        let scale = self.scale(width).without_titles(width);
+        let mut shapes = leaders::shapes(self, &scale);
+        shapes.extend(branches::forks(self.branches, &scale));
+        shapes.push(self.playhead(&scale, HEIGHT.cast_signed()));
+        Timeline { shapes, width, height: HEIGHT, track: HEIGHT, scale }
     }
 
-    /// The leader after a step, or the proposer with the highest proposal number so far. The node ID breaks ties within a
-    /// round.
-    fn foremost(&self, record: &Record, last: &LeaderSpan) -> (u8, u16) {
-        if self.proposers.is_empty() {
-            return (record.leader, if record.leader == NOBODY { 0 } else { record.leader_epoch });
-        }
-        let is_higher = (record.epoch, record.node) > (last.epoch, last.leader)
-            || (last.leader == NOBODY && record.epoch > 0);
-        match self.proposers.contains(&usize::from(record.node)) && is_higher {
-            true => (record.node, record.epoch),
-            false => (last.leader, last.epoch),
-        }
+    fn playhead(&self, scale: &Scale, bottom: i32) -> Shape {
+        let form = Form::Path { data: format!("M0 10V{}M-5 7h10v4l-5 4-5-4z", bottom - 1) };
+        Shape::new("playhead", "playhead", Point { x: scale.x(self.step), y: px(0) }, form)
     }
-
-    fn span_labels(&self, stretch: &LeaderSpan) -> Vec<String> {
-        match self.names.get(usize::from(stretch.leader)) {
-            Some(name) => {
-                let number = self.vocabulary.number(u64::from(stretch.epoch), name);
-                let leads = tr!("leader {name} · {number}", name, number);
-                let brief = [format!("{name} · {number}"), name.clone()];
-                self.proposers.is_empty().then_some(leads).into_iter().chain(brief).collect()
-            }
-            None if !self.proposers.is_empty() => vec![tr!("no proposal yet").to_string()],
-            None if stretch.tries => vec![tr!("election").to_string()],
-            None => vec![tr!("no leader").to_string()],
-        }
-    }
-}
-
-/// True for the user's actions on nodes and links. Requests have their own lane, and actions on single messages would
-/// clutter the band.
-fn changes_nodes(kind: EventKind) -> bool {
-    use EventKind::{Crash, Cut, Heal, Pause, Restart, Resume};
-    matches!(kind, Crash | Restart | Pause | Resume | Cut | Heal) || kind.is_on_disk()
-}
-
-/// A span of the branch with one leader and one term, from its first step to the step at which it ends.
-struct LeaderSpan {
-    first: u64,
-    until: u64,
-    leader: u8,
-    epoch: u16,
-    /// True if any node had started a term during the span.
-    tries: bool,
-}
-
-fn playhead(at: Length, bottom: i32) -> Shape {
-    let data = format!("M0 4V{}M-7 0h14v6l-7 7-7-7z", Length(bottom));
-    let form = Form::Path { data };
-    Shape::new("playhead", "playhead", Point { x: at, y: px(0) }, form)
-}
-
-fn knob(at: Length) -> Shape {
-    Shape::new("knob", "knob", Point { x: at, y: px(18) }, Form::Circle { radius: px(9) })
 }
 
 #[cfg(test)]

@@ -1,8 +1,6 @@
 //! Lists the causal past of the current event, which is everything that its node could know.
 
 use crate::language::tr;
-use crate::protocol::epoch::Epoch;
-use crate::render::hue;
 use crate::web::widgets::memo::Memo;
 use yew::prelude::*;
 
@@ -12,10 +10,10 @@ pub struct PastPanel {
     pub node: String,
     /// The event's step.
     pub step: u64,
-    /// The node's term, ballot or epoch after the event.
-    pub epoch: Epoch,
-    /// The step, term and description of the most recent events in the causal past, newest first.
-    pub known: Vec<(u64, Epoch, String)>,
+    /// The color of the node's term, ballot or epoch after the event.
+    pub hue: String,
+    /// The step, color and description of the most recent events in the causal past, newest first.
+    pub known: Vec<(u64, String, String)>,
     /// The number of older events that are not listed.
     pub earlier: usize,
     /// The latest event on another node that is not in the causal past.
@@ -30,15 +28,15 @@ impl Memo for PastPanel {
                 <div class="ph">
                     <h2>{ tr!("What {node} could know", node) }</h2>
                     <span class="grow" />
-                    <span class={format!("pill tb {}", hue(self.epoch))}>
+                    <span class={format!("pill tb {}", self.hue)}>
                         { tr!("step {step}", step = self.step) }
                     </span>
                 </div>
                 <div class="chainbox" tabindex="0" role="region" aria-label={tr!("What {node} could know", node)}>
                     <p class="mid">{ self.lead() }</p>
                     <ol class="chain">
-                        { for self.known.iter().map(|(step, epoch, says)| html! {
-                            <li class={hue(*epoch)}>
+                        { for self.known.iter().map(|(step, hue, says)| html! {
+                            <li class={hue.clone()}>
                                 <button type="button" data-do={format!("seek {step}")}>
                                     <span class="no">{ step }</span>
                                     <span>{ says }</span>

@@ -1,4 +1,4 @@
-//! The space-time view: the legend, the choice of step spacing, and the diagram.
+//! The space-time view: the legend, the choice of step spacing, the diagram, and the lanes of the whole run.
 
 use crate::language::{lookup, msg, tr};
 use crate::web::lab::view_options::Spacing;
@@ -18,7 +18,13 @@ const SIGNS: [(&str, &str, &str); 6] = [
 ];
 
 /// Draws the view below the step's description. `room` is used to measure the space for the diagram.
-pub fn space_time(diagram: Picture, spacing: Spacing, room: &NodeRef, words: Html) -> Html {
+pub fn space_time(
+    diagram: Picture,
+    lanes: Option<Picture>,
+    spacing: Spacing,
+    room: &NodeRef,
+    words: Html,
+) -> Html {
     html! {
         <section class="viewbox" aria-label={tr!("Space-time")}>
             { words }
@@ -39,6 +45,7 @@ pub fn space_time(diagram: Picture, spacing: Spacing, room: &NodeRef, words: Htm
                 </div>
             </div>
             <div class="weave" ref={room.clone()}>{ memo(diagram) }</div>
+            <div class="run-lanes" tabindex="0">{ lanes.map(memo).unwrap_or_default() }</div>
         </section>
     }
 }

@@ -3,7 +3,7 @@
 use crate::language::{lookup, tr};
 use crate::protocol::headline::capitalised;
 use crate::protocol::inspect::{BallotCell, BallotRow, Vocabulary};
-use crate::render::{ballots, hue};
+use crate::render::ballots;
 use crate::session::InvariantStatus;
 use crate::session::scene::{NodeScene, Scene};
 use crate::sim::world::queries::NodeVariable;
@@ -201,13 +201,13 @@ fn logs(scene: &Scene) -> Table {
     };
     let row = |index: u64| Row {
         head: index.to_string(),
-        cells: scene.members().map(|node| entry(node, index, decided)).collect(),
+        cells: scene.members().map(|node| entry(scene, node, index, decided)).collect(),
     };
     let rows = (first..=last).map(row).collect();
     Table { class: "logtable", caption, heads: heads(&capitalised(place), scene.members()), rows }
 }
 
-fn entry(node: &NodeScene, index: u64, decided: &str) -> Cell {
+fn entry(scene: &Scene, node: &NodeScene, index: u64, decided: &str) -> Cell {
     let log = node.view.as_ref().map_or(&[][..], |view| &view.log);
     let Some(entry) = log.iter().rfind(|entry| entry.index == index) else {
         return Cell {
@@ -220,7 +220,7 @@ fn entry(node: &NodeScene, index: u64, decided: &str) -> Cell {
         true => ("ok", decided.to_string()),
         false => ("hol", tr!("not known to be {decided}", decided)),
     };
-    let class = format!("{class} {}", hue(entry.epoch));
+    let class = format!("{class} {}", scene.hue(entry.epoch));
     let text = format!("{} {}", entry.number, entry.label);
     Cell { class, text, words, is_new: false }
 }

@@ -1,7 +1,7 @@
 //! The other branches of a history, each attached to the step at which it forks from the current branch.
 
-use super::Target;
 use super::scale::Scale;
+use super::{LEADERS_TOP, Target};
 use crate::language::tr;
 use crate::protocol::sort::sort_by_number;
 use crate::render::node::shortened;
@@ -11,6 +11,17 @@ use crate::session::scene::BranchSummary;
 
 /// The maximum number of rows of branches.
 const ROWS_MAX: usize = 3;
+
+/// Draws a small fork above the lane of the leaders wherever another branch leaves the current one.
+pub fn forks(branches: &[BranchSummary], scale: &Scale) -> Option<Shape> {
+    let mut data = String::new();
+    for branch in branches.iter().filter(|branch| !branch.is_current) {
+        let x = scale.x(parting(branches, branch));
+        data += &format!("M{x} {LEADERS_TOP}q0-9 8-9a2.500 2.500 0 1 1 0 .1");
+    }
+    (!data.is_empty())
+        .then(|| Shape::new("forks", "branch-forks", Point::default(), Form::Path { data }))
+}
 
 /// Draws the branches, and returns the number of rows they take. A branch for which there is no room is only counted.
 pub fn shapes(

@@ -33,7 +33,7 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
         let (class, words) = match &call.answered {
             Some((_, Reply::Service(answer))) => ("call done", format!("{command}: {answer}")),
             Some(_) => ("call done", tr!("{command} done", command)),
-            None if lost_in.is_some() => ("call lost", command.clone()),
+            None if lost_in.is_some() => ("call lost", tr!("{command} lost", command)),
             None => ("call", tr!("{command} waiting for a reply", command)),
         };
         let form = Form::Rect {
@@ -42,12 +42,9 @@ pub fn shapes(history: &TimelineData, scale: &Scale, top: i32, shapes: &mut Vec<
             corner: Length(40),
         };
         let mut parts = vec![Shape::new("part", "", Point::default(), form)];
-        let width = |text: &str| 64 * count(text.chars().count()) + 140;
-        let verdict = lost_in.map(|_| tr!("lost")).filter(|it| width(it) <= right - left);
-        let room = right - left - verdict.map_or(0, width);
-        let fits = |text: &String| width(text) <= room;
-        let last = Point::new(right - left - 90, 143);
-        parts.extend(verdict.map(|text| Shape::text("verdict", "", last, Anchor::End, text)));
+        // The later calls are drawn on top of a lost write, so its label must end before the first of them.
+        let room = next.map_or(right, |next| next.min(right)) - left;
+        let fits = |text: &String| 64 * count(text.chars().count()) + 140 <= room;
         let brief = match &call.answered {
             Some((_, Reply::Service(answer))) => answer.to_string(),
             _ => command,

@@ -84,6 +84,17 @@ impl Scale {
         self.left
     }
 
+    /// The length of the lanes, in tenths of a pixel.
+    pub(super) fn span(&self) -> i32 {
+        self.span
+    }
+
+    /// The same scale across a picture that needs no room for the titles of lanes.
+    pub(super) fn without_titles(self, width: u32) -> Scale {
+        let span = width.min(8_000).cast_signed() * 10 - 2 * NARROW_SIDE;
+        Scale { left: NARROW_SIDE, span: span.max(640), ..self }
+    }
+
     /// The last step of the current branch.
     pub fn last_step(&self) -> u64 {
         (self.watched.len() as u64).saturating_sub(1)

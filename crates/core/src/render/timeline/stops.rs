@@ -1,25 +1,21 @@
 //! The row of numbered flags above the timeline, one for each stop of a story.
 
+use super::Target;
 use super::scale::Scale;
-use super::{BAND_TOP, NARROW, Target};
 use crate::language::{lookup, tr};
 use crate::render::layout::count;
 use crate::render::node::shortened;
 use crate::render::{Anchor, Form, Length, Point, Shape, px};
 use crate::session::stops::Stop;
 
-/// The height of the row, in pixels.
+/// The height of the row, in pixels. It ends where the lane of the leaders begins.
 pub const HEIGHT: u32 = 24;
 
 /// The width of a flag's click area, and the least distance between two flags, in tenths of a pixel.
 const PITCH: i32 = 240;
 
-/// The width of a character in a flag's label.
-const LETTER: i32 = 66;
-
-/// The shortest and the longest label, in characters.
-const LABEL_MIN: usize = 12;
-const LABEL_MAX: usize = 48;
+/// The longest note that a flag's accessible name includes, in characters.
+const NOTE_MAX: usize = 48;
 
 /// Draws the flags. If they do not all fit, it draws those around the current step.
 pub fn shapes(stops: &[Stop<&str>], scale: &Scale, step: u64, width: u32) -> Vec<Shape> {
@@ -31,24 +27,14 @@ pub fn shapes(stops: &[Stop<&str>], scale: &Scale, step: u64, width: u32) -> Vec
     let places = spread(stops.iter().map(|stop| scale.x(stop.step).0).collect(), right);
     let mut shapes = Vec::new();
     for (index, (stop, x)) in stops.iter().zip(&places).enumerate() {
-        let (number, note) = (first + index + 1, lookup(stop.note));
-        let foot = Point::new(scale.x(stop.step).0 - x, (HEIGHT.cast_signed() + BAND_TOP) * 10);
-        let data = format!("M0 20V23L{} 27V{}", foot.x, foot.y);
-        let mut parts = vec![
+        let (number, note) = (first + index + 1, shortened(lookup(stop.note), NOTE_MAX));
+        let data = format!("M0 20L{} {HEIGHT}", Length(scale.x(stop.step).0 - x));
+        let parts = vec![
             Shape::new("pole", "pole", Point::default(), Form::Path { data }),
-            square("hit", PITCH, 0),
-            square("badge", 180, 5),
-            Shape::text("number", "number", Point::new(0, 160), Anchor::Middle, number.to_string()),
+            square("hit", PITCH, 120, 0),
+            square("badge", 140, 160, 4),
+            Shape::text("number", "number", Point::new(0, 197), Anchor::Middle, number.to_string()),
         ];
-        let end = places.get(index + 1).map_or(right, |next| next - PITCH / 2);
-        let letters = usize::try_from((end - x - 200) / LETTER).unwrap_or_default();
-        let has_label = width >= NARROW && letters >= LABEL_MIN.min(note.chars().count());
-        // The accessible name must contain the visible label, so both are shortened alike.
-        let note = shortened(note, if has_label { letters.min(LABEL_MAX) } else { LABEL_MAX });
-        if has_label {
-            let text = note.clone();
-            parts.push(Shape::text("label", "label", Point::new(150, 162), Anchor::Start, text));
-        }
         let class = if stop.step == step { "stop-flag current" } else { "stop-flag" };
         let key = Target::Step(stop.step).to_string();
         let flag = Shape::new(key, class, Point::new(*x, 0), Form::Group { parts })
@@ -60,9 +46,9 @@ pub fn shapes(stops: &[Stop<&str>], scale: &Scale, step: u64, width: u32) -> Vec
     shapes
 }
 
-fn square(name: &'static str, side: i32, corner: i32) -> Shape {
+fn square(name: &'static str, side: i32, middle: i32, corner: i32) -> Shape {
     let form = Form::Rect { width: Length(side), height: Length(side), corner: px(corner) };
-    Shape::new(name, name, Point::new(-side / 2, 120 - side / 2), form)
+    Shape::new(name, name, Point::new(-side / 2, middle - side / 2), form)
 }
 
 /// Moves flags apart until none overlaps another or the right edge.

@@ -24,6 +24,7 @@ fn drawn(session: &Session, step: u64, width: u32) -> Timeline {
         has_leaders: true,
         proposers: &[],
         vocabulary: session.scene().vocabulary,
+        palette: &session.palette(),
         step,
         branches: &branches,
         members: &[],
@@ -116,6 +117,7 @@ fn the_parts_of_the_band_tile_the_line() {
         has_leaders: true,
         proposers: &[],
         vocabulary: session.scene().vocabulary,
+        palette: &session.palette(),
         step: 3,
         branches: &branches,
         members: &[],
@@ -125,7 +127,7 @@ fn the_parts_of_the_band_tile_the_line() {
         consequences: None,
         is_low: false,
     };
-    let stretches = history.stretches();
+    let stretches = leaders::spans(&history);
     assert!(stretches.len() >= 3);
     assert_eq!(
         (stretches[0].first, stretches[stretches.len() - 1].until),
@@ -162,4 +164,64 @@ fn other_lines_hang_from_the_step_where_they_part() {
     assert_eq!(drawn_lines(&session), 2);
     session.perform(&parse_statement("switch main").expect("a statement")).expect("a line");
     assert_eq!(drawn_lines(&session), 2);
+}
+
+/// The left and right ends of the labels in the shapes whose key starts with `prefix`.
+fn labels(timeline: &Timeline, prefix: &str) -> Vec<(i32, i32)> {
+    let mut all = Vec::new();
+    for shape in timeline.shapes.iter().filter(|shape| shape.key.starts_with(prefix)) {
+        let Form::Group { parts } = &shape.form else { continue };
+        for part in parts {
+            if let Form::Text { text, anchor: Anchor::Start, .. } = &part.form {
+                let left = shape.at.x.0 + part.at.x.0;
+                all.push((left, left + 64 * text.chars().count() as i32));
+            }
+        }
+    }
+    all
+}
+
+const DEMONSTRATION: &[&str] = &[
+    "run until leader != none",
+    "run 200ms",
+    "request x=1",
+    "run 50ms",
+    "isolate leader",
+    "request x=2 as c2",
+    "run 600ms",
+    "request x=3 as c3",
+    "run 5ms",
+    "request x=4",
+    "crash A",
+    "heal",
+    "run 300ms",
+];
+
+#[test]
+fn the_bar_keeps_its_height_and_no_icon_covers_a_label_or_another_icon() {
+    let session = session("raft", 5, DEMONSTRATION);
+    for width in [170, 390, 590, 1_140] {
+        let timeline = of_bar(&session, &session.scene(), &session.branches(), width);
+        assert_eq!(timeline.height, HEIGHT);
+        let icons = timeline.shapes.iter().filter(|shape| shape.class == "action-icon");
+        let mut taken: Vec<_> = icons.map(|it| (it.at.x.0 - 95, it.at.x.0 + 95)).collect();
+        assert!(taken.len() >= 2, "{taken:?} at {width}");
+        taken.extend(labels(&timeline, "band"));
+        taken.sort_unstable();
+        assert!(taken.windows(2).all(|it| it[0].1 <= it[1].0), "{taken:?} at {width}");
+    }
+}
+
+#[test]
+fn the_label_of_a_lost_write_ends_before_the_next_call() {
+    let session = session("raft", 5, DEMONSTRATION);
+    for width in [700, 846, 1_366, 4_000] {
+        let timeline = of(&session, &session.scene(), &session.branches(), false, width);
+        assert!(timeline.shapes.iter().any(|shape| shape.class == "call lost"));
+        let calls = timeline.shapes.iter().filter(|shape| shape.key.starts_with("call"));
+        let starts: Vec<i32> = calls.map(|shape| shape.at.x.0).collect();
+        for (left, right) in labels(&timeline, "call") {
+            assert!(starts.iter().all(|x| !(left..right).contains(x)), "{starts:?} at {width}");
+        }
+    }
 }
