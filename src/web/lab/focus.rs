@@ -23,7 +23,7 @@ pub struct Focus {
 }
 
 /// The elements that can take the focus when a panel opens, in order of preference.
-const IN_PANEL: &[&str] = &[".panel .act", ".panel button"];
+const IN_PANEL: &[&str] = &[".panel .common .act", ".panel button"];
 
 impl Focus {
     /// Records how the focus should move as a result of an action.

@@ -30,6 +30,11 @@ pub fn panel(state: &LabState, views: &ViewCache, sources: &Sources, list: &Node
             html! { <aside class="panel">{ memo(past) }</aside> }
         });
     };
+    if open == Panel::Target {
+        return html! {
+            <aside class="panel inspector" aria-label={tr!("Details")}>{ close_button("close") }{ target_panel(state) }</aside>
+        };
+    }
     html! {
         <aside class="panel" aria-label={tr!("Details")}>
             <div class="tabs">
@@ -39,11 +44,7 @@ pub fn panel(state: &LabState, views: &ViewCache, sources: &Sources, list: &Node
                 <span class="grow" />
                 { close_button("close") }
             </div>
-            { match open {
-                Panel::Target => target_panel(state),
-                Panel::Why => memo(WhyPanel::of(state, views, sources)),
-                Panel::Steps => memo(steps(state, list)),
-            } }
+            { if open == Panel::Why { memo(WhyPanel::of(state, views, sources)) } else { memo(steps(state, list)) } }
         </aside>
     }
 }

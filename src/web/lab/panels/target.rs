@@ -4,8 +4,8 @@ use super::variables::Variables;
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::written;
+use crate::render::node;
 use crate::render::target::Target;
-use crate::render::{hue, node};
 use crate::scenario::number::Rate;
 use crate::services::recipe::Lock;
 use crate::session::scene::{ClientScene, MessageScene, NodeScene, Scene};
@@ -20,36 +20,48 @@ use yew::prelude::*;
 /// A button: its icon, its label, its key if it has one, and its action.
 struct Act(&'static str, String, Option<&'static str>, String);
 
-/// A title, the buttons, and what is below them.
+/// A title, the target's state, the common actions, and what is under More.
 struct Menu {
     head: Html,
-    acts: Vec<Act>,
     facts: Html,
+    acts: Vec<Act>,
+    more: Option<(Vec<Act>, Html)>,
 }
 
-/// Draws the panel of the selected target, or of the last selected node if that target no longer exists.
+/// Draws the panel of the selected target.
 pub fn target_panel(state: &LabState) -> Html {
-    let (scene, options) = (&state.run.shown.scene, &state.view_options);
-    let place = options.inspected_node;
-    let menu = options.selected.and_then(|target| menu(state, target));
-    let menu = menu.or_else(|| Some(of_node(state, place, scene.nodes.get(place)?)));
-    let Some(mut menu) = menu else { return Html::default() };
-    if state.is_recording() {
-        menu.acts.clear();
-    }
+    let options = &state.view_options;
+    let target = options.selected_node().map(Target::Node).or(options.selected);
+    let Some(menu) = target.and_then(|target| menu(state, target)) else {
+        let advice = match target {
+            Some(Target::Message(_)) => tr!("This message is no longer in flight."),
+            _ => tr!("Click a node, a message or a link to see its state."),
+        };
+        return html! { <section class="target"><p class="advice">{ advice }</p></section> };
+    };
+    // Buttons are keyed by position, so that a button keeps the focus when its action changes.
+    let buttons = |acts: Vec<Act>| {
+        let acts = acts.into_iter().filter(|_| !state.is_recording()).enumerate();
+        html! {
+            { for acts.map(|(place, Act(data, name, key, action))| html! {
+                <button type="button" class="act" key={place} data-do={action}>
+                    { icon(data) }<span>{ name }</span>
+                    if let Some(key) = key { <kbd>{ key }</kbd> }
+                </button>
+            }) }
+        }
+    };
     html! {
         <section class="target" aria-label={tr!("Actions")}>
             <h2 class="what">{ menu.head }</h2>
-            <div class="acts">
-                // Buttons are keyed by position, so that a button keeps the focus when its action changes.
-                { for menu.acts.into_iter().enumerate().map(|(place, Act(data, name, key, action))| html! {
-                    <button type="button" class="act" key={place} data-do={action}>
-                        { icon(data) }<span>{ name }</span>
-                        if let Some(key) = key { <kbd>{ key }</kbd> }
-                    </button>
-                }) }
-            </div>
-            { menu.facts }
+            <div class="facts" tabindex="0">{ menu.facts }</div>
+            <div class="acts common">{ buttons(menu.acts) }</div>
+            if let Some((acts, rest)) = menu.more {
+                <details>
+                    <summary class="btn">{ tr!("More") }{ icon(icon::MORE) }</summary>
+                    <div class="acts">{ buttons(acts) }{ rest }</div>
+                </details>
+            }
         </section>
     }
 }
@@ -82,53 +94,26 @@ fn act(
 
 fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
     let (scene, name) = (&state.run.shown.scene, &node.name);
-    let mut acts = Vec::new();
-    if node.up {
-        acts.push(act(icon::POWER, tr!("Crash"), Some("K"), format!("crash {name}")));
-    } else {
-        acts.push(act(icon::POWER, tr!("Restart"), Some("K"), format!("restart {name}")));
-    }
-    if node.program.is_none() {
-        acts.push(act(icon::WIPE, tr!("Wipe disk"), None, format!("wipe {name}")));
-    }
-    if scene.nodes.len() > 1 {
-        let is_cut = scene.cuts.iter().any(|(from, to)| [*from, *to].contains(&place));
-        acts.push(match is_cut {
-            true => act(icon::LINK, tr!("Heal links"), Some("I"), format!("heal {name}-*")),
-            false => act(icon::SCISSORS, tr!("Isolate"), Some("I"), format!("isolate {name}")),
-        });
-    }
-    if node.up {
-        acts.push(match node.paused {
-            true => act(icon::PLAY, tr!("Resume"), None, format!("resume {name}")),
-            false => act(icon::PAUSE, tr!("Pause"), None, format!("pause {name}")),
-        });
-        acts.extend(recipe(scene, place, node));
-        for (at, timer) in node.timers.iter().enumerate() {
-            let (label, key) = (timer::label(timer.name), (at == 0).then_some("T"));
-            acts.push(act(icon::BOLT, label, key, format!("timeout {name} {}", timer.name)));
-        }
-        if !node.synced {
-            acts.push(act(icon::DISK, tr!("Finish fsync"), None, format!("sync {name}")));
-        }
-        acts.extend(administration(scene, place, node));
-        if scene.accepts_requests(node) {
-            let asks = scene.request_label().to_string();
-            acts.push(Act(icon::CLIENT, asks, Some("C"), format!("ask {place}")));
-        }
-    }
-    if node.program.is_none() {
-        acts.extend(
-            removal(scene, place, node).or_else(|| addition(scene, node)).filter(|_| !node.up),
-        );
-        acts.extend(recovery(state.run.session().world(), place, node));
-    }
+    let (acts, more) = node_actions(state, place, node);
     let rate = Rate::of(node.clock).unwrap_or_default();
     let before = state.run.shown.before.as_ref().and_then(|scene| scene.nodes.get(place).cloned());
     let variables = Variables { place, node: node.clone(), before, step: state.run.step() };
+    let rest = html! {
+        <>
+            if !state.is_recording() {
+                <label class="rate">
+                    <span>{ tr!("Clock speed") }</span><output class="mono">{ format!("{rate}×") }</output>
+                    <input type="range" min="0.1" max="3" step="0.1" value={rate.to_string()}
+                        data-do={format!("do set clock {name} {{}}")} />
+                </label>
+            }
+            <button type="button" class="btn quiet" data-do={format!("only {}", Target::Node(place))}>
+                { tr!("Show steps for {name}", name) }{ icon(icon::ONWARD) }
+            </button>
+        </>
+    };
     Menu {
-        head: html! { <>{ name.clone() }{ status(node) }</> },
-        acts,
+        head: html! { <>{ name.clone() }{ status(scene, node) }</> },
         facts: html! {
             <>
                 if let Some((lines, present)) = scene.recipes().and_then(|view| view.column(place)?.program) {
@@ -138,20 +123,68 @@ fn of_node(state: &LabState, place: usize, node: &NodeScene) -> Menu {
                         }) }
                     </ol>
                 }
-                if !state.is_recording() {
-                    <label class="rate">
-                        <span>{ tr!("Clock speed") }</span><output class="mono">{ format!("{rate}×") }</output>
-                        <input type="range" min="0.1" max="3" step="0.1" value={rate.to_string()}
-                            data-do={format!("do set clock {name} {{}}")} />
-                    </label>
-                }
                 { memo(variables) }
-                <button type="button" class="btn quiet" data-do={format!("only {}", Target::Node(place))}>
-                    { tr!("Show steps for {name}", name) }{ icon(icon::ONWARD) }
-                </button>
             </>
         },
+        acts,
+        more: Some((more, rest)),
     }
+}
+
+/// A node's common actions, and those under More. The common ones are what the node would do next, and its typical fault. Crash
+/// joins them on a page that lacks the lab's bottom bar.
+fn node_actions(state: &LabState, place: usize, node: &NodeScene) -> (Vec<Act>, Vec<Act>) {
+    let (scene, name, is_member) = (&state.run.shown.scene, &node.name, node.program.is_none());
+    let is_cut = scene.cuts.iter().any(|(from, to)| [*from, *to].contains(&place));
+    let links = (scene.nodes.len() > 1).then(|| match is_cut {
+        true => act(icon::LINK, tr!("Heal links"), Some("I"), format!("heal {name}-*")),
+        false => act(icon::SCISSORS, tr!("Isolate"), Some("I"), format!("isolate {name}")),
+    });
+    let (mut common, mut more) = (Vec::new(), Vec::new());
+    if node.up {
+        more = own_actions(scene, place, node);
+        common.extend((!more.is_empty()).then(|| more.remove(0)));
+        let crash = act(icon::POWER, tr!("Crash"), Some("K"), format!("crash {name}"));
+        if state.has_lab_bar { &mut more } else { &mut common }.insert(0, crash);
+        let pause = Some(match node.paused {
+            true => act(icon::PLAY, tr!("Resume"), None, format!("resume {name}")),
+            false => act(icon::PAUSE, tr!("Pause"), None, format!("pause {name}")),
+        });
+        let (usual, other) = if is_member { (links, pause) } else { (pause, links) };
+        common.extend(usual);
+        more.extend(other);
+        if !node.synced {
+            more.push(act(icon::DISK, tr!("Finish fsync"), None, format!("sync {name}")));
+        }
+        more.extend(administration(scene, place, node));
+    } else {
+        common.push(act(icon::POWER, tr!("Restart"), Some("K"), format!("restart {name}")));
+        common.extend(links);
+    }
+    if is_member {
+        more.extend(
+            removal(scene, place, node).or_else(|| addition(scene, node)).filter(|_| !node.up),
+        );
+        more.push(act(icon::WIPE, tr!("Wipe disk"), None, format!("wipe {name}")));
+        more.extend(recovery(state.run.session().world(), place, node));
+    }
+    (common, more)
+}
+
+/// What a running node can be made to do, with the most useful action first.
+fn own_actions(scene: &Scene, place: usize, node: &NodeScene) -> Vec<Act> {
+    let mut acts = recipe(scene, place, node);
+    let first_timer = acts.len();
+    for (at, timer) in node.timers.iter().enumerate() {
+        let (label, key) = (timer::label(timer.name), (at == 0).then_some("T"));
+        acts.push(act(icon::BOLT, label, key, format!("timeout {} {}", node.name, timer.name)));
+    }
+    if scene.accepts_requests(node) {
+        let ask =
+            Act(icon::CLIENT, scene.request_label().to_string(), Some("C"), format!("ask {place}"));
+        acts.insert(if node.program.is_some() { first_timer } else { acts.len() }, ask);
+    }
+    acts
 }
 
 /// The actions for a client's recipe, and the switch for fencing.
@@ -259,12 +292,12 @@ fn recovery(world: &World, place: usize, node: &NodeScene) -> Vec<Act> {
 }
 
 /// The badge of a node, and its role.
-fn status(node: &NodeScene) -> Html {
+fn status(scene: &Scene, node: &NodeScene) -> Html {
     let view = node.view.as_ref().filter(|view| node.up && !view.badge.is_empty());
     html! {
         <>
             if let Some(view) = view {
-                <span class={format!("pill tb {}", hue(view.epoch))}>{ &view.badge }</span>
+                <span class={format!("pill tb {}", scene.hue(view.epoch))}>{ &view.badge }</span>
             }
             <span class="mid">{ node::role_name(node) }</span>
         </>
@@ -283,7 +316,7 @@ fn of_message(scene: &Scene, message: &MessageScene) -> Menu {
     Menu {
         head: html! {
             <>
-                <span class={format!("pill tb {}", hue(message.epoch))}>{ format!("#{number}") }</span>
+                <span class={format!("pill tb {}", scene.hue(message.epoch))}>{ format!("#{number}") }</span>
                 { message.kind }
                 <span class="dim">{ format!("{} → {}", scene.name_of(&message.from), scene.name_of(&message.to)) }</span>
             </>
@@ -300,6 +333,7 @@ fn of_message(scene: &Scene, message: &MessageScene) -> Menu {
             </dl>
         },
         acts: acts.into_iter().take(if message.can_duplicate { 4 } else { 3 }).collect(),
+        more: None,
     }
 }
 
@@ -316,6 +350,7 @@ fn of_link(scene: &Scene, (from, a): (usize, &NodeScene), (to, b): (usize, &Node
     Menu {
         head: html! { { tr!("Link {a} – {b}", a, b) } },
         facts: Html::default(),
+        more: None,
         acts: vec![
             match is_cut {
                 true => act(icon::LINK, tr!("Heal both ways"), None, format!("heal {a}-{b}")),
@@ -333,5 +368,6 @@ fn of_client(client: &ClientScene) -> Menu {
         head: html! { <>{ tr!("Client {name}", name = client.name) }<span class="mid">{ written(&client.command) }</span></> },
         facts: html! { <dl class="flds"><div><dt>{ tr!("reply") }</dt><dd>{ heard }</dd></div></dl> },
         acts: vec![act(icon::RESET, tr!("Retry"), None, format!("retry {}", client.name))],
+        more: None,
     }
 }

@@ -1,4 +1,4 @@
-//! Shows one node's variables, with the names and headings that the paper uses.
+//! Shows one node's variables, with the names that the paper uses. Those on its disk come first.
 
 use crate::language::{lookup, tr};
 use crate::render::target::Target;
@@ -32,22 +32,22 @@ impl Memo for Variables {
 
 impl Variables {
     fn variables(&self) -> Html {
-        let mut number = 0;
-        let mut row = |variable: &NodeVariable| {
-            let target = Target::Variable(self.place, number);
-            number += 1;
-            self.row(variable, target)
+        // The variables that every protocol has come first in the list, but matter least.
+        let variables = &self.node.variables;
+        let common = variables.iter().take_while(|it| it.group == variables[0].group).count();
+        let group = |title: &'static str, is_persistent: bool| {
+            let all = variables.iter().enumerate();
+            let all = all.clone().skip(common).chain(all.take(common));
+            // The panel's title already says whether the node is up and which role it has.
+            let listed = all.filter(|(_, it)| {
+                it.is_persistent == is_persistent && !["up", "role"].contains(&it.name)
+            });
+            let rows: Vec<Html> = listed
+                .map(|(number, it)| self.row(it, Target::Variable(self.place, number)))
+                .collect();
+            html! { if !rows.is_empty() { <h3>{ title }</h3><dl>{ for rows }</dl> } }
         };
-        let group = |group: &[NodeVariable]| {
-            let title = group.first().map_or("", |first| lookup(first.group));
-            html! {
-                <>
-                    <h3>{ title }</h3>
-                    <dl>{ for group.iter().map(&mut row) }</dl>
-                </>
-            }
-        };
-        self.node.variables.chunk_by(|one, other| one.group == other.group).map(group).collect()
+        html! { <>{ group(tr!("On disk"), true) }{ group(tr!("In memory"), false) }</> }
     }
 
     /// Draws a variable, which the reader can click for an explanation. If the current step changed the value, the old
@@ -60,7 +60,7 @@ impl Variables {
         let is_written = self.step > 0 && variable.written_in == self.step;
         let is_new = is_written && was.is_none_or(|was| was.value != variable.value);
         html! {
-            <div data-do={format!("press {target}")}>
+            <div title={lookup(variable.group)} data-do={format!("press {target}")}>
                 <dt><button type="button" title={tr!("Why?")}>{ variable.name }</button></dt>
                 <dd>
                     if is_new {
@@ -83,7 +83,7 @@ fn timers(timers: &[TimerScene]) -> Html {
         html! {
             <div>
                 <dt>{ lookup(timer.name) }</dt>
-                <dd>{ tr!("fires at {time} (total duration: {duration})", time = timer.due, duration = timer.length) }</dd>
+                <dd title={tr!("Total duration: {duration}", duration = timer.length)}>{ tr!("fires at {time}", time = timer.due) }</dd>
             </div>
         }
     };

@@ -22,6 +22,8 @@ pub struct NodeVariable {
     pub value: Value,
     /// The step that last wrote it; 0 is the set-up.
     pub written_in: u64,
+    /// True if it is stored on the node's disk, and so survives a crash.
+    pub is_persistent: bool,
 }
 
 /// The variables of every node, whatever its protocol, without those of timers.
@@ -206,10 +208,12 @@ impl World {
         match &host.process {
             Some(process) => {
                 process.inspect_stable(&mut viewer);
+                viewer.mark_persistent();
                 process.inspect(&mut viewer);
             }
             None => {
                 self.inspect_disk(node, &mut viewer);
+                viewer.mark_persistent();
                 viewer.alive = false;
                 self.stand_in(node).inspect(&mut viewer);
             }
@@ -329,7 +333,13 @@ impl World {
         let names = SURROUNDINGS.iter().map(|name| (*name, 0)).chain(timers);
         let shown = names.filter_map(|(name, written_in)| {
             let value = self.surrounding(node, name)?;
-            Some(NodeVariable { group: ANY_PROTOCOL, name, value, written_in })
+            Some(NodeVariable {
+                group: ANY_PROTOCOL,
+                name,
+                value,
+                written_in,
+                is_persistent: false,
+            })
         });
         shown.collect()
     }
@@ -492,13 +502,26 @@ struct Viewer<'a> {
     alive: bool,
 }
 
+impl Viewer<'_> {
+    /// Marks the variables that have been listed so far as stored on disk.
+    fn mark_persistent(&mut self) {
+        self.shown.iter_mut().for_each(|variable| variable.is_persistent = true);
+    }
+}
+
 impl Inspect for Viewer<'_> {
     fn group(&mut self, title: &'static str) {
         self.group = title;
     }
     fn variable(&mut self, name: &'static str, value: &dyn Variable) {
         let value = if self.alive { value.value(self.cluster) } else { Value::None };
-        self.shown.push(NodeVariable { group: self.group, name, value, written_in: 0 });
+        self.shown.push(NodeVariable {
+            group: self.group,
+            name,
+            value,
+            written_in: 0,
+            is_persistent: false,
+        });
     }
 }
 
