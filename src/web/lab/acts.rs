@@ -1,45 +1,38 @@
-//! Draws the suggested actions as a row of buttons.
+//! Draws the buttons that act on the cluster, each with its verb above its target.
 
 use super::recording::READ_ONLY;
 use super::state::LabState;
-use super::suggestions::{Kind, Suggestion, suggestions};
+use super::suggestions::{Suggestion, suggestions};
 use crate::language::{lookup, tr};
-use crate::web::action::Sheet;
 use crate::web::widgets::icon::icon;
 use yew::prelude::*;
 
-/// The row of buttons, or the reason why there are none.
-pub fn acts(state: &LabState) -> Html {
+/// The row of buttons, or the reason why there are none. `has_extra` adds the fifth button of a page other than the lab's own.
+pub fn acts(state: &LabState, has_extra: bool) -> Html {
     if state.is_recording() {
         return html! { <p class="acts-now read-only">{ lookup(READ_ONLY) }</p> };
     }
-    let is_open = state.view_options.sheet == Some(Sheet::Partition);
-    let button = |Suggestion { kind, label, action }| {
-        let (class, data) = kind.look();
-        // The key keeps the focus on a button while its neighbors come and go. A disabled button stays clickable, so that
-        // it can give its reason on a touch screen.
+    let open = state.view_options.sheet.map(|sheet| sheet.name());
+    let button = |Suggestion { icon: data, verb, target, action, opens }| {
+        let menu = action.as_deref().ok().and_then(|it| it.strip_prefix("sheet "));
+        // An unavailable button stays clickable, so that it keeps the focus and can give its reason on a touch screen.
         html! {
             <button
-                key={format!("{class} {data} {}", if is_repeated(kind) { &*label } else { "" })}
                 type="button"
-                {class}
-                aria-expanded={(kind == Kind::Partition).then(|| is_open.to_string())}
+                class={if verb.is_empty() { "btn vacant" } else { "btn" }}
+                aria-expanded={menu.map(|menu| (open == Some(menu)).to_string())}
                 aria-disabled={action.is_err().then_some("true")}
                 title={action.as_ref().err().copied()}
+                data-opens={opens}
                 data-do={action.clone().unwrap_or_else(|reason| format!("refuse {reason}"))}
             >
-                { icon(data) }<span>{ &label }</span>
+                { icon(data) }<b>{ verb }</b>{ " " }<span>{ target }</span>
             </button>
         }
     };
     html! {
         <div class="acts-now" role="group" aria-label={tr!("Suggested actions")}>
-            { for suggestions(state).into_iter().map(button) }
+            { for suggestions(state, has_extra).into_iter().map(button) }
         </div>
     }
-}
-
-/// True if the row can have several buttons of this kind.
-fn is_repeated(kind: Kind) -> bool {
-    matches!(kind, Kind::Write | Kind::Request)
 }

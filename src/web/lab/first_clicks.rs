@@ -38,9 +38,9 @@ mod tests {
     fn the_buttons_of_a_new_lab_mean_the_same_without_the_parser() {
         let mut lab = LabState::new(open_session("cluster raft 5\n").unwrap());
         let mut verbs = Vec::new();
-        for action in ["run until leader != none", "crash A", "isolate B"] {
+        for action in ["run until leader != none", "crash A", "restart A", "isolate B"] {
             lab.apply(UiAction::Statement(action.to_string()));
-            for button in suggestions(&lab).into_iter().filter_map(|it| it.action.ok()) {
+            for button in suggestions(&lab, false).into_iter().filter_map(|it| it.action.ok()) {
                 let Some(line) = button.strip_prefix("do ") else { continue };
                 assert_eq!(statement(&lab, line), parse_statement(line).ok(), "{line}");
                 verbs.extend(line.split(' ').next().map(str::to_string));

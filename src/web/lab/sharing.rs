@@ -9,8 +9,10 @@ mod opening;
 pub mod search;
 
 use super::state::LabState;
+use super::suggestions::repairs;
 use crate::lesson::player::Player;
 use crate::link::Link;
+use crate::web::action::UiAction;
 use crate::web::action::commands::commands;
 
 use crate::scenario::statement::Statement;
@@ -39,6 +41,8 @@ commands! {
         RunCode = "run-code",
         /// Drops that scenario.
         Decline = "decline",
+        /// Heals the network, and restarts or resumes every node that is not running.
+        HealEverything = "heal",
     }
 }
 
@@ -154,6 +158,11 @@ impl LabState {
             LabTask::Delete(branch) => return self.delete(branch),
             LabTask::RunCode => self.run_withheld(),
             LabTask::Decline => self.sharing.withheld = None,
+            LabTask::HealEverything => {
+                for (_, statement) in repairs(&self.run.shown.scene) {
+                    self.apply(UiAction::Statement(statement));
+                }
+            }
             LabTask::UndoDelete => self.undo_delete(),
             LabTask::Branch(name) => {
                 let (name, at) = (Word::new(name.trim()), self.run.step());

@@ -1,4 +1,4 @@
-//! The Partition menu, with ready-made partitions and a way to choose the nodes of one side.
+//! The Partition menu, with ready-made partitions, a way to choose the nodes of one side, and single links.
 
 use crate::language::tr;
 use crate::protocol::cluster::NodeSet;
@@ -27,7 +27,27 @@ pub fn partition(state: &LabState) -> Html {
             <button type="button" class="btn offer" aria-expanded={chosen.is_some().to_string()} data-do="choose">
                 { tr!("Choose nodes…") }
             </button>
-            { for chosen.map(|chosen| chooser(scene, chosen)) }
+            { chosen.map_or_else(|| links(state), |chosen| chooser(scene, chosen)) }
+        </>
+    }
+}
+
+/// Draws the choice of a single link to cut.
+fn links(state: &LabState) -> Html {
+    let scene = &*state.run.shown.scene;
+    let whole =
+        state.run.stage().links(scene).into_iter().filter(|link| !scene.cuts.contains(link));
+    let choice = |(from, to): (usize, usize)| {
+        let (a, b) = (&scene.nodes[from].name, &scene.nodes[to].name);
+        html! { <option value={format!("{a}-{b}")}>{ format!("{a} – {b}") }</option> }
+    };
+    html! {
+        <>
+            <select class="field" aria-label={tr!("Cut one link")} data-do="do cut {}">
+                <option selected=true disabled=true>{ tr!("Cut one link") }</option>
+                { for whole.map(choice) }
+            </select>
+            <p class="dim">{ tr!("You can also click a link in the picture.") }</p>
         </>
     }
 }

@@ -1,8 +1,10 @@
 //! Tests of the suggested actions and the Partition menu.
 
 use super::*;
+use crate::render::target::Target;
 use crate::session::open::open_within;
-use crate::web::action::UiAction;
+use crate::web::action::{Sheet, UiAction};
+use crate::web::lab::sharing::LabTask;
 use crate::web::lab::splits;
 
 /// Opens a lab on a scenario whose lines are separated by semicolons.
@@ -17,13 +19,25 @@ fn act(lab: &mut LabState, action: &str) {
     assert_eq!(lab.refusal, "", "{action}");
 }
 
-fn labels(lab: &LabState) -> Vec<String> {
-    suggestions(lab).into_iter().map(|it| it.label).collect()
+fn label(button: &Suggestion) -> String {
+    format!("{} {}", button.verb, button.target).trim().to_string()
 }
 
-fn press(lab: &mut LabState, label: &str) {
-    let button = suggestions(lab).into_iter().find(|it| it.label == label);
-    let button = button.unwrap_or_else(|| panic!("{label} is not in {:?}", labels(lab)));
+/// The labels of the lab's four buttons.
+fn labels(lab: &LabState) -> Vec<String> {
+    suggestions(lab, false).iter().map(label).collect()
+}
+
+/// The label of the fifth button of a lesson.
+fn extra(lab: &LabState) -> String {
+    label(&suggestions(lab, true)[0])
+}
+
+/// Presses a button of the bar or an item of the Write menu.
+fn press(lab: &mut LabState, wanted: &str) {
+    let button =
+        suggestions(lab, true).into_iter().chain(requests(lab)).find(|it| label(it) == wanted);
+    let button = button.unwrap_or_else(|| panic!("{wanted} is not in {:?}", labels(lab)));
     act(lab, &button.action.expect("an enabled button"));
 }
 
@@ -38,29 +52,70 @@ const RAFT: &str = "cluster raft 5; seed 7; ELECT";
 #[test]
 fn each_of_two_leaders_gets_a_write_from_its_own_client() {
     let mut lab = lab(RAFT);
-    assert_eq!(labels(&lab), ["Write at B", "Crash B", "Partition"]);
+    assert_eq!(
+        labels(&lab),
+        ["Write at B", "Crash leader B", "Partition or cut a link", "Heal no faults"]
+    );
     act(&mut lab, "do partition A B | C D E");
     press(&mut lab, "Write at B");
     act(&mut lab, "do run 600ms");
-    assert_eq!(labels(&lab), ["Heal all", "Write at B", "Write at C", "Partition"]);
+    assert_eq!(
+        labels(&lab),
+        ["Write at B or C", "Crash leader C", "Partition or cut a link", "Heal the network"]
+    );
+    press(&mut lab, "Write at B or C");
+    assert_eq!(lab.view_options.sheet, Some(Sheet::Write));
     press(&mut lab, "Write at C");
+    assert_eq!(lab.view_options.sheet, None);
     let clients = &lab.run.shown.scene.clients;
     let waiting: Vec<_> = clients.iter().map(|it| (&*it.name, it.node, &it.heard)).collect();
     assert_eq!(waiting, [("c1", 1, &None), ("c2", 2, &None)]);
-    press(&mut lab, "Heal all");
+    press(&mut lab, "Heal the network");
     act(&mut lab, "do run 200ms");
     press(&mut lab, "Retry c1");
     act(&mut lab, "do run 200ms");
     assert!(lab.run.shown.scene.clients.iter().all(|client| client.heard.is_some()));
-    assert_eq!(labels(&lab), ["Write at C", "Crash C", "Partition"]);
+    assert_eq!(labels(&lab)[..2], ["Write at C", "Crash leader C"]);
 }
 
 #[test]
-fn a_crash_leaves_write_disabled_and_puts_restart_under_the_pointer() {
+fn a_crash_leaves_write_unavailable_and_heal_restarts_the_node() {
     let mut lab = lab(RAFT);
-    press(&mut lab, "Crash B");
-    assert_eq!(labels(&lab), ["Crash A", "Write (no leader)", "Restart B", "Partition"]);
-    assert!(suggestions(&lab)[1].action.is_err());
+    press(&mut lab, "Crash leader B");
+    assert_eq!(
+        labels(&lab),
+        ["Write no leader", "Crash node A", "Partition or cut a link", "Heal restart B"]
+    );
+    assert!(suggestions(&lab, false)[0].action.is_err());
+}
+
+#[test]
+fn crash_takes_the_selected_node_until_its_panel_closes() {
+    let mut lab = lab(RAFT);
+    act(&mut lab, "press node-3");
+    press(&mut lab, "Crash node D");
+    assert_eq!(labels(&lab)[1], "Crash D is down");
+    act(&mut lab, "close");
+    assert_eq!(labels(&lab)[1], "Crash leader B");
+}
+
+#[test]
+fn heal_lists_several_faults_and_can_repair_them_all() {
+    let mut lab = lab(&format!("{RAFT}; crash A; pause C; cut D-E"));
+    press(&mut lab, "Heal 3 faults");
+    let all = repairs(&lab.run.shown.scene).into_iter().map(|(_, statement)| statement);
+    assert_eq!(all.collect::<Vec<_>>(), ["heal", "restart A", "resume C"]);
+    lab.run_lab_task(LabTask::HealEverything);
+    assert_eq!((&*labels(&lab)[3], lab.view_options.sheet), ("Heal no faults", None));
+}
+
+#[test]
+fn a_lesson_offers_a_lock_only_if_it_is_about_locks() {
+    let mut lab = lab("cluster zookeeper 3; ELECT");
+    assert_eq!((&*extra(&lab), &*labels(&lab)[0]), ("", "Console or use a lock"));
+    assert_eq!(label(&suggestions(&lab, true)[1]), "Console command line");
+    lab.asked_for = Some("recipe lock /lock".to_string());
+    assert_eq!(extra(&lab), "Request lock for c1");
 }
 
 #[test]
@@ -68,7 +123,11 @@ fn a_read_can_go_to_the_selected_node() {
     let mut lab = lab(RAFT);
     lab.asked_for = Some("get x".to_string());
     act(&mut lab, "select node-0");
-    assert_eq!(labels(&lab)[..2], ["Read x from A", "Read x from B"]);
+    assert_eq!(labels(&lab)[0], "Read x from A or B");
+    assert_eq!(
+        requests(&lab).iter().map(label).collect::<Vec<_>>(),
+        ["Read x from A", "Read x from B"]
+    );
 }
 
 #[test]
@@ -119,7 +178,9 @@ fn the_second_proposal_competes_with_the_first() {
 #[test]
 fn waiting_messages_are_named_and_the_advice_mentions_them() {
     let lab = lab("cluster paxos 3; network manual; timers manual; propose P1 X");
-    assert_eq!(labels(&lab)[..2], ["Deliver Prepare P1 → A1", "3 messages…"]);
+    assert_eq!(extra(&lab), "Deliver 3 messages…");
+    let first = lab.run.shown.scene.messages[0].number;
+    assert_eq!(manual_step(&lab.run.shown.scene), Some(format!("do deliver #{first}")));
     assert!(lab.run.needs_request().starts_with("Messages are waiting"));
 }
 
@@ -127,13 +188,15 @@ fn waiting_messages_are_named_and_the_advice_mentions_them() {
 fn statements(lab: &LabState) -> Vec<String> {
     let scene = &lab.run.shown.scene;
     let menu = splits::offered(scene).into_iter().filter_map(|it| splits::groups(scene, it.1));
-    let buttons = suggestions(lab).into_iter().filter_map(|it| it.action.ok());
+    let buttons = suggestions(lab, true).into_iter().chain(requests(lab));
+    let repairs = repairs(scene).into_iter().map(|(_, statement)| format!("do {statement}"));
+    let buttons = buttons.filter_map(|it| it.action.ok()).chain(repairs).chain(manual_step(scene));
     let buttons = buttons.filter(|action| action.starts_with("do "));
     buttons.chain(menu.map(|groups| format!("do partition {groups}"))).collect()
 }
 
 #[test]
-fn every_button_works_and_its_recorded_line_replays() {
+fn every_button_works_and_keeps_its_verb_and_its_recorded_line_replays() {
     let starts = [
         RAFT,
         "cluster raft 2",
@@ -150,12 +213,16 @@ fn every_button_works_and_its_recorded_line_replays() {
     for start in starts {
         // Each round presses every button on a copy of the run, and then continues with one of the copies.
         let mut run = lab(start).run.session().to_scenario();
+        let verbs =
+            |lab: &LabState| Vec::from_iter(suggestions(lab, false).iter().map(|it| it.verb));
+        let first_verbs = verbs(&lab(&run));
         for round in 0..6 {
             let mut recorded = Vec::new();
             for statement in statements(&lab(&run)) {
                 let mut pressed = lab(&run);
                 pressed.apply(UiAction::parse(&statement).expect("an action"));
                 assert_eq!(pressed.refusal, "", "{statement} after\n{run}");
+                assert_eq!(verbs(&pressed), first_verbs, "{statement} after\n{run}");
                 let text = pressed.run.session().to_scenario();
                 assert_eq!(
                     lab(&text).run.shown.fingerprint,
@@ -180,7 +247,7 @@ fn play_is_suggested_only_if_it_can_elect_a_leader() {
         ("timers manual", "must elect"),
     ];
     for (faults, advice) in cases {
-        let all = suggestions(&lab(&format!("cluster raft 3; {faults}")));
+        let all = suggestions(&lab(&format!("cluster raft 3; {faults}")), false);
         let reason = all.into_iter().find_map(|it| it.action.err()).unwrap();
         assert!(reason.contains(advice), "{faults}: {reason}");
     }
@@ -205,8 +272,7 @@ fn a_learners_own_protocol_needs_no_leader_and_no_majority() {
 
     let primary = "{ role: node.id === 'C' ? 'primary' : 'backup' }";
     let split = own_protocol(primary, "partition A | B C; ");
-    let writes = labels(&split).into_iter().filter(|it| it.starts_with("Write"));
-    assert_eq!(writes.collect::<Vec<_>>(), ["Write at A", "Write at C"]);
+    assert_eq!(labels(&split)[0], "Write at A or C");
     let sides = split.run.shown.scene.sides();
     assert_eq!(sides.iter().map(|side| side.has_quorum).collect::<Vec<_>>(), [None, None]);
 }
@@ -219,5 +285,5 @@ fn every_primary_of_a_learners_protocol_gets_writes_and_retries() {
     press(&mut lab, "Write at C");
     press(&mut lab, "Write at A");
     act(&mut lab, "do crash C");
-    assert!(labels(&lab).contains(&"Retry c1".to_string()), "{:?}", labels(&lab));
+    assert_eq!(extra(&lab), "Retry c1");
 }
