@@ -111,6 +111,7 @@ pub fn list(page: &Path) -> Result<String, Failure> {
             );
         }
     }
+    screens.add("lab/kubernetes", "Kubernetes lab", &["scenarios"], &chunks("etcd"));
     for lesson in lessons() {
         screens.add_lesson(lesson.id, page).map_err(Failure::invalid)?;
     }

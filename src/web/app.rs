@@ -12,7 +12,7 @@ use crate::chunks::fetch_scenarios;
 use crate::handout::{GLOSSARY, Handout};
 use crate::language::{is_translating, lookup, tr};
 use crate::lesson::course::lessons;
-use crate::link::route::Route;
+use crate::link::route::{KUBERNETES, Route};
 use crate::protocols::{Missing, ProtocolEntry};
 use crate::render::stage;
 use gloo_events::EventListener;
@@ -293,6 +293,7 @@ fn title(route: &Route) -> &'static str {
         Route::Reference { name, .. } => Handout::named(name).map_or("", |it| lookup(it.title)),
         Route::Studio { .. } => tr!("Embed"),
         Route::Notes => tr!("Notes"),
+        Route::Lab { query, .. } if query.starts_with(KUBERNETES) => "Kubernetes",
         Route::Lab { .. } | Route::Embed { .. } | Route::Unknown(_) => {
             protocol(route).map_or(tr!("Embed"), |entry| lookup(entry.title))
         }

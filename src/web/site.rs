@@ -1,9 +1,9 @@
 //! The list of pages, from which the menus and the search are built.
 
+use crate::catalog;
 use crate::handout::{HANDOUTS, Handout};
 use crate::language::{lookup, tr};
 use crate::protocols::ProtocolEntry;
-use crate::{catalog, presets};
 
 /// A link to a page.
 pub struct Entry {
@@ -17,9 +17,12 @@ pub struct Entry {
 /// The address of the story editor.
 pub const STORY: &str = "#/lab/raft?story=1";
 
+/// The address of an example presentation.
+pub const PRESENTATION: &str = "#/lab/raft?scenario=half-done-write&present=1";
+
 /// Systems that people search for, with the protocol that each runs, or one close to it.
 const SYSTEMS: [(&str, &str); 5] = [
-    ("raft", "etcd, Kubernetes, Consul, CockroachDB, TiKV, Kafka"),
+    ("raft", "etcd, Consul, CockroachDB, TiKV, Kafka"),
     ("zab", "ZooKeeper"),
     ("zookeeper", "Locks, fencing, service discovery"),
     ("multi-paxos", "Chubby, Spanner"),
@@ -27,19 +30,16 @@ const SYSTEMS: [(&str, &str); 5] = [
 ];
 
 /// The lab of a protocol or a service.
-pub fn lab(entry: &ProtocolEntry) -> Entry {
-    // A service has nothing to show until it has clients, so its lab opens with a scenario.
-    let preset = entry.on.and_then(|_| presets::names(entry.name).next());
-    let query = preset.map_or_else(String::new, |name| format!("?scenario={name}"));
+fn lab(entry: &ProtocolEntry) -> Entry {
     Entry {
-        address: format!("#/lab/{}{query}", entry.name),
+        address: format!("#/lab/{}", entry.name),
         title: lookup(entry.title),
         description: lookup(entry.description),
         keywords: SYSTEMS.iter().find(|(name, _)| *name == entry.name).map_or("", |it| it.1),
     }
 }
 
-/// All labs, including Multi-Raft.
+/// All labs, including Kubernetes and Multi-Raft.
 pub fn labs() -> Vec<Entry> {
     let multi_raft = entry(
         "#/multi-raft",
@@ -47,7 +47,13 @@ pub fn labs() -> Vec<Entry> {
         tr!("Run thousands of Raft groups, as CockroachDB and TiKV do."),
         "range, region, shard",
     );
-    catalog::entries().map(lab).chain([multi_raft]).collect()
+    let kubernetes = entry(
+        "#/lab/kubernetes",
+        "Kubernetes",
+        tr!("Type kubectl commands, and watch the control plane act on them through etcd."),
+        "k8s, kubectl, pods, control plane",
+    );
+    catalog::entries().map(lab).chain([kubernetes, multi_raft]).collect()
 }
 
 /// The pages that run many simulations to answer one question.
@@ -93,7 +99,7 @@ fn entry(
 pub fn features() -> Vec<Entry> {
     vec![
         entry(
-            "#/lab/raft?scenario=half-done-write&present=1",
+            PRESENTATION,
             tr!("Present"),
             tr!("Show a run to an audience. In any lab or lesson, press P."),
             "presenter mode, teach a class, lecture, slides, projector, speaker notes",
@@ -120,15 +126,9 @@ pub fn reference() -> Vec<Entry> {
     HANDOUTS.iter().map(page).collect()
 }
 
-/// The pages for people who teach or write about consensus.
-pub fn teaching() -> Vec<Entry> {
+/// The pages on which students test themselves.
+pub fn practice() -> Vec<Entry> {
     vec![
-        entry(
-            "#/learn",
-            tr!("Lessons"),
-            tr!("Take the course, or present a lesson in class."),
-            "learn, course, tutorial, getting started",
-        ),
         entry(
             "#/practice",
             tr!("Practice"),
@@ -140,6 +140,18 @@ pub fn teaching() -> Vec<Entry> {
             tr!("Write a node"),
             tr!("Fix or implement Raft in JavaScript, and step through your own bug."),
             "implement Raft, my own code, programming assignment, debug, JavaScript, Python, 6.824, DSLabs",
+        ),
+    ]
+}
+
+/// The pages for people who teach or write about consensus.
+pub fn teaching() -> Vec<Entry> {
+    vec![
+        entry(
+            "#/learn",
+            tr!("Lessons"),
+            tr!("Take the course, or present a lesson in class."),
+            "learn, course, tutorial, getting started",
         ),
         entry(
             "#/studio",

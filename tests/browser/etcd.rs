@@ -17,7 +17,7 @@ const EACH_STEP: &str = r#"
             slider.value = step;
             slider.dispatchEvent(new Event('input', { bubbles: true }));
             do await new Promise(go => setTimeout(go));
-            while (document.querySelector('.transport .steps b').textContent !== `Step ${step}`);
+            while (document.querySelector('.dock .steps b').textContent !== `Step ${step}`);
             // On a busy machine, the picture can follow the step count by a frame.
             await new Promise(go => requestAnimationFrame(() => setTimeout(go)));
             const solid = [...document.querySelectorAll('.stage .cell.ok[data-key^=cell-0-]')];
@@ -82,6 +82,30 @@ fn the_console_runs_commands_and_an_old_revision_can_be_viewed() {
         page.until("the old value", "document.querySelector('[aria-label^=\"/a 1 \"]')").await?;
         page.settle().await?;
         assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
+        page.assert_no_console_errors().await
+    });
+}
+
+#[test]
+fn etcd_and_kubernetes_are_separate_sandboxes() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.viewport(1366, 768).await?;
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.open("#/lab/raft").await?;
+        for (lab, command, reply) in
+            [("Kubernetes", "kubectl apply -f web.yaml", "created"), ("etcd", "put x 1", "OK")]
+        {
+            page.press(".top [data-do='sheet labs']").await?;
+            page.press_labeled(".sheet .links b", lab).await?;
+            page.sees(".top h1", &format!("{lab}, ")).await?;
+            page.replace_text("#prompt", command + Key::Enter).await?;
+            page.sees(".console .log", reply).await?;
+            assert_eq!(page.count(".departure, .branch-name, .notice").await?, 0, "{lab}");
+            assert_eq!(page.text(".stage").await?.contains("api1"), lab == "Kubernetes");
+            let address = format!("location.hash.startsWith('#/lab/{}?s=')", lab.to_lowercase());
+            page.until("the address of the run", &address).await?;
+        }
         page.assert_no_console_errors().await
     });
 }

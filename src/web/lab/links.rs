@@ -6,6 +6,7 @@ use super::state::{LabState, SEED, fresh_text};
 use super::story::StoryTab;
 use crate::catalog::is_custom;
 use crate::language::tr;
+use crate::link::route::KUBERNETES;
 use crate::link::{Link, QUESTION_PARAMETERS, Query, Source};
 use crate::render::stage;
 use crate::web::browser::lazy::{Loading, lazy, missing_protocols};
@@ -13,6 +14,9 @@ use crate::web::browser::{files, location, set_theme};
 use crate::web::player::address::{saved_text, unpack};
 use crate::web::player::{Addressed, Keep, Remote, Snapshot};
 use crate::web::storage::is_losing_texts;
+
+/// A new Kubernetes lab. Its control plane has already started, so that the first command gets a reply.
+const KUBERNETES_LAB: &str = "cluster raft 3\nset machine etcd\nkubernetes nodes=2\nseed 1\ntimeout A\nsettle\nrun 100ms\nsettle\n";
 
 /// The entry points of this chunk.
 #[derive(Clone, Copy)]
@@ -44,8 +48,13 @@ pub struct Ready {
 
 fn open(lab: &mut LiveLab, wanted: Wanted) {
     let loading = match wanted {
-        Wanted::Link(protocol, query) => {
-            visit(&mut lab.state, protocol, query, &fresh_text(protocol, SEED, &[]))
+        Wanted::Link(protocol, mut query) => {
+            let set_up = match query.take_value(KUBERNETES, |_| (protocol == "etcd").then_some(()))
+            {
+                Some(()) => KUBERNETES_LAB.to_string(),
+                None => fresh_text(protocol, SEED, &[]),
+            };
+            visit(&mut lab.state, protocol, query, &set_up)
         }
         Wanted::Text(text) => Some(Box::pin(ready(None, Vec::new(), text)) as Loading<_>),
     };

@@ -74,6 +74,12 @@ impl LabRun {
         lookup(self.session.protocol_title())
     }
 
+    /// The name of the lab. Kubernetes has a lab of its own, although it runs on etcd.
+    #[cfg(target_arch = "wasm32")]
+    pub(super) fn lab_title(&self) -> &'static str {
+        if self.shown.scene.kubectl().is_some() { "Kubernetes" } else { self.title() }
+    }
+
     pub fn step(&self) -> u64 {
         self.shown.scene.step
     }

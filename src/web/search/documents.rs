@@ -14,6 +14,7 @@ use crate::practice::topics::TOPICS;
 use crate::presets::{PRESETS, Preset};
 use crate::session::fleet;
 use crate::web::site::{self, Entry};
+use crate::web::topics;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -102,14 +103,26 @@ fn scenario(preset: &Preset) -> Document {
     let page = if find_protocol(preset.protocol).is_some() { "#/lab/" } else { "#/" };
     let address = format!("{page}{}?scenario={}", preset.protocol, preset.name);
     let document = Document::new(Kind::Scenario, address, &preset.title(), &preset.about());
-    Document { subject: protocol_title(preset.protocol), ..document }
-        .with_keywords([preset.name].into_iter())
+    let subject = match topics::is_kubernetes(preset.name) {
+        true => "Kubernetes",
+        false => protocol_title(preset.protocol),
+    };
+    Document { subject, ..document }.with_keywords([preset.name].into_iter())
 }
 
 /// All documents. Those that come first win a tie.
 pub fn all() -> Vec<Document> {
     let (labs, others) = in_english(|| {
-        (site::labs(), [site::tools(), site::teaching(), site::features(), site::reference()])
+        (
+            site::labs(),
+            [
+                site::tools(),
+                site::teaching(),
+                site::practice(),
+                site::features(),
+                site::reference(),
+            ],
+        )
     });
     let mut all: Vec<Document> = labs.into_iter().map(lab).collect();
     all.extend(others.into_iter().flatten().map(page));

@@ -10,6 +10,10 @@ use crate::catalog::find_protocol;
 use crate::handout::{GLOSSARY, Handout};
 use crate::language::tr;
 
+/// The name of the Kubernetes lab. Its route is that of the etcd lab, with a parameter of this name.
+#[doc(hidden)]
+pub const KUBERNETES: &str = "kubernetes";
+
 /// A page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
@@ -106,6 +110,10 @@ impl Route {
         match parts[..] {
             [] if query.is_empty() => Route::Home,
             ["multi-raft"] | ["lab", "multi-raft"] => Route::Fleet { query: query.to_string() },
+            ["lab", KUBERNETES] => Route::Lab {
+                protocol: "etcd".to_string(),
+                query: format!("{KUBERNETES}=1&{query}"),
+            },
             ["lab", protocol] => {
                 Route::Lab { protocol: protocol.to_string(), query: query.to_string() }
             }
@@ -225,6 +233,10 @@ mod tests {
             ("#/lab/raft", lab("")),
             ("/lab/raft/", lab("")),
             ("#/lab/raft?k=7&b=a?b", lab("k=7&b=a?b")),
+            (
+                "#/lab/kubernetes?k=7",
+                Route::Lab { protocol: "etcd".into(), query: "kubernetes=1&k=7".into() },
+            ),
             ("#/lab", Route::Unknown("/lab".to_string())),
             ("#/lab/raft/x", Route::Unknown("/lab/raft/x".to_string())),
             ("#/nowhere", Route::Unknown("/nowhere".to_string())),

@@ -1,6 +1,7 @@
 //! Builds the link that takes another reader to the current state.
 
 use crate::language::msg;
+use crate::link::route::KUBERNETES;
 use crate::link::{Link, View};
 use crate::web::lab::state::LabState;
 use crate::web::lab::story::StoryTab;
@@ -125,7 +126,8 @@ impl LabState {
 
     /// The part of the lab's address before the `?`.
     pub(crate) fn path(&self) -> String {
-        format!("#/lab/{}", self.run.session().protocol())
+        let has_kubernetes = self.run.shown.scene.kubectl().is_some();
+        format!("#/lab/{}", if has_kubernetes { KUBERNETES } else { self.run.session().protocol() })
     }
 
     /// True if the address bar shows another branch or another run, which the browser's Back button should return to.

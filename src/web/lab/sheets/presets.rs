@@ -14,12 +14,15 @@ const DESCRIBED_MAX: usize = 8;
 pub fn presets(state: &LabState) -> Html {
     let protocol = state.run.session().protocol();
     let is_described = presets::names(protocol).count() <= DESCRIBED_MAX;
+    let has_kubernetes = state.run.shown.scene.kubectl().is_some();
+    let mut all = topics::scenarios(protocol);
+    all.retain(|(_, presets)| topics::is_kubernetes(presets[0].name) == has_kubernetes);
     let link = |preset: &Preset| {
         let (title, about) = (preset.title(), lookup(&preset.about()).to_string());
         let is_open = state.run.session().heading() == Some(&title);
         html! {
             <li>
-                <a href={format!("#/lab/{protocol}?scenario={}", preset.name)} title={(!is_described).then(|| about.clone())}
+                <a href={format!("{}?scenario={}", state.path(), preset.name)} title={(!is_described).then(|| about.clone())}
                     aria-current={is_open.then_some("true")} data-do="close">
                     <b>{ lookup(&title) }</b>
                     if is_described { <span>{ about }</span> }
@@ -38,7 +41,7 @@ pub fn presets(state: &LabState) -> Html {
     html! {
         <>
             { way_back(state) }
-            <div class="presets">{ for topics::scenarios(protocol).into_iter().map(topic) }</div>
+            <div class="presets">{ for all.into_iter().map(topic) }</div>
         </>
     }
 }
