@@ -1,5 +1,6 @@
 //! Groups the long lists of a lab by topic: its scenarios, its options and its rules.
 
+pub mod option_names;
 pub mod rules;
 
 use crate::language::msg;
@@ -7,6 +8,13 @@ use crate::presets::{self, Preset};
 
 /// An English heading, and the items below it.
 pub type Topic<T> = (&'static str, Vec<T>);
+
+/// The scenarios that belong to the Kubernetes lab. They run on etcd.
+const KUBERNETES: &str = "kubectl-apply control-plane-lost silent-node two-controllers";
+
+pub fn is_kubernetes(scenario: &str) -> bool {
+    KUBERNETES.split(' ').any(|name| name == scenario)
+}
 
 /// The topics of the protocols that have many scenarios, each with the names of its scenarios.
 const SCENARIOS: [(&str, &str, &str); 8] = [
@@ -27,7 +35,7 @@ const SCENARIOS: [(&str, &str, &str); 8] = [
         "new-member-overload quorum-lost-by-adding misconfigured-member learner early-promotion five-at-once \
          joint-consensus removed-server",
     ),
-    ("etcd", "Kubernetes", "kubectl-apply control-plane-lost silent-node two-controllers"),
+    ("etcd", "Kubernetes", KUBERNETES),
     ("etcd", "etcd", "keys-and-leases lock"),
     ("zookeeper", msg!("Locks"), "five-clients herd paused-holder readers quorum-lost"),
     ("zookeeper", msg!("Coordination"), "kafka-controller service-discovery configuration"),

@@ -4,7 +4,7 @@ use crate::language::{lookup, msg, tr};
 use crate::protocol::options::{OptionKind, OptionSpec, OptionValue};
 use crate::protocol::rule::{Rule, Switch};
 use crate::web::lab::state::LabState;
-use crate::web::topics::{self, Topic};
+use crate::web::topics::{self, Topic, option_names};
 use crate::web::widgets::field::Field;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
@@ -63,7 +63,7 @@ fn options(state: &LabState) -> Html {
         let differing =
             options.iter().filter(|(it, value)| value.to_string() != session.default_of(it));
         let count = differing.count() + usize::from(switch.is_some_and(|(.., is_on)| is_on));
-        let names: Vec<&str> = options.iter().map(|(it, _)| it.name).collect();
+        let names: Vec<&str> = options.iter().map(|(it, _)| option_names::of(it.name)).collect();
         let body = html! {
             <>
                 { switch.map(|(what, says, is_on)| manual(what, says, is_on)) }
@@ -157,7 +157,7 @@ fn option(choice: &'static OptionSpec, setting: &OptionValue, default: &str) -> 
     };
     html! {
         <div class="option">
-            <label for={name}><code>{ name }</code></label>
+            <label for={name} title={format!("set {name}")}><b>{ option_names::of(name) }</b></label>
             { control }
             <p class="mid">{ lookup(choice.description) }</p>
             if !is_default {

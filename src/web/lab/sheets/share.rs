@@ -10,17 +10,26 @@ use yew::prelude::*;
 /// `is_own_link` is false if the link opens the page around the lab, rather than the current step.
 pub fn offer(state: &LabState, is_own_link: bool) -> Offer {
     let step = state.run.step();
+    let about = match state.run.shown.branches.len() {
+        1 => tr!("The link opens this run at step {step}.", step),
+        _ => tr!(
+            "The link opens step {step} of branch \"{name}\".",
+            step,
+            name = state.run.shown.branch()
+        ),
+    };
+    let check = html! {
+        if is_own_link {
+            <p class="dim">
+                { tr!("When someone opens the link, the page checks that the cluster's state matches this fingerprint:") }
+                { " " }<code>{ format!("{:016x}", state.run.shown.fingerprint) }</code>
+            </p>
+        }
+    };
     Offer {
-        about: html! {
-            if is_own_link {
-                <p class="dim">
-                    { tr!("The link opens step {step} of branch \"{name}\". When someone opens the link, the page checks that the cluster's state matches this fingerprint:", step, name = state.run.shown.branch()) }
-                    { " " }<code>{ format!("{:016x}", state.run.shown.fingerprint) }</code>{ "." }
-                </p>
-            }
-        },
+        about: html! { if is_own_link { <p class="dim">{ about }</p> } },
         stem: Some(format!("{}-{step}", state.file_name().trim_end_matches(".scenario"))),
-        own: as_text(),
+        own: html! { <>{ as_text() }{ check }</> },
     }
 }
 
