@@ -117,7 +117,8 @@ pub fn find(selector: &str) -> Option<Element> {
     document().query_selector(selector).ok().flatten()
 }
 
-/// Focuses the first element of a selector. The text in a field is selected, so that typing replaces it.
+/// Focuses the first element of a selector. The text in a field is selected, so that typing replaces it. In a search field,
+/// typing continues the text instead.
 pub fn focus(selector: &str) {
     let Some(element) = find(selector) else { return };
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
@@ -125,8 +126,12 @@ pub fn focus(selector: &str) {
     } else if let Some(element) = element.dyn_ref::<web_sys::SvgElement>() {
         let _ = element.focus();
     }
-    if let Some(field) = element.dyn_ref::<HtmlInputElement>() {
-        field.select();
+    match element.dyn_ref::<HtmlInputElement>() {
+        Some(field) if field.type_() == "search" => {
+            drop(field.set_selection_range(u32::MAX, u32::MAX))
+        }
+        Some(field) => field.select(),
+        None => {}
     }
 }
 

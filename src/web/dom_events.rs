@@ -2,8 +2,17 @@
 
 use super::action::{UiAction, fill};
 use super::keys::Key;
+use std::cell::Cell;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DragEvent, Element, Event, EventTarget, File, KeyboardEvent};
+
+thread_local! {
+    /// True if the reader's latest input came from the pointer rather than from a key.
+    static USES_POINTER: Cell<bool> = const { Cell::new(false) };
+    /// True if the reader moved the focus to its current element with a key, and has not clicked since. Only then does that
+    /// element get Space, which otherwise plays and pauses.
+    static IS_FOCUS_CHOSEN: Cell<bool> = const { Cell::new(true) };
+}
 
 /// The action of a click: the element's `data-do` action, or else a press on the target that the element shows.
 pub fn click_action(event: &Event) -> Option<UiAction> {
@@ -30,7 +39,9 @@ pub fn context_menu_action(event: &Event) -> Option<UiAction> {
 
 /// Selects the target that received keyboard focus. A pointer selects by clicking instead.
 pub fn focus_action(event: &Event) -> Option<UiAction> {
-    if !element(event.target())?.matches(":focus-visible").unwrap_or_default() {
+    IS_FOCUS_CHOSEN.set(!USES_POINTER.get());
+    if USES_POINTER.get() || !element(event.target())?.matches(":focus-visible").unwrap_or_default()
+    {
         return None;
     }
     let key = key_of(event.target())?;
@@ -80,6 +91,7 @@ impl Pressed {
 /// Reads a key press. Returns `None` if it uses Ctrl, Meta or Alt, was already handled, or belongs to a text field.
 pub fn key(event: &Event) -> Option<Pressed> {
     let event = event.dyn_ref::<KeyboardEvent>()?;
+    USES_POINTER.set(false);
     let is_chord = event.ctrl_key() || event.meta_key() || event.alt_key();
     if is_chord || event.default_prevented() {
         return None;
@@ -91,11 +103,13 @@ pub fn key(event: &Event) -> Option<Pressed> {
     let on_slider = matches!(kind.as_deref(), Some("range" | "radio"));
     let is_text = is_field(&tag) && !on_slider && kind.as_deref() != Some("checkbox");
     let name = event.key();
-    if is_text && name != "Escape" {
+    let plays = name == " " && !IS_FOCUS_CHOSEN.get() && (!is_text || tag == "SELECT");
+    if is_text && name != "Escape" && !plays {
         return None;
     }
-    let on = key_of(event.target()).and_then(|key| key.parse().ok());
-    let on_button = matches!(tag.as_str(), "BUTTON" | "A" | "INPUT" | "SUMMARY") && !on_slider;
+    let on = key_of(event.target()).filter(|_| !plays).and_then(|key| key.parse().ok());
+    let on_button =
+        matches!(tag.as_str(), "BUTTON" | "A" | "INPUT" | "SUMMARY") && !on_slider && !plays;
     let code = event.code();
     let digit = code.strip_prefix("Digit").and_then(|digit| digit.parse().ok());
     let key = Key { name: "", shift: event.shift_key(), digit, on, on_button, on_slider };
@@ -105,6 +119,8 @@ pub fn key(event: &Event) -> Option<Pressed> {
 /// Stops a click from moving the focus, so that Space still toggles playback afterward. The Play button does take the
 /// focus, because Space does the same there.
 pub fn keep_focus(event: &Event) {
+    USES_POINTER.set(true);
+    IS_FOCUS_CHOSEN.set(false);
     let is_pressed = |it: Element| {
         it.closest("button:not([data-do=play]), [data-key]").is_ok_and(|it| it.is_some())
     };

@@ -24,11 +24,11 @@ pub const KEYS: &[(&str, &str)] = &[
     (
         "K I T C",
         msg!(
-            "on a node: crash or restart it, isolate it or heal its links, trigger its next timer, send it a client request"
+            "on the selected node: crash or restart it, isolate it or heal its links, trigger its next timer, send it a client request"
         ),
     ),
-    ("D X L U", msg!("on a message: deliver, drop, delay, duplicate")),
-    ("L", msg!("on a node: select one of its links")),
+    ("D X L U", msg!("on the selected message: deliver, drop, delay, duplicate")),
+    ("L", msg!("on the selected node: select one of its links")),
     ("Shift", msg!("hold it and drag a loop around nodes to partition them from the others")),
     ("B Shift+B", msg!("create a branch at this step, or switch to the next branch")),
     ("V", msg!("switch between the Cluster, Space-time and Tables views")),

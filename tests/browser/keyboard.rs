@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 use thirtyfour::prelude::*;
 
+use crate::harness::Browser;
 use crate::lab_table::{in_raft_lab, in_two_labs};
 use crate::page::Page;
 
@@ -16,7 +17,7 @@ const FOCUS: &str = "
         return [style.outlineStyle, style.outlineWidth, style.stroke, style.strokeWidth, style.display].join();
     }).join(';');
     const parts = { top: '.top', words: '.claim', stage: '.stage > :first-child', logs: '.stage > :last-child',
-        panel: '.panel', transport: '.transport', timeline: '.timeline', over: '.sheet' };
+        panel: '.panel', transport: '.transport', timeline: '.timeline', actions: '.acts-now', over: '.sheet' };
     const part = Object.keys(parts).find(name => it.closest(parts[name])) || 'elsewhere';
     const focused = looks();
     it.blur();
@@ -67,7 +68,8 @@ fn the_tab_key_goes_through_the_page_in_order() {
                     parts.push(part);
                 }
             }
-            let mut order = vec!["top", "stage", "logs", "transport", "timeline"];
+            let mut order =
+                vec!["top", "words", "stage", "logs", "transport", "timeline", "actions"];
             order.retain(|part| *part != "logs" || lab.logs);
             assert_eq!(parts, order, "at {width}");
             // One stop in each picture: inside it the arrows lead on.
@@ -160,14 +162,22 @@ fn a_dialog_takes_the_focus_and_returns_it() {
             page.until("it is closed", "!document.querySelector('.panel')").await?;
             assert_eq!(page.focused_key().await?, home);
         }
-        for sheet in ["presets", "settings", "keys", "invariants"] {
-            page.give_focus(&format!("[data-do='sheet {sheet}']")).await?;
-            page.keys(Key::Enter + "").await?;
-            page.until(sheet, "document.activeElement.closest('.sheet')").await?;
+        for (menu, sheet) in [
+            ("cluster", "presets"),
+            ("cluster", "settings"),
+            ("menu", "keys"),
+            ("menu", "invariants"),
+        ] {
+            for name in [menu, sheet] {
+                page.give_focus(&format!("[data-do='sheet {name}']")).await?;
+                page.keys(Key::Enter + "").await?;
+                page.until(name, &format!("document.activeElement.closest('.sheet.{name}')"))
+                    .await?;
+            }
             assert_eq!(page.focus_of().await?.expect("something")[2], "true", "{sheet}");
             page.keys(Key::Escape + "").await?;
             page.until("it is closed", "!document.querySelector('.sheet')").await?;
-            assert_eq!(page.focused_key().await?, format!("sheet {sheet}"));
+            assert_eq!(page.focused_key().await?, format!("sheet {menu}"));
         }
         Ok(())
     });
@@ -242,22 +252,22 @@ fn keys_do_what_the_overlay_says() {
             .await?;
         for view in ["space-time", "tables", "stage"] {
             page.keys("v").await?;
-            let is_on = format!("document.querySelector('[data-do=\"view {view}\"].on')");
+            let is_on = format!("document.querySelector('[data-view={view}]')");
             page.until(view, &is_on).await?;
         }
         // Branches: one from here, and back to the first.
         let last = page.step().await?;
         page.keys("b").await?;
-        page.until("two lines", "document.querySelector('.top .branch')").await?;
-        let name = page.text(".top .branch span").await?;
+        page.until("two lines", "document.querySelector('.branch-name')").await?;
+        let name = page.text(".branch-name").await?;
         page.shifted("b").await?;
         page.until(
             "the other",
-            &format!("document.querySelector('.top .branch span').textContent !== '{name}'"),
+            &format!("document.querySelector('.branch-name').textContent !== '{name}'"),
         )
         .await?;
         assert!(page.step().await? >= last.min(1));
-        // Esc closes, and then ends the selection.
+        // Esc closes the panel.
         page.keys("1").await?;
         page.keys(Key::Enter + "").await?;
         page.until("a panel", "document.querySelector('.panel')").await?;
@@ -286,12 +296,14 @@ fn single_keys_can_be_switched_off() {
             page.keys(key).await?;
         }
         assert_eq!((page.fingerprint().await?, page.step().await?), (before, start));
-        assert!(page.is_true("document.querySelector('[data-do=\"view stage\"].on')").await?);
+        assert!(page.is_true("document.querySelector('[data-view=stage]')").await?);
         // Keys with names go on working.
         page.keys(Key::Right + "").await?;
         assert_eq!(page.step().await?, start + 1);
-        page.give_focus("[data-do='sheet keys']").await?;
-        page.keys(Key::Enter + "").await?;
+        for sheet in ["menu", "keys"] {
+            page.give_focus(&format!("[data-do='sheet {sheet}']")).await?;
+            page.keys(Key::Enter + "").await?;
+        }
         page.until("the keys", "document.activeElement.matches('.sheet input[type=checkbox]')")
             .await?;
         page.keys(" ").await?;
@@ -332,14 +344,40 @@ fn shortcuts_leave_a_focused_controls_keys_alone() {
         page.keys(Key::End + "").await?;
         let value: String = page.evaluate(said).await?.convert()?;
         assert!(value.starts_with(&format!("Step {end} of {end}: ")), "{value}");
-        page.give_focus("[data-do='view tables']").await?;
-        page.keys(" ").await?;
-        page.until("tables", "document.querySelector('[data-do=\"view tables\"].on')").await?;
+        for action in ["sheet view", "view tables"] {
+            page.give_focus(&format!("[data-do='{action}']")).await?;
+            page.keys(" ").await?;
+        }
+        page.until("tables", "document.querySelector('[data-view=tables]')").await?;
         assert!(
             page.is_true("document.querySelector('.play').ariaLabel.startsWith('Play')").await?
         );
         let none: Vec<Value> = Vec::new();
         page.execute("document.activeElement.blur()", none).await?;
         Ok(())
+    });
+}
+
+#[test]
+fn keys_typed_while_search_is_downloading_go_to_search() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        page.save_data().await?;
+        page.open("#/lab/raft").await?;
+        page.keys("1").await?;
+        let before = page.fingerprint().await?;
+        page.evaluate(
+            "const fetched = fetch, held = new Promise(go => window.release = go);
+            window.fetch = (...request) => held.then(() => fetched(...request))",
+        )
+        .await?;
+        // `keys` would wait for the download.
+        page.action_chain().send_keys("/split bx" + Key::Backspace).perform().await?;
+        page.evaluate("release()").await?;
+        page.query(By::Css(".sheet input:focus")).first().await?;
+        page.keys("rain").await?;
+        assert!(page.is_true("document.activeElement.value === 'split brain'").await?);
+        assert_eq!((page.fingerprint().await?, page.count(".presenting").await?), (before, 0));
+        page.assert_no_console_errors().await
     });
 }

@@ -26,7 +26,7 @@ pub struct Console {
     choice: Option<bool>,
     was_presenting: bool,
     /// Whether the prompt should receive the focus after the next render.
-    wants_focus: bool,
+    pub(super) wants_focus: bool,
     /// The index of the node that the reader wants to send a request from or to.
     asked_node: Option<usize>,
     /// The tab that the reader selected. Until then, the console follows the client with the most recent command.

@@ -2,6 +2,7 @@
 
 use super::run::LabRun;
 use super::state::LabState;
+use crate::language::tr;
 use crate::protocol::cluster::NodeSet;
 use crate::render::target::Target;
 use crate::scenario::statement::Statement;
@@ -13,7 +14,12 @@ use crate::web::action::UiAction;
 /// Resolves a context-dependent action. Returns `None` if the action has no effect in the current state.
 pub fn resolve(lab: &LabState, action: UiAction) -> Option<UiAction> {
     let selected = lab.view_options.selected;
-    let inspected = lab.view_options.inspected_node;
+    let node = lab.view_options.selected_node();
+    let needs_node = || {
+        let advice =
+            tr!("This key acts on the selected node. Click a node, or press 1 to 9 to select one.");
+        Some(UiAction::Refuse(advice.to_string()))
+    };
     let is_choosing = lab.view_options.choosing().is_some();
     let choose = |place: usize| {
         let mut nodes = choosable(&lab.run.shown.scene).iter();
@@ -25,15 +31,21 @@ pub fn resolve(lab: &LabState, action: UiAction) -> Option<UiAction> {
         {
             choose(place)
         }
-        UiAction::OpenSelected if is_choosing => choose(inspected),
+        UiAction::OpenSelected if is_choosing => choose(node?),
         UiAction::ChooseSide(Some(node)) => choose(node.into()),
         UiAction::Press(target) => press(lab, target),
-        UiAction::OpenSelected => Some(UiAction::Open(selected.unwrap_or(Target::Node(inspected)))),
-        UiAction::Letter(letter) => match selected {
-            Some(Target::Message(number)) => on_message(letter, number),
-            _ => None,
+        UiAction::OpenSelected => selected.map(UiAction::Open),
+        UiAction::Letter('b') => {
+            Some(UiAction::Statement(format!("branch \"from step {0}\" at {0}", lab.run.step())))
         }
-        .or_else(|| on_node(lab, letter, inspected)),
+        UiAction::Letter(letter) => match (selected, node) {
+            (Some(Target::Message(number)), _) if "dxlu".contains(letter) => {
+                on_message(letter, number)
+            }
+            (_, Some(node)) => on_node(lab, letter, node),
+            _ if "dxu".contains(letter) => None,
+            _ => needs_node(),
+        },
         UiAction::MoveSelection(by) => match selected {
             Some(Target::Cell(place, index)) => {
                 cell(&lab.run, place, index.saturating_add_signed(i64::from(by)))
@@ -47,7 +59,8 @@ pub fn resolve(lab: &LabState, action: UiAction) -> Option<UiAction> {
             }
             _ => None,
         },
-        UiAction::OfNode(by) => nearest(&lab.run, by, |it| usize::from(it.node) == inspected),
+        UiAction::OfNode(_) if node.is_none() => needs_node(),
+        UiAction::OfNode(by) => nearest(&lab.run, by, |it| Some(usize::from(it.node)) == node),
         UiAction::Notable(by) => {
             nearest(&lab.run, by, |it| it.elected || it.committed || it.is_intervention())
         }
@@ -112,7 +125,6 @@ fn on_node(lab: &LabState, letter: char, place: usize) -> Option<UiAction> {
             Some(timer) => format!("timeout {name} {}", timer.name),
             None => format!("timeout {name}"),
         },
-        'b' => format!("branch \"from step {0}\" at {0}", lab.run.step()),
         'l' => {
             let links = lab.run.stage().links(scene);
             let (from, to) = *links.iter().find(is_end)?;

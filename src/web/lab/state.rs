@@ -50,6 +50,9 @@ pub struct LabState {
     pub(super) explorer: Explorer,
     /// The actions that wait for the parser, which the page downloads later.
     pub(super) waiting: Vec<UiAction>,
+    /// True if the lab is on its own page and shows its bottom bar.
+    #[cfg(target_arch = "wasm32")]
+    pub(super) has_lab_bar: bool,
 }
 
 /// The set-up lines of a new lab, followed by a skeleton of a node if the protocol runs the reader's own code.
@@ -101,6 +104,8 @@ impl LabState {
             console: Console::default(),
             explorer: Explorer::default(),
             waiting: Vec::new(),
+            #[cfg(target_arch = "wasm32")]
+            has_lab_bar: false,
         }
     }
 
@@ -151,10 +156,7 @@ impl LabState {
     /// Applies an action that no longer depends on the selection or on a key.
     fn apply_resolved(&mut self, action: UiAction) {
         let (run, playback, options) = (&mut self.run, &mut self.playback, &mut self.view_options);
-        // Like any menu, More closes when one of its controls is used.
-        options.sheet.take_if(|it| {
-            *it == Sheet::More && !matches!(action, UiAction::Sheet(_) | UiAction::Close)
-        });
+        options.close_menu_after(&action);
         let has_console = run.shown.scene.service.is_some();
         match action {
             UiAction::StepBy(1) => {
@@ -172,6 +174,7 @@ impl LabState {
             UiAction::TogglePlay => playback.toggle(run),
             UiAction::Speed(speed) => playback.set_speed(speed),
             UiAction::Faster(by) => playback.set_speed(playback.speed().further(by)),
+            UiAction::Select(Target::Node(place)) if run.node(place).is_none() => {}
             UiAction::Select(target) => options.select(target),
             UiAction::Open(target) => {
                 options.open(target);
@@ -298,7 +301,8 @@ impl LabState {
                 if matches!(
                     statement,
                     Statement::Request { .. } | Statement::Propose { .. } | Statement::Partition(_)
-                ) {
+                ) || self.view_options.sheet == Some(Sheet::Partition)
+                {
                     self.view_options.sheet = None;
                 }
                 if matches!(statement, Statement::Switch { .. } | Statement::Branch { .. }) {

@@ -4,6 +4,7 @@ use super::story::StoryTab;
 pub use crate::link::View;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::render::target::Target;
+use crate::web::action::UiAction;
 pub use crate::web::action::{EventFilter, Panel, Sheet, Spacing};
 
 impl Panel {
@@ -21,7 +22,7 @@ pub struct ViewOptions {
     pub view: View,
     /// The spacing of the steps in the space-time view, if the reader chose one.
     pub spacing: Option<Spacing>,
-    /// The index of the node that the panel shows.
+    /// The index of the node that was selected last. It may no longer be selected.
     pub inspected_node: usize,
     /// The most recently selected target.
     pub selected: Option<Target>,
@@ -86,6 +87,28 @@ impl ViewOptions {
             self.panel = Some(Panel::of(target));
         }
         self.selected = Some(target);
+    }
+
+    /// The selected node, or the node whose entry or variable is selected.
+    pub(crate) fn selected_node(&self) -> Option<usize> {
+        match self.selected? {
+            Target::Node(place) | Target::Cell(place, _) | Target::Variable(place, _) => {
+                Some(place)
+            }
+            _ => None,
+        }
+    }
+
+    /// Closes an open menu if this action is one of its items or makes it pointless.
+    pub(super) fn close_menu_after(&mut self, action: &UiAction) {
+        self.sheet.take_if(|sheet| match (*sheet, action) {
+            (_, UiAction::Sheet(_) | UiAction::Close) | (Sheet::Cluster, UiAction::SetUp(_)) => {
+                false
+            }
+            (Sheet::Partition, action) => matches!(action, UiAction::View(_) | UiAction::NextView),
+            (Sheet::Write | Sheet::Heal, action) => *action != UiAction::TogglePlay,
+            (sheet, _) => sheet.is_in_header(),
+        });
     }
 
     /// Opens the panel of a target.
@@ -173,10 +196,15 @@ impl ViewOptions {
         self.source_rule = fresh.source_rule;
     }
 
-    /// Closes the sheet if one is open, or else the panel on top, or else clears the selection.
+    /// Closes the sheet if one is open, or else the panel on top, or else clears the selection. A target stops being selected
+    /// when its panel closes.
     pub fn close(&mut self) {
-        if self.sheet.take().is_none()
-            && self.panel.take().is_none()
+        if self.sheet.take().is_some() {
+            return;
+        }
+        if self.selected.is_some_and(|target| self.is_about(target)) {
+            (self.selected, self.panel) = (None, None);
+        } else if self.panel.take().is_none()
             && self.story.take().is_none()
             && !std::mem::take(&mut self.is_exploring)
         {

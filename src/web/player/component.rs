@@ -152,9 +152,12 @@ impl Component for Player {
         match message {
             Message::Do(action) => self.apply(action),
             Message::Key(event) => {
-                let Some(action) = self.key_action(&event) else { return false };
-                event.prevent_default();
-                self.apply(action);
+                let Some(pressed) = dom_events::key(&event) else { return false };
+                if !self.type_ahead(pressed.as_key().name, &event) {
+                    let Some(action) = self.key_action(pressed.as_key()) else { return false };
+                    event.prevent_default();
+                    self.apply(action);
+                }
             }
             Message::Frame(at) => {
                 (self.next_frame, may_resize) = (None, self.page.is_busy());
@@ -311,9 +314,37 @@ impl Player {
         is_playing
     }
 
-    fn key_action(&self, event: &Event) -> Option<UiAction> {
-        let (pressed, steps) = (dom_events::key(event)?, self.page.steps());
-        let key = pressed.as_key();
+    /// Keeps a key that was meant for a text field from running as a shortcut, and returns true if it was such a key. Search
+    /// receives the text even if its field is still being downloaded or does not have the focus.
+    fn type_ahead(&mut self, name: &str, event: &Event) -> bool {
+        if !keys::is_single(name) && !matches!(name, " " | "Backspace" | "Enter") {
+            return false;
+        }
+        let is_searching = self.shown.sheet == Some(Sheet::Search);
+        if is_searching && browser::find(search::FIELD).is_some() {
+            // The browser types the key into the element that has the focus once this handler returns.
+            let is_letter = keys::is_single(name);
+            if is_letter {
+                browser::focus(search::FIELD);
+            }
+            return is_letter;
+        }
+        let is_coming = self.remote.chunks.borrow().is_loading()
+            && (self.shown.sheet.is_some() || self.page.awaits_typing());
+        if !is_coming {
+            return false;
+        }
+        event.prevent_default();
+        match name {
+            "Backspace" if is_searching => drop(self.shell().search.pop()),
+            _ if is_searching && name != "Enter" => self.shell().search.push_str(name),
+            _ => {}
+        }
+        true
+    }
+
+    fn key_action(&self, key: keys::Key) -> Option<UiAction> {
+        let steps = self.page.steps();
         if !self.shown.has_keys && keys::is_single(key.name) {
             return None;
         }

@@ -11,17 +11,19 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-const FIELD: &str = ".sheet input[type=search]";
+pub(super) const FIELD: &str = ".sheet input[type=search]";
 const RESULT: &str = ".results a";
 
 /// The search field. `results` is the code of the chunk, if it has arrived. `events` lists the matches in the current run, if the page has one.
 pub fn search(query: &str, results: Option<fn(&str) -> Html>, events: Option<Html>) -> Html {
-    let query = query.trim();
+    // The field starts with whatever was typed before it appeared.
+    let (typed, query) = (query.to_string(), query.trim());
     html! {
         <div class="searching" onkeydown={|event| follow_key(&event)}>
             <label class="find">
                 <span class="sr">{ tr!("Search lessons, labs, scenarios, terms and events") }</span>
                 <input type="search" class="field" placeholder={tr!("Ask a question, or type a term")} autocomplete="off"
+                    ~defaultValue={typed}
                     data-do={CommonTask::Search("{}".to_string())} />
             </label>
             { results.map(|draw| draw(query)).unwrap_or_default() }

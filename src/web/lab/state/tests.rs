@@ -53,13 +53,35 @@ fn pressing_a_target_toggles_its_panel() {
     };
     let node = Some(Target::Node(2));
     assert_eq!(shown(&["press node-2"]), (node, Some(Panel::Target), 2));
-    assert_eq!(shown(&["press node-2", "press node-2"]), (node, None, 2));
-    assert_eq!(shown(&["press node-2", "close"]), (node, None, 2));
-    assert_eq!(shown(&["press node-2", "close", "close"]), (None, None, 2));
+    assert_eq!(shown(&["press node-2", "press node-2"]), (None, None, 2));
+    assert_eq!(shown(&["press node-2", "close"]), (None, None, 2));
+    assert_eq!(shown(&["select node-2", "close"]), (None, None, 2));
     let link = Some(Target::Link(0, 3));
     assert_eq!(shown(&["press node-2", "press link-0-3"]), (link, Some(Panel::Target), 2));
     assert_eq!(shown(&["press variable-1-0"]).1, Some(Panel::Why));
     assert_eq!(shown(&["select node-1"]).1, None, "the keyboard only goes there");
+}
+
+#[test]
+fn no_key_acts_on_a_node_that_is_not_selected() {
+    let selections: [&[&str]; 4] =
+        [&[], &["press node-2", "close"], &["press node-2", "press link-0-3"], &["select node-8"]];
+    let letters = "kitcl".chars().map(UiAction::Letter);
+    for key in letters.chain([UiAction::OfNode(-1), UiAction::OpenSelected]) {
+        for selection in selections {
+            let mut lab = done(&[&["do step 20"], selection].concat());
+            let before = (lab.run.shown.fingerprint, lab.view_options.clone());
+            lab.apply(key.clone());
+            assert_eq!(
+                (lab.run.shown.fingerprint, lab.view_options),
+                before,
+                "{key:?} after {selection:?}"
+            );
+        }
+    }
+    let mut lab = done(&["select node-2"]);
+    lab.apply(UiAction::Letter('k'));
+    assert!(!lab.run.shown.scene.nodes[2].up);
 }
 
 #[test]
