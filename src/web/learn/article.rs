@@ -88,7 +88,6 @@ impl LessonPart {
                     }
                 </>
             },
-            can_present: true,
         }
     }
 
@@ -155,8 +154,7 @@ impl LessonPart {
                 <nav class="turn" aria-label={tr!("Lesson navigation")}>
                     if let Some(part) = self.before() {
                         <a class="btn quiet" href={self.address_of(part)}>
-                            { icon("m15 5-7 7 7 7") }
-                            <span>{ self.own(self.lesson.parts.get(part).map_or("", |page| &page.title)) }</span>
+                            { icon("m15 5-7 7 7 7") }<span>{ tr!("Back") }</span>
                         </a>
                     }
                     <span class="grow" />
@@ -345,6 +343,8 @@ impl LessonPart {
         let choice = |(place, choice): (usize, &crate::lesson::Choice)| {
             let is_chosen = question.chosen == Some(place);
             let is_right = question.outcome == Some(Outcome::Right(place));
+            let is_wrong =
+                is_chosen && !is_right && matches!(question.outcome, Some(Outcome::Right(_)));
             let class = match (is_open, is_chosen, is_right) {
                 (true, true, _) => "opt on",
                 (false, _, true) => "opt right",
@@ -356,14 +356,15 @@ impl LessonPart {
                     <label {class}>
                         if is_right {
                             <span class="sign">{ icon(icon::TICK) }</span>
+                        } else if is_wrong {
+                            <span class="sign">{ icon(icon::CROSS) }</span>
                         } else {
                             <input type="radio" name={name.clone()} checked={is_chosen} disabled={!is_open || is_moving}
                                 data-do={LessonCommand::Choose(place)} />
                         }
-                        <span>
-                            if is_right { <span class="sr">{ tr!("Correct: ") }</span> }
-                            { self.text(at, &choice.says, act) }
-                        </span>
+                        <span>{ self.text(at, &choice.says, act) }</span>
+                        if is_right { <b class="judgment">{ tr!("Correct") }</b> }
+                        if is_wrong { <b class="judgment">{ tr!("Incorrect") }</b> }
                         if is_open { <kbd>{ place + 1 }</kbd> }
                     </label>
                     if !is_open && (is_right || is_chosen) {
