@@ -92,5 +92,5 @@ fn read_link(remote: &Remote, query: &Query) -> Link {
 fn toolbar(protocol: &str, heading: &str) -> Toolbar {
     let heading = html! { <span class="heading">{ heading }</span> };
     let title = crumb(format!("#/find/{protocol}"), tr!("Find a bug"), heading);
-    Toolbar { title, can_present: true, ..Toolbar::default() }
+    Toolbar { title, ..Toolbar::default() }
 }

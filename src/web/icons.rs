@@ -77,6 +77,11 @@ pub const STAGE: &str = "M12 7.500 7 16.500M12 7.500l5 9M8.500 18h7M12 3.500a2 2
 pub const SPACE_TIME: &str = "M4 6h16M4 12h16M4 18h16M8 6l4 6M13 12l4 6";
 /// Rows and columns.
 pub const TABLES: &str = "M4 5h16v14H4zM4 10h16M10 10v9";
+/// A first-aid cross.
+pub const HEAL: &str = "M9 4h6v5h5v6h-5v5H9v-5H4V9h5z";
+/// Three dots.
+pub const DOTS: &str =
+    "M5 11.500a.5.5 0 1 0 .1 0M12 11.500a.5.5 0 1 0 .1 0M19 11.500a.5.5 0 1 0 .1 0";
 /// A path that forks.
 pub const FORK: &str = "M12 21v-8L5 5M12 13l7-8M5 10V5h5M19 10V5h-5";
 

@@ -66,6 +66,8 @@ fn sheet(state: &LabState) -> Html {
     let Some(sheet) = options.sheet.filter(|it| *it != Sheet::Editor) else {
         return Html::default();
     };
+    let teaching =
+        menus::Teaching { has_story: true, can_present: options.can_present, studio: None };
     let (title, body) = match (sheet, lab::sheets::sheet(state, sheet, true)) {
         (Sheet::Search, Some((title, events))) => (
             title,
@@ -76,9 +78,13 @@ fn sheet(state: &LabState) -> Html {
         (Sheet::Share, _) => {
             let (offer, stills) =
                 (lab::sheets::share::offer(state, true), Stills::of(state.run.session()));
-            (tr!("Share"), share(sharing.address.text.clone(), offer, Some(stills), true))
+            (tr!("Share"), share(sharing.address.text.clone(), offer, teaching, Some(stills), true))
         }
-        _ => menus::menu(sheet, options.can_present),
+        _ => menus::menu(
+            sheet,
+            teaching,
+            lab::sheets::sheet(state, Sheet::More, true).unwrap_or_default().1,
+        ),
     };
     frame(sheet, title, body, &sharing.outcome)
 }

@@ -36,17 +36,17 @@ names! {
         Invariants = "invariants",
         /// The keyboard shortcuts.
         Keys = "keys",
-        /// The menu of labs and other pages.
+        /// The menu of labs, and of the pages that run many simulations.
         Labs = "labs",
         /// The menu of languages.
         Language = "language",
-        /// The menu that replaces the header's links on a phone.
+        /// The last menu of the header. On a narrow screen it also has the header's links.
         Menu = "menu",
-        /// The choice of a lab's protocol and cluster size.
+        /// The menu that a lab's name opens.
         Cluster = "cluster",
         /// The run as editable text.
         Editor = "editor",
-        /// The controls of a lab's toolbar that a phone has no room for.
+        /// A page's own items in [`Sheet::Menu`].
         More = "more",
         /// The menu of network partitions.
         Partition = "partition",
@@ -54,6 +54,16 @@ names! {
         Messages = "messages",
         /// The code that the nodes run, or that a scenario asks to run.
         Code = "code",
+        /// The menu of problems and programming exercises.
+        Practice = "practice",
+        /// The menu with Story, Present and Embed.
+        Teach = "teach",
+        /// The menu of a lab's views.
+        View = "view",
+        /// The choice between several requests, such as a write to either of two leaders.
+        Write = "write",
+        /// The list of faults that can be repaired.
+        Heal = "heal",
     }
 }
 
@@ -105,6 +115,12 @@ names! {
 impl Sheet {
     /// True if the sheet shows the page's address or leaves the page, so that playback stops and the address is updated.
     pub(crate) fn needs_address(self) -> bool {
-        matches!(self, Sheet::Share | Sheet::Presets | Sheet::Language)
+        matches!(self, Sheet::Share | Sheet::Presets | Sheet::Language | Sheet::Teach)
+    }
+
+    /// True for a menu that opens below a button of the header.
+    pub(crate) fn is_in_header(self) -> bool {
+        use Sheet::{Cluster, Labs, Language, Menu, More, Practice, Teach, View};
+        matches!(self, Labs | Practice | Teach | Cluster | View | Menu | More | Language)
     }
 }

@@ -238,7 +238,6 @@ impl Playable for ComparePage {
                 }
             },
             tools: Html::default(),
-            can_present: is_open,
         })
     }
 

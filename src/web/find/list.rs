@@ -25,7 +25,7 @@ impl Playable for List {
 
     fn toolbar(&self) -> Option<Toolbar> {
         let profile = self.0.profile();
-        Some(Toolbar { can_present: false, ..super::toolbar(profile.name, profile.title) })
+        Some(super::toolbar(profile.name, profile.title))
     }
 
     fn view(&self) -> Html {

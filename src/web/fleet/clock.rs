@@ -4,7 +4,6 @@
 //! and the page says so.
 
 use crate::fleet::SECOND;
-use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::render::fleet::timeline::Window;
 use crate::scenario::diagnostic::Diagnostic;
@@ -97,7 +96,7 @@ impl Clock {
         Speeds {
             all: SPEEDS.map(|speed| (Speed(speed), name(speed.into()))).to_vec(),
             current: Speed(self.speed as u32),
-            label: tr!("Speed: {speed}", speed = name(self.speed)),
+            label: name(self.speed),
         }
     }
 

@@ -122,7 +122,7 @@ impl FleetPage {
                 { rules_off_chip(&rules_off, "sheet editor") }
             </>
         };
-        Toolbar { title, center: self.tabs(), tools: Html::default(), can_present: true }
+        Toolbar { title, center: self.tabs(), tools: Html::default() }
     }
 
     pub(super) fn own_controls(&self, moment: &Moment) -> Html {

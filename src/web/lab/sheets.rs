@@ -6,8 +6,8 @@ mod cluster;
 mod code;
 mod compare;
 mod invariants;
+mod menus;
 mod messages;
-mod more;
 mod partition;
 mod presets;
 mod request;
@@ -78,12 +78,15 @@ pub(crate) fn sheet(state: &LabState, sheet: Sheet, has_story: bool) -> Option<C
             (tr!("Settings"), settings::settings(state))
         }
         Sheet::Settings => (tr!("Settings and rules"), settings::settings(state)),
-        Sheet::Cluster => (tr!("Protocol and cluster size"), cluster::switcher(state)),
+        Sheet::Cluster => (state.run.lab_title(), cluster::menu(state)),
         Sheet::About => (state.run.title(), about::about(state)),
         Sheet::Invariants => (tr!("Invariants"), invariants::invariants(state)),
         Sheet::Presets => (tr!("Scenarios"), presets::presets(state)),
         Sheet::Branches => (tr!("Branches"), branches::branches(state)),
-        Sheet::More => (tr!("More"), more::more(state)),
+        Sheet::More => (tr!("More"), menus::more(state, has_story)),
+        Sheet::View => (tr!("View"), menus::views(state)),
+        Sheet::Write => (tr!("Send a request"), menus::requests(state)),
+        Sheet::Heal => (tr!("Heal"), menus::repairs(state)),
         Sheet::Search => (tr!("Search"), search::events(state)),
         Sheet::Code => code::code(state, has_story),
         Sheet::Keys
@@ -91,6 +94,8 @@ pub(crate) fn sheet(state: &LabState, sheet: Sheet, has_story: bool) -> Option<C
         | Sheet::Labs
         | Sheet::Language
         | Sheet::Menu
+        | Sheet::Practice
+        | Sheet::Teach
         | Sheet::Editor => return None,
     })
 }

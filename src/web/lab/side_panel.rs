@@ -1,12 +1,12 @@
-//! The frame of the Story panel and of "Can this happen?". It takes the focus from the panel's button in the toolbar, gives
-//! it back, and keeps the current item of the panel's list in sight.
+//! The frame of the Story panel and of "Can this happen?". It takes the focus when the keyboard opens it, gives
+//! it back to the header's menu, and keeps the current item of the panel's list in sight.
 
 use crate::web::browser;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
-    /// The panel's class, which is also the `data-opens` attribute of its button.
+    /// The panel's class, which the `data-opens` attribute of its menu's button names too.
     pub name: &'static str,
     pub label: &'static str,
     /// The selector of the control that gets the focus when the keyboard opens the panel.
@@ -25,7 +25,7 @@ pub struct SidePanel {
 
 impl Props {
     fn button(&self) -> String {
-        format!(".top [data-opens={}]", self.name)
+        format!(".top [data-opens~={}]", self.name)
     }
 }
 
@@ -44,8 +44,8 @@ impl Component for SidePanel {
 
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         let props = ctx.props();
-        // A click does not focus the button, so only the keyboard moves the focus.
-        if is_first && browser::find(&format!("{}:focus", props.button())).is_some() {
+        // After a click the focus stays outside, so that the lab's keys keep working.
+        if is_first && browser::find(&format!("{}:focus-visible", props.button())).is_some() {
             browser::focus(props.first);
         }
         if self.scrolled_to.replace(props.position) != Some(props.position) {

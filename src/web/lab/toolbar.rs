@@ -1,12 +1,13 @@
-//! A lab's part of the header: its name, its branch, its views and the way back to the page that opened it.
+//! A lab's part of the header: its name, its view and the way back to the page that opened it.
 
 use super::state::LabState;
-use crate::language::tr;
+use crate::language::{lookup, tr};
 use crate::link::route::Route;
 use crate::link::{Query, View};
 use crate::session::scene::Scene;
+use crate::web::action::Sheet;
 use crate::web::player::header::{
-    Toolbar, branch_button, labeled, rules_off_chip, view_tab, views, warning_chip,
+    Toolbar, branch_button, menu_button, rules_off_chip, warning_chip,
 };
 use crate::web::widgets::icon::{self, icon};
 use yew::prelude::*;
@@ -24,41 +25,26 @@ fn warning(scene: &Scene) -> Option<Html> {
 }
 
 pub fn toolbar(state: &LabState) -> Toolbar {
+    let (scene, open) = (&state.run.shown.scene, state.view_options.sheet);
+    // The scenario's title stays after the reader has left the scenario, so that the controls next to it do not move.
+    let heading = state.run.session().heading().map(lookup);
+    let name = html! {
+        <>
+            <b>{ format!("{}, {}", state.run.lab_title(), size(scene)) }</b>
+            if let Some(heading) = heading { <span class="heading" title={heading.to_string()}>{ heading }</span> }
+            { icon(icon::MORE) }
+        </>
+    };
+    let leads_to = "presets settings branches about code";
     Toolbar {
         title: html! {
             <>
                 { way_back(state) }
-                <h1 class="crumb">
-                    <button type="button" class="about" title={tr!("Change the protocol or the cluster size")} aria-haspopup="dialog" data-do="sheet cluster">
-                        <b>{ format!("{}, {}", state.run.title(), size(&state.run.shown.scene)) }</b>{ icon(icon::MORE) }
-                    </button>
-                    if let Some(heading) = state.run.heading() {
-                        <span class="heading" title={heading.to_string()}>{ heading }</span>
-                    }
-                </h1>
-                { branch(state) }
-                if !state.is_recording() {
-                    if state.run.session().world().has_code() {
-                        { labeled("btn named", icon::PEN, tr!("Code"), "sheet code") }
-                    } else {
-                        { labeled("btn named", icon::BOLT, tr!("Scenarios"), "sheet presets") }
-                    }
-                    { labeled("btn named", icon::SLIDERS, tr!("Settings"), "sheet settings") }
-                }
-                { warning(&state.run.shown.scene) }
-                <button type="button" class="btn quiet overflow" aria-haspopup="dialog" data-do="sheet more">
-                    { tr!("More") }{ icon(icon::MORE) }
-                </button>
+                <h1 class="crumb">{ menu_button(Sheet::Cluster, open, "btn about", leads_to, name) }</h1>
             </>
         },
-        center: tabs(state.view_options.view),
-        tools: html! {
-            if !state.is_recording() {
-                { labeled("btn quiet unnamed", icon::RESET, tr!("Reset and start a new run"), "reset") }
-                { side_panel_buttons(state) }
-            }
-        },
-        can_present: true,
+        center: view_button(state),
+        tools: warning(scene).unwrap_or_default(),
     }
 }
 
@@ -69,34 +55,10 @@ pub fn branch(state: &LabState) -> Html {
     branch_button(state.run.shown.branch(), current, branches.len())
 }
 
-/// The buttons of "Can this happen?" and of the Story panel. The model checker cannot explore a service or the reader's own code.
-fn side_panel_buttons(state: &LabState) -> Html {
-    let button = |opens: &'static str,
-                  data,
-                  name: &'static str,
-                  is_open: bool,
-                  [open, close]: [&'static str; 2]| {
-        html! {
-            <button type="button" class="btn quiet labeled" title={name} aria-expanded={is_open.to_string()} data-opens={opens}
-                data-do={if is_open { close } else { open }}>
-                { icon(data) }<span>{ name }</span>
-            </button>
-        }
-    };
-    let options = &state.view_options;
-    html! {
-        <>
-            if state.run.shown.scene.service.is_none() && !state.run.session().world().has_code() {
-                { button("explorer", icon::FORK, tr!("Can this happen?"), options.shows_explorer(), ["explore open", "explore close"]) }
-            }
-            { button("story", icon::FLAG, tr!("Story"), options.shown_story().is_some(), ["story stops", "story close"]) }
-        </>
-    }
-}
-
 /// "5 nodes", or "5 acceptors" if the nodes have different roles.
 fn size(scene: &Scene) -> String {
     match scene.parts()[..] {
+        [(_, count @ 2..)] if scene.kubectl().is_some() => tr!("{count} etcd members", count),
         [(_, 1)] => tr!("1 node").to_string(),
         [(_, count)] => tr!("{count} nodes", count),
         ref parts => match parts.iter().find(|(part, _)| part.is_some_and(|it| it.sized)) {
@@ -106,13 +68,12 @@ fn size(scene: &Scene) -> String {
     }
 }
 
-/// The switch between a lab's views.
-pub fn tabs(current: View) -> Html {
-    let tab = |view: &View| {
-        let (data, name) = view_label(*view);
-        view_tab(format!("view {}", view.name()), data, name, *view == current)
-    };
-    views(View::ALL.iter().map(tab).collect())
+/// The button that names the current view and opens the menu of views.
+pub fn view_button(state: &LabState) -> Html {
+    let (_, name) = view_label(state.view_options.view);
+    let label =
+        html! { <><span>{ tr!("View:") }</span>{ " " }<b>{ name }</b>{ icon(icon::MORE) }</> };
+    menu_button(Sheet::View, state.view_options.sheet, "btn quiet view-menu", "", label)
 }
 
 /// The icon and the title of a view.
@@ -125,10 +86,9 @@ pub fn view_label(view: View) -> (&'static str, &'static str) {
 }
 
 /// The link to the page that the run was opened from. A lesson takes the run back, unless the page was reloaded.
-fn way_back(state: &LabState) -> Option<Html> {
-    let (name, address) = origin(state)?;
+fn way_back(state: &LabState) -> Html {
     let action = state.sharing.from_lesson.as_ref().map(|_| "to-lesson");
-    Some(back_link(name, address, action))
+    origin(state).map(|(name, address)| back_link(name, address, action)).unwrap_or_default()
 }
 
 /// The label and the address of the way back.

@@ -20,7 +20,7 @@ use crate::web::keys::Key;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::sharing::FromLesson;
 use crate::web::lab::state::LabState;
-use crate::web::lab::toolbar::tabs;
+use crate::web::lab::toolbar::view_button;
 use crate::web::player::header::header;
 use crate::web::player::page::{Destination, Page};
 use crate::web::player::presenter::NewPresenter;
@@ -171,7 +171,7 @@ impl Playable for LabLesson {
             is_replaying,
             figure: self.breakdown(Breakdown::in_text),
         };
-        let toolbar = self.part.toolbar(tabs(state.view_options.view), tr!("Open in lab"));
+        let toolbar = self.part.toolbar(view_button(state), tr!("Open in lab"));
         html! {
             <>
                 { header(Some(toolbar), state.view_options.sheet) }

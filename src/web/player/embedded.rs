@@ -97,7 +97,7 @@ fn admit(player: &mut Player, action: UiAction) -> Option<UiAction> {
         | UiAction::Console(_)
         | UiAction::Open(_)
         | UiAction::OpenSelected
-        | UiAction::Sheet(Sheet::Request | Sheet::Settings | Sheet::Partition) => {
+        | UiAction::Sheet(Sheet::Request | Sheet::Settings | Sheet::Partition | Sheet::Heal) => {
             player.refuse(lookup(NO_FAULTS).to_string());
         }
         _ => return Some(action),

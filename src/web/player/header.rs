@@ -1,4 +1,4 @@
-//! The header of every page: the site's navigation, and a toolbar for the page's own controls.
+//! The header of every page: the site's navigation, the page's own controls, Search, Share and a menu for the rest.
 
 use crate::language::tr;
 use crate::link::route::Route;
@@ -18,87 +18,72 @@ pub struct Toolbar {
     pub title: Html,
     /// What stands in the middle, usually the [`views`].
     pub center: Html,
-    /// The controls before Present and Share.
+    /// The controls after that.
     pub tools: Html,
-    pub can_present: bool,
 }
 
 /// The header. `open` is the sheet that is open. An embed shows only the toolbar.
 pub fn header(toolbar: Option<Toolbar>, open: Option<Sheet>) -> Html {
-    let is_embed = location::is_embed();
+    let (is_embed, can_share) = (location::is_embed(), toolbar.is_some());
     html! {
         <header class="top">
-            if !is_embed { { navigation(open) }{ preferences(open) } }
-            if let Some(Toolbar { title, center, tools, can_present }) = toolbar {
-                <div class="here">{ title }</div>
-                <div class="center">{ center }</div>
+            if !is_embed { { navigation(open) } }
+            if let Some(Toolbar { title, center, tools }) = toolbar {
+                <div class="here">{ title }<div class="center">{ center }</div>{ tools }</div>
+            }
+            if !is_embed {
                 <div class="ends">
-                    { tools }
-                    if !is_embed {
-                        { tool(icon::HELP, tr!("Keyboard shortcuts (?)"), "sheet keys") }
-                        { present_and_share(can_present) }
+                    if let Some(notice) = language::notice() {
+                        <small class="dim untranslated" lang={language::present()}>{ notice }</small>
                     }
+                    { tool(icon::SEARCH, tr!("Search (/)"), "sheet search") }
+                    if can_share { { labeled("btn quiet", icon::SHARE, tr!("Share"), "sheet share") } }
+                    { menu_button(Sheet::Menu, open, "btn icon quiet overflow", "keys language invariants explorer", html! {
+                        <>{ icon(icon::DOTS) }{ icon(icon::MENU) }<span class="sr">{ tr!("Menu") }</span></>
+                    }) }
                 </div>
             }
         </header>
     }
 }
 
-/// The last buttons of every toolbar.
-pub fn present_and_share(can_present: bool) -> Html {
+/// A button that opens a menu. `leads_to` names the sheets and panels that the menu opens, so that they return the focus here.
+pub fn menu_button(
+    menu: Sheet,
+    open: Option<Sheet>,
+    class: &'static str,
+    leads_to: &'static str,
+    label: Html,
+) -> Html {
     html! {
-        <>
-            if can_present { { labeled("btn quiet", icon::SCREEN, tr!("Present"), "present") } }
-            { labeled("btn pri", icon::SHARE, tr!("Share"), "sheet share") }
-        </>
+        <button type="button" {class} aria-haspopup="dialog" aria-expanded={(open == Some(menu)).to_string()}
+            data-opens={leads_to} data-do={format!("sheet {}", menu.name())}>
+            { label }
+        </button>
     }
 }
 
 fn navigation(open: Option<Sheet>) -> Html {
-    let route = Route::parse(&location::fragment());
-    let (in_learn, in_find) = (
-        matches!(route, Route::Learn { .. } | Route::Reference { .. }),
-        matches!(route, Route::Find { .. }),
-    );
-    let in_practice = matches!(route, Route::Practice { .. });
-    let in_write = matches!(route, Route::Write { .. });
-    let in_labs = matches!(route, Route::Lab { .. })
-        || (route.is_playable() && !in_find && !in_practice && !in_write);
-    let link = |address: &'static str, name: &'static str, is_current: bool| {
-        html! { <a href={address} aria-current={is_current.then_some("true")}>{ name }</a> }
+    let section = match Route::parse(&location::fragment()) {
+        Route::Home => "",
+        Route::Learn { .. } | Route::Reference { .. } => "learn",
+        Route::Practice { .. } | Route::Write { .. } => "practice",
+        Route::Studio { .. } => "teach",
+        _ => "labs",
+    };
+    let class = |name: &str| if name == section { "current" } else { "" };
+    let menu = |menu: Sheet, label: &'static str, leads_to| {
+        menu_button(menu, open, class(menu.name()), leads_to, label.into())
     };
     html! {
         <div class="site">
             <a class="brand" href="#/" aria-label={tr!("Quorarium, home")}>{ brand() }<span>{ "Quorarium" }</span></a>
             <nav aria-label={tr!("Main navigation")}>
-                { link("#/learn", tr!("Learn"), in_learn) }
-                <button type="button" aria-haspopup="dialog" aria-expanded={(open == Some(Sheet::Labs)).to_string()}
-                    aria-current={in_labs.then_some("true")} data-do="sheet labs">
-                    { tr!("Labs") }{ icon(icon::MORE) }
-                </button>
-                { link("#/practice", tr!("Practice"), in_practice) }
-                { link("#/find", tr!("Find a bug"), in_find) }
-                { link("#/write", tr!("Write a node"), in_write) }
+                <a href="#/learn" class={class("learn")}>{ tr!("Learn") }</a>
+                { menu(Sheet::Labs, tr!("Labs"), "") }
+                { menu(Sheet::Practice, tr!("Practice"), "") }
+                { menu(Sheet::Teach, tr!("Teach"), "story") }
             </nav>
-        </div>
-    }
-}
-
-fn preferences(open: Option<Sheet>) -> Html {
-    html! {
-        <div class="prefs">
-            if let Some(notice) = language::notice() {
-                <small class="dim untranslated" lang={language::present()}>{ notice }</small>
-            }
-            <button type="button" class="btn search" aria-label={tr!("Search (/)")} data-do="sheet search">
-                { icon(icon::SEARCH) }<span>{ tr!("Search") }</span><kbd>{ "/" }</kbd>
-            </button>
-            <button type="button" class="btn quiet language" title={tr!("Language")} aria-haspopup="dialog"
-                aria-expanded={(open == Some(Sheet::Language)).to_string()} data-do="sheet language">
-                { icon(icon::GLOBE) }<span>{ language::name() }</span>
-            </button>
-            { tool(icon::THEME, tr!("Toggle dark mode"), "theme") }
-            { tool(icon::MENU, tr!("Menu"), "sheet menu") }
         </div>
     }
 }

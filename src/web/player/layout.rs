@@ -44,10 +44,16 @@ impl Player {
     pub fn whole(&self) -> Html {
         let dock = |playhead: Playhead| {
             let timeline = self.page.timeline();
-            let own = html! { <>if timeline.is_none() { { slider(&playhead) } }{ self.page.controls() }</> };
+            let own = html! {
+                <>
+                    <b class="clock">{ &playhead.clock }</b>
+                    if timeline.is_none() { { slider(&playhead) } }
+                    { self.page.controls() }
+                </>
+            };
             html! {
                 <footer class="dock">
-                    { transport(playhead.is_playing, playhead.clock, &playhead.speeds, own) }
+                    { transport(playhead.is_playing, true, &playhead.speeds, own) }
                     { timeline }
                 </footer>
             }

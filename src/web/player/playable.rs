@@ -84,6 +84,16 @@ pub trait Playable: Any {
         self.inner()?.steps()
     }
 
+    /// True if the page has the Story panel.
+    fn has_story(&self) -> bool {
+        self.inner().is_some_and(Playable::has_story)
+    }
+
+    /// True if the reader has asked for a text field that is not on the screen yet.
+    fn awaits_typing(&self) -> bool {
+        self.inner().is_some_and(Playable::awaits_typing)
+    }
+
     /// The page's own controls, which follow the playback controls.
     fn controls(&self) -> Html {
         self.inner().map(Playable::controls).unwrap_or_default()

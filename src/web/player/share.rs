@@ -1,10 +1,12 @@
 //! The Share sheet: a link, the way to the embed studio, a picture and a file.
 
+use super::menus::Teaching;
 use crate::language::{lookup, tr};
 use crate::link::route::Route;
 use crate::link::{QUESTION_PARAMETERS, Query};
 use crate::web::action::CommonTask;
 use crate::web::browser::location;
+use crate::web::widgets::buttons::button;
 use crate::web::widgets::still_buttons::{StillButtons, Stills};
 use yew::prelude::*;
 
@@ -23,6 +25,7 @@ pub struct Offer {
 pub fn share(
     url: Option<Result<String, &'static str>>,
     offer: Offer,
+    teaching: Teaching,
     stills: Option<Stills>,
     has_file: bool,
 ) -> Html {
@@ -32,9 +35,13 @@ pub fn share(
         <>
             { link(address) }
             { about }
-            if let Some(studio) = address.and_then(Result::ok).and_then(studio_address) {
-                <p><a class="btn" href={studio}>{ tr!("Embed in your own page") }</a></p>
-            }
+            <div class="ways">
+                if let Some(studio) = teaching.studio {
+                    <a class="btn" href={studio}>{ tr!("Embed in your own page") }</a>
+                }
+                if teaching.has_story { { button("btn", tr!("Story"), "story stops") } }
+                if teaching.can_present { { button("btn", tr!("Present"), "present") } }
+            </div>
             if let Some(Stills { picture, diagram, .. }) = stills {
                 <h3>{ tr!("As an image") }</h3>
                 <StillButtons {stem} {picture} {diagram} />
@@ -63,16 +70,20 @@ fn link(address: Option<Result<&str, &'static str>>) -> Html {
 }
 
 /// The address that opens the same content in the embed studio, if it can be embedded.
-fn studio_address(address: &str) -> Option<String> {
+pub(super) fn studio_address(address: &str) -> Option<String> {
     let fragment = address.split_once("#/")?.1;
     let route = Route::parse(fragment);
     let (path, mut query) = Query::split(fragment);
     query.take(&|parameter| ["from", "present"].contains(&parameter.name()));
-    if matches!(route, Route::Lab { .. }) {
-        query.take(&|parameter| QUESTION_PARAMETERS.contains(&parameter.name()));
-    }
-    (route.opens_labs() || matches!(route, Route::Lab { .. }))
-        .then(|| query.address(&format!("#/studio/{}", path.trim_start_matches("lab/"))))
+    let name = match &route {
+        Route::Lab { protocol, .. } => {
+            query.take(&|parameter| QUESTION_PARAMETERS.contains(&parameter.name()));
+            protocol
+        }
+        _ if route.opens_labs() => path,
+        _ => return None,
+    };
+    Some(query.address(&format!("#/studio/{name}")))
 }
 
 fn file() -> Html {

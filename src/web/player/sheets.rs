@@ -3,9 +3,9 @@
 use super::Playable;
 use super::component::Player;
 use super::keys_sheet::keys;
-use super::menus::menu;
+use super::menus::{Teaching, menu};
 use super::search::{self, search};
-use super::share::{Offer, share};
+use super::share::{Offer, share, studio_address};
 use crate::language::{msg, tr};
 use crate::web::action::Sheet;
 use crate::web::browser::lazy::lazy;
@@ -64,7 +64,10 @@ fn sheet(player: &Player) -> Html {
             tr!("Search"),
             search(&player.shown.search, player.remote.loaded(search::CODE), own.map(|it| it.1)),
         ),
-        (Sheet::Labs | Sheet::Language | Sheet::Menu, _) => menu(sheet, page.presenter().is_some()),
+        (Sheet::Labs | Sheet::Practice | Sheet::Teach | Sheet::Language | Sheet::Menu, _) => {
+            let own = page.sheet(Sheet::More).map(|(_, items)| items);
+            menu(sheet, teaching(player), own.unwrap_or_default())
+        }
         (Sheet::Keys, own) => {
             let (title, own) = own.unwrap_or((tr!("Keyboard shortcuts"), Html::default()));
             (title, html! { <>{ keys(&shortcuts(&**page), player.shown.has_keys) }{ own }</> })
@@ -73,6 +76,15 @@ fn sheet(player: &Player) -> Html {
         (_, None) => return Html::default(),
     };
     frame(sheet, title, body, &player.shown.outcome)
+}
+
+fn teaching(player: &Player) -> Teaching {
+    let address = player.address.current.as_ref().and_then(|it| it.as_deref().ok());
+    Teaching {
+        has_story: player.page.has_story(),
+        can_present: player.page.presenter().is_some() && player.page.caption().is_some(),
+        studio: address.and_then(studio_address),
+    }
 }
 
 /// The keys that work on a page, each with its effect.
@@ -99,5 +111,5 @@ fn shared(player: &Player) -> Html {
         None => (!page.is_moving()).then(|| page.stills()).flatten(),
     };
     let url = address.clone().map(|address| address.map(|it| location::page() + &it));
-    share(url, offer, stills, player.opens_texts())
+    share(url, offer, teaching(player), stills, player.opens_texts())
 }

@@ -342,7 +342,7 @@ impl Playable for Practice {
     }
 
     fn toolbar(&self) -> Option<Toolbar> {
-        Some(Toolbar { title: topics::menu_button(self), can_present: true, ..Toolbar::default() })
+        Some(Toolbar { title: topics::menu_button(self), ..Toolbar::default() })
     }
 
     fn caption(&self) -> Option<Caption> {

@@ -239,7 +239,7 @@ impl Playable for Experiments {
 
     fn toolbar(&self) -> Option<Toolbar> {
         let title = crumb("#/speed".to_string(), tr!("Performance"), Html::default());
-        Some(Toolbar { title, can_present: self.main_text().is_some(), ..Toolbar::default() })
+        Some(Toolbar { title, ..Toolbar::default() })
     }
 
     fn caption(&self) -> Option<Caption> {

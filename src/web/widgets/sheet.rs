@@ -13,21 +13,21 @@ pub const STYLE: &str = style_sheets!("sheets.css", "code-sheet.css");
 
 /// The elements that can take the focus when a sheet opens, in order of preference.
 const FIRST_IN_SHEET: &[&str] = &[
-    ".sheet .body :is(input,select,textarea,.code.rich,.listing)",
+    ".sheet .items > :is(a,button)",
+    ".sheet:not(.partition) .body :is(input,select,textarea,.code.rich,.listing)",
     ".sheet .presets a",
     ".sheet .links a",
-    ".sheet .body button",
+    ".sheet .body button:enabled",
     ".sheet button",
 ];
 
 /// A sheet with its title and close button. `outcome` reports the last action in it.
 pub fn frame(sheet: Sheet, title: &str, body: Html, outcome: &str) -> Html {
-    let is_menu =
-        matches!(sheet, Sheet::Labs | Sheet::Language | Sheet::Menu | Sheet::Cluster | Sheet::More);
+    let is_menu = sheet.is_in_header();
     html! {
         <>
             if is_menu { <div class="backdrop" data-do="close" /> }
-            <section class={format!("sheet {}", sheet.name())} role="dialog" aria-label={title.to_string()}>
+            <section class={format!("sheet {}{}", sheet.name(), if is_menu { " dropdown" } else { "" })} role="dialog" aria-label={title.to_string()}>
                 <div class="ph">
                     <h2>{ title }</h2>
                     <span class="grow" />
@@ -40,6 +40,18 @@ pub fn frame(sheet: Sheet, title: &str, body: Html, outcome: &str) -> Html {
             </section>
         </>
     }
+}
+
+/// An item of a menu. `detail` is shown at its right end.
+pub fn item(data: &'static str, name: &str, detail: &str, action: &str) -> Html {
+    html! {
+        <button type="button" data-do={action.to_string()}>{ icon(data) }<b>{ name }</b>{ " " }<span>{ detail }</span></button>
+    }
+}
+
+/// An item of a menu that leads to another page.
+pub fn linked_item(data: &'static str, name: &str, href: String, action: &'static str) -> Html {
+    html! { <a {href} data-do={action}>{ icon(data) }<b>{ name }</b></a> }
 }
 
 /// A message at the top of the page. `button` offers a way to deal with it.
@@ -58,9 +70,10 @@ pub fn notice(message: &str, button: Html, dismiss: String) -> Html {
 }
 
 /// Moves the focus into a sheet that has opened, or back to its button when it has closed. `before` is what the previous
-/// call returned.
+/// call returned. A button whose action varies, or whose menu leads to the sheet, names the sheet in `data-opens`.
 pub fn follow_sheet(sheet: Option<Sheet>, before: Option<String>) -> Option<String> {
-    let opener = sheet.map(|sheet| format!("[data-do=\"sheet {}\"]", sheet.name()));
+    let opener =
+        sheet.map(|sheet| format!("[data-do=\"sheet {0}\"],[data-opens~={0}]", sheet.name()));
     follow_opener(opener, before, FIRST_IN_SHEET)
 }
 

@@ -10,7 +10,7 @@ pub struct Speeds {
     /// Each speed with its name, from the slowest to the fastest.
     pub all: Vec<(Speed, String)>,
     pub current: Speed,
-    /// The current speed in words.
+    /// The name of the current speed.
     pub label: String,
 }
 
@@ -18,7 +18,7 @@ impl Speeds {
     /// The usual speeds, from ¼× to 16×.
     pub fn usual(current: Speed) -> Speeds {
         let all = Speed::ALL.map(|speed| (speed, speed.name())).to_vec();
-        Speeds { all, current, label: tr!("Speed: {speed}", speed = current.name()) }
+        Speeds { all, current, label: current.name() }
     }
 
     /// The speed that is this many entries faster than the current one, as far as the list goes.
@@ -30,8 +30,7 @@ impl Speeds {
     fn menu(&self) -> Html {
         html! {
             <label class="btn quiet speed">
-                <span aria-hidden="true">{ &self.label }</span>
-                <span class="short" aria-hidden="true">{ self.current.name() }</span>{ icon(icon::MORE) }
+                <span aria-hidden="true">{ &self.label }</span>{ icon(icon::MORE) }
                 <span class="sr">{ tr!("Speed") }</span>
                 // Keys change the speed too, and Firefox then ignores `selected`.
                 <select class="field" data-do="speed {}" ~value={self.current.0.to_string()}>
@@ -44,26 +43,20 @@ impl Speeds {
     }
 }
 
-/// The row of playback controls, followed by the page's own controls.
-pub fn transport(is_playing: bool, clock: String, speeds: &Speeds, own: Html) -> Html {
+/// The playback controls and the speed, followed by the page's own controls. `has_ends` adds buttons for the start and the
+/// end of the run.
+pub fn transport(is_playing: bool, has_ends: bool, speeds: &Speeds, own: Html) -> Html {
     html! {
         <div class="transport">
-            { playback_buttons(is_playing) }
-            <b class="clock">{ clock }</b>
+            <div class="buttons" role="group" aria-label={tr!("Playback controls")}>
+                if has_ends { { button("ib", tr!("Go to the start (Home)"), icon::FIRST, "seek 0") } }
+                { step_button("ib b", false) }
+                { play_button("play", is_playing) }
+                { step_button("ib b", true) }
+                if has_ends { { button("ib", tr!("Go to the last step (End)"), icon::LAST, "end") } }
+            </div>
             { speeds.menu() }
             { own }
-        </div>
-    }
-}
-
-pub fn playback_buttons(is_playing: bool) -> Html {
-    html! {
-        <div class="buttons" role="group" aria-label={tr!("Playback controls")}>
-            { button("ib", tr!("Go to the start (Home)"), icon::FIRST, "seek 0") }
-            { step_button("ib b", false) }
-            { play_button("play", is_playing) }
-            { step_button("ib b", true) }
-            { button("ib", tr!("Go to the last step (End)"), icon::LAST, "end") }
         </div>
     }
 }

@@ -9,7 +9,7 @@ use crate::web::browser;
 use crate::web::keys::Key;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::state::LabState;
-use crate::web::lab::toolbar::{branch, tabs};
+use crate::web::lab::toolbar::{branch, view_button};
 use crate::web::player::header::{Toolbar, header};
 use crate::web::player::share::Offer;
 use crate::web::player::{Playable, Remote, Snapshot, built_around};
@@ -71,8 +71,7 @@ fn toolbar(desk: &Desk, state: &LabState) -> Toolbar {
                 { tab(Command::LabTab, tr!("Lab"), desk.screen.shows_lab) }
             </div>
         },
-        tools: html! { if has_run { { branch(state) }{ tabs(state.view_options.view) } } },
-        can_present: has_run,
+        tools: html! { if has_run { { branch(state) }{ view_button(state) } } },
         ..Toolbar::default()
     }
 }

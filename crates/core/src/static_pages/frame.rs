@@ -96,6 +96,12 @@ impl Page<'_> {
                 languages += &format!("<a lang=\"{lang}\" {link}>{}</a>", escaped(name));
             }
         }
+        let sections = [
+            (tr!("Labs"), "#/lab/raft"),
+            (tr!("Practice"), "#/practice"),
+            (tr!("Teach"), "#/lab/raft?story=1"),
+        ];
+        let link = |(name, route)| format!("<a href=\"{}\">{name}</a>", address.in_app(route));
         let values = [
             ("lang", address.lang),
             ("site", &address.of_site()),
@@ -106,7 +112,8 @@ impl Page<'_> {
             ("alternates", &alternates),
             ("languages", &languages),
             ("id", address.id),
-            ("lessons", tr!("All lessons")),
+            ("learn", tr!("Learn")),
+            ("sections", &sections.map(link).concat()),
             ("title", &escaped(self.title)),
             ("description", &escaped(self.description)),
             ("main", self.main),

@@ -1,42 +1,55 @@
-//! The choice of protocol, cluster size, seed and quorum sizes.
+//! The menu that a lab's name opens, with the choice of cluster size, seed and quorum sizes.
 
-use crate::catalog;
 use crate::language::{lookup, msg, tr};
 use crate::protocol::cluster::MemberRole;
 use crate::protocol::headline::capitalised;
 use crate::protocol::options::OptionSpec;
 use crate::protocol::quorum_sizes::{COMMIT_QUORUM, ELECTION_QUORUM, MAJORITY};
+use crate::session::branch_name::shown_name;
+use crate::web::lab::recording::READ_ONLY;
 use crate::web::lab::state::LabState;
-use crate::web::player::menus;
-use crate::web::site;
+use crate::web::lab::toolbar::origin;
 use crate::web::widgets::field::Field;
-use crate::web::widgets::icon::{self, icon};
+use crate::web::widgets::icon;
 use crate::web::widgets::memo::memo;
+use crate::web::widgets::sheet::{item, linked_item};
 use yew::prelude::*;
 
 /// The maximum number of nodes that the picture has room for.
 const NODES_MAX: usize = 9;
 
-/// The sheet that the lab's name opens.
-pub fn switcher(state: &LabState) -> Html {
+pub fn menu(state: &LabState) -> Html {
     let mut views = state.run.shown.scene.nodes.iter().filter_map(|node| node.view.as_ref());
     let can_grow = views.any(|view| view.members.is_some());
+    let (is_live, has_code) = (!state.is_recording(), state.run.session().world().has_code());
+    let leave = if state.sharing.from_lesson.is_some() { "to-lesson" } else { "close" };
     html! {
         <>
-            if !state.is_recording() {
-                { size_and_seed(state) }
-                <p class="dim">{ tr!("Changing these settings starts a new run.") }</p>
+            <div class="items">
+                if let Some((name, address)) = origin(state) { { linked_item(icon::RETURN, name, address, leave) } }
+                if is_live {
+                    if has_code {
+                        { item(icon::PEN, tr!("Code"), "", "sheet code") }
+                    } else {
+                        { item(icon::BOLT, tr!("Scenarios"), "", "sheet presets") }
+                    }
+                    { item(icon::SLIDERS, tr!("Settings"), "", "sheet settings") }
+                    { item(icon::FORK, tr!("Branches"), &shown_name(state.run.shown.branch()), "sheet branches") }
+                    { item(icon::RESET, tr!("Reset and start a new run"), "", "reset") }
+                }
+                if !has_code { { item(icon::BOOK, tr!("About this protocol and our design choices"), "", "sheet about") } }
+            </div>
+            if is_live {
+                <div class="size">
+                    { size_and_seed(state) }
+                    <p class="dim">
+                        { tr!("Changing these settings starts a new run.") }
+                        if can_grow { { " " }{ tr!("To add a node to the running cluster, click the leader and then More.") } }
+                    </p>
+                </div>
+            } else {
+                <p class="dim">{ lookup(READ_ONLY) }</p>
             }
-            if can_grow { <p class="dim">{ tr!("To add a node to the running cluster, click the leader.") }</p> }
-            if !state.run.session().world().has_code() {
-                <p>
-                    <button type="button" class="btn" data-do="sheet about">
-                        { icon(icon::BOOK) }{ tr!("About this protocol and our design choices") }
-                    </button>
-                </p>
-            }
-            <h3>{ tr!("Protocol") }</h3>
-            { menus::links(&catalog::entries().map(site::lab).collect::<Vec<_>>()) }
         </>
     }
 }
