@@ -84,10 +84,10 @@ fn lab(entry: &ProtocolEntry) -> Result<Picture, String> {
     let state = LabState::fresh(protocol, SEED, &[])?;
     let has_console = state.run.shown.scene.service.is_some();
     let html = format!(
-        "<div class=\"early app lab\">{}{}{}</div>",
+        "<div class=\"early app lab lab-page\">{}{}{}</div>",
         frame::lab_header(entry.title),
         frame::stagebox(&state, has_console),
-        frame::dock(&state, true, true)
+        frame::dock(&state, &frame::acts(&state, false), true)
     );
     Ok(Picture {
         view: View { has_console, ..View::default() },
@@ -129,7 +129,8 @@ fn first_part(lesson: Rc<Lesson>) -> Result<Picture, String> {
     );
     html.extend(part.shows_latency().then_some("<div class=\"breakdown wide\"></div>"));
     if !hides(Detail::Clock) {
-        html += &frame::dock(&state, part.goals() > 0, !hides(Detail::Timeline));
+        let acts = if part.goals() > 0 { frame::acts(&state, true) } else { String::new() };
+        html += &frame::dock(&state, &acts, !hides(Detail::Timeline));
     }
     Ok(Picture {
         html: html + "</div>",

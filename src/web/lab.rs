@@ -17,6 +17,7 @@ pub mod explained;
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 pub(crate) mod explorer;
 mod first_clicks;
+pub mod headline;
 pub mod input;
 pub mod playback;
 mod recording;
@@ -36,15 +37,11 @@ mod acts;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod deck;
 #[cfg(target_arch = "wasm32")]
-pub(crate) mod dock;
-#[cfg(target_arch = "wasm32")]
 pub mod drawing;
 #[cfg(target_arch = "wasm32")]
 pub(crate) mod embedded;
 #[cfg(target_arch = "wasm32")]
 mod focus;
-#[cfg(target_arch = "wasm32")]
-mod invariants;
 #[cfg(target_arch = "wasm32")]
 mod layout;
 #[cfg(target_arch = "wasm32")]
@@ -65,6 +62,8 @@ pub(crate) mod scrolling;
 pub(crate) mod sheets;
 #[cfg(target_arch = "wasm32")]
 mod side_panel;
+#[cfg(target_arch = "wasm32")]
+mod status;
 #[cfg(target_arch = "wasm32")]
 mod timeline;
 #[cfg(target_arch = "wasm32")]

@@ -1,25 +1,21 @@
 //! What surrounds the stage of an early picture: the header, the headline and the dock. Elements of the class `space` only keep
 //! the room that the program will fill.
 
-use quorarium::render::{stage, timeline};
+use quorarium::render::stage;
 use quorarium::text::escaped;
 use quorarium::web::icons;
+use quorarium::web::lab::headline;
 use quorarium::web::lab::state::LabState;
 use quorarium::web::lab::suggestions::{Suggestion, suggestions};
-use quorarium::web::pace::{clock, in_words};
+use quorarium::web::pace::clock;
 
 /// The page fills `.site` with the logo of its loading screen.
 fn header(here: &str) -> String {
-    format!(
-        "<div class=\"top\"><div class=\"site\"></div><div class=\"prefs\"></div><div class=\"here\">{here}</div></div>"
-    )
+    format!("<div class=\"top\"><div class=\"site\"></div><div class=\"here\">{here}</div></div>")
 }
 
 pub fn lab_header(title: &str) -> String {
-    header(&format!(
-        "<h1 class=\"crumb\"><b>{} lab</b></h1><span class=\"btn overflow space\"></span>",
-        escaped(title)
-    ))
+    header(&format!("<h1 class=\"crumb\"><b class=\"about\">{} lab</b></h1>", escaped(title)))
 }
 
 pub fn lesson_header(title: &str) -> String {
@@ -52,47 +48,47 @@ pub fn stagebox(state: &LabState, has_console: bool) -> String {
     if has_console {
         stage = format!("<div class=\"workbench open\">{stage}<div class=\"console\"></div></div>");
     }
-    let remark = run.caption().map(|it| format!("<p class=\"remark\">{}</p>", escaped(it)));
+    let note = run.caption().map(|it| format!("<p class=\"remark\">{}</p>", escaped(it)));
+    let (class, note) = match run.session().stops().is_empty() {
+        true => ("claim", String::new()),
+        false => (
+            "claim noted",
+            format!("<div class=\"scenario-note\">{}</div>", note.unwrap_or_default()),
+        ),
+    };
     format!(
-        "<div class=\"stagebox\"><div class=\"claim\"><p class=\"{}\">{}</p><p class=\"brief\">{brief}</p></div>{stage}{}</div>",
-        stage::headline_class(&scene.headline),
+        "<div class=\"stagebox\"><div class=\"{class}\"><p class=\"headline\" data-length=\"{}\">{}</p>\
+         <p class=\"brief\">{brief}</p>{note}</div>{stage}</div>",
+        headline::length(&scene.headline),
         escaped(&scene.headline),
-        remark.unwrap_or_default()
     )
 }
 
-pub fn dock(state: &LabState, has_acts: bool, has_timeline: bool) -> String {
-    let (run, playback) = (&state.run, &state.playback);
+/// The bottom bar. `acts` is the row of actions, which may be empty.
+pub fn dock(state: &LabState, acts: &str, has_timeline: bool) -> String {
     let buttons = [
-        ("ib", "seek 0", icons::FIRST, "Go to the start"),
         ("ib b", "back", icons::BACK, "Step back"),
         ("play", "play", icons::PLAY, "Play"),
         ("ib b", "step", icons::FORWARD, "Step forward"),
-        ("ib", "end", icons::LAST, "Go to the last step"),
     ];
     let buttons = buttons.map(|(class, action, data, name)| {
         button(class, action, &format!("{}<span class=\"sr\">{name}</span>", icon(data)))
     });
-    let steps = format!("<b>Step {}</b> of {}", run.step(), run.shown.last_step);
     format!(
-        "<div class=\"dock\"><div class=\"transport\"><div class=\"buttons\">{}</div><b class=\"clock\">{}</b>\
-         <span class=\"btn quiet speed space\"><span>{}</span></span>{}<span class=\"grow\"></span>{}\
-         <ul class=\"inv space\"><li><span class=\"i\">{}{} invariants hold</span></li></ul></div>{}</div>",
+        "<div class=\"dock lab-bar\"><div class=\"transport\"><div class=\"buttons\">{}</div>\
+         <span class=\"btn quiet speed space\"></span></div>{}\
+         <div class=\"run-status\"><b class=\"clock\">{}</b></div>{acts}</div>",
         buttons.concat(),
-        clock(playback.clock),
-        in_words(playback.rate(run)),
-        button("btn quiet steps", "panel steps", &steps),
-        if has_acts { acts(state) } else { String::new() },
-        icon(icons::TICK),
-        run.shown.invariants.len(),
-        if has_timeline { timeline_space(state) } else { String::new() },
+        if has_timeline { "<div class=\"timeline\"></div>" } else { "" },
+        clock(state.playback.clock),
     )
 }
 
-fn acts(state: &LabState) -> String {
-    let act = |Suggestion { kind, label, action }| {
-        let (class, data) = kind.look();
-        let content = format!("{}<span>{}</span>", icon(data), escaped(&label));
+/// The row of actions. `has_extra` adds the fifth button of a lesson.
+pub fn acts(state: &LabState, has_extra: bool) -> String {
+    let act = |Suggestion { icon: data, verb, target, action, .. }| {
+        let class = if verb.is_empty() { "btn vacant" } else { "btn" };
+        let content = format!("{}<b>{verb}</b> <span>{}</span>", icon(data), escaped(&target));
         match action {
             Ok(action) => button(class, &action, &content),
             Err(_) => {
@@ -100,18 +96,6 @@ fn acts(state: &LabState) -> String {
             }
         }
     };
-    let buttons: String = suggestions(state).into_iter().map(act).collect();
+    let buttons: String = suggestions(state, has_extra).into_iter().map(act).collect();
     format!("<div class=\"acts-now\">{buttons}</div>")
-}
-
-/// The timeline has one of three heights, and `early-picture.css` chooses between them.
-fn timeline_space(state: &LabState) -> String {
-    let (session, shown) = (state.run.session(), &state.run.shown);
-    let wide = timeline::NARROW;
-    let tracks = [("narrow", false, wide - 1), ("low", true, wide), ("tall", false, wide)];
-    let tracks = tracks.map(|(class, is_low, width)| {
-        let height = timeline::of(session, &shown.scene, &shown.branches, is_low, width).height;
-        format!("<svg class=\"{class}\" height=\"{height}\"></svg>")
-    });
-    format!("<div class=\"timeline space\">{}<div class=\"below\"></div></div>", tracks.concat())
 }

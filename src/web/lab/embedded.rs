@@ -37,7 +37,7 @@ impl Playable for EmbeddedLab {
     built_around!(0);
 
     fn class(&self) -> String {
-        self.0.class()
+        self.0.lab.class()
     }
 
     fn view(&self) -> Html {
@@ -53,7 +53,7 @@ impl Playable for EmbeddedLab {
                 { parts.notices() }
                 if let Some((name, address)) = origin(state) { { back_link(name, options.embedded(&address), None) } }
                 if options.has(Panel::Caption) {
-                    <div class="caption">{ parts.words() }{ words::caption(state, "mid") }</div>
+                    <div class="caption">{ parts.words() }</div>
                 }
                 if state.view_options.view == View::Stage {
                     <section class={if unread { "stagebox unread" } else { "stagebox" }} aria-label={tr!("Cluster")}>
@@ -65,7 +65,7 @@ impl Playable for EmbeddedLab {
                 } else {
                     { parts.view() }
                 }
-                if options.has_faults && options.controls == Controls::Full { { acts(state) } }
+                if options.has_faults && options.controls == Controls::Full { { acts(state, true) } }
             </>
         }
     }

@@ -1,11 +1,12 @@
 //! The parts of a lab, which its pages lay out.
 
-use super::dock::dock;
+use super::acts::acts;
 use super::live::LiveLab;
 use super::sharing::LabTask;
+use super::status::status;
 use super::timeline::timeline;
 use super::turns::Part;
-use super::{console, views, words};
+use super::{console, headline, views, words};
 use crate::language::tr;
 use crate::link::View;
 use crate::render::{Shape, stage};
@@ -15,6 +16,7 @@ use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::memo::memo;
 use crate::web::widgets::sheet::notice;
 use crate::web::widgets::svg::Picture;
+use crate::web::widgets::transport::{Speeds, transport};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -33,12 +35,16 @@ impl LabParts<'_> {
         self.lab.handle.dispatch()
     }
 
-    /// Draws the playback controls, the clock and the invariants, and optionally the suggested actions and the timeline.
+    /// Draws the bottom bar: the playback controls and the status, and optionally the timeline and the actions.
     pub fn dock(&self, has_acts: bool, has_timeline: bool) -> Html {
+        let (state, playback) = (self.state, &self.state.playback);
+        let rest =
+            || html! { <>{ status(state) }if has_acts { { acts(state, !self.lab.has_story) } }</> };
         html! {
-            <footer class="dock">
-                { self.in_turn(Part::Transport, || dock(self.state, has_acts)) }
+            <footer class="dock lab-bar">
+                { transport(playback.is_playing, false, &Speeds::usual(playback.speed()), Html::default()) }
                 if has_timeline { { self.timeline() } }
+                { self.in_turn(Part::Transport, rest) }
             </footer>
         }
     }
@@ -80,15 +86,18 @@ impl LabParts<'_> {
         }
     }
 
-    /// Draws the headline, with the description of the last step below it.
+    /// Draws the headline, with the description of the last step and the scenario's caption below it.
     pub fn words(&self) -> Html {
-        let headline = &self.state.on_stage().0.headline;
-        let class = stage::headline_class(headline);
+        let (state, headline) = (self.state, &self.state.on_stage().0.headline);
         self.in_turn(Part::Words, || {
+            // The caption's place is kept for the whole run, so that nothing moves when a caption appears.
+            let has_notes = state.view_options.shown_story().is_none()
+                && (state.run.departure.is_some() || !state.run.session().stops().is_empty());
             html! {
-                <div class="claim">
-                    <p {class}>{ headline.clone() }</p>
+                <div class={if has_notes { "claim noted" } else { "claim" }}>
+                    <p class="headline" data-length={headline::length(headline).to_string()}>{ headline.clone() }</p>
                     { self.brief() }
+                    if has_notes { <div class="scenario-note" tabindex="0">{ words::caption(state, "remark") }</div> }
                 </div>
             }
         })
@@ -140,7 +149,6 @@ impl LabParts<'_> {
                     </aside>
                 }
                 <p class="refusal" aria-hidden="true">{ &state.refusal }</p>
-                { words::caption(state, "remark") }
             </section>
         }
     }

@@ -203,6 +203,14 @@ impl Playable for LiveLab {
         Some(Steps { session: run.session(), branch: run.shown.branch(), is_replaying, has_panel })
     }
 
+    fn has_story(&self) -> bool {
+        self.has_story && !self.state.is_recording()
+    }
+
+    fn awaits_typing(&self) -> bool {
+        !self.state.story.queue.is_empty() || self.state.console.wants_focus
+    }
+
     fn timeline(&self) -> Option<Html> {
         Some(self.parts().timeline())
     }
@@ -270,6 +278,7 @@ impl Playable for LiveLab {
             self.state.refusal = lookup(NOT_LOADED).to_string();
         }
         let (state, handle) = (&mut self.state, &self.handle);
+        state.has_lab_bar = self.has_story && !state.view_options.is_presenting;
         if !self.has_ticked {
             state.playback.reduced_motion = browser::prefers_reduced_motion();
         }

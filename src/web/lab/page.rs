@@ -6,6 +6,7 @@ use super::live::LiveLab;
 use super::sharing::ScenarioText;
 use super::state::{LabState, SEED};
 use super::story::panel as story;
+use super::suggestions::manual_step;
 use super::toolbar::toolbar;
 use super::turns::Part;
 use super::{sheets, views};
@@ -101,6 +102,14 @@ impl LabPage {
         !self.wanted.is_empty() || options.story.is_some() || options.sheet.is_some()
     }
 
+    /// What stepping forward does once a run with manual messages or timers has nothing else to do.
+    fn manual_step(&self) -> Option<UiAction> {
+        let (state, session) = (&self.lab.state, self.lab.state.run.session());
+        let is_waiting = session.position() == session.last_step() && session.next_due().is_none();
+        let is_free = state.has_lab_bar && !state.playback.is_replaying() && !state.is_recording();
+        UiAction::parse(&manual_step(&state.run.shown.scene).filter(|_| is_waiting && is_free)?)
+    }
+
     /// The panel that is open.
     fn panel(&self) -> Html {
         let (LiveLab { state, handle, .. }, parts) = (&self.lab, self.lab.parts());
@@ -119,7 +128,7 @@ impl Playable for LabPage {
     built_around!(lab);
 
     fn class(&self) -> String {
-        self.lab.class()
+        self.lab.class() + " lab-page"
     }
 
     fn view(&self) -> Html {
@@ -169,6 +178,9 @@ impl Playable for LabPage {
                 let (page, to) =
                     (self.lab.handle.page.clone(), Destination::Lesson(lesson.address.clone()));
                 self.lab.handle.handle().leave(move |it: LabPage| page.hand_over(to, it.lab.state));
+            }
+            UiAction::StepBy(1) if let Some(action) = self.manual_step() => {
+                return self.lab.apply(action);
             }
             action => return self.lab.apply(action),
         }
