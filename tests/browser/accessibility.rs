@@ -68,10 +68,11 @@ fn zooming_to_200_percent_hides_no_content() {
         page.devtools("Emulation.setDeviceMetricsOverride", size).await?;
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         lab.open_full(page).await?;
-        page.act("panel target").await?;
-        let below = "document.querySelector('.panel').getBoundingClientRect().top
-            >= document.querySelector('.stage').getBoundingClientRect().bottom - 1";
-        assert!(page.is_true(below).await?, "the panel is not below the picture");
+        page.act("open node-1").await?;
+        page.press(".target summary").await?;
+        let beside = "document.querySelector('.panel').getBoundingClientRect().left
+            >= document.querySelector('.stage').getBoundingClientRect().right - 1";
+        assert!(page.is_true(beside).await?, "the panel covers the picture");
         let wide: Vec<String> = page
             .evaluate(
                 "return document.documentElement.scrollWidth <= 720 ? [] : [...document.querySelectorAll('body *')]

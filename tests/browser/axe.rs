@@ -27,6 +27,9 @@ const LOOKS: &[(&str, &[&str])] = &[
     ("invariants", &["sheet invariants"]),
     ("about", &["sheet about"]),
     ("keys", &["sheet keys"]),
+    ("lab menu", &["sheet cluster"]),
+    ("last menu", &["sheet menu"]),
+    ("partition", &["sheet partition"]),
 ];
 
 /// The states of which pictures are taken.
@@ -149,8 +152,8 @@ fn axe_reports_a_planted_violation() {
     browser.run(async |page| {
         page.lab_of(LABS[0].name, "").await?;
         page.evaluate(
-            "document.querySelector('[data-do=theme]').removeAttribute('aria-label');
-            document.querySelector('[data-do=theme]').removeAttribute('title')",
+            "document.querySelector('[data-do=step]').removeAttribute('aria-label');
+            document.querySelector('[data-do=step]').removeAttribute('title')",
         )
         .await?;
         let mut found = Vec::new();

@@ -37,7 +37,7 @@ fn a_recording_opens_without_the_interpreter_and_can_be_stepped_through() {
         page.keys("...").await?;
         page.sees(".refusal", "The recording ends here.").await?;
         assert_eq!(page.fingerprint().await?, format!("{:016x}", native.fingerprint()));
-        page.press(".dock .steps").await?;
+        page.press_in_menu("view", "List of steps").await?;
         page.sees(".panel", "Note: ").await?;
         assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
         assert!(page.requests().await?.iter().all(|file| !file.contains("quickjs")));

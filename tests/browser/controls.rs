@@ -66,6 +66,39 @@ impl Page {
         self.press_labeled("button, a", label).await
     }
 
+    /// Opens a menu of the header, given by the name of its sheet, and clicks the item with this label.
+    pub async fn press_in_menu(&self, menu: &str, label: &str) -> WebDriverResult<()> {
+        self.press(&format!(".top [data-do='sheet {menu}']")).await?;
+        self.press_labeled(&format!(".sheet.{menu} .body :is(button, a)"), label).await
+    }
+
+    /// Waits for a control of the inspector, and returns true if it is hidden under More.
+    pub async fn is_under_more(&self, selector: &str, label: &str) -> WebDriverResult<bool> {
+        let (all, label) = (json!(selector), json!(label));
+        let control = format!(
+            "[...document.querySelectorAll({all})].find(it => it.textContent.includes({label}))"
+        );
+        self.until(selector, &control).await?;
+        self.is_true(&format!("{control}.closest('details:not([open])')")).await
+    }
+
+    /// Clicks a control of the inspector, after opening More if necessary.
+    pub async fn press_in_panel(&self, selector: &str, label: &str) -> WebDriverResult<()> {
+        if self.is_under_more(selector, label).await? {
+            self.press(".target summary").await?;
+        }
+        self.press_labeled(selector, label).await
+    }
+
+    /// Opens the inspector's More with the keyboard, if this control is hidden under it.
+    pub async fn reveal_by_keys(&self, selector: &str) -> WebDriverResult<()> {
+        if self.is_under_more(selector, "").await? {
+            self.tab_to(".target summary").await?;
+            self.keys(Key::Enter + "").await?;
+        }
+        Ok(())
+    }
+
     /// Clicks a field, selects its text, and types over it.
     pub async fn replace_text(
         &self,

@@ -377,12 +377,15 @@ impl Learner {
                 page.go_to(&action.thing).await?;
                 page.keys(Key::Enter + "").await?;
                 page.until("the panel", "document.activeElement.closest('.panel')").await?;
+                page.reveal_by_keys(&button).await?;
                 page.tab_to(&button).await?;
                 page.keys(Key::Enter + "").await?;
             }
             Learner::Tapping => {
                 page.tap(&format!("{thing} :is(.body,.bx,.hit)"), 1).await?;
-                page.until("the panel", &format!("document.querySelector('{button}')")).await?;
+                if page.is_under_more(&button, "").await? {
+                    page.tap(".target summary", 1).await?;
+                }
                 page.tap(&button, 1).await?;
             }
         }

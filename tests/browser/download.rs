@@ -164,7 +164,7 @@ fn a_failed_download_of_a_chunk_can_be_retried() {
             window.fetch = () => Promise.reject(new TypeError('no network, on purpose'))",
         )
         .await?;
-        page.find(By::Css("[data-do='sheet settings']")).await?.click().await?;
+        page.press(".top .about").await?;
         let place = page.query(By::Css(".later[role=alert]")).first().await?;
         assert!(place.text().await?.contains("Couldn't load this part of the page"));
         page.screenshot("later-missing").await?;

@@ -81,9 +81,9 @@ fn early_clicks_are_performed_once_the_program_has_arrived() {
         page.sees("#boot-status", "queued").await?;
         // The second request to play must not pause.
         page.press(".early .play").await?;
-        page.press_button("Crash A").await?;
+        page.press_button("Crash node A").await?;
         gate.release(page).await?;
-        page.reach_control(".acts-now button", "Restart A").await?;
+        page.reach_control(".acts-now button", "Heal restart A").await?;
         page.query(By::Css("[data-do=play][title^=Pause]")).first().await?;
 
         gate.hold(page, "#/learn/raft-roles").await?;

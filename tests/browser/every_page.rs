@@ -83,7 +83,7 @@ impl Page {
     /// The position in the run, as the playback controls show it.
     async fn position(&self) -> WebDriverResult<String> {
         self.settle().await?;
-        Ok([self.text(".transport .clock").await?, self.text(".transport .steps").await?].concat())
+        Ok([self.text(".dock .clock").await?, self.text(".dock .steps").await?].concat())
     }
 }
 
@@ -132,7 +132,7 @@ async fn embed(page: &Page, row: &Row) -> WebDriverResult<()> {
 }
 
 async fn present(page: &Page, row: &Row) -> WebDriverResult<()> {
-    page.press_labeled(".top button", "Present").await?;
+    page.press_in_menu("teach", "Present").await?;
     page.shows(row, ".presenting").await?;
     assert!(!page.text(".big").await?.is_empty() && page.count(".top").await? == 0);
     page.screenshot(&format!(
@@ -179,26 +179,19 @@ fn the_header_leads_from_any_page_to_any_other() {
     browser.run(async |page| {
         page.viewport(1366, 650).await?;
         page.open("").await?;
-        for (entry, title) in [
-            ("Multi-Paxos", "Multi-Paxos"),
-            ("Compare", "Compare"),
-            ("Performance", "Performance"),
-            ("The adversary", "Find a bug"),
-            ("Practice", "Practice"),
-            ("Write a node", "Write a node"),
-            ("Embed", "Embed"),
-            ("Lessons", "Lessons"),
+        for (menu, entry, title) in [
+            ("labs", "Multi-Paxos", "Multi-Paxos"),
+            ("labs", "Compare", "Compare"),
+            ("labs", "Performance", "Performance"),
+            ("labs", "The adversary", "Find a bug"),
+            ("practice", "Practice", "Practice"),
+            ("teach", "Embed", "Embed"),
+            ("practice", "Write a node", "Write a node"),
         ] {
-            page.press_labeled(".top button", "Labs").await?;
-            page.press_labeled(".sheet .links b", entry).await?;
-            page.until(
-                title,
-                &format!(
-                    "document.title === '{title} | Quorarium' && !document.querySelector('.sheet')"
-                ),
-            )
-            .await?;
-            for control in ["Learn", "Practice", "Find a bug", "Search", "English", "Toggle dark mode"] {
+            page.press_in_menu(menu, entry).await?;
+            let is_open = format!("document.title === '{title} | Quorarium' && !document.querySelector('.sheet')");
+            page.until(title, &is_open).await?;
+            for control in ["Learn", "Labs", "Practice", "Teach", "Search", "Menu"] {
                 page.reach_control(".top a, .top button", control).await?;
             }
         }
@@ -209,11 +202,14 @@ fn the_header_leads_from_any_page_to_any_other() {
         page.press_labeled(".top button", "Menu").await?;
         page.reach_control(".sheet button", "Toggle dark mode").await?;
         assert!(page.is_true("[...document.querySelectorAll('.sheet, .sheet .body')].every(it => it.scrollWidth <= it.clientWidth)").await?);
+        page.press_labeled(".sheet button", "Labs").await?;
         page.press_labeled(".sheet .links b", "Raft").await?;
         page.press_labeled(".top button", "Raft, 5 nodes").await?;
         page.press(".sheet select").await?;
         page.keys("3\n").await?;
         page.sees(".top h1", "Raft, 3 nodes").await?;
+        page.keys(Key::Escape + "").await?;
+        page.press_in_menu("menu", "Labs").await?;
         page.press_labeled(".sheet .links b", "ZAB").await?;
         page.sees(".top h1", "ZAB").await?;
         page.assert_no_console_errors().await

@@ -10,7 +10,7 @@ fn a_question_is_typed_answered_linked_and_stopped() {
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open("#/lab/raft").await?;
-        page.press_labeled(".top button", "Can this happen?").await?;
+        page.press_in_menu("menu", "Can this happen?").await?;
         page.press_button("Type the starting state").await?;
         page.sees(".crumb", "Raft, 3 nodes").await?;
         page.press_labeled(".story button", "Close").await?;

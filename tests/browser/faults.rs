@@ -119,7 +119,7 @@ impl Page {
         let (x, y) = self.middle(&format!(".stage [data-key='{key}']{part}")).await?;
         self.pointer().move_to(x, y).click().perform().await?;
         let button = format!(".target [data-do=\"{action}\"]");
-        self.press(&button).await
+        self.press_in_panel(&button, "").await
     }
 
     /// Opens the panel of a target with Enter, and goes to a button in it.
@@ -128,6 +128,7 @@ impl Page {
         self.keys(Key::Enter + "").await?;
         let is_in = "document.activeElement.closest('.panel')";
         self.until("the keyboard is in the panel", is_in).await?;
+        self.reveal_by_keys(&format!(".target [data-do=\"{action}\"]")).await?;
         let is_there = format!("document.activeElement.dataset.do === '{action}'");
         for _ in 0..12 {
             if self.is_true(&is_there).await? {

@@ -109,8 +109,8 @@ const MOMENT: &str = "const all = selector => [...document.querySelectorAll(sele
     return {
         step: Number(slider?.value),
         last: Number(slider?.max),
-        branch: all('.top .branch span')[0]?.textContent ?? 'main',
-        view: all('[data-do*=\"view \"][aria-pressed=true]')[0]?.dataset.do.split(' ').at(-1),
+        branch: all('.branch-name, .top .branch span')[0]?.textContent ?? 'main',
+        view: all('main[data-view]:not(.embed, .presenting)')[0]?.dataset.view ?? all('[data-do*=\"view \"][aria-pressed=true]')[0]?.dataset.do.split(' ').at(-1),
         nodes: [...all('g.node[data-key^=node-][aria-label]').map(node), ...all('.store').map(store)].map(it => it.join(' ')),
         text: all('#text')[0]?.value,
         question: all('#condition')[0]?.value,

@@ -52,13 +52,13 @@ window.geometry = (() => {
       }
     };
     sides('.top > *', '.top');
-    sides('.top .ends > *', '.top');
+    sides('.top :is(.site, .here, .ends) > *', '.top');
     sides('.dock > *', '.dock');
     sides('.transport > *', '.transport');
     sides('.transport .buttons > *', '.transport');
-    sides('.inv > li:first-child, .inv > li.shown', '.dock');
+    sides('.run-status > *, .acts-now > *', '.dock');
     sides('main > .top, main > .stagebox, main > .viewbox', 'main');
-    sides('.panel > *', '.panel');
+    sides('.panel:not(.inspector) > *', '.panel');
     return found;
   };
 
@@ -67,7 +67,7 @@ window.geometry = (() => {
     const found = [];
     for (const element of all('main *')) {
       if (!(element instanceof HTMLElement) || !seen(element) || !element.textContent.trim()) continue;
-      if (element.closest('.sr, .branch, .acts-now, .evs, .vars, .reasons, .chainbox, .told, .tables, .inv, .turn, select, option')) continue;
+      if (element.closest('.sr, .branch-name, .will-branch, .heading, .brief, .acts-now, .evs, .vars, .reasons, .chainbox, .told, .tables, .inv, .turn, select, option')) continue;
       const style = getComputedStyle(element);
       const clips = style.overflowX !== 'visible' || style.overflowY !== 'visible';
       const across = element.scrollWidth > element.clientWidth + SLACK;
@@ -107,8 +107,8 @@ window.geometry = (() => {
     add('.dock > *, .dock .track', it => `dock ${it.className}`);
     add('.stage .node', it => it.dataset.key);
     add('.stage [data-key^="link-"] .hit', it => it.parentElement.dataset.key);
-    add('.top button, .top a, .transport .buttons button, .transport .tool, .panel .seg button, .speed select',
-      it => `button ${it.dataset.do || it.getAttribute('aria-label')}`);
+    add('.top button, .top a, .transport .buttons button, .acts-now button, .panel .seg button, .speed select',
+      (it, place) => `button ${place}`);
     shots.ballots = all('.stage [data-key^="ballot-"]').length;
     return shots;
   };
@@ -120,8 +120,7 @@ window.geometry = (() => {
     if (key === 'ballots' || (onStage(key) && links(before) !== links(after))) return false;
     // The lines to the learners start where the table of ballots ends, so a new column moves their left ends.
     if (key.startsWith('link-') && before.ballots !== after.ballots) return withoutLeft(before[key]) !== withoutLeft(after[key]);
-    const name = key.replace(/^button (do (crash|restart)|play).*/, '$1');
-    return name === key && before[key] !== after[key];
+    return before[key] !== after[key];
   }).map(key => `${key} moved from ${before[key]} to ${after[key] || 'nowhere'}`);
 
   const audit = () => [...picture(), ...rows(), ...texts(), ...scroll()];

@@ -16,7 +16,7 @@ fn a_clock_is_set_with_the_pointer_and_with_the_keyboard() {
         page.lab_of(lab.name, &lab.ready.join("\n")).await?;
         let before = page.fingerprint().await?;
         page.act("open node-0").await?;
-        page.until("a slider", SLIDER).await?;
+        page.press(".target summary").await?;
         // The pointer drags it to its right end, in several moves, and it stays in the hand.
         let ends = format!(
             "{SLIDER}.scrollIntoView();
@@ -64,9 +64,7 @@ fn a_request_is_sent_to_a_node_by_button_and_by_key() {
             } else {
                 let (x, y) = page.middle(".stage [data-key=node-1] .body").await?;
                 page.pointer().move_to(x, y).click().perform().await?;
-                let button = "document.querySelector('.target [data-do=\"ask 1\"]')";
-                page.until("a panel", button).await?;
-                page.find(By::Css(".target [data-do='ask 1']")).await?.click().await?;
+                page.press_in_panel(".target [data-do='ask 1']", "").await?;
             }
             let is_in = format!("document.activeElement.name === '{}'", lab.form.asked);
             page.until("the keyboard is in the sheet", &is_in).await?;

@@ -63,7 +63,7 @@ fn back_and_forward_reach_the_same_states() {
         assert_eq!(page.step().await?, start + 4, "{}", lab.name);
         page.press_button("Step back (,)").await?;
         assert_eq!(page.fingerprint().await?, seen[3], "{}", lab.name);
-        page.press_button("Go to the start (Home)").await?;
+        page.keys(Key::Home + "").await?;
         assert_eq!(page.step().await?, 0);
         for _ in 0..start {
             page.press_button("Step forward (.)").await?;
@@ -110,7 +110,7 @@ fn a_crashed_leader_is_followed_by_another() {
         let leader = page.find(By::Css(".stage .node.leader")).await?;
         let key = leader.attr("data-key").await?.unwrap_or_default();
         page.press(&format!(".stage [data-key={key}] .body")).await?;
-        page.press(".target .act").await?;
+        page.press_labeled(".acts-now button", "Crash").await?;
         let crashed = format!("document.querySelector('.node.down[data-key={key}]')");
         page.until("the node is down", &crashed).await?;
         page.play_until("another leader", LEADER).await?;
@@ -175,8 +175,8 @@ fn acting_in_the_past_opens_a_branch() {
         body.send_keys(",,").await?;
         page.find(By::Css(".acts-now [data-do^='do crash']")).await?.click().await?;
         assert_eq!(page.step().await?, start + 3, "{}", lab.name);
-        let branch = page.find(By::Css(".top .branch")).await?;
-        assert!(branch.text().await?.contains("of 2"), "{}", branch.text().await?);
+        page.sees(".branch-name", "what if").await?;
+        assert_eq!(page.count(".timeline .branch-forks").await?, 1);
         body.send_keys("B").await?;
         let end =
             format!("document.querySelector('.steps b').textContent === 'Step {}'", start + 4);
@@ -245,8 +245,8 @@ fn the_why_panel_explains_a_step_and_shows_its_source_code() {
             page.find(By::Css("[data-do=quorum]")).await?.click().await?;
             page.until("who was counted", "document.querySelector('.stage .quorum')").await?;
         }
-        page.find(By::Css("[data-do='panel target']")).await?.click().await?;
-        page.find(By::Css("[data-do^='press variable-']")).await?.click().await?;
+        page.act("open node-1").await?;
+        page.press("[data-do^='press variable-']").await?;
         page.until(
             "a variable",
             "document.querySelector('.reasons .ways [data-do=\"panel why\"]')",
@@ -283,10 +283,10 @@ fn during_fast_playback_every_part_follows_the_run_and_after_a_pause_all_agree()
     browser.run(async |page| {
         page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
         page.open("#/lab/raft").await?;
-        page.press(".transport .steps").await?;
+        page.press_in_menu("view", "List of steps").await?;
         page.act("speed 64").await?;
         page.press(".transport .play").await?;
-        let steps = "['.transport .steps b', '.scrub', '.ev.now .no']
+        let steps = "['.dock .steps b', '.scrub', '.ev.now .no']
             .map(it => document.querySelector(it))
             .map(it => Number((it?.value ?? it?.textContent)?.match(/\\d+/)))";
         page.until("later steps in all parts", &format!("{steps}.every(it => it > 60)")).await?;

@@ -92,7 +92,7 @@ fn nothing_overlaps_is_cut_off_or_moves() {
 }
 
 #[test]
-fn many_suggested_actions_leave_room_for_the_invariants_and_the_speed() {
+fn the_actions_leave_room_for_the_invariants_and_the_speed() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         let fits = "document.querySelector('.inv').getBoundingClientRect().right <= innerWidth
@@ -157,8 +157,7 @@ fn stepping_on_a_branch_does_not_shift_the_layout() {
         for action in ["back", "back", &crash] {
             page.act(action).await?;
         }
-        page.until("two lines", "document.querySelectorAll('[data-key^=\"branch-\"]').length")
-            .await?;
+        page.until("a fork", "document.querySelector('.timeline .branch-forks')").await?;
         page.measure_everywhere(&format!("{} two lines", lab.name), &mut found).await?;
         assert!(found.is_empty(), "{found:#?}");
         Ok(())
@@ -219,25 +218,25 @@ const PANELS: &str = "
         return found;
     })().then(done, error => done([String(error.stack)]));";
 
-/// The heights of the stage and of its picture.
-const HEIGHTS: &str = "return ['.stage', '.stage > svg'].map(it => Math.floor(document.querySelector(it).getBoundingClientRect().height))";
+/// The widths of the stage and of its picture.
+const WIDTHS: &str = "return ['.stage', '.stage > svg'].map(it => Math.floor(document.querySelector(it).getBoundingClientRect().width))";
 
 #[test]
 fn the_picture_fills_the_stage_when_another_panel_leaves_it_more_room() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        page.viewport(820, 1180).await?;
+        page.viewport(1024, 768).await?;
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.lab("do run until leader != none\ndo request x=1").await?;
         let mut stages = Vec::new();
-        for target in [".stage .node .body", ".stage .client .body", ".stage .node .body"] {
+        for target in [".stage .node .body", ".brief .cite", ".panel [data-do=close]"] {
             page.press(target).await?;
             page.settle().await?;
-            let [stage, picture]: [u32; 2] = page.evaluate(HEIGHTS).await?.convert()?;
+            let [stage, picture]: [u32; 2] = page.evaluate(WIDTHS).await?.convert()?;
             assert_eq!(picture, stage, "{target}");
             stages.push(stage);
         }
-        assert_ne!(stages[0], stages[1], "the two panels should differ in height");
+        assert_eq!(stages, [1024 - 260, 1024 - 348, 1024]);
         page.assert_no_console_errors().await
     });
 }

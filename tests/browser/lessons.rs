@@ -244,7 +244,8 @@ fn lesson_pages_are_accessible_at_every_size() {
         page.find(By::Css(".story :is(.term,.cite)")).await?.click().await?;
         page.until("what was asked about", "document.querySelector('.opened')").await?;
         page.is_clean("lesson-answered").await?;
-        page.find(By::Css("[data-do=theme]")).await?.click().await?;
+        page.press_in_menu("menu", "Toggle dark mode").await?;
+        page.keys(Key::Escape + "").await?;
         page.is_clean("lesson-dark").await?;
         page.screenshot("lesson-dark").await?;
         page.assert_no_console_errors().await
@@ -332,7 +333,7 @@ fn the_answer_brings_the_headline_and_the_breakdown_and_a_lost_goal_says_why() {
         assert_eq!(page.evaluate(STAGE).await?.json(), before.json(), "the picture has moved");
 
         page.visit("#/learn/raft-reads/2").await?;
-        page.press_labeled(".acts-now button", "Crash A").await?;
+        page.press_labeled(".acts-now button", "Crash leader A").await?;
         page.until("the reason", "document.querySelector('.goals .astray')?.textContent.includes('goal: A no longer believes')").await?;
         page.press_labeled(".goals .astray button", "Rewind").await?;
         page.until("the goals are open again", "!document.querySelector('.goals .astray')").await?;

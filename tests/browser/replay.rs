@@ -18,7 +18,7 @@ const PRESSES: u32 = 120;
 /// buttons are as likely as the many shapes on the stage. Controls that leave the run or the lab are left out.
 const PRESS_AT_RANDOM: &str = "let [seed, presses, done] = arguments;
     const pick = list => list[(seed = (seed * 48271) % 2147483647) % list.length];
-    const leaves = /^(play|reset|set-up|theme|(story )?present|explore (search|pick|deeper|replay|given)|keys|view|task (copy|save|file|open|run|preset)|text|sheet (share|presets|keys|about|search|editor|cluster|labs|language|menu))/;
+    const leaves = /^(play|reset|set-up|theme|(story )?present|explore (search|pick|deeper|replay|given)|keys|view|task (copy|save|file|open|run|preset)|text|sheet (share|presets|keys|about|search|editor|labs|practice|teach|language))/;
     const parts = ['.stage', '.stage', '.panel', '.panel', '.panel', '.sheet', '.sheet', '.dock', '.acts-now', '.top', '.floor'];
     const action = it => it.dataset.do ?? 'press ' + it.dataset.key;
     const pressed = [];
@@ -47,12 +47,7 @@ async fn moment(page: &Page) -> WebDriverResult<[String; 4]> {
         "return [...document.querySelectorAll('input[type=range][aria-valuetext]')].at(-1).value";
     let position = page.evaluate(slider).await?.convert()?;
     // A link to Multi-Raft contains only the current branch.
-    Ok([
-        position,
-        page.text("main:not(.fleet) .top .branch").await?,
-        fingerprint,
-        page.text(".notice").await?,
-    ])
+    Ok([position, page.text(".branch-name").await?, fingerprint, page.text(".notice").await?])
 }
 
 async fn link(page: &Page) -> WebDriverResult<String> {

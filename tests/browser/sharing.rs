@@ -88,7 +88,7 @@ fn a_link_leads_a_fresh_browser_to_the_same_moment() {
             page.settle().await?;
             page.keys("..v").await?;
             let link = page.link().await?;
-            let branch = page.text_of(".top .branch span").await?;
+            let branch = page.text_of(".branch-name").await?;
             let rest = page.rest(&link).to_string();
             seen = (rest, page.step().await?, page.fingerprint().await?, branch);
             assert!(link.contains("?s=1") && link.contains("&v=space-time"), "{link}");
@@ -101,7 +101,7 @@ fn a_link_leads_a_fresh_browser_to_the_same_moment() {
                 format!("document.querySelector('.steps b')?.textContent === 'Step {}'", seen.1);
             page.until(lab.name, &step).await?;
             assert_eq!(page.fingerprint().await?, seen.2, "{}", lab.name);
-            assert_eq!(page.text_of(".top .branch span").await?, seen.3);
+            assert_eq!(page.text_of(".branch-name").await?, seen.3);
             page.query(By::Css(".weave")).first().await?;
             assert!(page.find(By::Css(".notice")).await.is_err());
             page.assert_no_console_errors().await
@@ -166,7 +166,7 @@ fn presets_open_and_the_browser_goes_back_over_no_single_step() {
         lab.open(page).await?;
         page.keys("......").await?;
         let before = (page.fingerprint().await?, page.step().await?);
-        page.press("[data-do='sheet presets']").await?;
+        page.press_in_menu("cluster", "Scenarios").await?;
         let address = format!("location.hash.includes('k={}')", before.1);
         page.until("an address", &address).await?;
         page.screenshot("presets").await?;
@@ -268,9 +268,9 @@ fn branches_are_named_deleted_brought_back_and_compared() {
         page.act("back").await?;
         page.act("back").await?;
         page.act(&format!("do crash {}", page.names().await?[1])).await?;
-        page.until("two lines", "document.querySelector('.top .branch')").await?;
+        page.until("two lines", "document.querySelector('.branch-name')").await?;
         let there = (page.step().await?, page.fingerprint().await?);
-        page.press("[data-do='sheet branches']").await?;
+        page.press_in_menu("cluster", "Branches").await?;
         page.query(By::Css(".sheet .lines li")).first().await?;
         page.press("[data-do='lab renaming 1']").await?;
         let field = page.query(By::Css(".lines input")).first().await?;
@@ -291,7 +291,7 @@ fn branches_are_named_deleted_brought_back_and_compared() {
         page.press(".sides div:last-child button").await?;
         page.until(
             "its line",
-            "document.querySelector('.top .branch span').textContent.includes('other')",
+            "document.querySelector('.branch-name').textContent.includes('other')",
         )
         .await?;
         assert_eq!((page.step().await?, page.fingerprint().await?), there);

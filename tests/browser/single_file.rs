@@ -41,7 +41,7 @@ fn one_file_is_the_whole_page() {
             page.is_on_its_own().await?;
         }
         page.lab("do run until leader != none").await?;
-        page.find(By::Css("[data-do='sheet settings']")).await?.click().await?;
+        page.press_in_menu("cluster", "Settings").await?;
         page.query(By::Css(".sheet.settings")).first().await?;
         page.act("close").await?;
         page.act("panel why").await?;

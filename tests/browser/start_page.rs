@@ -47,7 +47,7 @@ fn one_press_crashes_the_leader_and_its_successor_is_seen_to_be_elected() {
 }
 
 #[test]
-fn on_a_phone_a_question_leads_to_a_lab_whose_other_controls_are_under_more() {
+fn on_a_phone_a_question_leads_to_a_lab_whose_other_controls_are_in_menus() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
         page.viewport(390, 844).await?;
@@ -58,8 +58,10 @@ fn on_a_phone_a_question_leads_to_a_lab_whose_other_controls_are_under_more() {
         page.sees(".results li:first-child", "An elected leader").await?;
         page.keys("\n").await?;
         page.sees(".top h1", "Raft, 5 nodes").await?;
-        page.reach_control(".top button", "Scenarios").await?;
-        page.press_labeled(".top button", "More").await?;
+        page.press(".top .about").await?;
+        page.reach_control(".sheet button", "Scenarios").await?;
+        page.press(".sheet [data-do=close]").await?;
+        page.press_in_menu("menu", "View").await?;
         page.press_labeled(".sheet button", "Tables").await?;
         let is_shown = "document.querySelector('[data-view=tables]:not(:has(.sheet))')";
         page.until("the tables, without the menu", is_shown).await?;

@@ -12,7 +12,7 @@ fn a_story_of_five_stops_is_built_shared_and_presented() {
     in_labs(Lab::with_leaders().take(1), async |page, lab| {
         page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
         page.open(&format!("#/lab/{}", lab.name)).await?;
-        page.press_labeled(".top button", "Story").await?;
+        page.press_in_menu("teach", "Story").await?;
         let has_focus = "document.activeElement.matches('.story .stop-note')";
         let caption = async |stop: usize| -> WebDriverResult<u64> {
             page.until(&format!("the caption of stop {}", stop + 1), has_focus).await?;
@@ -58,9 +58,9 @@ fn a_story_of_five_stops_is_built_shared_and_presented() {
         page.open("#/learn").await?;
         page.open(link.strip_prefix(page.base()).expect("a link to this page")).await?;
         page.until("five flags", "document.querySelectorAll('.stop-flag').length === 5").await?;
-        assert!(!page.is_true("document.querySelector('.notice, .top .branch')").await?);
+        assert!(!page.is_true("document.querySelector('.notice, .branch-name')").await?);
 
-        page.press_labeled(".top button", "Story").await?;
+        page.press_in_menu("teach", "Story").await?;
         page.press_labeled(".story button", "Present").await?;
         for caption in CAPTIONS {
             page.sees(".presenting", caption).await?;

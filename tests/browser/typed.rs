@@ -18,7 +18,7 @@ fn a_file_opens_in_any_encoding() {
             page.open("#/lab/raft").await?;
             page.open_file("encoded.scenario", bytes).await?;
             page.sees("#app", title).await?;
-            page.press("[data-do=end]").await?;
+            page.keys(Key::End + "").await?;
             assert!(page.step().await? > 0, "{title}");
             assert!(page.find(By::Css(".notice")).await.is_err(), "{title}");
         }

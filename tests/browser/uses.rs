@@ -36,7 +36,7 @@ impl Page {
 
     async fn crash_node(&self, place: usize) -> WebDriverResult<()> {
         self.press_node(place).await?;
-        self.press_labeled(".target button", "Crash").await?;
+        self.press_in_panel(".target button", "Crash").await?;
         let is_down = format!("document.querySelector('[data-key=node-{place}].down')");
         self.until("the crash", &is_down).await?;
         self.press(".panel [data-do=close]").await
@@ -79,17 +79,17 @@ fn assert_first_goal_counts(solution: &Path) {
 fn a_lecturer_presents_a_story_and_answers_a_question_on_a_detour() {
     on_a_laptop(async |page| {
         page.open("#/lab/raft").await?;
-        page.press("[data-do='sheet presets']").await?;
+        page.press_in_menu("cluster", "Scenarios").await?;
         page.press(".presets a[href$=isolated-leader]").await?;
         page.sees(".crumb", "isolated leader").await?;
-        page.press_button("Present").await?;
+        page.press_in_menu("teach", "Present").await?;
         page.query(By::Css(".presenting .big")).first().await?;
         page.keys(Key::PageDown).await?;
         page.sees("h1.big", "A is the leader of term 1").await?;
         let stop = page.fingerprint().await?;
 
         page.press_node(0).await?;
-        page.press_labeled(".target button", "Crash").await?;
+        page.press_in_panel(".target button", "Crash").await?;
         page.query(By::Css("[data-key=node-0].down")).first().await?;
         page.screenshot("use-lecture").await?;
         page.keys(Key::PageUp).await?;
@@ -133,10 +133,10 @@ fn a_learner_cuts_and_heals_a_link_and_shares_the_run() {
         page.step_until("document.querySelector('[data-key=node-1].leader')").await?;
         page.press_labeled(".acts-now button", "Write").await?;
         page.press(".stage [data-key=link-1-4]").await?;
-        page.press_labeled(".target button", "Cut both ways").await?;
+        page.press_in_panel(".target button", "Cut both ways").await?;
         page.keys(".....").await?;
         page.press_node(1).await?;
-        page.press_labeled(".target button", "Heal links").await?;
+        page.press_in_panel(".target button", "Heal links").await?;
         page.keys(".....").await?;
         let (step, state) = (page.step().await?, page.fingerprint().await?);
 
@@ -161,12 +161,12 @@ fn a_reader_of_another_site_crashes_proposes_deploys_and_saves_a_solution() {
         page.enter_embed("raft").await?;
         page.crash_node(1).await?;
         page.press_node(1).await?;
-        page.press_labeled(".target button", "Restart").await?;
+        page.press_in_panel(".target button", "Restart").await?;
         page.until("the restart", "!document.querySelector('.node.down')").await?;
 
         page.enter_embed("paxos").await?;
         page.press_node(0).await?;
-        page.press_labeled(".target button", "Propose a value").await?;
+        page.press_in_panel(".target button", "Propose a value").await?;
         page.press(".sheet [type=submit]").await?;
         page.sees(".brief", "P1").await?;
 

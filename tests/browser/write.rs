@@ -127,7 +127,8 @@ fn the_text_survives_bad_input_a_reset_and_a_reload() {
         page.keys(Key::Home + "while true; ").await?;
         page.press_button("Run").await?;
         page.sees(".source .problem", "The code cannot run").await?;
-        page.press_button("Go to the last step").await?;
+        page.give_focus(".dock .play").await?;
+        page.keys(Key::End + "").await?;
         assert_eq!(page.fingerprint().await?, run, "the last run stays");
 
         let endless = page.code().await?.replace("while true;", "while (true);");
@@ -237,7 +238,8 @@ fn a_long_task_can_be_read_without_scrolling() {
         page.screenshot("write-task").await?;
         page.press_button("Show a hint").await?;
         page.press_button("Hide task").await?;
-        page.press_button("Go to the last step").await?;
+        page.give_focus(".dock .play").await?;
+        page.keys(Key::End + "").await?;
         page.press_button("Show task and hints").await?;
         page.press_button("Show another hint").await
     });

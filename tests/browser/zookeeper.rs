@@ -8,7 +8,7 @@ use crate::page::Page;
 /// Presses c1, and a button in its panel.
 async fn tell_c1(page: &Page, statement: &str) -> WebDriverResult<()> {
     page.query(By::Css(".stage [data-key=node-3]")).first().await?.click().await?;
-    page.query(By::Css(format!(".target [data-do='do {statement}']"))).first().await?.click().await
+    page.press_in_panel(&format!(".target [data-do='do {statement}']"), "").await
 }
 
 #[test]
