@@ -134,7 +134,8 @@ fn earlier_keys_lead_to_current_keys_unless_they_are_retired() {
     let renamed: BTreeMap<String, Vec<String>> =
         toml::from_str(include_str!("../../content/languages/renamed.toml")).unwrap();
     let unchanged = written_keys(GERMAN).into_iter().filter(|key| !renamed.contains_key(key));
-    let keys = unchanged.chain(renamed.values().flatten().cloned());
+    let is_key = |it: &&String| !shape(it).replace("{}", "").is_empty();
+    let keys = unchanged.chain(renamed.values().flatten().filter(is_key).cloned());
     let retired: BTreeSet<String> =
         keys.filter(|key| !current.contains(&shape(key))).map(|key| key + "\n").collect();
     generated::check("tests/data/retired-language-keys.txt", &String::from_iter(retired));

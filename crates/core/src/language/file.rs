@@ -68,8 +68,10 @@ impl File {
         for rows in self.sections.values_mut() {
             let mut copies = Vec::new();
             for (old, translation) in rows.iter().filter(|row| !row.1.is_empty()) {
-                for new in new_keys(old) {
-                    if check(new, Some(translation)).is_ok() && translated.insert(new.clone()) {
+                let (keys, supplied) = new_keys(old);
+                for new in keys {
+                    let fits = check(&format!("{new}{supplied}"), Some(translation)).is_ok();
+                    if fits && translated.insert(new.clone()) {
                         copies.push((new.clone(), translation.clone()));
                     }
                 }

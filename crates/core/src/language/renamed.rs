@@ -14,6 +14,9 @@ static RENAMED: LazyLock<BTreeMap<String, Vec<String>>> = LazyLock::new(|| {
 });
 
 /// The current keys of a sentence that has been reworded. There are several if it is now worded differently in different places.
-pub(super) fn new_keys(old: &str) -> &'static [String] {
-    RENAMED.get(old).map_or(&[], Vec::as_slice)
+/// They come with the placeholders that the English text has dropped, but that a translation can still use.
+pub(super) fn new_keys(old: &str) -> (Vec<&'static String>, String) {
+    let is_key = |it: &&String| it.split(['{', '}']).step_by(2).any(|words| !words.is_empty());
+    let (keys, supplied): (_, Vec<_>) = RENAMED.get(old).into_iter().flatten().partition(is_key);
+    (keys, supplied.into_iter().map(String::as_str).collect())
 }
