@@ -120,7 +120,7 @@ fn a_refusal_goes_back_to_the_candidate() {
     let why = of_step(&format!("{ELECTED}timeout B\ntimeout C\ndeliver B->C RequestVote\n"));
     assert_eq!(
         why,
-        "C rejects B's RequestVote. | C has already voted for C in term 2.
+        "C rejects B's RequestVote. | C has already voted for itself in term 2.
   18 (you) B becomes a candidate for term 2 and votes for itself. < sent the RequestVote
     8 (you) B receives a heartbeat from A. < set the election timer
       5 (you) A counts D's vote for term 1. A becomes the leader of term 1. < sent the AppendEntries

@@ -25,7 +25,7 @@ fn a_promise_reports_what_was_accepted_from_that_slot_on() {
     assert_eq!(step.sent_to(C), [promise(ballot(2, C), &["-", "-", "1.B:x=3"])]);
     assert_eq!(
         step.because(&PROMISE),
-        "A promises ballot 2.C. A had previously promised 1.B. C asks for accepted values from slot 2 onward, and A reports slot 3."
+        "A promises ballot 2.C. A had previously promised 1.B. A tells C what it has accepted from slot 2 onward: slot 3."
     );
 }
 

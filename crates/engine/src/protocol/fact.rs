@@ -1,11 +1,11 @@
 //! Citations: the rule that a step applied, and the facts that fill in the rule's sentence.
 
 use super::cluster::{Cluster, NodeId, NodeSet};
-use super::command::written;
+use super::command::{in_sentence, written};
 use super::inspect::Variable;
 use super::rule::{Counts, Rule};
 use super::value::Value;
-use crate::translation::{lookup, substitute, tr};
+use crate::translation::{is_translating, lookup, substitute, tr};
 use crate::wording::and_list;
 
 /// A rule that a step applied, with the step's values.
@@ -17,6 +17,9 @@ pub struct Citation {
     pub facts: Vec<(&'static str, Value)>,
     /// The nodes that it counted, if it reached a quorum.
     pub counted: Option<Counted>,
+    /// One bit for each of the facts, which is set if it names nodes.
+    #[doc(hidden)]
+    pub names_nodes: u64,
 }
 
 /// The nodes that formed a quorum.
@@ -35,7 +38,7 @@ impl Citation {
     #[inline(never)]
     pub fn new(rule: &'static Rule, me: NodeId, facts: &[Fact], reader: Option<&Cluster>) -> Self {
         let Some(cluster) = reader.filter(|_| !facts.is_empty()) else {
-            return Citation { rule, facts: Vec::new(), counted: None };
+            return Citation { rule, facts: Vec::new(), counted: None, names_nodes: 0 };
         };
         let mut values = vec![("me", me.value(cluster))];
         values.extend(facts.iter().map(|(name, value)| (*name, value.value(cluster))));
@@ -43,7 +46,9 @@ impl Citation {
             let (_, counted) = facts.iter().find(|(name, _)| *name == nodes)?;
             Some(Counted { decided: fill(decides, &values), nodes: counted.nodes(), through })
         });
-        Citation { rule, facts: values, counted }
+        let others =
+            facts.iter().rfold(0, |bits, it| bits << 1 | u64::from(!it.1.nodes().is_empty()));
+        Citation { rule, facts: values, counted, names_nodes: others << 1 | 1 }
     }
 
     /// The sentence of the step: "C grants its vote to B." Empty if there is nothing to say.
@@ -57,7 +62,12 @@ impl Citation {
     }
 
     fn fill(&self, sentence: &str) -> String {
-        if self.facts.is_empty() { String::new() } else { fill(sentence, &self.facts) }
+        match self.facts.is_empty() {
+            true => String::new(),
+            // Pronouns are inflected in other languages, so a translation repeats the name.
+            false if is_translating() => fill(sentence, &self.facts),
+            false => fill_with_pronouns(sentence, &self.facts, self.names_nodes),
+        }
     }
 }
 
@@ -77,15 +87,38 @@ macro_rules! facts {
 pub use facts;
 
 /// Translates a sentence and puts facts into it. `{term}` becomes the value of `term`, and `{leader|nobody}` becomes the value of
-/// `leader`, or "nobody" if there is none. A placeholder without a fact is left as it is, which the tests of sentences reject.
+/// `leader`, or "nobody" if there is none. With `{leader|}`, the sentence is left out instead. A placeholder without a fact is
+/// left as it is, which the tests of sentences reject.
 pub fn fill(sentence: &str, facts: &[(&'static str, Value)]) -> String {
-    substitute(lookup(sentence), &mut |filled, placeholder| {
+    fill_with_pronouns(sentence, facts, 0)
+}
+
+/// Marks a sentence that is left out.
+const OMITTED: &str = "\0";
+
+/// Like [`fill`], for facts that begin with `me`. Another fact that names the same node becomes "it", "itself" or "its own",
+/// unless the sentence has named a different node in between. `names_nodes` has a bit for each fact that names nodes.
+fn fill_with_pronouns(sentence: &str, facts: &[(&'static str, Value)], names_nodes: u64) -> String {
+    let mut named_me_at = None;
+    let text = substitute(lookup(sentence), &mut |filled, placeholder| {
         let (name, otherwise) = placeholder.split_once('|').unwrap_or((placeholder, tr!("none")));
-        match facts.iter().find(|(known, _)| *known == name) {
-            Some((_, value)) => filled.push_str(&in_prose(value, otherwise)),
-            None => filled.extend(["{", placeholder, "}"]),
+        let Some(index) = facts.iter().position(|(known, _)| *known == name) else {
+            return filled.extend(["{", placeholder, "}"]);
+        };
+        let value = &facts[index].1;
+        if names_nodes >> index & 1 == 1 {
+            let follows_me = named_me_at.is_some_and(|at| !filled[at..].contains(". "));
+            named_me_at = (*value == facts[0].1).then_some(filled.len());
+            if follows_me && named_me_at.is_some() && index > 0 {
+                let is_subject = filled.ends_with("that ") || filled.ends_with(", ");
+                return filled.push_str(if is_subject { "it" } else { "itself" });
+            }
         }
-    })
+        filled.push_str(&in_prose(value, if otherwise.is_empty() { OMITTED } else { otherwise }));
+    });
+    let text: String = text.split_inclusive(". ").filter(|it| !it.contains(OMITTED)).collect();
+    let text = text.trim_end().replace(" itself's ", " its own ");
+    if names_nodes == 0 { text } else { text.replace(" it's ", " its ") }
 }
 
 /// The names in braces in a sentence.

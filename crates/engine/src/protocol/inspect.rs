@@ -43,7 +43,7 @@ pub trait Variable {
     fn version(&self) -> u64 {
         self.digest()
     }
-    /// The nodes, if it is a set of nodes.
+    /// The nodes, if it is a node or a set of nodes.
     fn nodes(&self) -> NodeSet {
         NodeSet::EMPTY
     }
@@ -86,7 +86,6 @@ variables! {
     usize: |me, _cluster| Value::Number(*me as i64);
     &'static str: |me, _cluster| Value::Word((*me).to_string());
     Micros: |me, _cluster| Value::Duration(*me);
-    NodeId: |me, cluster| Value::from_text(cluster.name(*me));
     // Under a service, a protocol's clients are nodes, and their IDs are node numbers.
     ClientId: |me, cluster| match cluster.has_programs() {
         true => NodeId(me.0 as u8).value(cluster),
@@ -100,6 +99,18 @@ variables! {
     LiteMap<String, String>: |me, _cluster| table(me.iter());
     SharedMap<String, String>: |me, _cluster| table(me.iter());
     Vec<usize>: |me, cluster| Value::List(me.iter().map(|item| item.value(cluster)).collect());
+}
+
+impl Variable for NodeId {
+    fn value(&self, cluster: &Cluster) -> Value {
+        Value::from_text(cluster.name(*self))
+    }
+    fn digest(&self) -> u64 {
+        Digest::of(self)
+    }
+    fn nodes(&self) -> NodeSet {
+        (*self).into()
+    }
 }
 
 impl Variable for u64 {
@@ -127,6 +138,9 @@ impl Variable for NodeSet {
 }
 
 impl<T: Variable> Variable for Option<T> {
+    fn nodes(&self) -> NodeSet {
+        self.as_ref().map_or(NodeSet::EMPTY, T::nodes)
+    }
     fn value(&self, cluster: &Cluster) -> Value {
         self.as_ref().map_or(Value::None, |inner| inner.value(cluster))
     }

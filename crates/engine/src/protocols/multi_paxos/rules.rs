@@ -44,7 +44,7 @@ rules! {
         "Phase 1b: an acceptor replies to a Prepare for ballot b by promising to reject ballots below b in every slot. The Promise also reports the values that the acceptor has accepted.",
         ["on Prepare(b, from):", "  if b >= promised:", "    promised := b", "    send Promise(b, log from slot from on)"], line 3,
         also "{me} promises ballot {ballot}.",
-        why "{me} had previously promised {had|nothing}. {proposer} asks for accepted values from slot {from_slot} onward, and {me} reports {slots|nothing}.";
+        why "{me} had previously promised {had|nothing}. {me} tells {proposer} what it has accepted from slot {from_slot} onward: {slots|nothing}.";
     REFUSE_PREPARE = "refuse-prepare", "PMS §2.2, Phase 1 (b)", Switch::Fixed,
         "An acceptor rejects a Prepare for ballot b if it has already promised a ballot higher than b. The acceptor may reply with a Nack, but does not have to.",
         ["on Prepare(b, from) with b < promised:", "  send Nack(b, promised)"],

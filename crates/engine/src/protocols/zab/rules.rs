@@ -49,22 +49,22 @@ rules! {
         "During an election, each server records the latest vote from every server, and counts the votes that match its own vote.",
         ["votes[from] := vote"],
         also "{me} records {voter}'s vote for {candidate}.",
-        why "{me}'s own choice is {leader}, whose vote count stands at {votes}; a quorum is {needed}.";
+        why "{me} is voting for {leader}. It needs {needed} matching votes, and has counted {votes}.";
     FINALIZE = "finalize", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "When a server sees that a quorum agrees with its vote, it waits briefly in case it receives a vote for a higher-ranked candidate. If no such vote arrives, the server becomes the leader or follows the candidate that it voted for.",
         ["if a quorum agrees with my vote:", "  wait finalizeWait for a better vote", "  leader = me: lead; otherwise follow"], line 1,
-        what "{me} waits briefly in case another candidate outranks {leader}.",
+        what "{me} waits briefly for a better candidate than {leader}.",
         why "As far as {me} knows, {leader} has a quorum of votes: {voters}.";
     ELECTED = "elected", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "A server ends its election if a quorum agrees with its vote and no vote for a higher-ranked candidate arrives before the finalizeWait timeout expires. The server becomes the leader if it voted for itself, and a follower otherwise.",
         ["after finalizeWait, if a quorum agrees with my vote:", "  leader = me: lead; otherwise follow"], line 1,
         what "{me} concludes that {leader} has won the election.",
-        why "As far as {me} knows, {leader} has the votes of {voters}. No vote for a higher-ranked candidate arrived in time.",
+        why "{voters} voted for {leader}, and {me} received no vote for a better candidate in time.",
         counts voters through COUNT_VOTE: "elected {leader}";
     ANSWER_LOOKING = "answer-looking", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "A server that is already following or leading reports the current leader to any server that is still looking for one.",
         ["not looking, on a Notification from a looking server:", "  send Notification(my vote, my state)"],
-        what "{me} tells {voter} that the leader is {leader}.",
+        what "{me} tells {voter} that {leader} is the leader.",
         why "{voter} is still looking for a leader, but {me} has finished its election and is now {state}.";
     HEAR_OF_LEADER = "hear-of-leader", "ZooKeeper, FastLeaderElection", Switch::Fixed,
         "While a server is looking for a leader, it records what the other servers report about the current leader. The server does not follow a leader on the basis of a single report, because that report may be out of date.",
@@ -128,7 +128,7 @@ rules! {
         "Once the leader has received CEPOCH from a quorum, it picks an epoch that is higher than every acceptedEpoch in that quorum. The leader first promises the new epoch itself, and then proposes it to the followers in the quorum.",
         ["when epochs has a quorum:", "  e' := max(epochs) + 1; acceptedEpoch := e'", "  send NEWEPOCH(e') to those followers"], line 1,
         what "{me} picks epoch {epoch}.",
-        why "The new epoch must exceed {latest}, the highest acceptedEpoch among {servers}.",
+        why "The new epoch must exceed {latest}, the highest acceptedEpoch reported by {servers}.",
         counts servers through COUNT_CEPOCH: "epoch {epoch}";
     PROMISE_EPOCH = "promise-epoch", "Zab, Phase 1, step f.1.2", Switch::Fixed,
         "A follower promises a new epoch if that epoch is higher than its acceptedEpoch. The follower then sends its currentEpoch and its history to the leader in an ACKEPOCH message (ACK-E in the paper).",
@@ -154,7 +154,7 @@ rules! {
         "The leader starts its epoch with the most recent history in its quorum, because that history contains every transaction that may have been committed.",
         ["when promised has a quorum:", "  best := the server with the highest (currentEpoch, last zxid)", "  history := best's history; currentEpoch := e'"], line 1,
         what "{me} starts epoch {epoch} with {best}'s history.",
-        why "{me} compared the histories of {servers}. None of those servers is ahead of {best}, which has currentEpoch = {current} and last zxid {last}.",
+        why "{me} has promises from {servers}. The most recent history among them is {best}'s, with currentEpoch = {current} and last zxid {last}.",
         counts servers through COUNT_ACK_EPOCH: "epoch {epoch}";
     KEEP_HISTORY = "keep-history", "ZooKeeper, Leader.lead", Switch::Fixed,
         "In ZooKeeper, a leader starts its epoch with its own history, because it has already rejected any follower with a more recent history.",
