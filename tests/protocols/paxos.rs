@@ -256,7 +256,7 @@ fn citations_say_what_was_compared() {
     let step = proposes.hears(A2, promise(number, Some(vote(2, P2, "y"))));
     assert_eq!(
         step.because(&ADOPT_REPORTED),
-        "P1 will propose y. The highest-numbered proposal reported in the promises is 2.P2:y."
+        "P1 will propose \"y\". The highest-numbered proposal reported in the promises is 2.P2:y."
     );
 }
 

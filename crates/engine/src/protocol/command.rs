@@ -4,6 +4,7 @@ use super::cluster::{ClientId, NodeId};
 use super::digest::Digest;
 use super::membership::Configuration;
 use super::service::Payload;
+use crate::translation::tr;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -222,6 +223,17 @@ pub fn written(command: &str) -> String {
         NOOP => "no-op".to_string(),
         _ if command.contains([' ', '@']) => command.to_string(),
         _ => command.replacen('=', "←", 1),
+    }
+}
+
+/// A command as a sentence names it. Anything but an assignment is quoted, so that its words are not read as English.
+#[doc(hidden)]
+pub fn in_sentence(command: &str) -> String {
+    let written = written(command);
+    match command {
+        NOOP => tr!("a no-op").to_string(),
+        _ if written.contains('←') && !written.contains(' ') => written,
+        _ => format!("\"{written}\""),
     }
 }
 

@@ -160,6 +160,21 @@ impl Variable for Places {
     }
 }
 
+/// A command or a value, as a sentence names it: `x←1` or `"tea"`.
+pub(crate) struct Quoted<'a>(pub &'a dyn Variable);
+
+impl Variable for Quoted<'_> {
+    fn value(&self, cluster: &Cluster) -> Value {
+        match self.0.value(cluster) {
+            Value::None => Value::None,
+            value => Value::Word(in_sentence(&value.to_string())),
+        }
+    }
+    fn digest(&self) -> u64 {
+        self.0.digest()
+    }
+}
+
 /// An owner, as a sentence about the first node names it: "its own" or "B's".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Whose(pub NodeId, pub NodeId);

@@ -30,7 +30,7 @@ use crate::machine::key_value::KeyValue;
 use crate::protocol::clock::{Clock, PendingTimer};
 use crate::protocol::cluster::{ClientId, Cluster, NodeId, NodeSet};
 use crate::protocol::code::SharedCode;
-use crate::protocol::command::{CallId, Command, Operation, Reply, written};
+use crate::protocol::command::{CallId, Command, Operation, Reply, in_sentence};
 use crate::protocol::erased::{
     AnyGhost, AnyMessage, AnyNode, AnyProtocol, AnyStable, Erased, Input, Step,
 };

@@ -42,13 +42,13 @@ rules! {
     ONE_REVISION = "one-revision", "etcd, kvstore_txn.go", safety(&[], "Watch Complete"),
         "A command that changes keys creates exactly one new revision, no matter how many keys it changes.",
         ["revision ← revision + 1", "for each changed key: mod ← revision"],
-        what "{me} applies {command}.",
+        what "{me} applies the command \"{command}\".",
         why "The command creates revision {revision}.";
 
     NO_REVISION = "no-revision", "etcd, kvstore_txn.go", Switch::Fixed,
         "A command that changes no keys does not create a new revision.",
         ["if no key changed: keep the revision"],
-        what "{me} applies {command}: {outcome}.",
+        what "{me} applies the command \"{command}\", with the result \"{outcome}\".",
         why "The command changes no keys, so the revision stays at {revision}.";
 
     KEEP_CREATE = "keep-create", "etcd, kvstore_txn.go", safety(&[], "Key Fields"),
@@ -63,7 +63,7 @@ rules! {
     ANSWER = "answer", "etcd, v3_server.go", Switch::Fixed,
         "A client gets its reply from the member that received its request. For a write, that member replies once it has applied the write's log entry.",
         ["reply with the result and the revision"],
-        what "{me} replies to {client}: {answer}.";
+        what "{me} replies to {client} with \"{answer}\".";
 
     TIME_OUT = "time-out", "etcd, v3_server.go", Switch::Fixed,
         "A request that takes too long fails with an error. A write that timed out may still be committed later.",

@@ -8,7 +8,7 @@ rules! {
     LIST = "list", "ZooKeeper, Recipes: Locks", Switch::Fixed,
         "After a client joins the queue for a lock, it lists the entries in the queue without setting a watch.",
         ["create my own node", "list all nodes of the lock"], line 1,
-        what "{me} has created {node} and now lists the queue.",
+        what "{me} has joined the lock's queue as {node}, and asks who else is in it.",
         why "{me} needs to find out whether any client is still ahead of it.";
 
     HOLD = "hold", "Our own rule, after ZooKeeper, Recipes: Locks", Switch::Fixed,
@@ -26,7 +26,7 @@ rules! {
     LOOK_BEFORE_TAKING = "look-before-taking", "ZooKeeper, Recipes: Locks", safety(&[], "One Holder"),
         "When a waiting client receives a watch event, it cannot assume that it now holds the lock. The client that it was watching may have left the queue without ever getting the lock.",
         ["on an event: list again"],
-        what "{me} lists the queue again because its watch has fired.",
+        what "{me} reads the lock's queue again, because its watch has fired.",
         why "The event for {node} does not say which client holds the lock now.";
 
     STOP_WHEN_DISCONNECTED = "stop-when-disconnected", "Our own rule, after Curator, ConnectionState.java; etcd, session.go", safety(&[], "One Holder"),

@@ -363,7 +363,12 @@ impl Ghost {
         if let Some((_, event)) = owed {
             self.breach(
                 EVENT_FIRST,
-                tr!("{client} receives a reply as of zxid {until} before being notified that {event}.", client, until, event),
+                tr!(
+                    "{client} sees the data at zxid {until} before it is notified that {event}.",
+                    client,
+                    until,
+                    event
+                ),
             );
         }
     }

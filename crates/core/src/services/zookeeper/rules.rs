@@ -24,47 +24,47 @@ rules! {
     SEND = "send", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "A client sends its requests in order, and can send the next request without waiting for a reply.",
         ["send the request"],
-        also "{me} sends a request ({request}) to {server}.";
+        also "{me} sends the request \"{request}\" to {server}.";
 
     FORWARD = "forward", "ZooKeeper, FollowerRequestProcessor.java", Switch::Fixed,
         "A follower forwards its clients' write and sync requests to the leader.",
         ["forward to the leader", "wait"],
-        what "{me} forwards {client}'s request ({request}) to {leader}.";
+        what "{me} forwards {client}'s request \"{request}\" to {leader}.";
 
     PREPARE_ON_PROPOSED = "prepare-on-proposed", "ZooKeeper, PrepRequestProcessor.java", safety(&[], "Versions"),
         "Only the leader computes the result of a write. To do so, the leader runs the write on a copy of the znode tree that includes all the changes it has already proposed. The log stores the result, even if it is an error.",
         ["result ← run the request on the tree with all proposals applied", "propose the result"],
-        what "{me} proposes a transaction ({result}) with zxid {zxid}.",
-        why "This is the result of running {client}'s write on the tree as of zxid {last}.";
+        what "{me} proposes the transaction \"{result}\" with zxid {zxid}.",
+        why "The leader computes the outcome of {client}'s write before proposing it, from all transactions up to zxid {last}.";
 
     PROPOSE_RESULT = "propose-result", "ZooKeeper, ProposalRequestProcessor.java", Switch::Fixed,
         "Every change to the znode tree or to the sessions is a transaction with a zxid.",
         ["propose the result"],
-        what "{me} proposes a transaction ({result}) with zxid {zxid}.",
+        what "{me} proposes the transaction \"{result}\" with zxid {zxid}.",
         why "Every server must apply the same transactions in the same order.";
 
     REFUSE_MOVED = "refuse-moved", "ZooKeeper, SessionTrackerImpl.java", Switch::Fixed,
         "If a client has moved to a new server, the leader rejects any write from that client that arrives through the old server. Otherwise, that write could be applied after the client's later writes.",
         ["if another server owns the session: SessionMoved"],
-        what "{me} proposes a transaction ({result}) with zxid {zxid}.",
+        what "{me} proposes the transaction \"{result}\" with zxid {zxid}.",
         why "As far as {me} knows, {client} has moved to server {owner}.";
 
     ANSWER = "answer", "ZooKeeper, FinalRequestProcessor.java", Switch::Fixed,
         "When a client sends a write to a server, that server replies only after it has applied the write to its own tree.",
         ["apply the result", "reply"],
-        what "{me} replies to {client}: {answer}.";
+        what "{me} replies to {client} with \"{answer}\".";
 
     READ_LOCALLY = "read-locally", "ZooKeeper, Consistency Guarantees", Switch::Fixed,
         "A server serves reads from its local replica of the tree, which may be stale.",
         ["reply from my local tree"],
-        what "{me} replies to {client}: {answer}.",
+        what "{me} replies to {client} with \"{answer}\".",
         why "{me} used its own copy of the tree, which is at zxid {zxid}.";
 
     READ_BEHIND_OWN_WRITES = "read-behind-own-writes", "ZooKeeper, CommitProcessor.java", safety(&[], "Single System Image"),
         "A server does not serve a client's read until that client's earlier write and sync requests have completed.",
         ["if this client has a pending request: queue behind it"],
-        what "{me} queues {client}'s request ({request}).",
-        why "{client}'s earlier request ({earlier}) is still pending.";
+        what "{me} queues {client}'s request \"{request}\".",
+        why "{client}'s earlier request \"{earlier}\" is still pending.";
 
     SYNC = "sync", "ZooKeeper, Leader.java and CommitProcessor.java", Switch::Fixed,
         "On a follower, a sync completes once that follower has applied every transaction that the leader had proposed before receiving the sync. On the leader, a sync is handled like a read, so it does not wait for the pending writes of other clients. The leader handles a sync without asking a quorum to confirm that it is still the leader.",
@@ -75,7 +75,7 @@ rules! {
     HEAR = "hear", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "Every reply to a client carries the server's last zxid, and the client remembers that zxid.",
         ["seen ← zxid"],
-        also "{me} receives {server}'s reply: {answer}.";
+        also "{me} receives the reply \"{answer}\" from {server}.";
 
     WATCH = "watch", "ZooKeeper, Watches", Switch::Fixed,
         "When a client reads a znode, it can also set a watch on that znode. The watch is stored only on the server that the client is connected to.",
@@ -160,7 +160,7 @@ rules! {
     CONNECTION_LOSS = "connection-loss", "ZooKeeper, Sessions", Switch::Fixed,
         "If a client's connection breaks, each of its pending requests fails with ConnectionLoss. The servers may have applied such a request anyway.",
         ["for each pending request: ConnectionLoss"],
-        why "{me} cannot tell whether its request ({request}) succeeded.";
+        why "{me} cannot tell whether its request \"{request}\" succeeded.";
 
     RECONNECT = "reconnect", "ZooKeeper, ClientCnxn.java", Switch::Fixed,
         "When a client is disconnected, it tries to resume its session on the next server in its list.",

@@ -8,7 +8,7 @@ use super::rules::*;
 use super::slots::{Decree, Slots, Vote};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::Command;
-use crate::protocol::fact::{Whose, facts};
+use crate::protocol::fact::{Quoted, Whose, facts};
 use crate::protocol::outbox::Outbox;
 use crate::protocols::ballot::Ballot;
 use crate::translation::lookup;
@@ -29,7 +29,7 @@ impl MultiPaxos {
             return;
         }
         let ballot = self.next_ballot();
-        out.cite(&BALLOT_A_COMMAND, facts![ballot, command = request.command()]);
+        out.cite(&BALLOT_A_COMMAND, facts![ballot, command = Quoted(&request.command())]);
         self.start_ballot(ballot, out);
     }
 
@@ -123,7 +123,10 @@ impl MultiPaxos {
             match reported.get(slot) {
                 _ if self.decided.has(slot) => {}
                 Some(vote) => {
-                    out.cite(&ADOPT_REPORTED, facts![slot, value = vote.decree, old = vote.ballot]);
+                    out.cite(
+                        &ADOPT_REPORTED,
+                        facts![slot, value = Quoted(&vote.decree), old = vote.ballot],
+                    );
                     self.propose(slot, vote.decree.clone(), out);
                 }
                 None if out.enforces(&FILL_GAPS) => {

@@ -5,7 +5,7 @@ use super::node::{MultiPaxos, Role};
 use super::rules::*;
 use super::slots::{Decree, Vote};
 use crate::protocol::cluster::NodeId;
-use crate::protocol::fact::{Places, facts};
+use crate::protocol::fact::{Places, Quoted, facts};
 use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocols::ballot::Ballot;
 
@@ -27,7 +27,7 @@ impl MultiPaxos {
             }
         }
         let Some(Vote { ballot: voted, decree }) = vote else { return };
-        out.cite(&LEARN, facts![leader, slot, command = decree, voted, ballot]);
+        out.cite(&LEARN, facts![leader, slot, command = Quoted(&decree), voted, ballot]);
         if !self.decided.has(slot) {
             self.decide(slot, decree, out);
         }

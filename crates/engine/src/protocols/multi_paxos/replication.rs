@@ -8,7 +8,7 @@ use super::quorums::commit_quorum;
 use super::rules::*;
 use super::slots::{Decree, Filled, Slots};
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::fact::{Whose, facts};
+use crate::protocol::fact::{Quoted, Whose, facts};
 use crate::protocol::outbox::{Outbox, Request, When};
 use crate::protocols::ballot::Ballot;
 
@@ -20,7 +20,7 @@ impl MultiPaxos {
         leading.next_slot += 1;
         let decree = Decree::new(request.command(), ballot, slot);
         out.note_broadcast(decree.origin);
-        out.cite(&PROPOSE, facts![slot, command = decree, ballot]);
+        out.cite(&PROPOSE, facts![slot, command = Quoted(&decree), ballot]);
         self.propose(slot, decree, out);
     }
 
@@ -85,7 +85,7 @@ impl MultiPaxos {
         let Some(ballot) = self.ballot else { return };
         let (count, size) = (acceptors.len(), out.cluster().size());
         out.cite(&PHASE_2_QUORUM, &[]);
-        out.cite(&CHOOSE, facts![slot, command = decree, ballot, acceptors, count, size]);
+        out.cite(&CHOOSE, facts![slot, command = Quoted(&decree), ballot, acceptors, count, size]);
         for peer in out.cluster().others(self.me) {
             out.send(peer, PaxosMessage::Commit { ballot, slot });
         }

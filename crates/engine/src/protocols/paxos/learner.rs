@@ -7,7 +7,7 @@ use super::rules::*;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Origin};
 use crate::protocol::digest::Digest;
-use crate::protocol::fact::facts;
+use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocol::shared_map::SharedMap;
 use crate::protocols::ballot::Ballot;
@@ -88,7 +88,7 @@ impl Learner {
             return;
         }
         out.cite(&MAJORITY_ACCEPTS, &[]);
-        out.cite(&LEARN, facts![value = proposal.value, acceptors]);
+        out.cite(&LEARN, facts![value = Quoted(&proposal.value), acceptors]);
         self.learned = Some(proposal.clone());
         out.effect(Effect::Apply {
             origin: THE_DECISION,

@@ -9,7 +9,7 @@ use super::quorums::election_quorum;
 use super::rules::*;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Operation};
-use crate::protocol::fact::facts;
+use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::outbox::{Outbox, Proposal};
 use crate::protocol::time::Micros;
 use crate::protocols::ballot::Ballot;
@@ -59,7 +59,7 @@ impl Proposer {
         let proposer = Proposer { me, n, ..Proposer::default() };
         if n.is_some() {
             out.cite(&PERSIST_NUMBER, facts![n]);
-            out.cite(&A_VALUE_TO_PROPOSE, facts![own = proposer.own]);
+            out.cite(&A_VALUE_TO_PROPOSE, facts![own = Quoted(&proposer.own)]);
             if !out.enforces(&A_VALUE_TO_PROPOSE) {
                 out.set_timer(PaxosTimer::Retry, proposer.majority_timeout(out));
             }
@@ -123,7 +123,7 @@ impl Proposer {
         self.n = Some(n);
         self.phase = Phase::Prepare(Promises::default());
         out.write(disk.with_number(self.n));
-        out.cite(&PREPARE, facts![n, own = self.own]);
+        out.cite(&PREPARE, facts![n, own = Quoted(&self.own)]);
         for acceptor in out.cluster().with_role(&ACCEPTORS) {
             out.send(acceptor, PaxosMessage::Prepare { n });
         }
@@ -180,7 +180,7 @@ impl Proposer {
         let own = self.own.clone();
         let own = own.unwrap_or_else(|| Command::new(Operation::Word(NOTHING.to_string()), None));
         let (Some(lowest), Some(highest)) = (promises.lowest(), promises.highest()) else {
-            out.cite(&OWN_VALUE, facts![own]);
+            out.cite(&OWN_VALUE, facts![own = Quoted(&own)]);
             return own;
         };
         if lowest.n != highest.n {
@@ -188,7 +188,7 @@ impl Proposer {
         }
         let reported = if out.enforces(&HIGHEST_NUMBERED) { highest } else { lowest };
         let value = if out.enforces(&ADOPT_REPORTED) { reported.value.clone() } else { own };
-        out.cite(&ADOPT_REPORTED, facts![value, highest = *highest]);
+        out.cite(&ADOPT_REPORTED, facts![value = Quoted(&value), highest = *highest]);
         value
     }
 
@@ -209,7 +209,7 @@ impl Proposer {
         let (accepts, needed) = (acceptors.len(), accepts_needed(out));
         out.cite(&COUNT_ACCEPTED, facts![acceptor, proposal, accepts, needed]);
         if accepts >= needed {
-            out.cite(&KNOW_CHOSEN, facts![value, acceptors]);
+            out.cite(&KNOW_CHOSEN, facts![value = Quoted(&value), acceptors]);
             self.phase = Phase::Done { value, accepts: acceptors };
             out.cancel_timer(PaxosTimer::Retry);
         }

@@ -9,7 +9,7 @@ use super::rules::*;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Origin};
 use crate::protocol::digest::Extension;
-use crate::protocol::fact::{Places, facts};
+use crate::protocol::fact::{Places, Quoted, facts};
 use crate::protocol::outbox::{Effect, Outbox, Request, When};
 use crate::protocols::quorum::reached_by;
 use crate::translation::lookup;
@@ -34,7 +34,7 @@ impl Raft {
         let term = self.stable.current_term;
         let index = self.append(command.clone(), out);
         out.note_broadcast(Origin { epoch: term, counter: index });
-        out.cite(&APPEND_COMMAND, facts![command = Brief(&command), index, term]);
+        out.cite(&APPEND_COMMAND, facts![command = Quoted(&Brief(&command)), index, term]);
         for peer in self.peers() {
             self.send_missing(peer, out);
         }

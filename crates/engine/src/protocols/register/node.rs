@@ -9,7 +9,7 @@ use crate::machine::key_value::written_key;
 use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::command::{Command, Origin};
 use crate::protocol::domain::Domain;
-use crate::protocol::fact::facts;
+use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::headline::Headline;
 use crate::protocol::inspect::{Glyph, Inspect, NodeView, Vocabulary};
 use crate::protocol::invariant::{Check, Invariant, Report, Witness};
@@ -88,7 +88,7 @@ impl Protocol for Register {
         };
         self.stable.counter += 1;
         let write = Write { key, stamp: self.stamp(), command };
-        out.cite(&WRITE_AT_ONCE, facts![command = write.command, stamp = write.stamp]);
+        out.cite(&WRITE_AT_ONCE, facts![command = Quoted(&write.command), stamp = write.stamp]);
         self.keep(write.clone(), true, out);
         let others: NodeSet = out.cluster().others(self.me).collect();
         out.cite(&TELL_THE_OTHERS, facts![others]);
@@ -101,8 +101,13 @@ impl Protocol for Register {
         self.stable.counter = self.stable.counter.max(write.stamp.counter);
         let kept = self.stable.register.get(&write.key).map(|(stamp, _)| *stamp);
         let is_newer = kept.is_none_or(|kept| write.stamp > kept);
-        let facts =
-            facts![writer, key = write.key, stamp = write.stamp, command = write.command, kept];
+        let facts = facts![
+            writer,
+            key = write.key,
+            stamp = write.stamp,
+            command = Quoted(&write.command),
+            kept
+        ];
         if is_newer || !out.enforces(&NEWEST_WINS) {
             out.cite(&NEWEST_WINS, facts);
             self.keep(write, false, out);

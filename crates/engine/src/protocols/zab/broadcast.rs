@@ -7,7 +7,7 @@ use super::options::*;
 use super::rules::*;
 use super::state::{Leading, OnSynced, Phase, Role};
 use crate::protocol::cluster::{NodeId, NodeSet};
-use crate::protocol::fact::facts;
+use crate::protocol::fact::{Quoted, facts};
 use crate::protocol::outbox::{Effect, Outbox, Request};
 use crate::translation::lookup;
 
@@ -36,7 +36,10 @@ impl Zab {
         let (zxid, of, when) = (transaction.zxid, Zab::mode(out), Zab::in_order(out));
         let index = self.stable.history.push(transaction.clone());
         out.note_broadcast(zxid.origin());
-        out.cite(&PROPOSE, facts![command = transaction.command, zxid, epoch = zxid.epoch]);
+        out.cite(
+            &PROPOSE,
+            facts![command = Quoted(&transaction.command), zxid, epoch = zxid.epoch],
+        );
         let counts_itself = out.enforces(&LOG_BEFORE_ACK);
         self.write(counts_itself.then_some(OnSynced::CountAck(zxid)), out);
         let Role::Leading(leading) = &mut self.role else { return };
@@ -76,7 +79,7 @@ impl Zab {
         if following.phase == Phase::Discovery && out.enforces(&PROPOSE_AFTER_ACTIVATION) {
             return;
         }
-        out.cite(&ACCEPT_PROPOSAL, facts![command = transaction.command, zxid, leader]);
+        out.cite(&ACCEPT_PROPOSAL, facts![command = Quoted(&transaction.command), zxid, leader]);
         self.stable.history.push(transaction);
         self.write(None, out);
         out.cite(&FIFO, &[]);

@@ -320,7 +320,7 @@ impl World {
                 tr!(
                     "{client} sends {command} to {node}.",
                     client,
-                    command = written(&operation.to_string()),
+                    command = in_sentence(&operation.to_string()),
                     node = cluster.name(to)
                 )
             })
@@ -332,6 +332,7 @@ impl World {
     fn propose_event(&mut self, proposer: NodeId, value: &Operation, round: Option<u64>) -> Event {
         let event = self.begin(EventKind::Propose, Some(proposer), Cause::You, true);
         self.remark(|cluster| {
+            let value = in_sentence(&value.to_string());
             tr!("{proposer} is asked to propose {value}.", proposer = cluster.name(proposer), value)
         });
         let proposal = Proposal { value: Command::new(value.clone(), None), round };

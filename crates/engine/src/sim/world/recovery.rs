@@ -311,7 +311,7 @@ impl World {
         if let Some(first) = lost.first()
             && self.breaches.iter().all(|it| it.invariant != DURABILITY.name)
         {
-            let write = written(&first.operation().brief());
+            let write = in_sentence(&first.operation().brief());
             let because = match lost.len() {
                 1 => tr!(
                     "The write {write} was committed, but the new cluster does not have it.",

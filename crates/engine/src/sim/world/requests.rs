@@ -75,7 +75,7 @@ impl World {
         let QueuedRequest { request, came_in, .. } = self.hosts[node.index()].queue.pop_front()?;
         let event = self.begin(EventKind::Request, Some(node), Cause::Step(came_in), false);
         self.remark(|cluster| {
-            let command = written(&request.operation.to_string());
+            let command = in_sentence(&request.operation.to_string());
             tr!("{node} finishes processing {command}.", node = cluster.name(node), command)
         });
         self.scratch.inputs.push_back((node, Input::Request(request)));

@@ -305,7 +305,7 @@ impl World {
         if let Some((sequence, operation)) = again {
             self.observer.consequences.note_retry(CallId { client, sequence });
             self.remark(|cluster| {
-                let operation = written(&operation.to_string());
+                let operation = in_sentence(&operation.to_string());
                 tr!(
                     "{client} resends {operation} to {target}.",
                     client,

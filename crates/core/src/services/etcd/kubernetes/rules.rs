@@ -13,7 +13,7 @@ rules! {
     PRINT = "print", "kubectl", Switch::Fixed,
         "kubectl prints the API server's reply. It does not wait for any pod to start.",
         ["print the reply"],
-        what "{me} prints: {text}.";
+        what "{me} prints \"{text}\".";
 
     READ = "read", "apiserver, delegator.go and watch_cache.go", Switch::Fixed,
         "When a client requests a single object without specifying a resourceVersion, the API server reads that object from etcd. For a list request without a resourceVersion, the API server asks etcd only for the current revision.",
@@ -63,7 +63,7 @@ rules! {
     REFUSE = "refuse", "Our own rule, after apiserver, errors/storage.go", Switch::Fixed,
         "The API server reports errors as HTTP status codes. It returns 404 if the object does not exist, and 409 if the object already exists or has changed. It returns 410 if its cache no longer has the requested events, and 429 if its cache is not ready. Status 500 means that the request to etcd failed, but if the request was a write, it may still be committed.",
         ["reply with a status code"],
-        what "{me} replies to {client}: {status}.";
+        what "{me} replies to {client} with \"{status}\".";
 
     FILL_CACHE = "fill-cache", "apiserver, cacher.go", Switch::Fixed,
         "An API server has no persistent state. It fills its watch cache from etcd.",
@@ -79,7 +79,7 @@ rules! {
     PASS_EVENT = "pass-event", "apiserver, cacher.go", Switch::Fixed,
         "The API server applies each event from etcd to its cache, and forwards the event to every client that watches the object.",
         ["update the cache", "send the event to each matching watch"],
-        what "{me} caches revision {revision} and notifies {told|no watchers}.";
+        what "{me} adds revision {revision} to its cache, and notifies {told|none of its watchers}.";
 
     LIST_FROM_CACHE = "list-from-cache", "apiserver, watch_cache.go", Switch::Fixed,
         "The API server serves list requests from its cache. If a request specifies rv=0 (resourceVersion 0), the API server does not contact etcd at all.",
@@ -133,7 +133,7 @@ rules! {
     BACK_OFF = "back-off", "Our own rule, after client-go, reflector.go", Switch::Fixed,
         "When a request fails, the component keeps its current state and retries after a delay.",
         ["wait", "retry"],
-        what "{me}'s request failed ({error}), so it will retry.";
+        what "{me}'s request failed with \"{error}\", so it will retry.";
 
     SYNC_DEPLOYMENT = "sync-deployment", "Kubernetes, deployment/sync.go", Switch::Fixed,
         "The Deployment controller makes sure that each Deployment has a ReplicaSet with the same number of replicas.",
@@ -145,13 +145,13 @@ rules! {
         "The ReplicaSet controller creates any missing pods, without assigning them to a node. A pod that is being deleted does not count toward the desired number of pods.",
         ["for each missing pod: create"],
         what "{me} asks the API server to create {pods}.",
-        why "ReplicaSet {name} specifies replicas = {wanted}, but the pod count in {me}'s cache is {seen}.";
+        why "ReplicaSet {name} specifies replicas = {wanted}, but {me} finds {seen} in its cache.";
 
     DELETE_POD = "delete-pod", "Kubernetes, controller_utils.go", Switch::Fixed,
         "The ReplicaSet controller deletes surplus pods. It deletes unscheduled pods first, then pending pods, then pods that are not ready.",
         ["for each surplus pod: delete"],
         what "{me} asks the API server to delete {pod}.",
-        why "ReplicaSet {name} specifies replicas = {wanted}, but the pod count in {me}'s cache is {seen}.";
+        why "ReplicaSet {name} specifies replicas = {wanted}, but {me} finds {seen} in its cache.";
 
     EXPECT_OWN_CREATES = "expect-own-creates", "Kubernetes, replica_set.go", Switch::Efficiency { costs: "too many pods are created, and the surplus is deleted later" },
         "A controller waits until its own writes appear in its informer cache before it reconciles the same object again.",
@@ -239,7 +239,7 @@ rules! {
     HOLD_LEASE = "hold-lease", "client-go, leaderelection.go; Kubernetes, lease/controller.go", Switch::Fixed,
         "A component that has successfully written its own name to a Lease considers itself the holder. A controller manager or scheduler acts only while it believes that it holds its Lease.",
         ["if the write succeeded: act"],
-        what "{me} learns that it holds {lease}.";
+        what "{me} learns that its update of {lease} succeeded, so it holds that Lease.";
 
     STAND_BY = "stand-by", "Our own rule, after client-go, leaderelection.go", Switch::Fixed,
         "A candidate for leadership stays on standby if it sees that another component holds the Lease.",
