@@ -272,7 +272,9 @@ impl Service for Etcd {
 
     fn told(client: ClientId, operation: &Operation) -> Option<String> {
         match client {
-            ClientId::KUBECTL => Some(tr!("You run {client} {operation}.", client, operation)),
+            ClientId::KUBECTL => {
+                Some(tr!("An operator runs \"{client} {operation}\".", client, operation))
+            }
             _ => recipe::Command::of(operation).map(|it| it.told(client)),
         }
     }

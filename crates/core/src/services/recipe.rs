@@ -162,10 +162,10 @@ impl Command {
     pub fn told(&self, client: ClientId) -> String {
         match self {
             Command::Start(recipe) => {
-                tr!("You tell {client} to run the recipe \"{recipe}\".", client, recipe)
+                tr!("{client} is told to run the recipe \"{recipe}\".", client, recipe)
             }
-            Command::Use => tr!("You tell {client} to use its lock.", client),
-            Command::Release => tr!("You tell {client} to release what it holds and stop.", client),
+            Command::Use => tr!("{client} is told to use its lock.", client),
+            Command::Release => tr!("{client} is told to release what it holds and stop.", client),
         }
     }
 }

@@ -206,7 +206,7 @@ impl Service for ZooKeeper {
         Some(match recipes::Command::of(operation) {
             Some(command) => command.told(client),
             None => tr!(
-                "You tell {client}: {command}.",
+                "{client} is told to run \"{command}\".",
                 client,
                 command = written(&operation.to_string())
             ),

@@ -56,7 +56,7 @@ impl TraceLine {
                 // If the rules were cited without values, the simulation's remark says what happened.
                 sentences.insert(0, Sentence::what(remark));
             } else if event.by_hand && event.kind == EventKind::Timer {
-                // The first reason is that the user fired the timer.
+                // The first reason is that the timer was not due.
                 let first = &mut sentences[0].why;
                 *first = format!("{remark} {first}").trim_end().to_string();
             } else {

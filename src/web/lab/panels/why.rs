@@ -95,7 +95,7 @@ impl WhyPanel {
                 { for citations.iter().map(|citation| self.rule(citation)) }
                 <h2>{ tr!("What led to this") }</h2>
                 if why.reasons.is_empty() {
-                    <p class="mid">{ if is_by_you { tr!("You triggered this step.") } else { tr!("No cause was recorded for this step.") } }</p>
+                    <p class="mid">{ if is_by_you { tr!("An action or a line of the scenario triggered this step.") } else { tr!("No cause was recorded for this step.") } }</p>
                 }
                 <ol>{ for why.reasons.iter().map(|reason| self.reason(reason)) }</ol>
                 if why.earlier > 0 {

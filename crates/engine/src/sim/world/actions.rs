@@ -373,7 +373,7 @@ impl World {
         }
         self.remark(|cluster| {
             tr!(
-                "You ask {node} {change}.",
+                "An operator asks {node} {change}.",
                 node = cluster.name(to),
                 change = requested_change(cluster, &request)
             )
@@ -412,7 +412,9 @@ impl World {
 
     fn snapshot_event(&mut self, node: NodeId) -> Event {
         let event = self.begin(EventKind::Snapshot, Some(node), Cause::You, true);
-        self.remark(|cluster| tr!("You ask {node} to take a snapshot.", node = cluster.name(node)));
+        self.remark(|cluster| {
+            tr!("An operator asks {node} to take a snapshot.", node = cluster.name(node))
+        });
         self.save_state(node);
         self.run_inputs();
         self.finish(event)

@@ -226,7 +226,7 @@ impl World {
         let new = recovery.restore(written.unwrap_or(host.disk.latest()), self.cluster());
         self.remark(|cluster| {
             let node = cluster.name(node);
-            tr!("You back up {node}'s state as of index {index}.", node, index = new.kept)
+            tr!("An operator backs up {node}'s state as of index {index}.", node, index = new.kept)
         });
         if !self.is_ready(node) {
             self.remark(|cluster| {
@@ -246,7 +246,7 @@ impl World {
         let Ok(mut backup) = self.backup(name).map(|it| RecoveryPoint::clone(it)) else { return };
         self.remark(|_| {
             tr!(
-                "You restore the cluster from the backup. Every member restarts with the state as of index {index}.",
+                "An operator restores the cluster from the backup. Every member restarts with the state as of index {index}.",
                 index = backup.new.kept
             )
         });

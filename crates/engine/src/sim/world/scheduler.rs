@@ -242,23 +242,12 @@ impl World {
         let mut event = self.begin(EventKind::Timer, Some(node), cause, by_hand);
         let name = self.protocol.timer(timer).name;
         event.timer = Some(name);
-        // A learner mostly sees timers that a test has fired, so this remark would be wrong for a learner's code.
-        if by_hand && !self.has_code() {
-            self.remark(|cluster| match pending {
-                Some(pending) => {
-                    let due = pending.due;
-                    tr!(
-                        "You triggered {node}'s {name} timer, which was due at {due}.",
-                        node = cluster.name(node),
-                        name = lookup(name),
-                        due
-                    )
-                }
-                None => tr!(
-                    "You triggered {node}'s {name} timer.",
-                    node = cluster.name(node),
-                    name = lookup(name)
-                ),
+        // Manual timers have no time at which they are due, and a learner mostly sees timers that a test has fired.
+        let is_early = pending.is_none_or(|it| it.due > self.now) && !self.timers_manual();
+        if by_hand && is_early && !self.has_code() {
+            self.remark(|cluster| {
+                let (node, name) = (cluster.name(node), lookup(name));
+                tr!("{node}'s {name} timer is triggered early.", node, name)
             });
         }
         self.scratch.inputs.push_back((node, Input::Timer(timer)));
