@@ -133,6 +133,7 @@ fn in_prose(value: &Value, otherwise: &str) -> String {
         Value::None => otherwise.to_string(),
         Value::List(items) if items.is_empty() => otherwise.to_string(),
         Value::List(items) => and_list(items.iter().map(|item| in_prose(item, otherwise))),
+        Value::Duration(duration) => duration.in_prose(),
         value => written(&value.to_string()),
     }
 }

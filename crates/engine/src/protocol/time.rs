@@ -23,6 +23,15 @@ impl Micros {
         format!("{} ms", number.trim_end_matches('0').trim_end_matches('.'))
     }
 
+    /// A duration as a sentence gives it: "0.25 ms", "136 ms" or "1.5 s".
+    pub(crate) fn in_prose(self) -> String {
+        match self.0 {
+            ..10_000 => self.in_millis(),
+            10_000..1_000_000 => Micros::from_millis((self.0 + 500) / 1_000).in_millis(),
+            _ => Micros(self.0 / 1_000).in_millis().replace("ms", "s"),
+        }
+    }
+
     /// The later instant minus the earlier one, and zero if they are the other way round.
     pub fn saturating_sub(self, earlier: Micros) -> Micros {
         Micros(self.0.saturating_sub(earlier.0))

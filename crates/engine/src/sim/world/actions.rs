@@ -136,7 +136,9 @@ impl World {
             }
         }
         let mut event = self.begin(EventKind::Delay, to, Cause::You, true);
-        self.remark(|_| tr!("The {kind} is delayed by {by}.", kind = label.kind, by));
+        self.remark(|_| {
+            tr!("The {kind} is delayed by {by}.", kind = label.kind, by = by.in_prose())
+        });
         event.message = Some(label);
         self.finish(event)
     }
