@@ -87,7 +87,7 @@ pub const OF_NODES: &[Fault] = &[
         action: "do isolate {F}",
         letter: Some("i"),
         shows: "{cuts} === 0 && {wall}",
-        says: "The network is cut at ",
+        says: " can no longer reach ",
     },
     Fault {
         on: On::Node,
@@ -95,7 +95,7 @@ pub const OF_NODES: &[Fault] = &[
         action: "do heal {F}-*",
         letter: Some("i"),
         shows: "{cuts} === 0 && !{wall}",
-        says: "Healed: ",
+        says: " again.",
     },
     Fault {
         on: On::Node,
@@ -162,7 +162,7 @@ pub const OF_LINKS: &[Fault] = &[
         action: "do cut {from}-{to}",
         letter: None,
         shows: "{cuts} === 1",
-        says: "The network is cut at {from}-{to}",
+        says: "{from} can no longer reach {to}.",
     },
     Fault {
         on: On::Link,
@@ -186,7 +186,7 @@ pub const OF_LINKS: &[Fault] = &[
         action: "do heal {from}-{to}",
         letter: None,
         shows: "{cuts} === 0",
-        says: "Healed: {from}-{to}",
+        says: "{from} can reach {to} again.",
     },
     Fault {
         on: On::Link,
@@ -194,7 +194,7 @@ pub const OF_LINKS: &[Fault] = &[
         action: "do heal {to}->{from}",
         letter: None,
         shows: "{link}.ariaLabel === 'link from {from} to {to} is cut'",
-        says: "Healed: {to}->{from}",
+        says: "The network is healed at {to}->{from}",
     },
 ];
 

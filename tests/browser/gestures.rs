@@ -108,14 +108,10 @@ fn drawing_a_line_around_nodes_partitions_them() {
             page.is_true("document.querySelector('.stage .barrier') !== null").await?,
             "{told}"
         );
-        let names = page.names().await?;
-        let pair = |(other, its): (usize, &String)| match other < place {
-            true => format!("{its}-{name}"),
-            false => format!("{name}-{its}"),
-        };
-        let others = names.iter().enumerate().filter(|(other, _)| *other != place);
-        let pairs: Vec<String> = others.map(pair).collect();
-        assert!(told.contains(&format!("The network is cut at {}", pairs.join(", "))), "{told}");
+        let mut others = page.names().await?;
+        others.remove(place);
+        let others = quorarium::wording::and_list(others);
+        assert!(told.contains(&format!("{name} can no longer reach {others}.")), "{told}");
         Ok(())
     });
 }

@@ -5,6 +5,7 @@ mod after_event;
 mod connections;
 mod consequences;
 mod effects;
+mod link_words;
 mod members;
 mod node_view;
 mod preconditions;

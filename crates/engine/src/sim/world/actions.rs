@@ -280,18 +280,7 @@ impl World {
         }
         self.lose_where(|packet| nodes_of(packet).is_some_and(|ends| links.contains(&ends)));
         let lost = self.counts.lost - lost_before;
-        self.remark(|cluster| {
-            let cut = link_list(cluster, links);
-            match lost {
-                0 => tr!("The network is cut at {cut}.", cut),
-                1 => tr!("The network is cut at {cut}. One message in flight is lost.", cut),
-                _ => tr!(
-                    "The network is cut at {cut}. {lost} messages in flight are lost.",
-                    cut,
-                    lost
-                ),
-            }
-        });
+        self.remark(|cluster| link_words::cut(cluster, links, lost));
         self.finish(event)
     }
 
@@ -303,7 +292,7 @@ impl World {
             }
             self.links.heal(*from, *to);
         }
-        self.remark(|cluster| tr!("Healed: {links}.", links = link_list(cluster, links)));
+        self.remark(|cluster| link_words::healed(cluster, links));
         self.run_inputs();
         self.finish(event)
     }
@@ -460,19 +449,4 @@ fn requested_change(cluster: &Cluster, request: &AdminRequest) -> String {
             tr!("to transfer leadership to {server}", server = cluster.name(*server))
         }
     }
-}
-
-/// Links in a sentence: `A-B` for both directions, `A->B` for one.
-fn link_list(cluster: &Cluster, links: &[(NodeId, NodeId)]) -> String {
-    let mut words = Vec::new();
-    for (from, to) in links {
-        if links.contains(&(*to, *from)) {
-            if from < to {
-                words.push(format!("{}-{}", cluster.name(*from), cluster.name(*to)));
-            }
-        } else {
-            words.push(format!("{}->{}", cluster.name(*from), cluster.name(*to)));
-        }
-    }
-    words.join(", ")
 }
