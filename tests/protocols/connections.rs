@@ -91,6 +91,7 @@ static IN_ORDER: Rule = Rule {
     is_aside: false,
     why: "",
     counts: None,
+    ends_leadership: false,
 };
 
 static ELECTION: OptionSpec = OptionSpec {

@@ -35,6 +35,7 @@ const RULE: Rule = Rule {
     is_aside: false,
     why: "{why}",
     counts: None,
+    ends_leadership: false,
 };
 
 /// The lines of the learner's code that ran in a step.

@@ -80,6 +80,14 @@ impl Session {
         let (world, step) = (self.world(), line.event.step);
         let consequence = world.headline_consequence();
         let own = consequence.and_then(|it| Some((it.step, explain(world, &it.what)?)));
+        // The message that overwrites a stale leader's entries may be the one that makes it step down.
+        let own = own.map(|(at, (says, why, section))| {
+            let line = cause.filter(|_| at != step).unwrap_or(line);
+            match line.step_down().filter(|_| line.event.step == at) {
+                Some(first) => (at, (format!("{} {says}", first.what), why, section)),
+                None => (at, (says, why, section)),
+            }
+        });
         let own = own.or_else(|| explain_earlier_violation(world));
         let own = own.or_else(|| Some((cause?.event.step, explain_stale_leader(world)?)));
         let (about, (says, why, section)) = own.unwrap_or_else(|| {

@@ -24,6 +24,8 @@ pub struct Rule {
     pub why: &'static str,
     /// The nodes that it counts, if it decides by counting.
     pub counts: Option<Counts>,
+    /// True if a leader that applies it steps down.
+    pub ends_leadership: bool,
 }
 
 /// A rule's decision by counting nodes.
@@ -71,7 +73,7 @@ pub const fn safety(flags: &'static [&'static str], breaks: &'static str) -> Swi
 /// section, its switch, its sentence, and lines of pseudocode; then the explanation of a step that carries it out:
 /// `line 2` of the pseudocode, from 0, `what` it does and `why`, with the step's facts in braces. A rule that decides
 /// by counting names the fact that holds the nodes; what a step `also` does stands for it only where nothing else does.
-/// All of them are `RULES`, in this order.
+/// A rule by which a leader steps down says `ends leadership`. All of them are `RULES`, in this order.
 #[macro_export]
 macro_rules! rules {
     (
@@ -79,7 +81,7 @@ macro_rules! rules {
         $(
             $name:ident = $id:literal, $section:literal, $switch:expr, $says:literal, [$($step:literal),* $(,)?]
             $(, line $line:literal)? $(, what $what:literal)? $(, also $also:literal)? $(, why $why:literal)?
-            $(, counts $nodes:ident through $through:ident: $decides:literal)?;
+            $(, counts $nodes:ident through $through:ident: $decides:literal)? $(, ends $ended:ident)?;
         )*
     ) => {
         $(#[doc = $says] pub static $name: $crate::protocol::rule::Rule = $crate::protocol::rule::Rule {
@@ -97,6 +99,7 @@ macro_rules! rules {
                 decides: $decides,
                 through: &$through,
             })?]),
+            ends_leadership: !stringify!($($ended)?).is_empty(),
         };)*
         /// All rules.
         pub static RULES: &[&$crate::protocol::rule::Rule] = &[$(&$name),*];

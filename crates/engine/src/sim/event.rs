@@ -150,6 +150,8 @@ pub struct Event {
     pub stopped: Vec<MessageLabel>,
     /// True if some node became a leader in it.
     pub elected: bool,
+    /// The leader that stepped down in it, if any. A leader that crashes or loses its disk does not step down.
+    pub stepped_down: Option<NodeId>,
     /// True if a command was committed in it that nobody had committed before.
     pub committed: bool,
 }

@@ -65,6 +65,10 @@ impl TraceLine {
         } else if !is_said {
             sentences.insert(0, Sentence::what(&plainly(&event, cluster)));
         }
+        // No rule covers a leader that the oracle replaces.
+        if let (EventKind::Elect, Some(node)) = (event.kind, event.stepped_down) {
+            sentences.push(Sentence::what(&tr!("{me} steps down.", me = cluster.name(node))));
+        }
         if !event.closing_remark.is_empty() {
             sentences.push(Sentence::what(&event.closing_remark));
         }
@@ -82,8 +86,16 @@ impl TraceLine {
         TraceLine { event, sentences, says, why, section }
     }
 
-    /// The step's main sentence, its reason and its section. It prefers a quorum decision, and otherwise the last sentence
-    /// that has a reason and is not incidental.
+    /// The sentence in which a leader steps down, if one does.
+    #[doc(hidden)]
+    pub fn step_down(&self) -> Option<&Sentence> {
+        self.event.stepped_down?;
+        let cited = self.sentences.iter().find(|it| it.rule.is_some_and(|it| it.ends_leadership));
+        cited.or(self.sentences.last().filter(|_| self.event.kind == EventKind::Elect))
+    }
+
+    /// The step's main sentence, its reason and its section. It prefers a step-down, then a quorum decision, and otherwise the
+    /// last sentence that has a reason and is not incidental.
     pub fn brief(&self) -> (&str, &str, &str) {
         let said = |it: &&Sentence| !it.what.is_empty();
         let decides =
@@ -91,7 +103,8 @@ impl TraceLine {
         let all = || self.sentences.iter();
         let reasoned = |it: &&Sentence| said(it) && !it.why.is_empty();
         let is_aside = |it: &Sentence| it.rule.is_some_and(|rule| rule.is_aside);
-        let found = all().find(decides).or_else(|| all().rfind(|it| reasoned(it) && !is_aside(it)));
+        let found = self.step_down().or_else(|| all().find(decides));
+        let found = found.or_else(|| all().rfind(|it| reasoned(it) && !is_aside(it)));
         let found = found.or_else(|| all().rfind(reasoned));
         let found = found.or_else(|| all().rfind(|it| said(it) && it.rule.is_some()));
         let Some(it) = found.or_else(|| all().rfind(said)) else {

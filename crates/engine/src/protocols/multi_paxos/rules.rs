@@ -92,7 +92,7 @@ rules! {
         "If a candidate or leader sees a ballot higher than its own, it steps down and becomes a follower. The node does not immediately start a new ballot.",
         ["on any message with b > ballot:", "  ballot := b", "  become follower"], line 2,
         also "{me} abandons ballot {had} and becomes a follower.",
-        why "{me} has seen a higher ballot, {ballot}.";
+        why "{me} has seen a higher ballot, {ballot}.", ends leadership;
 
     PROPOSE = "propose", "PMS §3", Switch::Fixed,
         "Phase 2a: the leader assigns a client's command to the next free slot and sends Accept immediately, because Phase 1 already covers that slot.",

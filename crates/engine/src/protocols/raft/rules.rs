@@ -15,7 +15,7 @@ rules! {
         "If a leader sees a term higher than its own, it steps down, because another server may have been elected.",
         ["leader, on any message with term T > currentTerm:", "  stop sending heartbeats", "  become follower"],
         what "{me} steps down.",
-        why "{me} was the leader of term {term}, but that term is over.";
+        why "{me} was the leader of term {term}, but has just seen a higher term.", ends leadership;
     DISCARD_OLD_REPLY = "discard-old-reply", "raft.tla, DropStaleResponse", Switch::Fixed,
         "A server discards a reply to a request from an earlier term, because the reply says nothing about the current term.",
         ["on a reply to a request of a term < currentTerm:", "  ignore it"], line 1,
@@ -277,7 +277,7 @@ rules! {
         "With CheckQuorum, a leader steps down if it stops receiving replies from a majority, so that its clients can try another server.",
         ["leader, once per election timeout:", "  if no majority replied since the last check:", "    become follower"], line 2,
         what "{me} steps down.",
-        why "{me}'s quorum check counts {answered|no node} as active. That is only {share}, and a quorum requires {needed}.";
+        why "{me}'s quorum check counts {answered|no node} as active. That is only {share}, and a quorum requires {needed}.", ends leadership;
     TRANSFER = "transfer", "Raft thesis §3.10", Switch::Fixed,
         "To transfer leadership, the leader brings the target server's log up to date and then tells the target to start an election immediately.",
         ["on a transfer to t:", "  stop accepting commands", "  send t its missing entries", "  when matchIndex[t] = last index: send TimeoutNow"], line 1,
@@ -394,7 +394,7 @@ rules! {
         "A leader that is being removed steps down once the new configuration is committed. The remaining members then elect a new leader.",
         ["leader, not in C_new, on commit of C_new:", "  become follower"], line 1,
         what "{me} steps down.",
-        why "The configuration at index {index} is committed, and it does not include {me}.";
+        why "The configuration at index {index} is committed, and it does not include {me}.", ends leadership;
     REMOVED_TAKES_NOTHING = "removed-takes-nothing", "etcd-io/raft, stepLeader", Switch::Fixed,
         "If the config-on option is set to \"apply\", a leader drops every new command once it has applied a configuration that removes it from the cluster. The leader still replicates the entries that are already in its log.",
         ["leader, not in the applied configuration, on a command:", "  drop it"], line 1,

@@ -334,12 +334,12 @@ rules! {
         "A prospective leader steps down if it has not become the established leader before the init-limit timeout expires.",
         ["prospective leader, on connection timer:", "  state := looking"],
         what "{me} steps down.",
-        why "{me} timed out in the {phase} phase, before it could become the established leader.";
+        why "{me} timed out in the {phase} phase, before it could become the established leader.", ends leadership;
     LOSE_QUORUM = "lose-quorum", "Zab §V-B", Switch::Fixed,
         "If a leader cannot gather a quorum or has lost its quorum, it steps down and starts looking for a leader again.",
         ["leader, on connection timer:", "  if my synced followers and I do not form a quorum:", "    state := looking"],
         what "{me} steps down.",
-        why "{me} is in sync with {followers|none of its followers}. {me} needs a quorum of {needed}, including itself.";
+        why "{me} is in sync with {followers|none of its followers}. {me} needs a quorum of {needed}, including itself.", ends leadership;
     RELOAD = "reload", "ZooKeeper, ZOOKEEPER-2845", safety(&["retain_db"], "Total Order"),
         "When a server starts looking for a leader, it reads its last zxid from the log on disk, because the log may contain transactions that the server has not delivered yet.",
         ["on looking: read the last zxid from the log on disk", "use that zxid in the vote and in ACKEPOCH"],
@@ -349,7 +349,7 @@ rules! {
         "When a leader exhausts the zxid counter for its epoch, it steps down to force a new epoch.",
         ["on a write, with counter at its limit:", "  state := looking"],
         what "{me} steps down as leader of epoch {epoch}.",
-        why "The zxid counter for this epoch is exhausted.";
+        why "The zxid counter for this epoch is exhausted.", ends leadership;
 
     REDIRECT = "redirect", "Raft §8", Switch::Fixed,
         "If a server is not the established leader, it rejects a client's write and tells the client which leader it is following, if any. (In real ZooKeeper, a follower forwards the write to the leader instead.)",

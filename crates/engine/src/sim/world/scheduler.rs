@@ -333,12 +333,20 @@ impl World {
             changed: false,
             stopped: Vec::new(),
             elected: false,
+            stepped_down: None,
             committed: false,
         }
     }
 
     /// Closes an event: checks the invariants, updates the ghost state, and moves the step's lists into the event.
     pub(super) fn finish(&mut self, mut event: Event) -> Event {
+        let has_stepped_down = |node: &NodeId| {
+            let host = self.host(*node);
+            host.status.is_some_and(|it| it.leads)
+                && host.process.as_ref().is_some_and(|it| !it.status().leads)
+        };
+        let changed = self.scratch.changed.iter().copied();
+        event.stepped_down = changed.filter(|_| !event.kind.is_on_disk()).find(has_stepped_down);
         event.elected = self.settle_step();
         self.inform_load(&event);
         event.changed =
