@@ -3,9 +3,20 @@
 
 use crate::files::files_below;
 use quorarium::protocol::fact::names;
+use quorarium::protocol::rule::Rule;
 use quorarium::session::runner::end_of_scenario;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
+
+/// True if translations of an earlier wording of the rule's sentences use this fact.
+fn is_translated(rule: &Rule, name: &str) -> bool {
+    let mut rows = include_str!("../../content/languages/renamed.toml").lines();
+    rows.any(|row| {
+        let new = row.split_once(" = [").unwrap_or_default().1;
+        let is_of_rule = [rule.what, rule.why].iter().any(|it| !it.is_empty() && new.contains(it));
+        is_of_rule && names(new).any(|it| it == name)
+    })
+}
 
 #[test]
 fn every_name_has_a_value_and_every_fact_is_used() {
@@ -35,7 +46,7 @@ fn every_name_has_a_value_and_every_fact_is_used() {
                 let place = [protocol].into_iter().chain(facts[1..].iter().copied()).collect();
                 let left =
                     unused.entry(place).or_insert_with(|| facts[1..].iter().copied().collect());
-                left.retain(|name| !used.contains(name));
+                left.retain(|name| !used.contains(name) && !is_translated(rule, name));
             }
         }
     }

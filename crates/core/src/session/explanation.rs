@@ -64,7 +64,8 @@ impl Session {
             |rule: &Rule| rules.iter().any(|it| it.counts.is_some_and(|it| it.through == rule));
         let has_quorum = || match world.headline().1.count {
             Some(count) => count.known.len() >= count.needed(),
-            None => explain_stale_leader(world).is_some(),
+            // A service's headline is not about the replies of the protocol below it.
+            None => world.cluster().has_programs() || explain_stale_leader(world).is_some(),
         };
         event.kind == EventKind::Deliver
             && event.message.as_ref().is_some_and(|message| message.is_reply)

@@ -185,6 +185,8 @@ impl Raft {
         let peer = follower.index();
         progress.in_flight[peer].retain(|end| *end > vouched);
         let holds = if out.enforces(&MATCH_WHAT_WAS_SENT) { vouched } else { last };
+        let places = Places("entry", progress.match_index[peer] + 1, vouched);
+        let raised = Some(holds).filter(|holds| *holds > progress.match_index[peer]);
         let matches = progress.match_index[peer].max(holds);
         progress.match_index[peer] = matches;
         progress.next_index[peer] = progress.next_index[peer].max(matches + 1);
@@ -194,7 +196,7 @@ impl Raft {
         {
             progress.probing.remove(follower);
         }
-        out.cite(&UPDATE_MATCH, facts![follower, matches, vouched, last]);
+        out.cite(&UPDATE_MATCH, facts![follower, places, raised, matches, vouched, last]);
         out.cite(&MATCH_WHAT_WAS_SENT, &[]);
         self.advance_commit_index(out);
         self.go_on_with_change(out);

@@ -165,8 +165,8 @@ rules! {
     UPDATE_MATCH = "update-match", "Raft §5.3", Switch::Fixed,
         "For each follower, the leader keeps a matchIndex: the highest index at which the follower's log is known to match the leader's log.",
         ["on success:", "  matchIndex[f] := max(matchIndex[f], index acknowledged by f)", "  nextIndex[f] := matchIndex[f] + 1"],
-        what "{me} records matchIndex = {matches} for {follower}.",
-        why "{follower} acknowledged entries up to index {vouched}; {me}'s last index is {last}.";
+        what "{me} receives {follower}'s reply, which acknowledges {places|nothing new}.",
+        why "{me} raises its matchIndex for {follower} to {raised|}.";
     BACK_UP = "back-up", "Raft §5.3; etcd-io/raft, findConflictByTerm", Switch::Fixed,
         "When a follower rejects an AppendEntries, it includes a hint about where its log may match the leader's log. The leader moves nextIndex back accordingly and retries.",
         ["on failure:", "  nextIndex[f] := last index with term <= hint, + 1", "  never at or below matchIndex[f]", "  send AppendEntries again"],
