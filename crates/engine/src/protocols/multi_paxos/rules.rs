@@ -76,7 +76,7 @@ rules! {
         "A candidate becomes the leader once a majority has promised its ballot. The new leader completes the unfinished proposals of earlier leaders, and then handles new commands.",
         ["when promises is a majority:", "  become leader", "  nextSlot := last slot reported or decided, + 1", "  propose reported values; fill gaps", "  send Heartbeat to all others"],
         what "{me} becomes the leader for ballot {ballot}.",
-        why "{promises} ({count} of {size} nodes) promised ballot {ballot}.",
+        why "Ballot {ballot} reached a quorum with the promises of {promises} ({count} of {size} nodes).",
         counts promises through COUNT_PROMISE: "elected {me}";
     ADOPT_REPORTED = "adopt-reported", "PMS §2.2, P2c", safety(&["own_value", "empty_promise"], "Agreement"),
         "If a promise reports an accepted value for a slot, the new leader proposes that value again in its own ballot.",
@@ -126,7 +126,7 @@ rules! {
         "Once a majority accepts a value in the leader's ballot, the value is chosen and the leader sends Commit to the other nodes.",
         ["when acceptedBy[slot] is a majority:", "  decided[slot] := value", "  send Commit(ballot, slot) to all others"], line 1,
         what "{me} concludes that {command} is chosen in slot {slot}.",
-        why "{acceptors} ({count} of {size} nodes) accepted the value for slot {slot} in ballot {ballot}.",
+        why "Slot {slot} reached a quorum when {acceptors} had accepted it in ballot {ballot} ({count} of {size} nodes).",
         counts acceptors through COUNT_ACCEPTED: "chosen {slot}";
 
     LEARN = "learn", "Our own rule, after PMS §2.3", Switch::Fixed,

@@ -98,7 +98,7 @@ rules! {
         "When a candidate has votes from a majority, it becomes the leader and immediately sends AppendEntries to the other servers.",
         ["when votesGranted is a majority:", "  become leader", "  nextIndex[all] := last index + 1", "  matchIndex[all] := 0", "  send AppendEntries to all others"],
         what "{me} becomes the leader of term {term}.",
-        why "{me} has votes from {voters} ({votes}).",
+        why "{me} reached a quorum with the votes of {voters} ({votes}).",
         counts voters through COUNT_VOTE: "elected {me}";
     LOST_ELECTION = "lost-election", "etcd-io/raft, stepCandidate", Switch::Fixed,
         "If a candidate receives so many rejections that it can no longer win the election, it immediately becomes a follower. In the paper, the candidate waits for its election timeout instead.",
@@ -187,7 +187,7 @@ rules! {
         "An entry from the leader's current term is committed once it is stored on a majority of servers. Committing that entry also commits all earlier entries.",
         ["leader: if N > commitIndex", "  and a majority of matchIndex >= N", "  and log[N].term = currentTerm:", "    commitIndex := N"], line 3,
         what "{me} commits index {index}.",
-        why "{me} knows that index {index} is stored on {holders} ({share}). The entry is from term {of_term}.",
+        why "{me} reached a quorum for index {index} with the replicas on {holders} ({share}). The entry is from term {of_term}.",
         counts holders through UPDATE_MATCH: "committed {index}";
     COMMIT_CURRENT_TERM = "commit-current-term", "Raft §5.4.2", safety(&["commit_old_term"], "Leader Completeness"),
         "A leader never commits an entry from an earlier term by counting replicas. Even if a majority stores the entry, a later leader could still overwrite it.",

@@ -219,7 +219,7 @@ rules! {
         "The leader is established only when a quorum has acknowledged NEWLEADER. The leader then delivers the transactions in its initial history and tells the followers to do the same.",
         ["when a quorum has sent ACKLD:", "  deliver the initial history; phase := broadcast", "  send COMMITLD to those followers"], line 1,
         what "{me} is now the established leader of epoch {epoch}.",
-        why "{servers} acknowledged {me}'s history ({copies} of {size} servers).",
+        why "{me}'s history reached a quorum with the ACKs of {servers} ({copies} of {size} servers).",
         counts servers through COUNT_ACK_LEADER: "epoch {epoch}";
     COUNT_ACK_LEADER = "count-ack-leader", "Zab, Phase 2, step l.2.2", Switch::Fixed,
         "The leader records which servers have persisted its initial history. The leader counts itself toward the quorum once that history is on its own disk.",
@@ -270,7 +270,7 @@ rules! {
         "Once a quorum of servers has written a transaction to disk, the leader commits it and sends COMMIT to the followers. Transactions are committed in zxid order.",
         ["when acks[z] is a quorum, and all before z are committed:", "  deliver ⟨v, z⟩; send COMMIT(z)"], line 1,
         what "{me} commits {zxid}.",
-        why "{servers} acknowledged {zxid} ({copies} of {size} servers). All earlier transactions are committed.",
+        why "Transaction {zxid} reached a quorum with the ACKs of {servers} ({copies} of {size} servers). All earlier transactions are committed.",
         counts servers through COUNT_ACK: "committed {zxid}";
     DELIVER = "deliver", "Zab, Phase 3, step f.3.3", Switch::Fixed,
         "A follower delivers a committed transaction once it has delivered all earlier transactions in its history.",
