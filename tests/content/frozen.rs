@@ -111,7 +111,9 @@ fn a_language_file_still_translates_steps_and_headlines() {
 fn a_language_file_of_format_2_keeps_every_row() {
     let text = include_str!("../data/frozen/de-format2.toml");
     let rows = File::read(text).unwrap().rows();
-    assert_eq!(rows.len(), written_keys(text).len());
+    assert!(written_keys(text).iter().all(|key| rows.iter().any(|(it, _)| it == key)));
+    // These rows follow sentences that have been reworded.
+    assert!(rows.iter().any(|(key, _)| key == "{me} sends the write to {others|no other node}."));
     assert!(rows.iter().any(|(_, it)| it == "{one} und {other} sind über {key} uneins."));
 }
 

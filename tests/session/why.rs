@@ -64,9 +64,9 @@ fn of_step(text: &str) -> String {
 fn a_commit_goes_back_to_the_request_through_the_answers_counted() {
     assert_eq!(
         of_step(&format!("{ELECTED}{COMMITTED}")),
-        "A records matchIndex = 1 for E. | E acknowledged entries up to index 1; A's last index is 1.
-A commits index 1. | A knows that index 1 is stored on A, D and E (3 of 5). The entry is from term 1.
-A applies entry 1. | A's commitIndex is 1. c1 receives an acknowledgment for command 1.
+        "A receives E's reply, which acknowledges entry 1. | A raises its matchIndex for E to 1.
+A commits index 1. | A reached a quorum for index 1 with the replicas on A, D and E (3 of 5). The entry is from term 1.
+A applies entry 1. | A's commitIndex is 1. c1 learns that its request #1 succeeded.
   19 (you) D appends entry 1 from A. < sent the AppendEntriesReply that arrived in step 21
     18 (you) c1 sends x←1 to A. A appends x←1 at index 1. < sent the AppendEntries
   20 (you) E appends entry 1 from A. < sent the AppendEntriesReply
@@ -104,8 +104,8 @@ fn a_slow_disk_is_no_cause_of_its_own() {
 fn an_election_goes_back_to_the_votes_counted() {
     assert_eq!(
         of_step(ELECTED.trim_end_matches("settle\n")),
-        "A counts D's vote for term 1. | The candidate's vote count is now 3 of 5, and it needs 3 votes to win.
-A becomes the leader of term 1. | A has votes from A, B and D (3 of 5).
+        "A counts D's vote for term 1. | The candidate has 3 of 5 votes so far, and needs 3 to win.
+A becomes the leader of term 1. | A reached a quorum with the votes of A, B and D (3 of 5).
   2 (you) B moves to term 1. B grants its vote to A. < sent the RequestVoteReply that arrived in step 4
     1 (you) A becomes a candidate for term 1 and votes for itself. < sent the RequestVote
       0 The cluster starts. < set the election timer

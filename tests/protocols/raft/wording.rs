@@ -12,11 +12,11 @@ fn a_vote_says_the_logs_compared() {
     };
     assert_eq!(
         asks((2, 5), None, &[]),
-        "A grants its vote to B. B's request says that its log ends at index 5 (term 2); A's log ends at index 2 (term 2). Before this request, A's votedFor in term 2 was none."
+        "A grants its vote to B. B's log ends at index 5 (term 2), and A's log ends at index 2 (term 2)."
     );
     assert_eq!(
         asks((1, 1), Some(C), &[&REFUSE_VOTED, &REFUSE_LOG]),
-        "A grants its vote to B. B's request says that its log ends at index 1 (term 1); A's log ends at index 2 (term 2). Before this request, A's votedFor in term 2 was C."
+        "A grants its vote to B. B's log ends at index 1 (term 1), and A's log ends at index 2 (term 2). A had already voted for C in term 2."
     );
 }
 
@@ -34,7 +34,7 @@ fn a_refusal_is_named_as_plainly() {
     let step = server.hears(B, append(3, (2, 7), &[3], 0));
     assert_eq!(
         step.because(&CONSISTENCY_CHECK),
-        "A rejects B's AppendEntries. B's AppendEntries requires an entry at index 7 (term 2). A has no such entry, and its log ends at index 2 (term 2)."
+        "A rejects B's AppendEntries. The new entries must follow index 7 (term 2) of B's log, but A has no such entry. A's log ends at index 2 (term 2)."
     );
     let mut by_length = start().from(disk(1, None, &[1, 1])).without(&[&TERM_BEFORE_LENGTH]).go();
     let step = by_length.hears(B, request_vote(2, (2, 1)));
@@ -66,16 +66,16 @@ fn an_answer_that_does_not_count_says_why() {
     let (mut server, _) = start().leader();
     assert_eq!(
         server.hears(C, vote(1, true)).because(&LATE_ANSWER),
-        "A ignores C's late reply. A is a leader in term 1."
+        "A ignores C's late reply. A is now a leader in term 1, so it no longer needs the reply."
     );
     let mut again = start().from(server.disk()).go();
     assert_eq!(
         again.hears(C, vote(1, true)).because(&LATE_ANSWER),
-        "A ignores C's late reply. A is a follower in term 1."
+        "A ignores C's late reply. A is now a follower in term 1, so it no longer needs the reply."
     );
     assert_eq!(
         again.hears(C, matches(1, 1)).because(&LATE_ANSWER),
-        "A ignores C's late reply. A is a follower in term 1."
+        "A ignores C's late reply. A is now a follower in term 1, so it no longer needs the reply."
     );
 }
 

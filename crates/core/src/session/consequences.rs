@@ -159,7 +159,7 @@ fn mark(world: &World, consequence: &Consequence) -> Option<Mark> {
         Consequence::StaleRead(StaleRead { client, key, current, .. }) => {
             let key = key.as_deref().unwrap_or(tr!("revision"));
             let label = match current {
-                Some(value) => tr!("stale: {key} is {value}", key, value),
+                Some(value) => tr!("stale: latest {key} is {value}", key, value),
                 None => tr!("stale: {key} is deleted", key),
             };
             // A service offers some reads that may be stale, and has its own invariants for the others.

@@ -24,17 +24,17 @@ rules! {
     SYNC_BEFORE_REPLY = "sync-before-reply", "PMS §2.5", safety(&["ack_before_fsync"], "Agreement"),
         "An acceptor replies only after its new state is on disk. Likewise, a candidate or leader counts itself toward the majority only after its own fsync has finished.",
         ["record the reply in stable storage", "wait for fsync", "reply, even to the local proposer"], line 1,
-        why "{me} counts its own {answer} only after writing it to disk.";
+        why "{me} counts its own {answer} message only after its fsync has finished.";
     FRESH_BALLOT = "fresh-ballot", "PMS §2.5", safety(&["ballots_reused"], "One Value a Ballot and Slot"),
         "A node never reuses a ballot, because it persists the ballot that it has promised and always picks a higher one.",
         ["on start:", "  ballot := promised", "on election timeout:", "  ballot := (ballot.round + 1, me)"], line 1,
-        why "{me} will pick its next ballot above the highest one it remembers ({ballot|none}).";
+        why "{me}'s next ballot will be higher than {ballot|}.";
 
     START_BALLOT = "start-ballot", "PMS §2.2, Phase 1 (a); DSLabs, lab 3", Switch::Fixed,
         "Phase 1a: when a node times out waiting for a leader, it picks a ballot higher than any it has seen and sends Prepare to every node.",
         ["on election timeout:", "  ballot := (ballot.round + 1, me)", "  send Prepare(ballot, first slot not executed) to all"],
         what "{me} starts ballot {ballot}.",
-        why "{me} has timed out, so it assumes that there is no leader. The new ballot must be higher than any that {me} has seen (highest so far: {heard|none}).";
+        why "{me} has timed out, so it assumes that there is no leader. The new ballot must be higher than {heard|}, the highest that {me} has seen.";
     BALLOT_A_COMMAND = "ballot-a-command", "Our own rule, after PMS §3", Switch::Fixed,
         "Without a stable leader, every command needs its own ballot and goes through both phases.",
         ["stable-leader off, on a command:", "  ballot := (ballot.round + 1, me)", "  send Prepare(ballot, first slot not executed) to all"],
@@ -54,7 +54,7 @@ rules! {
         "A candidate counts the acceptors that have promised its ballot. Each acceptor counts only once, even if its Promise is duplicated.",
         ["on Promise(ballot, accepted):", "  promises := promises + {from}", "  merge accepted into reported"], line 1,
         also "{me} counts {whose} promise for ballot {ballot}.",
-        why "That brings the count to {count}, and a quorum is {needed}.";
+        why "{me} has {count} of the {needed} promises that it needs.";
     LATE_PROMISE = "late-promise", "PMMC, Scout", Switch::Fixed,
         "A node ignores a Promise for its ballot if Phase 1 of that ballot has already ended.",
         ["not candidate, on Promise(ballot, accepted):", "  ignore it"], line 1,
@@ -103,7 +103,7 @@ rules! {
         "Phase 2b: an acceptor accepts a value in ballot b unless it has promised a ballot higher than b. When the acceptor accepts the value, it also raises its promise to b.",
         ["on Accept(b, slot, v):", "  if b >= promised:", "    promised := b; log[slot] := (b, v)", "    send Accepted(b, slot)"], line 2,
         also "{me} accepts {command} in slot {slot}.",
-        why "The Accept is for ballot {ballot}. Before the Accept arrived, {me} had promised {promised|nothing} and had accepted {had|nothing} in slot {slot}.";
+        why "The Accept is for ballot {ballot}, and {me} had promised {promised|nothing}. {me} had previously accepted {had|} in slot {slot}.";
     REFUSE_ACCEPT = "refuse-accept", "PMS §2.2, Phase 2 (b)", safety(&["accept_ignores_promise"], "Agreement"),
         "An acceptor rejects an Accept for ballot b if it has already promised a ballot higher than b.",
         ["on Accept(b, slot, v) with b < promised:", "  send Nack(b, promised)"],
@@ -112,12 +112,12 @@ rules! {
     COUNT_ACCEPTED = "count-accepted", "PMMC, Commander", Switch::Fixed,
         "For each slot, the leader counts the acceptors that have accepted its proposal.",
         ["on Accepted(ballot, slot):", "  acceptedBy[slot] := acceptedBy[slot] + {from}"], line 1,
-        also "{me} counts {whose} Accepted for slot {slot}.",
-        why "That brings the count to {count}, and a quorum is {needed}.";
+        also "{me} counts {whose} Accepted message for slot {slot}.",
+        why "{me} has {count} of the {needed} replies that it needs.";
     VOTES_OF_THIS_BALLOT = "votes-of-this-ballot", "PMS §2.2", safety(&["keep_old_ballot_on_repropose"], "Decided Is Chosen"),
         "If a leader proposes a value again in a new ballot, a majority must accept the value again. The leader does not count Accepted messages from an older ballot toward the new one.",
         ["on Accepted(b, slot) with b < ballot:", "  ignore it"], line 1,
-        what "{me} ignores {whose} Accepted for slot {slot}.",
+        what "{me} ignores {whose} Accepted message for slot {slot}.",
         why "The reply is for ballot {ballot}, but {me}'s ballot is {current|none}.";
     PHASE_2_QUORUM = "phase-2-quorum", "PMS §2.2", safety(&["phase2_quorum=1"], "Agreement"),
         "A value is chosen once a majority of the nodes have accepted it in the same ballot.",
@@ -151,7 +151,7 @@ rules! {
     HEARTBEAT = "heartbeat", "DSLabs, lab 3", Switch::Fixed,
         "The leader sends periodic heartbeats, so that no other node times out and starts a new ballot.",
         ["leader, on heartbeat timer:", "  send Heartbeat(ballot) to all others"],
-        what "{me} queues a Heartbeat for {others|no other node}.",
+        what "{me} sends heartbeats to {others|no other node}.",
         why "{me} is the leader for ballot {ballot}.";
     HEED_LEADER = "heed-leader", "DSLabs, lab 3", Switch::Fixed,
         "When a node receives a Heartbeat from the current leader, it resets its election timer and replies with the number of the last slot it has executed.",
@@ -178,7 +178,7 @@ rules! {
         "If a node is not the leader, it rejects a client's request and redirects the client to the last leader that it heard from.",
         ["not leader, on a command:", "  reply with the leader, if known"],
         what "{me} rejects {client}'s request.",
-        why "{me} is not the leader, and its reply names {leader|no node} as the leader.";
+        why "{me} is not the leader. It redirects the client to {leader|}.";
     SESSIONS = "sessions", "Raft §8; PMMC, Replica", safety(&["no_dedup"], "Linearizability"),
         "If a command is chosen in two slots, it is executed only once. When a node reaches the duplicate command, it returns the stored result of the first execution.",
         ["on executing (client, number):", "  if number <= last number of client:", "    return the stored result"];

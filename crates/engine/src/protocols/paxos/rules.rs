@@ -20,7 +20,7 @@ rules! {
     PREPARE = "prepare", "PMS §2.2, phase 1(a)", Switch::Fixed,
         "Phase 1a: a proposer selects a proposal number n and sends Prepare(n) to the acceptors.",
         ["on propose v:", "  n := a fresh number; write it to disk", "  send Prepare(n) to all acceptors"], line 2,
-        what "{me} starts proposal {n} and queues a Prepare for every acceptor.",
+        what "{me} starts proposal {n} with a Prepare to every acceptor.",
         why "{me} wants to propose {own|nothing}.";
     PROMISE = "promise", "PMS §2.2, phase 1(b)", Switch::Fixed,
         "Phase 1b: when an acceptor receives Prepare(n), and n is higher than any number it has promised, it promises not to accept proposals numbered below n.",
@@ -45,7 +45,7 @@ rules! {
         "In Phase 1, a proposer records which acceptors have promised and which proposals they report.",
         ["on Promise(n, accepted) from a:", "  promises[a] := accepted"], line 1,
         what "{me} counts {acceptor}'s promise.",
-        why "That brings the promise count to {have}, and a quorum is {needed}.";
+        why "{me} has {have} of the {needed} promises that it needs.";
     DISTINCT_PROMISES = "distinct-promises", "PMS §2.2, phase 2(a)", safety(&["duplicate_promise_counts"], "Agreement"),
         "A proposer counts each acceptor's promise only once, even if the Promise message is duplicated.",
         ["promises[a] := accepted, whether or not a has promised before"];
@@ -96,7 +96,7 @@ rules! {
     NACK = "nack", "PMS §2.2, end", Switch::Fixed,
         "If an acceptor has promised a higher number than the one in a request, it rejects the request with a Nack. The Nack is only an optimization, so Paxos is safe without it.",
         ["on rejecting n:", "  reply Nack(n, promised)"], line 1,
-        what "{me} queues a Nack for {proposer}.";
+        what "{me} replies to {proposer} with a Nack.";
     ABANDON = "abandon", "PMS §2.2, end", Switch::Fixed,
         "A proposer abandons its proposal when it learns that an acceptor has promised a higher number. Abandoning a proposal is safe at any time.",
         ["on Nack(n, m):", "  abandon n", "  remember m's round"], line 1,
@@ -106,13 +106,13 @@ rules! {
         "A proposer ignores replies that belong to an abandoned proposal or to a phase that has already ended.",
         ["on a reply for another proposal or phase:", "  ignore it"], line 1,
         what "{me} ignores {acceptor}'s reply.",
-        why "This reply to proposal {n} comes too late (current proposal: {present|none}; phase: {phase}).";
+        why "{me} is no longer waiting for this reply to proposal {n}.";
 
     COUNT_ACCEPTED = "count-accepted", "PMS §2.3", Switch::Fixed,
         "Learners and the proposer record which acceptors have accepted each proposal.",
         ["on Accepted(n, v) from a:", "  accepts[n, v] := accepts[n, v] + {a}"], line 1,
         what "{me} records that {acceptor} has accepted {proposal}.",
-        why "That brings the count for this proposal to {accepts}, and a quorum is {needed}.";
+        why "The proposal needs {needed} acceptors, and {me} knows of {accepts}.";
     COUNT_ONE_NUMBER = "count-one-number", "PMS §2.2", safety(&["learner_counts_across_ballots"], "Agreement"),
         "A value is chosen when a majority has accepted the same proposal. Proposals with different numbers are counted separately, even if their values match.",
         ["count accepts[n, v] separately for each n"];
@@ -141,7 +141,7 @@ rules! {
     RESTART = "restart", "PMS §2.5", Switch::Fixed,
         "When a node starts, it recovers only the state that it wrote to stable storage.",
         ["on start:", "  acceptor: read promised, accepted", "  proposer: read n", "  learner: nothing"],
-        what "{me} takes the role of {part|node}.";
+        what "{me} starts in its role as {part|node}.";
     PERSIST_NUMBER = "persist-number", "PMS §2.5", safety(&["ballots_reused"], "One Value a Ballot"),
         "A proposer persists the highest proposal number it has used, so that it does not reuse a number after a restart.",
         ["write n to disk", "before sending Prepare(n)"],

@@ -206,7 +206,7 @@ impl Variable for Brief<'_> {
     }
 }
 
-/// A set of servers as a share of the voters: "2 of 3", or "2 of 3 old and 1 of 5 new members".
+/// A set of servers as a share of the voters: "2 of 3", or "2 of 3 old and 1 of 5 new".
 #[derive(Hash)]
 pub(super) struct Share<'a>(pub &'a Configuration, pub NodeSet);
 
@@ -218,7 +218,7 @@ impl Variable for Share<'_> {
         };
         let new = of(config.voters);
         Value::Word(match config.is_joint() {
-            true => tr!("{old} old and {new} new members", old = of(config.old_voters), new),
+            true => tr!("{old} old and {new} new", old = of(config.old_voters), new),
             false => new,
         })
     }

@@ -110,8 +110,11 @@ impl Raft {
         let new = config.members() - before.members();
         let is_news = (before.old_voters, before.voters) != (old, voters);
         (self.stable.config_index, self.stable.config) = (index, Some(config));
-        let place =
-            if index == 0 { tr!("the start").to_string() } else { tr!("index {index}", index) };
+        let place = if index == 0 {
+            tr!("the initial setup").to_string()
+        } else {
+            tr!("index {index}", index)
+        };
         let rule = if is_applied_first { &CONFIG_ON_APPLY } else { &CONFIG_ON_APPEND };
         match (is_news, old.is_empty()) {
             (false, _) => out.cite(rule, &[]),

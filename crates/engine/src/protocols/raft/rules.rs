@@ -48,7 +48,7 @@ rules! {
         "A server votes for a candidate if it has not voted for a different candidate in the current term and the candidate's log is at least as up to date as its own.",
         ["on RequestVote:", "  if votedFor is null or candidateId", "  and candidate's log is at least as up to date:", "    votedFor := candidateId; grant"], line 3,
         what "{me} grants its vote to {candidate}.",
-        why "{candidate}'s request says that its log ends at {last}; {me}'s log ends at {own}. Before this request, {me}'s votedFor in term {current} was {voted_for|none}.";
+        why "{candidate}'s log ends at {last}, and {me}'s log ends at {own}. {me} had already voted for {voted_for|} in term {current}.";
     REFUSE_VOTE = "refuse-vote", "Raft §5.2", Switch::Fixed,
         "If a server does not grant its vote, it sends the candidate a rejection that carries its own currentTerm.",
         ["on RequestVote, otherwise:", "  reply voteGranted = false"], line 1,
@@ -75,17 +75,17 @@ rules! {
         "A candidate counts the servers that have voted for it in its current term. A duplicated vote counts only once.",
         ["on a granted vote:", "  votesGranted := votesGranted + {from}"], line 1,
         what "{me} counts {voter}'s vote for term {term}.",
-        why "The candidate's vote count is now {votes}, and it needs {needed} votes to win.";
+        why "The candidate has {votes} votes so far, and needs {needed} to win.";
     COUNT_REFUSAL = "count-refusal", "Raft §5.2", Switch::Fixed,
         "If a server rejects a RequestVote, the candidate keeps the votes that it already has and waits for the remaining replies.",
         ["on a rejected vote:", "  wait for the remaining replies"],
         what "{me} records {voter}'s rejection.",
-        why "The candidate's rejection count is now {refusals}, and it needs {needed} votes to win.";
+        why "The candidate has been rejected by {refusals} voters, and needs {needed} votes to win.";
     LATE_ANSWER = "late-answer", "Raft §5.2", Switch::Fixed,
         "A server ignores a reply that it is no longer waiting for. For example, a server that is no longer a candidate does not count votes.",
         ["on a reply that this role is not waiting for:", "  ignore it"],
         what "{me} ignores {sender}'s late reply.",
-        why "{me} is a {role} in term {term}.";
+        why "{me} is now a {role} in term {term}, so it no longer needs the reply.";
     VOTES_OF_THIS_TERM = "votes-of-this-term", "Raft §5.2", safety(&["count_stale_votes"], "Election Safety"),
         "A candidate counts a vote only in the term in which the vote was granted.",
         ["on a vote requested in a term < currentTerm:", "  ignore it"], line 1,
@@ -104,7 +104,7 @@ rules! {
         "If a candidate receives so many rejections that it can no longer win the election, it immediately becomes a follower. In the paper, the candidate waits for its election timeout instead.",
         ["on a rejected vote:", "  if the rest cannot form a majority:", "    become follower"], line 2,
         what "{me} cannot win in term {term}, so it becomes a follower.",
-        why "The candidate's rejection count is now {refusals}, and it needs {needed} votes to win.";
+        why "The candidate has been rejected by {refusals} voters, and needs {needed} votes to win.";
     NEW_LEADER_NOOP = "new-leader-noop", "Raft §8", Switch::Fixed,
         "A new leader appends a no-op entry in its own term. Committing that entry also commits every entry before it.",
         ["on becoming leader:", "  append noop to log"],
@@ -129,7 +129,7 @@ rules! {
     HEARTBEAT = "heartbeat", "Raft §5.2", Switch::Fixed,
         "The leader sends AppendEntries periodically so that followers do not time out. Each of these heartbeats is either empty or carries entries that the follower is missing.",
         ["leader, on heartbeat timer:", "  send AppendEntries to all others"],
-        what "{me} starts a round of heartbeats to {others|no other node}.",
+        what "{me} sends heartbeats to {others|no other node}.",
         why "{me} is the leader of term {term}.";
     SEND_MISSING = "send-missing", "Raft §5.3", Switch::Fixed,
         "If a follower is missing entries, the leader sends those entries, starting at its nextIndex for that follower.",
@@ -143,7 +143,7 @@ rules! {
         "A follower rejects AppendEntries unless its log has an entry at prevLogIndex whose term is prevLogTerm.",
         ["on AppendEntries:", "  if log[prevLogIndex].term != prevLogTerm:", "    reply success = false, with a hint"], line 2,
         what "{me} rejects {leader}'s AppendEntries.",
-        why "{leader}'s AppendEntries requires an entry at {prev}. {me} has {found|no such entry}, and its log ends at {end}.";
+        why "The new entries must follow {prev} of {leader}'s log, but {me} has {found|no such entry}. {me}'s log ends at {end}.";
     APPEND_ENTRIES = "append-entries", "Raft §5.3", Switch::Fixed,
         "When a follower accepts an AppendEntries, it appends any entries that are not already in its log and leaves matching entries unchanged.",
         ["append any new entries not already in the log", "reset election timer", "reply success = true"],
@@ -221,7 +221,7 @@ rules! {
         "A server that is not the leader rejects client requests. If the server knows the leader of its current term, it redirects the client to that leader.",
         ["not leader, on a command:", "  reply with the leader, if known"],
         what "{me} rejects {client}'s request.",
-        why "{me} is not the leader. The reply to the client names {leader|no node} as the leader.";
+        why "{me} is not the leader. It redirects the client to {leader|}.";
     SESSIONS = "sessions", "Raft §8", safety(&["no_sessions"], "Linearizability"),
         "Each client assigns a serial number to every command. If a server has already applied a command with the same client ID and serial number, it returns the stored result instead of applying the command again.",
         ["on applying (client, number):", "  if number <= last number of client:", "    return the stored result"];
@@ -237,7 +237,7 @@ rules! {
         "A server grants a PreVote if it has not heard from a leader recently and the candidate's log is at least as up to date as its own.",
         ["on PreVote:", "  if not heard from a leader recently", "  and candidate's log is at least as up to date:", "    grant"], line 3,
         what "{me} grants {candidate}'s PreVote.",
-        why "{me} sees no active leader and considers {candidate}'s log up to date: it ends at {last}, and {me}'s at {own}.";
+        why "{me} sees no active leader, and considers {candidate}'s log up to date. That log ends at {last}, and {me}'s log ends at {own}.";
     HAS_LEADER = "has-leader", "Raft thesis §9.6", Switch::Fixed,
         "A server rejects a PreVote if it has heard from a leader within the minimum election timeout.",
         ["on PreVote:", "  if heard from a leader recently:", "    reject"], line 2,
@@ -252,7 +252,7 @@ rules! {
         "A server starts a real election once a majority has granted its PreVote. If the server can no longer win a majority, it becomes a follower again.",
         ["on a PreVoteReply for currentTerm + 1:", "  count it", "  if a majority grants it: start the election"], line 1,
         what "{me} learns that {voter} {answer}.",
-        why "{me}'s PreVote count is now {votes}, and it needs {needed} PreVotes to start an election.";
+        why "{me} has {votes} PreVotes so far, and needs {needed} to start an election.";
     PRE_VOTE_WON = "pre-vote-won", "Raft thesis §9.6", Switch::Fixed,
         "If a majority grants a server's PreVote, the server increments its term and starts a real election.",
         ["when a majority has granted the PreVote:", "  start the election"], line 1,
@@ -272,12 +272,12 @@ rules! {
         "With CheckQuorum, the leader checks once per election timeout that a majority is still replying to it.",
         ["leader, once per election timeout:", "  if a majority replied since the last check:", "    remain leader"], line 2,
         what "{me} remains the leader.",
-        why "{me}'s quorum check finds recent activity from {answered}. The number of active servers is {share}.";
+        why "{me} counts {share} servers as active ({answered}), which is a quorum.";
     CHECK_QUORUM_FAILS = "check-quorum", "Raft thesis §6.2", Switch::Fixed,
         "With CheckQuorum, a leader steps down if it stops receiving replies from a majority, so that its clients can try another server.",
         ["leader, once per election timeout:", "  if no majority replied since the last check:", "    become follower"], line 2,
         what "{me} steps down.",
-        why "{me}'s quorum check counts {answered|no node} as active. That is only {share}, and a quorum requires {needed}.", ends leadership;
+        why "{me} counts only {share} servers as active ({answered|none}), but a quorum requires {needed}.", ends leadership;
     TRANSFER = "transfer", "Raft thesis §3.10", Switch::Fixed,
         "To transfer leadership, the leader brings the target server's log up to date and then tells the target to start an election immediately.",
         ["on a transfer to t:", "  stop accepting commands", "  send t its missing entries", "  when matchIndex[t] = last index: send TimeoutNow"], line 1,
@@ -325,7 +325,7 @@ rules! {
         "A membership change can begin only after the previous one is committed. Two concurrent changes could produce two majorities that do not overlap.",
         ["leader, on a membership change:", "  if the previous change is not committed:", "    reject"], line 2,
         what "{me} rejects the membership change.",
-        why "A new change must wait until index {entry} is committed ({me}'s commitIndex is {commit}) and no server is catching up. The set of servers still catching up is {new|empty}.";
+        why "The previous change is not complete. {me} is still waiting for {new|} to catch up. The latest configuration is at index {entry}, and {me}'s commitIndex is {commit}.";
     CONFIG_NEEDS_TERM_COMMIT = "config-needs-term-commit", "Ongaro 2015, raft-dev", safety(&["config_change_without_current_term_commit"], "Leader Completeness"),
         "A leader starts a membership change only after it has committed an entry from its own term. Otherwise, an earlier leader's uncommitted membership change could still take effect and conflict with the new change.",
         ["leader, on a membership change:", "  if log[commitIndex].term != currentTerm:", "    reject"], line 2,
@@ -355,21 +355,21 @@ rules! {
         "Once a new server has caught up with the log, the leader promotes it from learner to voter.",
         ["when matchIndex[s] >= end of the round:", "  change the voters"], line 1,
         what "{me} promotes {new}.",
-        why "{new} now has {me}'s log up to index {end}, so the catch-up round is complete.";
+        why "{me} has replicated its log to {new} up to index {end}, so the catch-up round is complete.";
     APPEND_CONFIG = "append-config", "Raft thesis §4.1", Switch::Fixed,
         "A configuration is stored as a log entry, and is replicated and committed like any other entry.",
         ["leader, on a membership change:", "  append C_new to log", "  send it to all members"], line 1,
         what "{me} appends a new configuration at index {index}.",
-        why "The new voter set is {voters}. The new learner set is {learners|empty}.";
+        why "The configuration gives a vote to {voters}. It includes {learners|} without a vote.";
     CONFIG_ON_APPEND = "config-on-append", "Raft thesis §4.1", Switch::Fixed,
         "A server uses the latest configuration in its log, whether or not that entry is committed. If that entry is deleted, the server falls back to the previous configuration.",
         ["config := latest C in log"],
-        what "{me}'s voter set is now {voters}.",
+        what "{me} switches to a configuration in which {voters} can vote.",
         why "{me}'s latest configuration comes from {place}.";
     CONFIG_ON_APPLY = "config-on-apply", "etcd, applyConfChange", Switch::Fixed,
         "If the config-on option is set to \"apply\", a server uses the latest configuration that it has applied, as in etcd. If its log holds two configurations that it has not yet applied, it can already use the earlier one, because a new configuration is appended only after the previous one is committed.",
         ["config := latest C that is applied or precedes another C"],
-        what "{me}'s voter set is now {voters}.",
+        what "{me} switches to a configuration in which {voters} can vote.",
         why "As far as {me} knows, the latest committed configuration comes from {place}.";
     JOINT_FOR_SEVERAL = "joint-for-several", "Raft thesis §4.1, §4.3", safety(&["arbitrary_one_step_change"], "Leader Completeness"),
         "If the old and new configurations differ by more than one voter, a majority of the old configuration might not overlap a majority of the new one. The leader therefore uses joint consensus, in which every decision needs a majority of each configuration.",
@@ -383,7 +383,7 @@ rules! {
         "During joint consensus, the leader cannot commit an entry that has reached a majority in only one of the two configurations.",
         ["leader, with C_old,new in log:", "  if only one majority has the entry:", "    wait"], line 2,
         what "{me} does not commit index {index} yet.",
-        why "As far as {me} knows, the entry is stored on {share}.";
+        why "As far as {me} knows, the entry is stored on {share} members.";
     BOTH_MAJORITIES = "both-majorities", "Raft thesis §4.3", Switch::Fixed,
         "During joint consensus, an entry is committed once it is stored on a majority of the old configuration and a majority of the new configuration.",
         ["leader, with C_old,new in log:", "  if both majorities have the entry:", "    commit it"], line 2;
@@ -440,7 +440,7 @@ rules! {
         "A follower stores each chunk of the leader's snapshot and waits until the last chunk has arrived.",
         ["write data at offset", "if done is false: reply, and wait for more"], line 1,
         what "{me} stores a chunk of {leader}'s snapshot.",
-        why "So far, {arrived} of the snapshot's {all} records have arrived. The snapshot covers the log up to index {index}.";
+        why "So far, {me} has received {arrived} of the snapshot's {all} records. The snapshot covers the log up to index {index}.";
     COUNT_PIECE = "count-piece", "Our own rule, after Raft Figure 13", Switch::Fixed,
         "The leader sends the next chunk of a snapshot once the follower has acknowledged the previous chunk.",
         ["on a reply to InstallSnapshot:", "  send the next chunk"], line 1,

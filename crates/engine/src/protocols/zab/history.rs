@@ -63,7 +63,7 @@ impl Variable for Zxids {
         match self {
             Zxids(Zxid::ZERO, _) => Value::None,
             Zxids(first, last) if first == last => Value::Word(first.to_string()),
-            Zxids(first, last) => Value::Word(tr!("{first} to {last}", first, last)),
+            Zxids(first, last) => Value::Word(tr!("{first} through {last}", first, last)),
         }
     }
     fn digest(&self) -> u64 {

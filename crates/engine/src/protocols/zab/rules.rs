@@ -225,7 +225,7 @@ rules! {
         "The leader records which servers have persisted its initial history. The leader counts itself toward the quorum once that history is on its own disk.",
         ["on ACKLD(e') from f:", "  acknowledged := acknowledged + {f}"],
         what "{me} records that {server} has the history for epoch {epoch}.",
-        why "The leader's ACK count is now {copies}, and a quorum is {needed}.";
+        why "The leader needs {needed} ACKs, and has counted {copies}.";
     DELIVER_HISTORY = "deliver-history", "Zab, Phase 2, step f.2.2", Switch::Fixed,
         "When a follower learns that the leader is established, it delivers the transactions that the leader has delivered, in the same order. The follower then starts serving clients.",
         ["on COMMITLD(e', z):", "  deliver history up to z; phase := broadcast"],
@@ -260,7 +260,7 @@ rules! {
         "For each proposed transaction, the leader counts the servers that have written it to disk.",
         ["on ACK(z) from f:", "  acks[z] := acks[z] + {f}"],
         also "{me} counts {server}'s ACK for {zxid}.",
-        why "The leader's ACK count is now {copies}, and a quorum is {needed}.";
+        why "The leader needs {needed} ACKs, and has counted {copies}.";
     LATE_ACK = "late-ack", "Zab, Phase 3, step l.3.2", Switch::Fixed,
         "The leader ignores an ACK for a transaction that is already committed.",
         ["on ACK(z) from f, with z committed:", "  ignore it"], line 1,
@@ -269,7 +269,7 @@ rules! {
     COMMIT = "commit", "Zab, Phase 3, step l.3.2", Switch::Fixed,
         "Once a quorum of servers has written a transaction to disk, the leader commits it and sends COMMIT to the followers. Transactions are committed in zxid order.",
         ["when acks[z] is a quorum, and all before z are committed:", "  deliver ⟨v, z⟩; send COMMIT(z)"], line 1,
-        what "{me} commits {zxid}.",
+        what "{me} commits transaction {zxid}.",
         why "Transaction {zxid} reached a quorum with the ACKs of {servers} ({copies} of {size} servers). All earlier transactions are committed.",
         counts servers through COUNT_ACK: "committed {zxid}";
     DELIVER = "deliver", "Zab, Phase 3, step f.3.3", Switch::Fixed,
@@ -329,7 +329,7 @@ rules! {
         "A leader periodically checks that it and its synchronized followers still form a quorum. As long as they do, it remains the leader.",
         ["leader, on connection timer:", "  if my synced followers and I form a quorum:", "    remain the leader"], line 2,
         what "{me} remains the leader.",
-        why "{me} is in sync with {followers|none of its followers}. {me} needs a quorum of {needed}, including itself.";
+        why "{me} is in sync with {followers|none of its followers}, and needs a quorum of {needed}, including itself.";
     NOT_ESTABLISHED = "not-established", "ZooKeeper, Leader.lead", Switch::Fixed,
         "A prospective leader steps down if it has not become the established leader before the init-limit timeout expires.",
         ["prospective leader, on connection timer:", "  state := looking"],
@@ -339,7 +339,7 @@ rules! {
         "If a leader cannot gather a quorum or has lost its quorum, it steps down and starts looking for a leader again.",
         ["leader, on connection timer:", "  if my synced followers and I do not form a quorum:", "    state := looking"],
         what "{me} steps down.",
-        why "{me} is in sync with {followers|none of its followers}. {me} needs a quorum of {needed}, including itself.", ends leadership;
+        why "{me} is in sync with {followers|none of its followers}, and needs a quorum of {needed}, including itself.", ends leadership;
     RELOAD = "reload", "ZooKeeper, ZOOKEEPER-2845", safety(&["retain_db"], "Total Order"),
         "When a server starts looking for a leader, it reads its last zxid from the log on disk, because the log may contain transactions that the server has not delivered yet.",
         ["on looking: read the last zxid from the log on disk", "use that zxid in the vote and in ACKEPOCH"],
@@ -355,7 +355,7 @@ rules! {
         "If a server is not the established leader, it rejects a client's write and tells the client which leader it is following, if any. (In real ZooKeeper, a follower forwards the write to the leader instead.)",
         ["not an established leader, on a write:", "  reply with the leader, if known"],
         what "{me} rejects {client}'s request.",
-        why "{me}'s reply names {leader|no server} as the leader.";
+        why "{me} cannot serve the request now. It redirects the client to {leader|}.";
     SERVE_AFTER_ACTIVATION = "serve-after-activation", "Zab, Phase 2, step f.2.2", safety(&["serve_before_activation"], "Initial History Complete"),
         "Until a quorum has adopted a new leader's initial history, no server delivers that history or serves clients. Otherwise, clients could see transactions that might still be lost.",
         ["before UPTODATE:", "  deliver nothing"];

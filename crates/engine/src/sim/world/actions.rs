@@ -87,7 +87,7 @@ impl World {
         self.counts.lost += 1;
         let (from, to) = (self.endpoint_name(packet.from), self.endpoint_name(packet.to));
         self.remark(|_| {
-            tr!("The {kind} from {from} to {to} is dropped.", kind = label.kind, from, to)
+            tr!("The {kind} message from {from} to {to} is dropped.", kind = label.kind, from, to)
         });
         event.message = Some(label);
         if let Some((a, b)) = nodes_of(&packet).filter(|pair| self.is_connection(*pair)) {
@@ -112,7 +112,7 @@ impl World {
         self.duplicate(packet);
         let number = self.counts.total;
         self.remark(|_| {
-            tr!("A duplicate of the {kind} is now in flight as message #{number}.", kind, number)
+            tr!("The network duplicates the {kind} message, as #{number}.", kind, number)
         });
         self.finish(event)
     }
@@ -137,7 +137,7 @@ impl World {
         }
         let mut event = self.begin(EventKind::Delay, to, Cause::You, true);
         self.remark(|_| {
-            tr!("The {kind} is delayed by {by}.", kind = label.kind, by = by.in_prose())
+            tr!("The {kind} message is delayed by {by}.", kind = label.kind, by = by.in_prose())
         });
         event.message = Some(label);
         self.finish(event)

@@ -317,7 +317,13 @@ impl World {
             self.remark(|_| {
                 let why =
                     if is_cut { tr!("the link is cut") } else { tr!("the connection is broken") };
-                tr!("The {name} from {from} to {to} is lost because {why}.", name, from, to, why)
+                tr!(
+                    "The {name} message from {from} to {to} is lost because {why}.",
+                    name,
+                    from,
+                    to,
+                    why
+                )
             });
             return;
         }

@@ -164,7 +164,7 @@ impl World {
             } else {
                 tr!("The network dropped the message.").to_string()
             };
-            self.remark(|_| tr!("The {kind} to {to} is lost. {why}", kind, to, why));
+            self.remark(|_| tr!("The {kind} message to {to} is lost. {why}", kind, to, why));
             if let Some(pair) = nodes_of(&packet).filter(|pair| self.is_connection(*pair)) {
                 self.break_connection(pair);
                 self.run_inputs();
@@ -213,10 +213,12 @@ impl World {
         self.note_reply(CallId { client, sequence }, reply, applied);
         self.remark(|cluster| match reply {
             Reply::Done => {
-                tr!("{client} receives an acknowledgment for command {sequence}.", client, sequence)
+                tr!("{client} learns that its request #{sequence} succeeded.", client, sequence)
             }
             Reply::Value(Some(value)) => tr!("{client} receives the value {value}.", client, value),
-            Reply::Service(answer) => tr!("{client} receives a reply: {answer}.", client, answer),
+            Reply::Service(answer) => {
+                tr!("{client} receives the reply \"{answer}\".", client, answer)
+            }
             Reply::Value(None) => tr!("{client}'s read returns no value.", client),
             Reply::NotLeader(Some(leader)) => {
                 tr!(
