@@ -5,15 +5,16 @@ use quorarium::compare::{COMPARISONS, Comparison};
 use quorarium::lesson::compile;
 use quorarium::lesson::player::{Pending, Player};
 use quorarium::presets::{PRESETS, named};
+use quorarium::protocol::headline::in_words;
 use quorarium::session::{Session, open};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 use std::rc::Rc;
 
-/// The most words and letters, so that one stands on one line of an embed of 358 pixels.
-const WORDS: usize = 8;
-const LETTERS: usize = 38;
+/// The most words and letters, so that one fits on one line of a laptop or an embed, and on two lines of a phone.
+const WORDS: usize = 10;
+const LETTERS: usize = 48;
 
 /// The fewest headlines that tell the moments of a protocol's runs apart.
 const FEWEST: usize = 8;
@@ -30,9 +31,19 @@ fn read(session: &mut Session, reached: &mut Reached) {
         assert!(claim.split(' ').count() <= WORDS, "{claim}");
         assert!(claim.chars().count() <= LETTERS, "{claim}");
         assert!(claim.ends_with('.') && !claim.contains(['{', '}']), "{claim}");
+        assert_agrees_with_tally(session, says, &claim);
         reached.insert((session.protocol(), says));
     }
     session.seek(here);
+}
+
+/// A headline that says how many more are needed counts only what has reached the counting node, as the tally does.
+fn assert_agrees_with_tally(session: &Session, says: &str, headline: &str) {
+    if says.contains(" needs {") {
+        let count = session.world().headline().1.count.expect(headline);
+        let missing = in_words(count.needed() - count.known.len());
+        assert!(headline.contains(&format!(" needs {missing} more ")), "{headline}: {count:?}");
+    }
 }
 
 fn read_lab(text: &str, reached: &mut Reached) {

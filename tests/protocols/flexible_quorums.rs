@@ -87,14 +87,14 @@ fn headlines_and_counts_use_the_configured_sizes() {
             "multi-paxos",
             ("4", "2"),
             led("request x=1; deliver A->B"),
-            "x←1 is chosen; no node knows it.",
+            "x←1 is chosen, but no node knows it.",
             Some(2),
         ),
         (
             "multi-paxos",
             ("2", "4"),
             led("request x=1; deliver A->B; deliver A->C"),
-            "x←1: three of five accepted.",
+            "A needs three more replies for x←1.",
             Some(4),
         ),
         (

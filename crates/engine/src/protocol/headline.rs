@@ -1,11 +1,11 @@
 //! Headlines: one statement about the cluster's current state, from the viewpoint of an outside observer.
 //!
 //! Each protocol has an ordered list of headlines, and the first whose condition holds is shown above the picture until
-//! that condition ends. A headline has at most eight words, and states facts instead of motives.
+//! that condition ends. A headline has at most ten words, and states facts instead of motives.
 
 use super::Protocol;
 use super::cluster::{Cluster, NodeId, NodeSet};
-use super::command::{Command, written};
+use super::command::{Command, in_sentence, written};
 use super::digest::Digest;
 use super::fact::{Fact, facts};
 use super::inspect::Variable;
@@ -122,17 +122,9 @@ impl Count {
         (missing > 0).then_some(More(missing, what))
     }
 
-    /// Makes this a count of the nodes that have an entry. If they are a quorum and the leader does not know it yet, the
-    /// sentence says so.
+    /// Makes this a count of the nodes that have an entry.
     pub fn of_entry(self, index: u64) -> Count {
-        let count = Count { entry: Some(index), ..self };
-        let (known, needed) = (count.known.len(), count.needed());
-        match known < needed && needed <= count.counted().len() {
-            true => {
-                Count { enough: tr!("The leader has counted {n}.", n = in_words(known)), ..count }
-            }
-            false => count,
-        }
+        Count { entry: Some(index), ..self }
     }
 
     /// Makes this a count for a leader that drives the protocol's phases.
@@ -400,27 +392,41 @@ macro_rules! words {
 words! {
     Number: |me| me, in_words(me.0);
     More: |me| me, me.words();
-    Named<'_>: |me| &(me.0, me.2), me.to_string();
+    Named<'_>: |me| &(me.0, me.2), me.in_sentence();
+}
+
+impl Named<'_> {
+    /// The command's own text, if it is short enough to be shown.
+    fn text(&self) -> Option<String> {
+        let text = self.0.to_string();
+        (!self.0.is_unstated() && text.chars().count() <= SHORT).then_some(text)
+    }
+
+    fn in_sentence(&self) -> String {
+        self.text().map_or_else(|| self.to_string(), |text| in_sentence(&text))
+    }
 }
 
 impl fmt::Display for Named<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Named(command, other, place) = self;
-        let (is_stated, command) = (!command.is_unstated(), written(&command.to_string()));
-        match place {
-            _ if is_stated && command.chars().count() <= SHORT => f.write_str(&command),
-            Some(place) => write!(f, "{} {place}", lookup(other)),
-            None => f.write_str(lookup(other)),
+        let Named(_, other, place) = self;
+        match (self.text(), place) {
+            (Some(text), _) => f.write_str(&written(&text)),
+            (None, Some(place)) => write!(f, "{} {place}", lookup(other)),
+            (None, None) => f.write_str(lookup(other)),
         }
     }
 }
 
 /// The singular and plural phrases of [`More`] that translators get. Other nouns stay in English.
-const MORE: [[&str; 2]; 5] = [
+const MORE: [[&str; 2]; 8] = [
     [msg!("one more vote"), msg!("{n} more votes")],
     [msg!("one more promise"), msg!("{n} more promises")],
     [msg!("one more follower"), msg!("{n} more followers")],
     [msg!("one more acknowledgment"), msg!("{n} more acknowledgments")],
+    [msg!("one more reply"), msg!("{n} more replies")],
+    [msg!("one more ACK"), msg!("{n} more ACKs")],
+    [msg!("one more acceptor"), msg!("{n} more acceptors")],
     [msg!("one more pod"), msg!("{n} more pods")],
 ];
 

@@ -16,9 +16,9 @@ pub const HEADLINES: &[Headline<MultiPaxos>] = &[
     ("{leader} is the leader, but isolated.", leads_alone),
     ("Leader {leader} cannot reach a quorum.", leads_too_few),
     ("Slot {later} is waiting for slot {gap}.", waits_for_a_gap),
-    ("{value} is chosen; no node knows it.", is_unknown),
+    ("{value} is chosen, but no node knows it.", is_unknown),
     ("{value} needs a new quorum.", is_accepted_anew),
-    ("{value}: {have} of {all} accepted.", is_on_its_way),
+    ("{leader} needs {replies} for {value}.", needs_replies),
     ("{count} leaders, but only {leader} is current.", has_a_stale_leader),
     ("{value} is chosen.", is_chosen),
     ("{leader} is the leader.", leads),
@@ -124,6 +124,15 @@ fn is_on_its_way(now: &Moment<MultiPaxos>) -> Option<Claim> {
     let is_of_this_ballot = |vote: &Vote| Some(vote.ballot) == leader.ballot;
     let known = Some(proposal.accepted_by);
     accepted(now, (slot, &proposal.decree), known, is_of_this_ballot)
+}
+
+/// The headline counts the replies that have reached the leader, because more nodes may have accepted the value by now.
+fn needs_replies(now: &Moment<MultiPaxos>) -> Option<Claim> {
+    let (leader, slot, proposal) = open(now)?;
+    let count = is_on_its_way(now)?.count?;
+    let value = Named(&proposal.decree.command, msg!("slot"), Some(slot));
+    let replies = count.missing("reply")?;
+    now.count(facts![leader = leader.me, replies, value], count)
 }
 
 /// The last command that some node knows to be chosen.

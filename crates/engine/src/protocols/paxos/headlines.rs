@@ -13,13 +13,13 @@ use crate::translation::msg;
 
 pub const HEADLINES: &[Headline<Paxos>] = &[
     ("{value} is chosen and learned.", is_learned),
-    ("{value} is chosen; no node knows it.", is_unknown),
-    ("Some nodes know {value} is chosen.", is_chosen),
+    ("{value} is chosen, but no node knows it.", is_unknown),
+    ("{value} is chosen, but not all nodes know it.", is_chosen),
     ("No quorum: too few acceptors are up.", too_few_acceptors),
     ("{proposer} must propose {value}.", adopts),
     ("{rival} preempts {proposer}.", overtakes),
     ("{value} needs a new quorum.", is_accepted_anew),
-    ("{value}: {have} of {all} accepted.", is_on_its_way),
+    ("{value} needs {acceptors}.", is_on_its_way),
     ("{proposer} needs {promises}.", needs_promises),
     ("No value is chosen yet.", nothing_yet),
     ("No value has been proposed yet.", otherwise),
@@ -129,7 +129,8 @@ fn is_on_its_way(now: &Moment<Paxos>) -> Option<Claim> {
         msg!("{n} needed to choose a value."),
     );
     let count = Count { kind: CountKind::Accepts, ..count };
-    now.count(facts![value = Named(value, msg!("The value"), None)], count)
+    let acceptors = count.missing("acceptor")?;
+    now.count(facts![value = Named(value, msg!("The value"), None), acceptors], count)
 }
 
 /// An acceptor has accepted the same value under a lower number, which does not count.

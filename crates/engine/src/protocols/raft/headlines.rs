@@ -22,8 +22,9 @@ pub const HEADLINES: &[Headline<Raft>] = &[
     ("Joint consensus needs two majorities.", needs_two_majorities),
     ("{learners} {learn} catching up.", learn_first),
     ("The new configuration is uncommitted.", members_are_undecided),
-    ("On {have} of {all}, but not committed.", is_of_an_older_term),
-    ("{entry} has {have} of {all} replicas.", is_on_its_way),
+    ("{entry} is on a majority, but not committed.", is_of_an_older_term),
+    ("{entry} needs {replies} to commit.", needs_replies),
+    ("{entry} is not committed yet.", is_on_its_way),
     ("{count} leaders, but only {leader} is current.", leads_no_more),
     ("{entry} is committed.", is_safe),
     ("{leader} is the leader.", leads),
@@ -107,9 +108,10 @@ fn is_of_an_older_term(now: &Moment<Raft>) -> Option<Claim> {
     let counted =
         uncommitted(now, leader).map(|(at, entry)| (at, entry, holders(now, leader, at, entry)));
     let (index, entry, count) =
-        counted.rev().find(|(_, _, count)| count.counted().len() >= majority(size))?;
+        counted.rev().find(|(_, _, count)| count.known.len() >= majority(size))?;
     let is_older = entry.term < leader.stable.current_term;
-    if is_older && can_be_lost(now, index, entry) { now.count(&[], count) } else { None }
+    let named = Named(&entry.command, msg!("Entry"), Some(index));
+    now.count(facts![entry = named], count).filter(|_| is_older && can_be_lost(now, index, entry))
 }
 
 /// A server without the entry could still be elected: no majority has a log that is more up to date than its own.
@@ -158,6 +160,16 @@ fn learn_first(now: &Moment<Raft>) -> Option<Claim> {
     let learners: NodeSet = leader.config().learners.iter().filter(lacks).collect();
     let learn = if learners.len() == 1 { tr!("is") } else { tr!("are") };
     if learners.is_empty() { None } else { now.claim(facts![learners, learn]) }
+}
+
+/// The leader has the entry on disk, and only replies are missing. No number of them commits an entry from an earlier term.
+fn needs_replies(now: &Moment<Raft>) -> Option<Claim> {
+    let (me, leader) = now.leader()?;
+    let (index, entry) = uncommitted(now, leader).next()?;
+    let count = holders(now, leader, index, entry);
+    let is_counting = count.known.contains(me) && entry.term == leader.stable.current_term;
+    let replies = count.missing("reply").filter(|_| is_counting)?;
+    now.count(facts![entry = Named(&entry.command, msg!("Entry"), Some(index)), replies], count)
 }
 
 fn is_on_its_way(now: &Moment<Raft>) -> Option<Claim> {

@@ -16,7 +16,7 @@ pub const HEADLINES: &[Headline<Zab>] = &[
     ("{leader} needs {answers}.", is_synchronizing),
     ("{leader} is the leader, but isolated.", leads_alone),
     ("Leader {leader} cannot reach a quorum.", leads_too_few),
-    ("{entry} is on {have} of {all} nodes.", is_on_its_way),
+    ("{entry} needs {acks} to commit.", is_on_its_way),
     ("{count} leaders, but only {leader} is current.", leads_no_more),
     ("{entry} is committed.", is_safe),
     ("{leader} is the leader.", leads),
@@ -92,7 +92,10 @@ fn is_on_its_way(now: &Moment<Zab>) -> Option<Claim> {
         Some((*index, leader.stable.history.get(*index)?, *acknowledged))
     });
     let (index, transaction, heard) = open.find(|(at, it, _)| is_new(leader, *at, it))?;
-    has_transaction(now, leader, (index, transaction), Some(heard))
+    let count = has_transaction(now, leader, (index, transaction), Some(heard))?.count?;
+    let entry = Named(&transaction.command, msg!("Entry"), Some(index));
+    let acks = count.missing("ACK")?;
+    now.count(facts![entry, acks], count)
 }
 
 /// The nodes that have a transaction of the leader's history on disk, and those among them that have acknowledged it.
