@@ -14,6 +14,8 @@ use std::ops::RangeInclusive;
 pub const HEADLINES: &[Headline<Raft>] = &[
     ("No quorum: too many nodes are down.", too_few_run),
     ("No side has a majority of the nodes.", compete_in_vain),
+    ("The vote is split, {most} against {fewest}.", |now| is_split(now, 2..=2)),
+    ("The vote is split {ways} ways.", |now| is_split(now, 3..=usize::MAX)),
     ("{candidates} compete for votes.", are_rivals),
     ("{candidate} needs {votes}.", needs_votes),
     ("{leader} is the leader, but isolated.", leads_alone),
@@ -50,6 +52,26 @@ fn candidates<'a>(now: &Moment<'a, Raft>) -> Vec<&'a Raft> {
 fn compete_in_vain(now: &Moment<Raft>) -> Option<Claim> {
     let is_split = now.running().all(|(node, _)| !now.reaches_majority(node));
     (is_split && candidates(now).len() > 1).then(Claim::default)
+}
+
+/// Every running voter has voted and every vote has arrived, but none of the candidates has won.
+fn is_split(now: &Moment<Raft>, rivals: RangeInclusive<usize>) -> Option<Claim> {
+    let candidates = candidates(now);
+    let term =
+        candidates.first().filter(|_| rivals.contains(&candidates.len()))?.stable.current_term;
+    let voted = now.disks(|disk| disk.current_term == term && disk.voted_for.is_some());
+    let (mut most, mut fewest) = (0, usize::MAX);
+    for candidate in &candidates {
+        let count = counts::votes(now, candidate).filter(|it| it.unheard.is_empty())?;
+        count.missing("vote")?;
+        (most, fewest) = (most.max(count.known.len()), fewest.min(count.known.len()));
+    }
+    let (most, fewest, ways) = (Number(most), Number(fewest), Number(candidates.len()));
+    let mut claim = are_rivals(now)?;
+    claim.facts.extend(now.claim(facts![most, fewest, ways])?.facts);
+    now.running()
+        .all(|(node, _)| voted.contains(node) || !now.voters().contains(node))
+        .then_some(claim)
 }
 
 fn are_rivals(now: &Moment<Raft>) -> Option<Claim> {
