@@ -135,11 +135,16 @@ fn needs_replies(now: &Moment<MultiPaxos>) -> Option<Claim> {
     now.count(facts![leader = leader.me, replies, value], count)
 }
 
-/// The last command that some node knows to be chosen.
+/// The last command that some node knows to be chosen, unless the leader's election is more recent.
 fn is_chosen(now: &Moment<MultiPaxos>) -> Option<Claim> {
-    now.leader()?;
+    let (_, leader) = now.leader()?;
+    let Role::Leader(leading) = &leader.role else { return None };
     let mut chosen = now.ghost.chosen.iter().rev();
     let (slot, decree) =
         chosen.find(|(slot, decree)| is_known(now, *slot) && is_new(now, *slot, decree))?;
+    // A leader does not propose what it knew to be chosen when it was elected.
+    if !leading.proposals.has(slot) && leader.decided.has(slot) {
+        return None;
+    }
     accepted(now, (slot, decree), None, |_| true).filter(is_held)
 }

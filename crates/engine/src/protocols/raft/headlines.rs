@@ -201,10 +201,11 @@ fn is_on_its_way(now: &Moment<Raft>) -> Option<Claim> {
     now.count(facts![entry = named], holders(now, leader, index, entry))
 }
 
-/// The last command that any server has committed.
+/// The last command that any server has committed, unless the leader's election is more recent.
 fn is_safe(now: &Moment<Raft>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     let (index, entry) = news(&leader.stable.log, 1..=now.ghost.committed()).next_back()?;
+    now.ghost.commit_term(index).filter(|term| *term >= leader.stable.current_term)?;
     let named = Named(&entry.command, msg!("Entry"), Some(index));
     now.count(facts![entry = named], holders(now, leader, index, entry)).filter(is_held)
 }

@@ -113,13 +113,14 @@ fn has_transaction(
     now.count(facts![entry], count.of_entry(index).for_leader(leader.me))
 }
 
-/// The last transaction that the leader has delivered.
+/// The last transaction that the leader has delivered, unless the leader's election is more recent.
 fn is_safe(now: &Moment<Zab>) -> Option<Claim> {
     let (_, leader) = now.leader()?;
     let history = &leader.stable.history;
     let mut delivered = (1..=leader.delivered).rev().filter_map(|at| Some((at, history.get(at)?)));
     let last = delivered.find(|(at, it)| is_new(leader, *at, it))?;
-    has_transaction(now, leader, last, None).filter(is_held)
+    let is_own = last.1.zxid.epoch == leader.stable.current_epoch;
+    has_transaction(now, leader, last, None).filter(|claim| is_own && is_held(claim))
 }
 
 /// The server that the most servers vote for or already follow.

@@ -63,6 +63,12 @@ impl Ghost {
         entries.map(|(index, entry)| entry.cell(index, true)).collect()
     }
 
+    /// The term in which the first server committed the entry at this index.
+    pub(in crate::protocols::raft) fn commit_term(&self, index: u64) -> Option<u64> {
+        let later = self.committed().checked_sub(index)? as usize;
+        self.committed_in.get(self.committed_in.len().checked_sub(later + 1)?).copied()
+    }
+
     /// The digest of a log up to an index. For a prefix that a snapshot covers, it uses the committed entries.
     pub(super) fn digest(&self, log: &Log, index: u64) -> u64 {
         let is_covered = index < log.start().index;
