@@ -2,7 +2,7 @@
 
 use super::ZooKeeper;
 use super::client::Client;
-use super::handle::{Handle, State};
+use super::handle::{Caller, Handle, State};
 use super::invariants::clients;
 use super::view::{is_outdated, is_unaware};
 use crate::protocol::fact::facts;
@@ -47,9 +47,16 @@ pub const HEADLINES: &[Headline<ZooKeeper>] = &[
     ("The lock is free.", |now| {
         now.claim(now.is_led && now.ghost.holding(now.ghost.locks.lock.as_ref()?).is_empty(), &[])
     }),
-    ("The last committed zxid is {zxid}.", |now| {
-        let zxid = now.ghost.tree.zxid;
-        now.claim(now.is_led && zxid.counter > 0, facts![zxid])
+    ("{client} is waiting for a reply.", |now| {
+        some_client(now, &|_, it| it.pending.iter().any(|it| matches!(it.0, Caller::User(..))))
+    }),
+    ("{server}'s copy of the tree is out of date.", |now| {
+        let is_behind = |it: &ZooKeeper| matches!(it, ZooKeeper::Server(it) if it.tree.zxid < now.ghost.acknowledged);
+        let (server, _) = now.nodes.all().into_iter().find(|(_, it)| is_behind(it))?;
+        now.claim(now.is_led, facts![server])
+    }),
+    ("Every live server has all completed writes.", |now| {
+        now.claim(now.is_led && now.ghost.tree.zxid.counter > 0, &[])
     }),
 ];
 

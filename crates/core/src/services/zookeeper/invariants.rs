@@ -69,7 +69,7 @@ pub struct Ghost {
     digests: SharedVec<(Zxid, u64)>,
     past: Past,
     /// The zxid of the latest write whose reply has reached its client.
-    acknowledged: Zxid,
+    pub(super) acknowledged: Zxid,
     /// Every event that a client could have watched for.
     events: SharedVec<(Zxid, Event)>,
     /// When the leader last heard from each session that is open, or that a client may believe is open.
