@@ -19,6 +19,7 @@ pub use crate::deprecated::find::*;
 
 use crate::catalog::{find_protocol, own_rules};
 use crate::protocol::erased::AnyProtocol;
+use crate::protocol::invariant;
 use crate::protocol::rule::{Rule, Switch};
 use crate::sim::swarm::{ByHand, Failure};
 use rules::{RULES, Row};
@@ -104,7 +105,7 @@ impl Case {
         match self.failure {
             Failure::LostWrite => "An acknowledged write is lost",
             failure => describe_violation(self.protocol.profile().name, failure.theorem())
-                .unwrap_or(failure.theorem()),
+                .unwrap_or(invariant::title(failure.theorem())),
         }
     }
 

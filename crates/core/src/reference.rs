@@ -4,6 +4,7 @@
 use crate::link::Link;
 use crate::protocol::domain::Domain;
 use crate::protocol::erased::AnyProtocol;
+use crate::protocol::invariant;
 use crate::scenario::grammar::conditions::CONDITIONS;
 use crate::scenario::grammar::forms::{GROUPS, ROWS};
 use crate::scenario::parse::parse;
@@ -151,6 +152,12 @@ fn describe(protocol: &'static dyn AnyProtocol, known: &mut Vec<&'static str>, t
         if !names.is_empty() {
             let _ = writeln!(text, "- {title}: `{names}`");
         }
+    }
+    let titled = session.invariants().into_iter().map(|it| (it.name, invariant::title(it.name)));
+    let titled = titled.filter(|(name, title)| name != title);
+    let titled: Vec<String> = titled.map(|(name, title)| format!("`{name}` as {title}")).collect();
+    if !titled.is_empty() {
+        let _ = writeln!(text, "- The page shows {}", titled.join(", "));
     }
     describe_values(&session, text);
     let mut head = "\n| Option (if not listed above) | Default | Effect |\n|---|---|---|\n";

@@ -4,6 +4,7 @@ use super::one_rule::Command;
 use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use crate::find::{Case, describe_violation};
 use crate::language::{lookup, tr};
+use crate::protocol::invariant;
 use crate::render::Frame;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
@@ -53,7 +54,7 @@ impl Drawing<'_> {
                     <span class="what">
                         { says }
                         { for earlier.map(|theorem| html! {
-                            <em title={describe_violation(self.case.protocol.profile().name, theorem).map(lookup)}>{ tr!("The invariant {theorem} is violated.", theorem) }</em>
+                            <em title={describe_violation(self.case.protocol.profile().name, theorem).map(lookup)}>{ tr!("The invariant {theorem} is violated.", theorem = invariant::title(theorem)) }</em>
                         }) }
                     </span>
                 </button>

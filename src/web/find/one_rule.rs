@@ -7,6 +7,7 @@ use crate::find::search::milestones;
 use crate::find::{Case, describe_violation, still};
 use crate::language::{lookup, tr};
 use crate::link::{Link, Query, View};
+use crate::protocol::invariant;
 use crate::render::still::WIDTH;
 use crate::render::stylesheet::{Theme, stylesheet};
 use crate::web::action::commands::commands;
@@ -308,7 +309,7 @@ impl Playable for OneRule {
         html! {
             <>
                 <button type="button" class="btn in-lab" data-do={Command::OpenInLab(false)}>{ tr!("Open in lab") }</button>
-                <p class="inv"><span class="i bad">{ icon(icon::CROSS) }{ self.case.failure.theorem() }</span></p>
+                <p class="inv"><span class="i bad">{ icon(icon::CROSS) }{ invariant::title(self.case.failure.theorem()) }</span></p>
             </>
         }
     }

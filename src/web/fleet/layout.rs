@@ -5,6 +5,7 @@ use super::command::Command;
 use super::page::FleetPage;
 use super::views::View;
 use crate::language::{lookup, tr};
+use crate::protocol::invariant;
 use crate::protocol::value::grouped;
 use crate::render::Frame;
 use crate::render::fleet::{Moment, counted, seconds, timeline};
@@ -130,7 +131,9 @@ impl FleetPage {
         let violated =
             fleet.breaches().first().filter(|_| fleet.history().broken_at <= Some(moment.at));
         let verdict = match violated {
-            Some(breach) => tr!("{invariant} violated", invariant = breach.invariant),
+            Some(breach) => {
+                tr!("{invariant} violated", invariant = invariant::title(breach.invariant))
+            }
             None => tr!("{count} invariants hold", count = fleet.invariants().len()),
         };
         html! {

@@ -7,6 +7,7 @@ use crate::assist::check::{Check, all_errors, with_warnings};
 use crate::assist::values::Values;
 use crate::fleet::Fleet;
 use crate::language::{lookup, msg, tr};
+use crate::protocol::invariant;
 use crate::protocol::invariant::Invariant;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::session::fleet::FleetSession;
@@ -116,7 +117,7 @@ fn invariants(fleet: &Fleet) -> Html {
         let breach = fleet.breaches().iter().find(|breach| breach.invariant == it.name);
         html! {
             <div>
-                <dt>{ it.name }</dt>
+                <dt>{ invariant::title(it.name) }</dt>
                 <dd>{ lookup(it.description) }</dd>
                 if let Some(breach) = breach { <dd class="bad">{ &breach.because }</dd> }
             </div>

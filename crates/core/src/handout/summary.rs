@@ -6,6 +6,7 @@ use super::steps::{Evidence, Runs};
 use super::{Handout, article};
 use crate::catalog::find_protocol;
 use crate::protocol::erased::AnyProtocol;
+use crate::protocol::invariant;
 use crate::protocol::rule::Rule;
 use crate::text::escaped;
 use serde::Deserialize;
@@ -139,7 +140,8 @@ impl Writer<'_, '_> {
                 let mut all = self.protocol.invariants().into_iter();
                 let found = all.find(|it| it.name == name);
                 let it = found.ok_or(format!("unknown invariant \"{name}\""))?;
-                format!("<b>{}.</b> {}", escaped(name), self.cited(it.description, it.section))
+                let title = escaped(invariant::title(name));
+                format!("<b>{title}.</b> {}", self.cited(it.description, it.section))
             }
             (Line { variable: Some(name), .. }, Some(says), _) => {
                 format!("<code><b>{name}</b></code> {says}")

@@ -2,6 +2,7 @@
 //! answer's "Show me", so the two cannot disagree.
 
 use super::problem::Reason;
+use crate::protocol::invariant;
 use crate::protocol::rule::Rule;
 use crate::protocol::value::Value;
 use crate::scenario::parse::parse_statement;
@@ -62,7 +63,12 @@ impl Play {
     pub(super) fn property(&self, name: &str) -> Result<Reason, String> {
         let found = self.session().invariants().into_iter().find(|it| it.name == name);
         let found = found.ok_or_else(|| format!("there is no invariant {name}"))?;
-        Ok(Reason { name: found.name, section: found.section, says: found.says, rule: None })
+        Ok(Reason {
+            name: invariant::title(found.name),
+            section: found.section,
+            says: found.says,
+            rule: None,
+        })
     }
 
     /// The scenario so far with a last caption, for one of several parts that share a run.

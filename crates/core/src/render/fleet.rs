@@ -13,6 +13,7 @@ use crate::language::{lookup, msg, tr};
 use crate::live::style_sheets;
 use crate::protocol::cluster::NodeId;
 use crate::protocol::headline::{capitalised, in_words};
+use crate::protocol::invariant;
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
 use crate::scenario::statement::AnnotationKind;
@@ -249,7 +250,7 @@ impl<'a> Moment<'a> {
             fleet.breaches().first().filter(|_| fleet.history().broken_at <= Some(self.at))
         {
             return (
-                tr!("{invariant} is violated.", invariant = breach.invariant),
+                tr!("{invariant} is violated.", invariant = invariant::title(breach.invariant)),
                 breach.because.clone(),
             );
         }

@@ -6,6 +6,7 @@ use crate::protocol::command::{CallId, written};
 use crate::protocol::consequence::{Consequence, LostEntry, Overwrite, StaleRead};
 use crate::protocol::epoch::Epoch;
 use crate::protocol::fact::fill;
+use crate::protocol::invariant;
 use crate::protocol::value::Value;
 use crate::sim::world::World;
 
@@ -171,9 +172,11 @@ fn mark(world: &World, consequence: &Consequence) -> Option<Mark> {
         Consequence::SessionExpired { client, .. } => {
             (client.clone(), tr!("session expired").to_string(), false)
         }
-        Consequence::Violated { invariant, node } => {
-            (name((*node)?), tr!("{invariant} violated", invariant), true)
-        }
+        Consequence::Violated { invariant, node } => (
+            name((*node)?),
+            tr!("{invariant} violated", invariant = invariant::title(invariant)),
+            true,
+        ),
     };
     Some(Mark::Tag { name, label, is_violation })
 }

@@ -6,9 +6,10 @@ use crate::compare::{self, Comparison, find_comparison};
 use crate::experiment::measurement::Measurement;
 use crate::experiment::strip::Strip;
 use crate::experiment::{self, Experiment};
-use crate::language::{lookup, tr};
+use crate::language::tr;
 use crate::lesson::Detail;
 use crate::lesson::player::{Pending, Player};
+use crate::protocol::invariant;
 use crate::render::fleet::{self, Moment};
 use crate::render::layout::Beside;
 use crate::render::stage::{self, Seen, StageParams};
@@ -89,7 +90,8 @@ fn breakdown(session: &Session, player: &Player) -> Option<String> {
 fn caption(scene: &Scene, hides: &[Detail]) -> String {
     let mut caption = String::new();
     if !scene.broken.is_empty() && !hides.contains(&Detail::Invariants) {
-        let invariants = scene.broken.iter().map(|it| lookup(it)).collect::<Vec<_>>().join(", ");
+        let invariants =
+            scene.broken.iter().map(|it| invariant::title(it)).collect::<Vec<_>>().join(", ");
         caption += &format!("<b>{}</b> ", escaped(&tr!("{invariants} violated", invariants)));
     }
     let mut kinds: Vec<(&str, usize)> = Vec::new();

@@ -6,6 +6,7 @@ use super::cluster::{Cluster, NodeId};
 use super::command::{Command, Origin};
 use super::epoch::Epoch;
 use super::headline::Claim;
+use super::invariant::title;
 use super::recovery::DURABILITY;
 use super::rule::Rule;
 use super::value::Value;
@@ -127,7 +128,7 @@ impl Consequence {
                 (msg!("Committed data is lost."), Vec::new())
             }
             Consequence::Violated { invariant, .. } => {
-                (msg!("{invariant} is violated."), vec![word("invariant", invariant)])
+                (msg!("{invariant} is violated."), vec![word("invariant", &title(invariant))])
             }
         };
         (says, Claim { facts, count: None })

@@ -1,12 +1,16 @@
 //! Invariants: theorems that are stated outside the nodes and checked after every event.
 
+mod titles;
+
+pub use titles::title;
+
 use super::Protocol;
 use super::cluster::{Cluster, NodeId};
 
 /// A theorem of the paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Invariant {
-    /// Its name in the paper.
+    /// Its name in scenarios and JSON, which is the paper's name if it has one. People read its [`title`].
     pub name: &'static str,
     /// Paper and section.
     pub section: &'static str,

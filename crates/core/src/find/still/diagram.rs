@@ -2,6 +2,7 @@
 
 use crate::find::counterexample::{Counterexample, Figure, TraceStep, folded};
 use crate::language::tr;
+use crate::protocol::invariant;
 use crate::render::Form;
 use crate::render::flow::{BODY, Flow, Font, MARGIN, SMALL, STRONG};
 use crate::render::pen::Pen;
@@ -138,7 +139,10 @@ impl Diagram<'_> {
         for invariant in
             shown.line.event.broke.iter().filter(|_| step < self.found.off.len() as u64)
         {
-            let says = tr!("The invariant {invariant} is violated.", invariant);
+            let says = tr!(
+                "The invariant {invariant} is violated.",
+                invariant = invariant::title(invariant)
+            );
             cell.centered(Font("what bold off", 74, 17), &says);
         }
         cell.height += 16;
