@@ -114,7 +114,7 @@ fn a_comparison_opens_and_its_question_is_answered() {
         assert!(answers[0].starts_with("z←3 is committed at 582 ms."), "{answers:?}");
         assert!(answers[0].contains("Raft §5.4.2"), "{answers:?}");
         assert!(answers[1].starts_with("z←3 is committed at 393 ms."), "{answers:?}");
-        assert!(answers[1].contains("PMMC"), "{answers:?}");
+        assert!(answers[1].contains("Paxos Made Moderately Complex"), "{answers:?}");
         assert!(answers[2].starts_with("z←3 is committed at 399 ms."), "{answers:?}");
         assert!(answers[2].contains("Zab, Phase 2"), "{answers:?}");
         assert_eq!(page.texts(".col .pill").await?, ["Term 2", "Ballot 2", "Epoch 2"]);

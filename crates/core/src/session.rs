@@ -38,6 +38,8 @@ pub mod scene;
 pub mod script;
 pub mod setup;
 mod simulation;
+#[doc(hidden)]
+pub mod sources;
 pub mod space_time;
 #[doc(hidden)]
 pub mod stops;

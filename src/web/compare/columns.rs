@@ -12,6 +12,7 @@ use crate::render::Frame;
 use crate::render::layout::Beside;
 use crate::render::stage::{self, StageParams};
 use crate::session::scene::{NodeScene, Scene};
+use crate::session::sources::{source_name, sources};
 use crate::sim::trace::TraceLine;
 use crate::web::widgets::svg::image;
 use yew::prelude::*;
@@ -160,7 +161,7 @@ impl ComparePage {
                 </header>
                 <div class="leaders" ref={if place == 0 { self.row.node.clone() } else { NodeRef::default() }}>{ column.band.clone() }</div>
                 if let Some((says, why, section)) = safe.map(TraceLine::brief) {
-                    <p class="because"><b>{ says.to_string() }</b>{ format!(" {why} ") }<span class="cite">{ section.to_string() }</span></p>
+                    <p class="because"><b>{ says.to_string() }</b>{ format!(" {why} ") }<span class="cite">{ source_name(section) }</span></p>
                 }
             </section>
         }
@@ -186,7 +187,7 @@ fn answer(comparison: &Comparison, run: &Run, column: &Column) -> Html {
             if let Some(line) = line {
                 <p>
                     { &line.says }{ " " }<span class="mid">{ &line.why }</span>{ " " }
-                    <span class="cite">{ &line.section }</span>
+                    <span class="cite">{ sources(line) }</span>
                 </p>
             }
             { happens(column) }

@@ -6,6 +6,7 @@ use crate::find::{ADVERSARY, Case};
 use crate::language::{lookup, tr};
 use crate::protocol::erased::AnyProtocol;
 use crate::protocols::theory;
+use crate::session::sources::source_name;
 use crate::web::player::Playable;
 use crate::web::player::header::Toolbar;
 use crate::web::topics::rules::topic_at;
@@ -37,7 +38,7 @@ impl Playable for List {
                     <h2>{ topic(&cases[0]).unwrap_or(tr!("Safety rules")) }</h2>
                     <ul>
                         { for cases.iter().map(|case| html! {
-                            <li><a href={address(case.rule.id)}><b>{ lookup(case.title) }</b><span class="dim">{ lookup(case.rule.section) }</span></a></li>
+                            <li><a href={address(case.rule.id)}><b>{ lookup(case.title) }</b><span class="dim">{ source_name(case.rule.section) }</span></a></li>
                         }) }
                     </ul>
                 </section>

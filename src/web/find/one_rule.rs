@@ -10,6 +10,7 @@ use crate::link::{Link, Query, View};
 use crate::protocol::invariant;
 use crate::render::still::WIDTH;
 use crate::render::stylesheet::{Theme, stylesheet};
+use crate::session::sources::source_name;
 use crate::web::action::commands::commands;
 use crate::web::action::{Commands, UiAction};
 use crate::web::pace::Pace;
@@ -175,7 +176,7 @@ impl OneRule {
     }
 
     fn switch(&self) -> Html {
-        let (title, section) = (lookup(self.case.title), lookup(self.case.rule.section));
+        let (title, section) = (lookup(self.case.title), source_name(self.case.rule.section));
         html! { <p class="switch"><b>{ title }</b><small>{ tr!("off · {section}", section) }</small></p> }
     }
 

@@ -7,11 +7,12 @@ use super::squares::Squares;
 use crate::fleet::descriptor::RangeId;
 use crate::fleet::history::{Health, StoreStatus};
 use crate::fleet::{SECOND, StoreId, store_name};
-use crate::language::{lookup, tr};
+use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::protocol::value::grouped;
 use crate::render::fleet::{Moment, Square, counted, range, seconds, state};
 use crate::scenario::word::worded;
+use crate::session::sources::source_name;
 use crate::web::player::header::tool;
 use crate::web::widgets::buttons::button;
 use crate::web::widgets::icon;
@@ -285,7 +286,7 @@ fn balance(moment: &Moment) -> Html {
                 </table>
                 <ol class="remarks" aria-label={tr!("Recent events")}>
                     { for moment.remarks().take(6).map(|it| html! {
-                        <li><span class="mono dim">{ seconds(it.at) }</span><span>{ &it.says }{ " " }<span class="dim">{ it.rule.map(|rule| lookup(rule.section)) }</span></span></li>
+                        <li><span class="mono dim">{ seconds(it.at) }</span><span>{ &it.says }{ " " }<span class="dim">{ it.rule.map(|rule| source_name(rule.section)) }</span></span></li>
                     }) }
                 </ol>
             </div>

@@ -5,6 +5,7 @@ use super::figures::{Logs, figure, message};
 use super::page::Command;
 use crate::language::{lookup, tr};
 use crate::practice::problem::{Figure, LogRow, Part, Problem};
+use crate::session::sources::source_name;
 use crate::web::widgets::icon::{self, icon};
 use crate::web::widgets::measured::Measured;
 use yew::prelude::*;
@@ -141,7 +142,7 @@ fn explanation(part: &Part) -> Html {
             <p class="ruling">{ &part.verdict }</p>
             <p class="because">{ &part.explanation }</p>
             <details class="reason">
-                <summary>{ format!("{} ({})", lookup(reason.name), lookup(reason.section)) }</summary>
+                <summary>{ format!("{} ({})", lookup(reason.name), source_name(reason.section)) }</summary>
                 <p>{ lookup(reason.says) }</p>
             </details>
         </>

@@ -7,6 +7,7 @@ use crate::language::{lookup, msg, tr};
 use crate::protocol::time::Micros;
 use crate::session::cost::Cost;
 use crate::session::scene::NodeScene;
+use crate::session::sources::sources;
 use crate::sim::trace::TraceLine;
 use crate::wording::and_list;
 use std::fmt::Write;
@@ -129,7 +130,7 @@ fn answer(comparison: &Comparison, run: &Run, text: &mut String) {
     let _ = writeln!(text, "{}: {command} is {}.", run.title, verdict(run).unwrap_or_default());
     let _ = writeln!(text, "  Stored on a majority: {}.", spread(run));
     if let Some(line) = fate.committed.as_ref().or(fate.last_change.as_ref()) {
-        let _ = writeln!(text, "  Step {}: {} ({})\n", line.event.step, line.text(), line.section);
+        let _ = writeln!(text, "  Step {}: {} ({})\n", line.event.step, line.text(), sources(line));
     }
 }
 

@@ -9,6 +9,7 @@ use crate::render::Frame;
 use crate::render::flow::{BODY, Flow, MARGIN, MUTED, SMALL, STRONG, TITLE};
 use crate::render::layout::Beside;
 use crate::render::stage::StageParams;
+use crate::session::sources::source_name;
 
 const STYLE: &str = style_sheets!("timeline-pictures.css", "compare-pictures.css");
 
@@ -108,7 +109,7 @@ fn cluster(flow: &mut Flow, comparison: &Comparison, run: &Run, at: Micros) {
         if let Some((what, why, section)) = line.map(|it| it.brief()) {
             flow.text(BODY, what);
             flow.text(MUTED, why);
-            flow.text(SMALL, section);
+            flow.text(SMALL, &source_name(section));
         }
     }
 }

@@ -9,6 +9,7 @@ use crate::language::{lookup, tr};
 use crate::live::style_sheets;
 use crate::render::flow::{BODY, Flow, MUTED, STRONG, TITLE};
 use crate::render::{Frame, undecided};
+use crate::session::sources::source_name;
 use crate::sim::explore::VALUES;
 
 const STYLE: &str = style_sheets!("find-pictures.css");
@@ -70,7 +71,7 @@ fn setting(case: &Case) -> String {
         "{protocol} without the rule “{rule}” ({source}).",
         protocol,
         rule = lookup(case.title),
-        source = lookup(case.rule.section)
+        source = source_name(case.rule.section)
     )
 }
 

@@ -7,6 +7,7 @@ use super::problem::{Node, Operation, Part, Problem};
 use super::{Family, families};
 use crate::PUBLIC_URL;
 use crate::random::Random;
+use crate::session::sources::source_name;
 use serde::Serialize;
 
 /// A problem's seed is at most this, so that its link is easy to type from paper.
@@ -131,7 +132,7 @@ pub fn to_html(documents: &[(&Sheet, Document)]) -> String {
 
 /// The rule that an answer relies on, with its source.
 fn citation(part: &Part) -> String {
-    format!("{}, {}", part.reason.name, part.reason.section)
+    format!("{}, {}", part.reason.name, source_name(part.reason.section))
 }
 
 /// The columns at which each operation starts and ends, and the number of columns. Only the order of the times is kept.

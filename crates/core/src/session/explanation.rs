@@ -2,6 +2,7 @@
 
 use super::Session;
 use super::consequences::{explain, rules_off_label, unsafe_quorums};
+use super::sources::source_name;
 use crate::language::{lookup, tr};
 use crate::protocol::consequence::Consequence;
 use crate::protocol::rule::Rule;
@@ -104,7 +105,7 @@ impl Session {
         Explanation {
             says,
             why,
-            section: if is_cited { section.to_string() } else { String::new() },
+            section: if is_cited { source_name(section) } else { String::new() },
             rules_off: warning,
             meanwhile: (about != step)
                 .then(|| tr!("Step {step}: {says}", step, says = main_sentence(line).0)),

@@ -12,6 +12,7 @@ use crate::lesson::compile::Source;
 use crate::lesson::course::{self, headword};
 use crate::lesson::player::{PlayError, ShownBlock};
 use crate::link::lesson_source::LessonSource;
+use crate::session::sources::source_name;
 use crate::text::escaped;
 use std::rc::Rc;
 
@@ -67,7 +68,8 @@ impl Body<'_> {
         let place = lesson.place.iter();
         let place = place.map(|it| tr!("Lesson {number} of {of}", number = it.number, of = it.of));
         let minutes = tr!("{minutes} minutes", minutes = lesson.minutes);
-        let facts: Vec<String> = place.chain([minutes]).chain(lesson.papers.clone()).collect();
+        let facts: Vec<String> =
+            place.chain([minutes]).chain(lesson.papers.iter().map(|it| source_name(it))).collect();
         let parts = (1..=lesson.own_parts()).zip(&lesson.parts).map(|(number, part)| {
             format!("<li><a href=\"#part-{number}\">{}</a></li>", escaped(&part.title))
         });

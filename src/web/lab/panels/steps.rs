@@ -2,6 +2,7 @@
 
 use crate::language::tr;
 use crate::protocol::cluster::NodeId;
+use crate::session::sources::sources;
 use crate::sim::network::Endpoint;
 use crate::sim::trace::{Sentence, TraceLine};
 use crate::web::lab::view_model::StepLine;
@@ -156,7 +157,7 @@ impl Memo for Line {
                         } else {
                             { for (1..).zip(&line.sentences).map(|(number, it)| {
                                 let is_last = number == line.sentences.len();
-                                sentence(it, is_last.then_some(&*line.section))
+                                sentence(it, is_last.then(|| sources(line)))
                             }) }
                         }
                     </span>
@@ -167,7 +168,7 @@ impl Memo for Line {
 }
 
 /// Draws what happened and why. A step's last sentence also cites the section of the paper.
-fn sentence(sentence: &Sentence, section: Option<&str>) -> Html {
+fn sentence(sentence: &Sentence, section: Option<String>) -> Html {
     html! {
         <>
             { &sentence.what }{ " " }

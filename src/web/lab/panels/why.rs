@@ -5,6 +5,7 @@ use crate::language::{lookup, tr};
 use crate::protocol::fact::Citation;
 use crate::protocol::rule::Rule;
 use crate::render::target::Target;
+use crate::session::sources::{source_name, sources};
 use crate::session::why::{Reason, Why};
 use crate::sim::trace::SIMULATION;
 use crate::web::lab::rule_source::{Excerpt, Sources};
@@ -80,7 +81,7 @@ impl WhyPanel {
         // The steps of the reader's own code follow no paper.
         let is_own = |it: &Citation| it.rule.id.split('.').next().is_some_and(is_custom);
         let citations = if citations.iter().any(is_own) { &[] } else { citations };
-        let section = why.line.as_ref().map_or(lookup(SIMULATION), |line| &line.section);
+        let section = why.line.as_ref().map_or(lookup(SIMULATION).to_string(), sources);
         let is_by_you = why.line.as_ref().is_some_and(|line| line.event.by_hand);
         html! {
             <>
@@ -130,7 +131,7 @@ impl WhyPanel {
         let shown = self.source.as_ref().filter(|(id, _)| id == rule.id);
         html! {
             <div class="rule">
-                <p>{ lookup(rule.says) }{ " " }<span class="cite">{ lookup(rule.section) }</span></p>
+                <p>{ lookup(rule.says) }{ " " }<span class="cite">{ source_name(rule.section) }</span></p>
                 <pre>{ lines(rule.pseudocode.iter().copied(), rule.line.filter(|_| !citation.facts.is_empty())) }</pre>
                 <button type="button" class="btn" aria-expanded={shown.is_some().to_string()} data-do={format!("source {}", rule.id)}>
                     { if shown.is_some() { tr!("Hide source code") } else { tr!("Show source code") } }

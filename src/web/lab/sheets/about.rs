@@ -3,6 +3,7 @@
 use crate::catalog::find_protocol;
 use crate::language::{lookup, tr};
 use crate::protocol::design_choice::DesignChoice;
+use crate::session::sources::source_name;
 use crate::web::lab::state::LabState;
 use yew::prelude::*;
 
@@ -22,7 +23,7 @@ fn choice(choice: &DesignChoice) -> Html {
     html! {
         <div>
             <dt>{ lookup(choice.asks) }</dt>
-            <dd>{ lookup(choice.says) }{ " " }<span class="cite">{ lookup(choice.section) }</span></dd>
+            <dd>{ lookup(choice.says) }{ " " }<span class="cite">{ source_name(choice.section) }</span></dd>
         </div>
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::language::{lookup, tr};
 use crate::session::InvariantStatus;
+use crate::session::sources::source_name;
 use crate::web::lab::state::LabState;
 use yew::prelude::*;
 
@@ -22,7 +23,7 @@ fn line(line: &InvariantStatus) -> Html {
                 { line.name }
                 if line.broken.is_none() { <span class="good">{ tr!("holds") }</span> }
             </dt>
-            <dd>{ lookup(line.says) }{ " " }<span class="cite">{ lookup(line.section) }</span></dd>
+            <dd>{ lookup(line.says) }{ " " }<span class="cite">{ source_name(line.section) }</span></dd>
             if let Some((step, seen)) = &line.broken {
                 <dd class="bad">
                     { tr!("Violated: {seen}. ", seen = seen.trim_end_matches('.')) }

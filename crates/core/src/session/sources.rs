@@ -1,0 +1,66 @@
+//! Sources by the names that a student knows. Rules, JSON and the list of rules keep the short, exact form, such as "PMS §2.2".
+
+use crate::language::lookup;
+use crate::sim::trace::{SIMULATION, TraceLine};
+
+/// A line `short=name` for each abbreviation and repository.
+const WORKS: &str = "\
+PMS=Paxos Made Simple
+PMMC=Paxos Made Moderately Complex
+DSLabs=University of Washington's Paxos lab
+Paxos.tla=TLA+ specification of Paxos
+Voting.tla=TLA+ specification of Paxos
+raft.tla=TLA+ specification of Raft
+Zab.tla=TLA+ specification of ZAB
+etcd-io/raft=etcd's Raft library
+client-go=Kubernetes client library
+apiserver=Kubernetes API server
+PD=TiKV's Placement Driver
+Ongaro 2015=Ongaro's 2015 correction to the Raft thesis
+Thomas 1979=Thomas's 1979 paper on replicated databases";
+
+/// The name of a rule's or an invariant's source, or its translation if it has one.
+pub fn source_name(section: &str) -> String {
+    if lookup(section) != section {
+        return lookup(section).to_string();
+    }
+    let (adapted, section) = match section.strip_prefix("Our own rule, after ") {
+        Some(rest) => ("Adapted from ", rest),
+        None => ("", section),
+    };
+    adapted.to_string() + &distinct(section.split("; ").map(work_name))
+}
+
+/// The sources of all the rules that a step applied.
+pub fn sources(line: &TraceLine) -> String {
+    match line.event.citations.is_empty() {
+        true => lookup(SIMULATION).to_string(),
+        false => distinct(line.event.citations.iter().map(|it| source_name(it.rule.section))),
+    }
+}
+
+/// A section number stays. The name of a file or a function is left out.
+fn work_name(source: &str) -> String {
+    let (head, detail) = source.split_once(", ").unwrap_or((source, ""));
+    let work = head.split(" §").next().unwrap_or(head);
+    let name = WORKS.split('\n').find_map(|line| line.strip_prefix(work)?.strip_prefix('='));
+    let is_in_word =
+        |pair: &[u8]| pair[0].is_ascii_lowercase() && matches!(pair[1], b'.' | b'A'..=b'Z');
+    let is_code = detail.as_bytes().windows(2).any(is_in_word) && !detail.contains("step ");
+    match name {
+        Some(name) if work == head => name.to_string(),
+        Some(name) => format!("{name}{}", &source[work.len()..]),
+        None if is_code => format!("{head}'s source code"),
+        None => source.to_string(),
+    }
+}
+
+fn distinct(names: impl Iterator<Item = String>) -> String {
+    let mut all: Vec<String> = Vec::new();
+    for name in names {
+        if !all.contains(&name) {
+            all.push(name);
+        }
+    }
+    all.join("; ")
+}
