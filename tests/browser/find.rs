@@ -59,7 +59,7 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         for place in [".stages button", ".dock button"] {
             page.press_labeled(place, "Open in lab").await?;
             page.sees(".inv", "Leader Completeness violated").await?;
-            page.sees(".top .rule-off", "Rule off: refuse-log").await?;
+            page.sees(".top .rule-off", "Rule off: Vote only for up-to-date logs").await?;
             page.press_button("Back to Find a bug").await?;
             page.sees(".stages .off", "becomes the leader").await?;
         }

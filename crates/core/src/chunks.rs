@@ -1,10 +1,10 @@
 //! The chunk `scenarios`, which holds what a new lab does not need: the parser, conditions, the checks of `given` lines, the
-//! marks of consequences, and the stage of a membership change.
+//! marks of consequences, the titles of rules, and the stage of a membership change.
 
 use crate::protocols::{self, Missing};
 use crate::render::stage;
 use crate::scenario::evaluate;
-use crate::session::reader;
+use crate::session::{reader, rule_titles};
 
 /// Downloads the chunk, unless it is here. A failed download can be retried.
 pub async fn fetch_scenarios() -> Result<(), Missing> {
@@ -31,5 +31,6 @@ fn provide() -> Result<(), Missing> {
     evaluate::provide_deferred();
     stage::provide_deferred();
     reader::provide_deferred();
+    rule_titles::provide_deferred();
     Ok(())
 }

@@ -32,6 +32,8 @@ pub mod recording;
 mod recovery;
 mod rejections;
 mod resolve;
+#[doc(hidden)]
+pub mod rule_titles;
 pub mod runner;
 pub mod scene;
 #[doc(hidden)]

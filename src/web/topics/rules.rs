@@ -1,9 +1,10 @@
-//! The short names and the topics of the rules that can be turned off.
+//! The topics of the rules that can be turned off.
 
 use super::Topic;
 use crate::find::listed_rules;
 use crate::language::msg;
 use crate::protocol::rule::Rule;
+use crate::session::rule_titles::LIVENESS_AND_EFFICIENCY;
 
 /// The rules that begin a topic, with its heading. Only Raft has enough rules to need several topics.
 const TOPICS: [(&str, &str); 7] = [
@@ -24,27 +25,6 @@ const SERVICES: [(&str, &str); 4] = [
     ("recipe.", msg!("Recipes")),
 ];
 
-/// The short names of the rules that no invariant depends on. "Find a bug" names the others.
-const NAMES: [(&str, &str); 17] = [
-    ("raft.reset-timer-on-grant", msg!("Reset the election timer only when granting a vote")),
-    ("raft.catch-up-first", msg!("Let a new server catch up before it votes")),
-    ("paxos.accept-promised", msg!("Accept the proposal that was promised")),
-    ("multi-paxos.fill-gaps", msg!("Fill gaps with no-ops")),
-    ("multi-paxos.send-again", msg!("Resend values that a follower lacks")),
-    ("zab.lead-if-followed", msg!("Become leader when a quorum already follows")),
-    ("zab.reach-leader", msg!("Give up on an unreachable leader")),
-    ("zab.commit-present", msg!("Send a late follower the latest committed zxid")),
-    ("kubernetes.expect-own-creates", msg!("Count pods that are still being created")),
-    ("kubernetes.judge-by-own-clock", msg!("Time a Lease with the local clock")),
-    ("kubernetes.stop-unless-renewed", msg!("Stop leading if the Lease is not renewed")),
-    ("recipe.watch-next-lower", msg!("Watch only the previous client in the queue")),
-    ("recipe.check-epoch", msg!("Check the controller epoch on every write")),
-    ("recipe.register-again", msg!("Register again after the session expires")),
-    ("recipe.watch-again", msg!("Set the watch again after it fires")),
-    ("recipe.pass-when-gone", msg!("Pass a barrier only once it is gone")),
-    ("recipe.take-by-deleting", msg!("Take an item only by deleting it")),
-];
-
 /// The English heading of the topic that begins with this rule.
 pub fn topic_at(rule: &str) -> Option<&'static str> {
     TOPICS.iter().find(|(first, _)| *first == rule).map(|(_, heading)| *heading)
@@ -63,7 +43,8 @@ pub fn group(rules: &[&'static Rule]) -> Vec<Topic<(&'static Rule, &'static str)
             _ => topics.push((heading.unwrap_or(msg!("Safety rules")), vec![(rule, name)])),
         }
     }
-    let others: Vec<_> = NAMES.iter().filter_map(|(id, name)| Some((find(id)?, *name))).collect();
+    let others: Vec<_> =
+        LIVENESS_AND_EFFICIENCY.iter().filter_map(|(id, name)| Some((find(id)?, *name))).collect();
     topics.extend((!others.is_empty()).then_some((msg!("Liveness and efficiency"), others)));
     topics
 }

@@ -13,6 +13,7 @@ use quorarium::scenario::parse::parse_statement;
 use quorarium::scenario::statement::AnnotationKind;
 use quorarium::session::fleet::presets as fleet_presets;
 use quorarium::session::open::open_scenario;
+use quorarium::session::rule_titles::rule_title;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
@@ -185,6 +186,7 @@ fn add_content(sections: &mut Sections) {
     }
     let fleet = "multi-raft-page";
     sections.add(fleet, fleet_presets::PRESETS.iter().flat_map(|it| captions(it.text)));
+    sections.add(fleet, quorarium::fleet::rules::RULES.iter().filter_map(|it| rule_title(it.id)));
     sections.add(fleet, Options::all().map(|it| it.description));
     sections.add(
         fleet,

@@ -1,5 +1,6 @@
 //! The recent consequences as a scene shows them: marks for the picture, and sentences that explain them.
 
+use super::rule_titles::rule_title;
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::command::{CallId, written};
@@ -130,10 +131,12 @@ pub(super) fn unsafe_quorums(world: &World) -> Option<String> {
 /// Names the rules that are off, or returns `None` if all rules are on.
 #[doc(hidden)]
 pub fn rules_off_label(ids: &[&str]) -> Option<String> {
-    let short = |id: &&'_ str| id.split_once('.').map_or(*id, |(_, name)| name).to_string();
     match ids {
         [] => None,
-        [id] => Some(tr!("Rule off: {rule}", rule = short(id))),
+        [id] => Some(match rule_title(id) {
+            Some(title) => tr!("Rule off: {rule}", rule = lookup(title)),
+            None => tr!("Rule off").to_string(),
+        }),
         _ => Some(tr!("{count} rules off", count = ids.len())),
     }
 }

@@ -178,7 +178,11 @@ fn heartbeats_leave_the_explanation_alone() {
 #[test]
 fn no_section_is_cited_while_a_rule_is_off() {
     let mut lab = lab("cluster raft 3\nrule off raft.refuse-log\ntimeout A\nstep 1\n");
-    assert!(lab.run.sentence().ends_with("Rule off: refuse-log"), "{}", lab.run.sentence());
+    assert!(
+        lab.run.sentence().ends_with("Rule off: Vote only for up-to-date logs"),
+        "{}",
+        lab.run.sentence()
+    );
     assert!(!lab.run.sentence().contains('§'));
     act(&mut lab, "rule on raft.refuse-log");
     lab.apply(UiAction::StepBy(1));
