@@ -132,7 +132,7 @@ fn axe_finds_no_violation_on_the_start_and_error_pages() {
                 "",
                 "#/nowhere",
                 "#/lab/nothing",
-                "#/lab/paxos?scenario=duel",
+                "#/lab/paxos?scenario=dueling-proposers",
                 "#/practice/raft-election?seed=7",
             ] {
                 page.open(address).await?;

@@ -142,7 +142,7 @@ pub const LABS: [Lab; 5] = [
         faults: fault_table::OF_PAXOS,
         notable: &["is asked to propose", "is chosen"],
         mutant: "accept_ignores_promise",
-        preset: Some(Preset { name: "duel", title: "Dueling", remark: "preempts" }),
+        preset: Some(Preset { name: "dueling-proposers", title: "Dueling", remark: "preempts" }),
         ..LED
     },
     Lab {

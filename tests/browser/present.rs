@@ -107,7 +107,12 @@ fn long_sentences_shrink_to_fit() {
     let Some(browser) = Browser::open() else { return };
     for (protocol, name) in sample(
         1,
-        [("raft", "figure-8"), ("zab", "truncate"), ("paxos", "duel"), ("multi-paxos", "gaps")],
+        [
+            ("raft", "figure-8"),
+            ("zab", "truncate"),
+            ("paxos", "dueling-proposers"),
+            ("multi-paxos", "gaps"),
+        ],
     ) {
         browser.run(async |page| {
             page.viewport(1366, 768).await?;

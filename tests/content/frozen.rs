@@ -79,6 +79,13 @@ fn a_solution_still_reaches_its_goals() {
 }
 
 #[test]
+fn a_solution_with_a_value_that_its_lesson_has_renamed_still_reaches_its_goal() {
+    let table = quorarium(&["grade", "solution-958bf616.scenario", "--csv"]);
+    let row = table.lines().nth(1).unwrap_or_default().replace('"', "");
+    assert_eq!(row, "solution-958bf616.scenario,zookeeper-stale-reads,2,1,1,");
+}
+
+#[test]
 fn the_code_in_a_solution_of_format_1_still_passes() {
     let lessons = "--lessons=exercises-format5.md";
     let table = quorarium(&["grade", "code-solution-format1.js", lessons, "--csv"]);

@@ -4,14 +4,15 @@ use crate::files::files_below;
 use quorarium::catalog;
 use quorarium::compare::{COMPARISONS, Comparison};
 use quorarium::experiment::Experiment;
-use quorarium::presets::{self, PRESETS, named};
+use quorarium::presets::{self, PRESETS, UNLISTED, named};
+use quorarium::session::open::open_scenario;
 use quorarium::session::runner::run_scenario;
 use std::fs;
 
 /// A preset has a title, a description, captions, expectations and a fixed seed.
 #[test]
 fn every_preset_runs_and_proves_what_it_tells() {
-    for preset in PRESETS {
+    for preset in PRESETS.iter().chain(UNLISTED) {
         let outcome = run_scenario(preset.text, preset.name, false);
         assert_eq!(outcome.code, 0, "{}", outcome.complaint);
         assert_eq!(outcome.warnings, [], "{}", preset.name);
@@ -25,7 +26,8 @@ fn every_preset_runs_and_proves_what_it_tells() {
     assert_eq!(named("raft", "figure-9"), None);
     for entry in catalog::entries() {
         let files = files_below(format!("content/scenarios/{}", entry.name), "scenario");
-        assert_eq!(presets::of(entry.name).count(), files.len(), "{}", entry.name);
+        let unlisted = UNLISTED.iter().filter(|it| it.protocol == entry.name);
+        assert_eq!(presets::of(entry.name).chain(unlisted).count(), files.len(), "{}", entry.name);
     }
 }
 
@@ -33,8 +35,11 @@ fn every_preset_runs_and_proves_what_it_tells() {
 #[test]
 fn every_file_under_scenarios_has_a_name() {
     let files = files_below("content/scenarios", "scenario");
-    let named =
-        PRESETS.iter().chain(quorarium::session::fleet::presets::PRESETS).map(|preset| preset.text);
+    let named = PRESETS
+        .iter()
+        .chain(UNLISTED)
+        .chain(quorarium::session::fleet::presets::PRESETS)
+        .map(|preset| preset.text);
     let named: Vec<&str> = named.chain(COMPARISONS.iter().map(|named| named.text)).collect();
     for file in &files {
         let text = fs::read_to_string(file).unwrap();
@@ -51,5 +56,35 @@ fn no_comparison_or_experiment_has_a_warning() {
     for file in files_below("content/experiments", "scenario") {
         let text = fs::read_to_string(&file).unwrap();
         assert_eq!(Experiment::open(&text).unwrap().warnings(&text), [], "{}", file.display());
+    }
+}
+
+#[test]
+fn an_unlisted_scenario_is_still_the_run_that_links_name() {
+    assert!(presets::exists("paxos", "duel") && presets::names("paxos").all(|it| it != "duel"));
+    let mut session = open_scenario(named("paxos", "duel").unwrap().text).unwrap().session;
+    session.seek(20);
+    assert_eq!((session.last_step(), session.fingerprint()), (48, 0xc7b2_1c62_c6af_2e8e));
+}
+
+/// Color stands for a term or a ballot, so a value called "red" would be drawn in blue.
+#[test]
+fn no_built_in_value_is_named_after_a_color() {
+    const COLORS: [&str; 11] = [
+        "red", "green", "blue", "yellow", "orange", "purple", "pink", "brown", "gray", "black",
+        "white",
+    ];
+    let mut texts: Vec<String> = [("content", "scenario"), ("content", "md"), ("lessons", "md")]
+        .into_iter()
+        .flat_map(|(folder, extension)| files_below(folder, extension))
+        .map(|file| fs::read_to_string(file).unwrap())
+        .filter(|text| UNLISTED.iter().all(|it| it.text != text))
+        .collect();
+    texts.push(quorarium::sim::explore::VALUES.map(|it| format!("propose {it}\n")).concat());
+    let has_values =
+        |line: &&str| ["request ", "propose ", "given "].iter().any(|it| line.starts_with(it));
+    for line in texts.iter().flat_map(|text| text.lines()).filter(has_values) {
+        let mut words = line.split(|it: char| !it.is_alphabetic());
+        assert!(!words.any(|word| COLORS.contains(&&*word.to_lowercase())), "{line}");
     }
 }

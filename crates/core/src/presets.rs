@@ -36,7 +36,7 @@ presets! {
         "partial-partition" "new-member-overload" "split-3-and-1" "split-2-and-2" "quorum-lost-by-adding" "misconfigured-member" "learner"
         "early-promotion" "five-at-once" "joint-consensus" "removed-server"
         "quiz-safe-to-apply" "quiz-possible-logs";
-    "paxos": "chosen-by-three" "duel";
+    "paxos": "chosen-by-three" "dueling-proposers";
     "multi-paxos": "gaps" "primary-order" "flexible-quorums" "unsafe-quorums";
     "zab": "new-epoch" "truncate" "late-read";
     "register": "two-writers";
@@ -45,15 +45,34 @@ presets! {
         "quorum-lost";
 }
 
-/// The protocol and the name of each, without its text.
-static NAMES: [(&str, &str); PRESETS.len()] = {
-    let (mut names, mut index) = ([("", ""); PRESETS.len()], 0);
-    while index < names.len() {
-        names[index] = (PRESETS[index].protocol, PRESETS[index].name);
+mod unlisted {
+    use super::Preset;
+
+    presets! { "paxos": "duel"; }
+}
+
+/// The scenarios that newer ones have replaced. No list offers them, but their names still open the same runs.
+#[doc(hidden)]
+pub static UNLISTED: &[Preset] = unlisted::PRESETS;
+
+static NAMES: [(&str, &str); PRESETS.len()] = without_texts(PRESETS);
+static UNLISTED_NAMES: [(&str, &str); UNLISTED.len()] = without_texts(UNLISTED);
+
+/// The protocol and the name of each scenario.
+const fn without_texts<const N: usize>(presets: &[Preset]) -> [(&'static str, &'static str); N] {
+    let (mut names, mut index) = ([("", ""); N], 0);
+    while index < N {
+        names[index] = (presets[index].protocol, presets[index].name);
         index += 1;
     }
     names
-};
+}
+
+/// True if a scenario has this name, whether it is listed or not.
+#[doc(hidden)]
+pub fn exists(protocol: &str, name: &str) -> bool {
+    NAMES.iter().chain(&UNLISTED_NAMES).any(|it| it.0 == protocol && it.1 == name)
+}
 
 /// The names of a protocol's scenarios.
 pub fn names(protocol: &str) -> impl Iterator<Item = &'static str> {
@@ -67,7 +86,7 @@ pub fn file(protocol: &str, name: &str) -> String {
 
 /// The scenario of this protocol with this name.
 pub fn named(protocol: &str, name: &str) -> Option<&'static Preset> {
-    of(protocol).find(|preset| preset.name == name)
+    PRESETS.iter().chain(UNLISTED).find(|it| it.protocol == protocol && it.name == name)
 }
 
 /// The scenarios of a protocol.

@@ -6,7 +6,7 @@ use quorarium::find::Case;
 use quorarium::fleet::options::Options;
 use quorarium::lesson::course::{ABOUT, COURSE, TERMS, lessons};
 use quorarium::lesson::path::LearningPath;
-use quorarium::presets::PRESETS;
+use quorarium::presets::{PRESETS, UNLISTED};
 use quorarium::protocol::erased::AnyProtocol;
 use quorarium::protocol::rule::{Rule, Switch};
 use quorarium::scenario::parse::parse_statement;
@@ -172,7 +172,7 @@ fn add_content(sections: &mut Sections) {
     sections.add("course-page", LearningPath::built_in().iter().map(|path| &path.about));
     sections.add("course-page", ABOUT);
     sections.add("course-page", TERMS.iter().flat_map(|(name, definition)| [*name, *definition]));
-    for preset in PRESETS {
+    for preset in PRESETS.iter().chain(UNLISTED) {
         sections.add("titles", [preset.title(), preset.about()]);
         sections.add(&format!("{}-captions", preset.protocol), captions(preset.text));
     }

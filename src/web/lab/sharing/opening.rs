@@ -87,10 +87,10 @@ impl Origin {
 impl LabState {
     /// Returns a preset's file path, or an error if there is no such preset.
     pub fn preset_file(protocol: &str, name: &str) -> Result<String, String> {
-        let all: Vec<_> = presets::names(protocol).collect();
-        if all.contains(&name) {
+        if presets::exists(protocol, name) {
             return Ok(presets::file(protocol, name));
         }
+        let all: Vec<_> = presets::names(protocol).collect();
         let title = find_protocol(protocol).map_or(protocol, |entry| entry.title);
         Err(tr!(
             "{title} has no scenario named \"{name}\". Available scenarios: {names}.",
