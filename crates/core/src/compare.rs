@@ -9,6 +9,7 @@
 //! compare raft 5 with no-op=off                         # a column: a cluster, and options of its own
 //! compare multi-paxos 5
 //! watch z=3                                             # the command whose entry is looked at
+//! answer commit                                         # the result that each column shows
 //! seed 7
 //! timeout A
 //! run 20ms
@@ -20,6 +21,8 @@
 //! an action that would leave the clocks different is rejected. A column's session may be at any step, and [`Run::step_at`]
 //! gives the step for an instant.
 
+#[doc(hidden)]
+pub mod answer;
 mod column;
 pub mod picture;
 mod presets;
@@ -34,10 +37,12 @@ use crate::protocol::command::written;
 use crate::protocol::time::Micros;
 use crate::scenario::diagnostic::Diagnostic;
 use crate::scenario::parse::parse;
+use crate::scenario::phrase::Answer;
 use crate::scenario::statement::{AnnotationKind, Scenario, Statement};
 use crate::scenario::vocabulary::{Introduced, Vocabulary};
 use crate::session::command_outcome::CommandOutcome;
 use crate::session::cost::Cost;
+use crate::session::leadership::{Leadership, leaderships};
 use crate::session::warnings::{Linter, in_order, inputs::Inputs};
 use crate::session::{Session, setup};
 use crate::sim::history::Record;
@@ -59,6 +64,8 @@ pub struct Comparison {
     pub seed: u32,
     /// The watched command, as scenarios write it.
     pub watched: Option<String>,
+    /// What each column reports as its result.
+    pub answer: Answer,
     /// The actions that all columns perform, in order.
     pub moves: Vec<Move>,
     /// The notes between the actions, each with the instant from which it applies.
@@ -92,6 +99,9 @@ pub struct Run {
     pub costs: Vec<Cost>,
     /// The outcome of the watched command.
     pub fate: Option<CommandOutcome>,
+    /// The periods in which its nodes acted as the leader.
+    #[doc(hidden)]
+    pub leaderships: Vec<Leadership>,
 }
 
 impl Run {
@@ -129,8 +139,13 @@ impl Comparison {
         self.watched.as_deref().map(written)
     }
 
-    /// The time at which the comparison opens, before its answer is known: when the watched command first reaches a log.
+    /// The time at which the comparison opens, before its answer is known: when the watched command first reaches a log,
+    /// or when the leader is lost if the question is about a failover.
     pub fn start(&self) -> Micros {
+        if self.answer == Answer::Failover {
+            let first = self.runs.iter().filter_map(|run| run.leaderships.first()?.ended.as_ref());
+            return first.map(|line| line.event.time).min().unwrap_or_default();
+        }
         let copies =
             self.runs.iter().filter_map(|run| run.fate.as_ref()).flat_map(|fate| &fate.copies);
         copies.filter(|copies| copies.count > 0).map(|copies| copies.from).min().unwrap_or_default()
@@ -169,10 +184,15 @@ impl Comparison {
             Statement::Seed(seed) => Some(*seed),
             _ => None,
         });
+        let answer = scenario.statements().filter_map(|(_, statement)| match statement {
+            Statement::Answer(answer) => Some(*answer),
+            _ => None,
+        });
         let runs = opened.into_iter().map(|(column, session)| Run {
             sent: session.sent(),
             costs: session.costs(),
             fate: watched.as_deref().map(|command| session.command_outcome(command)),
+            leaderships: leaderships(&session),
             title: column.title(&session),
             text: column.scenario.to_string(),
             session,
@@ -183,6 +203,7 @@ impl Comparison {
             about: said(&scenario, AnnotationKind::Note),
             seed: seed.last().unwrap_or(1),
             watched,
+            answer: answer.last().unwrap_or(Answer::Commit),
             moves: script.moves,
             captions: script.captions,
             runs,

@@ -22,6 +22,8 @@ pub mod facts;
 pub mod fleet;
 mod given;
 pub mod json;
+#[doc(hidden)]
+pub mod leadership;
 pub mod open;
 #[doc(hidden)]
 pub mod partition;

@@ -2,6 +2,7 @@
 //! row on the shared timeline.
 
 use super::page::{Command, ComparePage};
+use crate::compare::answer::{Finding, finding};
 use crate::compare::report::{milliseconds, status};
 use crate::compare::{Comparison, Run, picture, timeline};
 use crate::language::{lookup, tr};
@@ -34,7 +35,6 @@ pub struct Column {
     epoch: Epoch,
     word: &'static str,
     sent: u64,
-    is_safe: bool,
     /// The event of the current step, or `None` while the clock is running.
     happens: Option<TraceLine>,
 }
@@ -74,7 +74,6 @@ impl Column {
                 (Html::default(), image(shapes, frame, format!("{leaders}. {copies}")))
             }
         };
-        let safe = run.fate.as_ref().and_then(|fate| fate.committed.as_ref());
         Column {
             stage,
             band,
@@ -82,7 +81,6 @@ impl Column {
             word: lookup(scene.vocabulary.epoch),
             sent: session.sent(),
             happens: session.tell(scene.step, scene.step).pop().filter(|_| !is_running),
-            is_safe: safe.is_some_and(|line| line.event.step <= scene.step),
         }
     }
 }
@@ -145,27 +143,30 @@ impl ComparePage {
     /// Lays out a run as a row.
     pub(super) fn row(&self, comparison: &Comparison, place: usize, column: &Column) -> Html {
         let Some(run) = comparison.runs.get(place) else { return Html::default() };
-        let safe = run.fate.as_ref().and_then(|fate| fate.committed.as_ref());
-        let safe = safe.filter(|_| column.is_safe);
-        let command = comparison.question().unwrap_or_default();
+        let found = finding(comparison, run);
         html! {
             <section class="run" aria-label={run.title.clone()} key={place}>
                 <header>
                     <h2>{ title(run, place) }</h2>
                     <span class="dim">{ tr!("{count} messages", count = column.sent) }</span>
-                    if let Some(line) = safe {
-                        <p class="verdict">{ tr!("{command} is committed at ", command) }<b>{ milliseconds(line.event.time) }</b></p>
-                    } else if !command.is_empty() {
-                        <p class="verdict">{ tr!("{command} is not committed yet", command) }</p>
+                    if let Some(Finding { says, value, .. }) = &found {
+                        <p class="verdict">{ says }if !value.is_empty() { <b>{ value }</b> }</p>
                     }
                 </header>
                 <div class="leaders" ref={if place == 0 { self.row.node.clone() } else { NodeRef::default() }}>{ column.band.clone() }</div>
-                if let Some((says, why, section)) = safe.map(TraceLine::brief) {
-                    <p class="because"><b>{ says.to_string() }</b>{ format!(" {why} ") }<span class="cite">{ source_name(section) }</span></p>
-                }
+                { found.and_then(because) }
             </section>
         }
     }
+}
+
+/// The numbers behind a result, and the step that settled it.
+fn because(found: Finding) -> Option<Html> {
+    let (says, why, section) = found.line.map(TraceLine::brief).unwrap_or_default();
+    let (says, why) = if found.detail.is_empty() { (says, why) } else { (&*found.detail, why) };
+    (!says.is_empty()).then(|| html! {
+        <p class="because"><b>{ says.to_string() }</b>{ format!(" {why} ") }<span class="cite">{ source_name(section) }</span></p>
+    })
 }
 
 /// The title of a run, as a button that opens the run in its lab at the same time.
@@ -178,7 +179,7 @@ fn title(run: &Run, index: usize) -> Html {
     }
 }
 
-/// The outcome of the watched command by this instant.
+/// The answer to the question by this instant.
 fn answer(comparison: &Comparison, run: &Run, column: &Column) -> Html {
     let Some((says, line)) = status(comparison, run) else { return Html::default() };
     html! {

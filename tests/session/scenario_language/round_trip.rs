@@ -179,8 +179,11 @@ fn runners() -> impl Strategy<Value = Vec<Statement>> {
     let column = (cluster(), options)
         .prop_map(|(cluster, options)| Statement::Compare(ColumnSpec { cluster, options }));
     let watch = of(command().prop_map(Statement::Watch));
-    let comparison = (watch, vec(column, 0..4))
-        .prop_map(|(watch, columns)| watch.into_iter().chain(columns).collect());
+    let answer = of(proptest::sample::select(quorarium::scenario::phrase::Answer::ALL)
+        .prop_map(Statement::Answer));
+    let comparison = (watch, answer, vec(column, 0..4)).prop_map(|(watch, answer, columns)| {
+        watch.into_iter().chain(answer).chain(columns).collect()
+    });
     prop_oneof![
         of(cluster()).prop_map(|it| it.map(Statement::Cluster).into_iter().collect()),
         comparison

@@ -92,7 +92,7 @@ fn ordinary(scenario: &Scenario, own: u32, said: &phrase::ColumnSpec) -> Scenari
             Some(Statement::Compare(_)) if known.number == own => {
                 lines.push(line(own, Statement::Cluster(said.cluster.clone())));
             }
-            Some(Statement::Compare(_) | Statement::Watch(_)) => {}
+            Some(Statement::Compare(_) | Statement::Watch(_) | Statement::Answer(_)) => {}
             Some(Statement::In { protocol, statement }) => {
                 if *protocol == said.cluster.protocol {
                     let statement = Some(Statement::clone(statement));

@@ -2,9 +2,11 @@
 
 pub use crate::deprecated::compare::*;
 
+use super::answer::finding;
 use super::{Comparison, Run};
 use crate::language::{lookup, msg, tr};
 use crate::protocol::time::Micros;
+use crate::scenario::phrase::Answer;
 use crate::session::cost::Cost;
 use crate::session::scene::NodeScene;
 use crate::session::sources::sources;
@@ -15,6 +17,11 @@ use std::fmt::Write;
 /// Formats a time in whole milliseconds.
 pub fn milliseconds(at: Micros) -> String {
     format!("{} ms", (at.0 + 500) / 1_000)
+}
+
+/// Formats a duration in tenths of a millisecond.
+pub(super) fn tenths(time: Micros) -> String {
+    Micros((time.0 + 50) / 100 * 100).in_millis()
 }
 
 /// The outcome of the watched command in a run, in a few words: `committed at 668 ms`.
@@ -30,12 +37,15 @@ pub fn verdict(run: &Run) -> Option<String> {
     })
 }
 
-/// The status of the watched command at the run's current step, and the step that settled it, if there is one yet.
+/// The answer to the question at the run's current step, or else the status of the watched command, and the step that settled it, if there is one yet.
 #[doc(hidden)]
 pub fn status<'r>(
     comparison: &Comparison,
     run: &'r Run,
 ) -> Option<(String, Option<&'r TraceLine>)> {
+    if comparison.answer != Answer::Commit {
+        return finding(comparison, run).map(|it| (it.sentence(), it.line));
+    }
     let (command, fate, step) =
         (comparison.question()?, run.fate.as_ref()?, run.session.position());
     if let Some(line) = fate.committed.as_ref().filter(|line| line.event.step <= step) {
@@ -126,6 +136,9 @@ pub fn text(comparison: &Comparison) -> String {
 }
 
 fn answer(comparison: &Comparison, run: &Run, text: &mut String) {
+    if let Some(found) = finding(comparison, run).filter(|_| comparison.answer != Answer::Commit) {
+        let _ = writeln!(text, "{}: {}", run.title, found.sentence());
+    }
     let (Some(fate), Some(command)) = (&run.fate, comparison.question()) else { return };
     let _ = writeln!(text, "{}: {command} is {}.", run.title, verdict(run).unwrap_or_default());
     let _ = writeln!(text, "  Stored on a majority: {}.", spread(run));

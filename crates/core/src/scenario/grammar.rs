@@ -9,7 +9,9 @@ use self::forms::{FORMS, Form};
 use super::command::{CommandText, texts};
 use super::condition::{Condition, end_of_condition};
 use super::number;
-use super::phrase::{CheckVerb, GivenValue, Joins, Link, LinkEnd, LocalOption, NodeVerb, Selector};
+use super::phrase::{
+    Answer, CheckVerb, GivenValue, Joins, Link, LinkEnd, LocalOption, NodeVerb, Selector,
+};
 use super::statement::{KUBECTL, RECIPE, Statement};
 use super::token::{Token, TokenKind, TokenReader, is_part_of_a_name};
 use super::word::{Mode, Switch, Word, check_node, did_you_mean};
@@ -93,12 +95,20 @@ fn recording(_: &mut TokenReader) -> Result<Statement, Diagnostic> {
     ))
 }
 
+fn answer(words: &mut TokenReader) -> Result<Statement, Diagnostic> {
+    let word = words.word("a result")?;
+    let known: Vec<&str> = Answer::ALL.iter().map(|it| it.word()).collect();
+    let answer = Answer::of(&word.text).map(Statement::Answer);
+    answer.ok_or_else(|| word.error(super::word::unknown("result", &word.text, &known)))
+}
+
 /// A statement for one protocol of a comparison.
 fn within(protocol: &Word, statement: Statement) -> Result<Statement, Diagnostic> {
     match statement {
         Statement::Cluster(_)
         | Statement::Compare(_)
         | Statement::Watch(_)
+        | Statement::Answer(_)
         | Statement::In { .. } => {
             Err(protocol
                 .error("`in` can only be followed by an action, a setting or an expectation"))

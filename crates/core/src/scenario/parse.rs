@@ -195,13 +195,16 @@ impl Order {
                 )
             }),
             (
-                Statement::Compare(_) | Statement::Watch(_) | Statement::In { .. },
+                Statement::Compare(_)
+                | Statement::Watch(_)
+                | Statement::Answer(_)
+                | Statement::In { .. },
                 Some(earlier),
                 _,
             ) => Some(format!(
                 "this statement works only in a comparison: replace `cluster` on line {earlier} with `compare` lines"
             )),
-            (Statement::Compare(_) | Statement::In { .. }, ..) => {
+            (Statement::Compare(_) | Statement::Answer(_) | Statement::In { .. }, ..) => {
                 first(&mut self.comparison);
                 None
             }

@@ -4,6 +4,22 @@ use super::word::{Word, worded};
 use std::fmt;
 
 worded! {
+    /// What a comparison reports as its result.
+    Answer {
+        /// When the watched command is committed.
+        Commit = "commit",
+        /// Whether the watched command is committed.
+        YesOrNo = "yes-or-no",
+        /// What the watched command costs.
+        Cost = "cost",
+        /// How long the cluster has no leader after losing one.
+        Failover = "failover",
+        /// When a leader first steps down.
+        StepDown = "step-down",
+    }
+}
+
+worded! {
     /// The verbs for messages in flight.
     MessageVerb {
         /// They arrive now.

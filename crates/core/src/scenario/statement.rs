@@ -53,7 +53,10 @@ impl Scenario {
     /// The first line that makes it a comparison; none if it is an ordinary scenario.
     pub fn comparison(&self) -> Option<u32> {
         self.statements().find_map(|(line, statement)| match statement {
-            Statement::Compare(_) | Statement::Watch(_) | Statement::In { .. } => Some(line),
+            Statement::Compare(_)
+            | Statement::Watch(_)
+            | Statement::Answer(_)
+            | Statement::In { .. } => Some(line),
             _ => None,
         })
     }
@@ -147,6 +150,8 @@ pub enum Statement {
     Compare(ColumnSpec),
     /// `watch z=3`: the command that a comparison follows.
     Watch(CommandText),
+    /// `answer step-down`: what a comparison reports as its result.
+    Answer(super::phrase::Answer),
     /// `in zab elect A with A B C`: a statement for the columns of one protocol in a comparison; in a fleet, `in r7 timeout s1` is for one range.
     In {
         /// The protocol.
@@ -363,7 +368,10 @@ impl Statement {
     /// The place where it may stand.
     pub fn place(&self) -> Place {
         match self {
-            Statement::Cluster(_) | Statement::Compare(_) | Statement::Watch(_) => Place::SetUp,
+            Statement::Cluster(_)
+            | Statement::Compare(_)
+            | Statement::Watch(_)
+            | Statement::Answer(_) => Place::SetUp,
             Statement::In { statement, .. } => statement.place(),
             Statement::Seed(_) | Statement::Given { .. } | Statement::Kubernetes(_) => Place::SetUp,
             _ if self.machine().is_some() => Place::SetUp,
@@ -384,6 +392,7 @@ impl fmt::Display for Statement {
         match self {
             Statement::Cluster(cluster) => write!(f, "cluster {cluster}"),
             Statement::Compare(column) => write!(f, "compare {column}"),
+            Statement::Answer(answer) => write!(f, "answer {answer}"),
             Statement::Watch(command) => write!(f, "watch {}", command.shown()),
             Statement::In { protocol, statement } => write!(f, "in {protocol} {statement}"),
             Statement::Kubernetes(counts) => {
