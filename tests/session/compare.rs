@@ -1,5 +1,6 @@
 //! Comparisons: one script on several protocols, what became of the watched command, and what each command cost.
 
+use quorarium::compare::answer::finding;
 use quorarium::compare::{COMPARISONS, Comparison, Run, find_comparison, report, with_seed};
 use quorarium::protocol::time::Micros;
 use quorarium::session::cost::Cost;
@@ -333,4 +334,59 @@ fn the_table_tells_what_each_command_cost_in_each_column() {
     has(&["round trips waited for", "1", "1", "2"]);
     has(&["total fsyncs", "5", "5", "10"]);
     has(&["messages after the reply", "0", "4", "4"]);
+}
+
+#[test]
+fn every_built_in_comparison_answers_its_question_and_not_before_it_is_known() {
+    let mut answers = Vec::new();
+    for preset in quorarium::compare::COMPARISONS {
+        let mut comparison = Comparison::open(preset.text).unwrap();
+        for run in &comparison.runs {
+            answers.push(finding(&comparison, run).unwrap().sentence());
+        }
+        comparison.seek(comparison.start());
+        for run in &comparison.runs {
+            let early = finding(&comparison, run).unwrap();
+            assert_eq!(early.value, "", "{}: {}", preset.name, run.title);
+        }
+    }
+    assert_eq!(
+        answers,
+        [
+            "z←3 is committed at 582 ms.",
+            "z←3 is committed at 393 ms.",
+            "z←3 is committed at 399 ms.",
+            "x←1 takes 16 ms. Messages: 8. Round trips: 1. Fsyncs waited for: 2.",
+            "x←1 takes 16 ms. Messages: 8. Round trips: 1. Fsyncs waited for: 2.",
+            "x←1 takes 30.4 ms. Messages: 24. Round trips: 2. Fsyncs waited for: 4.",
+            "B becomes the new leader after 154 ms.",
+            "E becomes the new leader after 166 ms.",
+            "A steps down at 174 ms. A and B both acted as the leader for 37 ms.",
+            "A steps down at 174 ms. A and B both acted as the leader for 37 ms.",
+            "A steps down at 230 ms. A and B both acted as the leader for 21 ms.",
+            "Is \"write\" committed? Yes.",
+            "Is \"write\" committed? No.",
+            "Is x←2 committed? Yes.",
+            "Is x←2 committed? No."
+        ]
+    );
+}
+
+#[test]
+fn a_stale_leader_and_its_successor_are_drawn_in_two_lanes() {
+    let text = quorarium::compare::find_comparison("cut-off-leader").unwrap().text;
+    let comparison = Comparison::open(text).unwrap();
+    let run = &comparison.runs[0];
+    let leaders: Vec<&str> = run.leaderships.iter().map(|it| &*it.name).collect();
+    assert_eq!(leaders, ["A", "B", "D"]);
+    let shapes = quorarium::compare::picture::band(&comparison, run, &[], comparison.end, 900);
+    let bars: Vec<_> = shapes.iter().filter(|it| it.class.contains("leads")).collect();
+    assert_eq!(bars.len(), 3);
+    assert!(bars[0].at.y < bars[1].at.y, "B is below A");
+}
+
+#[test]
+fn an_unknown_result_is_an_error_that_lists_the_results() {
+    let errors = Comparison::open("compare raft 3\ncompare zab 3\nanswer stepdown").err().unwrap();
+    assert!(errors[0].line == 3 && errors[0].message.contains("step-down"), "{errors:?}");
 }

@@ -56,7 +56,7 @@ impl Column {
         let (session, scene) = (&run.session, run.session.scene());
         let watched = comparison.watched.as_deref().unwrap_or_default();
         let names = scene.names();
-        let leaders = band_words(comparison, run, &names);
+        let leaders = band_words(comparison, run);
         let (stage, band) = match room {
             Room::Stages(frame) => {
                 let clock = at.max(scene.now);
@@ -107,15 +107,12 @@ fn stage_words(scene: &Scene, protocol: &str) -> String {
     )
 }
 
-fn band_words(comparison: &Comparison, run: &Run, names: &[String]) -> String {
-    let reigns = picture::leader_spans(run, comparison.end).into_iter().map(|reign| {
-        let who = reign.leader.and_then(|leader| names.get(leader));
-        let who = who.map_or(tr!("there is no leader").to_string(), |name| {
-            tr!("{name} is the leader", name)
-        });
-        tr!("from {time} {who}", time = milliseconds(reign.from), who)
+fn band_words(comparison: &Comparison, run: &Run) -> String {
+    let periods = run.leaderships.iter().map(|it| {
+        let (from, to) = (milliseconds(it.from()), milliseconds(it.until(comparison.end)));
+        tr!("{name} from {from} to {to}", name = it.name, from, to)
     });
-    tr!("Leaders: {leaders}", leaders = reigns.collect::<Vec<_>>().join(", "))
+    tr!("Leaders: {leaders}", leaders = periods.collect::<Vec<_>>().join(", "))
 }
 
 impl ComparePage {

@@ -124,12 +124,12 @@ pub fn leader_spans(run: &Run, end: Micros) -> Vec<LeaderSpan> {
 pub fn band(
     comparison: &Comparison,
     run: &Run,
-    names: &[String],
+    _names: &[String],
     at: Micros,
     width: u32,
 ) -> Vec<Shape> {
     let scale = Scale::new(12, pixels(width) - 12, comparison.end);
-    let mut shapes = leaders(scale, run, names, at, 60);
+    let mut shapes = leaders(scale, run, at, 60);
     let safe = run.fate.as_ref().and_then(|fate| fate.committed.as_ref());
     if let (Some(line), Some(command)) =
         (safe.filter(|line| line.event.time <= at), comparison.question())
@@ -142,39 +142,46 @@ pub fn band(
     shapes
 }
 
-/// Draws a bar for each [`LeaderSpan`] up to `end`. `top` is in tenths of a pixel.
-pub(super) fn leaders(
-    scale: Scale,
-    run: &Run,
-    names: &[String],
-    end: Micros,
-    top: i32,
-) -> Vec<Shape> {
+/// Draws a bar for each leader up to `end`, and for each period without one. `top` is in tenths of a pixel. Leaders that overlap
+/// have thinner bars in two lanes.
+pub(super) fn leaders(scale: Scale, run: &Run, end: Micros, top: i32) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    for (place, reign) in leader_spans(run, end).into_iter().enumerate() {
-        let (left, right) = (scale.x(reign.from), scale.x(reign.to));
-        let width = (right - left - 20).max(10);
-        let form = Form::Rect { width: Length(width), height: px(24), corner: px(4) };
+    let mut bar = |class: String, (from, to), (y, height): (i32, i32), texts: &[String]| {
+        let width = (scale.x(to) - scale.x(from) - 20).max(10);
+        let form = Form::Rect { width: Length(width), height: Length(height), corner: px(4) };
         let mut parts = vec![Shape::new("part", "", Point::default(), form)];
-        let texts = match reign.leader.and_then(|leader| names.get(leader)) {
-            Some(name) => vec![tr!("Leader {name}", name), name.clone()],
-            None => {
-                let length = milliseconds(reign.to - reign.from);
-                vec![tr!("no leader, {length}", length), length, tr!("none").to_string()]
+        if let Some(text) = texts.iter().find(|text| LETTER * letters(text) + 140 <= width) {
+            let at = Point::new(80, height / 2 + 42);
+            parts.push(Shape::text("word", "", at, Anchor::Start, text.clone()));
+        }
+        let (key, at) = (format!("band{}", shapes.len()), Point::new(scale.x(from), top + y));
+        shapes.push(Shape::new(key, class, at, Form::Group { parts }));
+    };
+    let palette = run.session.palette();
+    for gap in leader_spans(run, end).into_iter().filter(|it| it.leader.is_none()) {
+        let length = milliseconds(gap.to - gap.from);
+        let texts = [tr!("no leader, {length}", length), length, tr!("none").to_string()];
+        bar(
+            format!("band nobody {}", palette.hue(gap.epoch)),
+            (gap.from, gap.to),
+            (0, 240),
+            &texts,
+        );
+    }
+    let all: Vec<_> = run.leaderships.iter().filter(|it| it.from() < it.until(end)).collect();
+    let mut upper_until = Micros::ZERO;
+    for own in &all {
+        let (from, to) = (own.from(), own.until(end));
+        let lane = match all.iter().filter(|it| it.from() < to && from < it.until(end)).count() {
+            1 => (0, 240),
+            _ if from < upper_until => (130, 140),
+            _ => {
+                upper_until = to;
+                (-20, 140)
             }
         };
-        let fits = |text: &&String| LETTER * letters(text) + 60 <= width;
-        if let Some(text) = texts.iter().find(fits) {
-            let (x, anchor) = match reign.leader {
-                Some(_) => (80, Anchor::Start),
-                None => (width / 2, Anchor::Middle),
-            };
-            parts.push(Shape::text("word", "", Point::new(x, 162), anchor, text.clone()));
-        }
-        let kind = if reign.leader.is_some() { "leads" } else { "nobody" };
-        let class = format!("band {kind} {}", run.session.palette().hue(reign.epoch));
-        let at = Point::new(left, top);
-        shapes.push(Shape::new(format!("band{place}"), class, at, Form::Group { parts }));
+        let texts = [tr!("Leader {name}", name = own.name), own.name.clone()];
+        bar(format!("band leads {}", palette.hue(own.epoch)), (from, to), lane, &texts);
     }
     shapes
 }

@@ -36,7 +36,7 @@ pub fn timeline(
     let moves = instants.into_iter().enumerate();
     let mut shapes: Vec<Shape> =
         moves.map(|(place, at)| line(format!("move{place}"), "moment", at)).collect();
-    shapes.extend(leaders(scale, run, names, at, 0));
+    shapes.extend(leaders(scale, run, at, 30));
     shapes.extend(command(comparison, run, names.len(), scale, at));
     shapes.push(line("present".to_string(), "moment now", at));
     shapes
