@@ -180,8 +180,8 @@ fn harms() {
         let harm;
         document.querySelector('.choice').click();
         const look = () => requestAnimationFrame(() => {
-            if (text('.falling .now')) harm ??= Math.round(performance.now() - start);
-            text('.road') ? done([harm, text('.falling .now'), text('.status span')].map(String)) : look() });
+            if (text('.road')) harm ??= Math.round(performance.now() - start);
+            text('.road') && !text('.stop') ? done([harm, text('.status b').match(/\\d+/)[0], text('.status span')].map(String)) : look() });
         look() })";
     browser.run(async |page| {
         for case in catalog::loaded().flat_map(Case::all) {

@@ -40,7 +40,7 @@ fn a_guess_begins_the_search_and_its_result_is_an_ordinary_history() {
         page.sees(".fate", "From step 9 on, the violation is inevitable.").await?;
         for (place, says) in [
             ("h1", "An acknowledged write is lost."),
-            (".falling .now", "11"),
+            (".status b", "has 11 steps"),
             (".status", "No shorter counterexample exists."),
             (".on .parts", "rejects"),
         ] {

@@ -3,7 +3,6 @@
 use super::job::{Search, Searching};
 use super::{diagram, read_link, status, toolbar};
 use crate::find::counterexample::Counterexample;
-use crate::find::search::milestones;
 use crate::find::{Case, describe_violation, still};
 use crate::language::{lookup, tr};
 use crate::link::{Link, Query, View};
@@ -22,12 +21,8 @@ use crate::web::widgets::still_buttons::Stills;
 use crate::web::widgets::transport::Speeds;
 use yew::prelude::*;
 
-/// For how many milliseconds each shorter length is shown during the search, and each step during playback.
-const LENGTH_MS: f64 = 160.0;
+/// For how many milliseconds each step is shown during playback.
 const STEP_MS: f64 = 1_600.0;
-
-/// The width in pixels of the bar below the first length.
-const LONGEST_BAR: u64 = 120;
 
 commands! {
     pub enum Command: "rule" {
@@ -45,13 +40,12 @@ pub struct OneRule {
     case: Case,
     guess: Option<usize>,
     searching: Option<Searching>,
-    /// How many of the lengths that the search has reached are shown. They appear one after another.
-    lengths_shown: usize,
-    /// True from the start of the search until its last length has been shown.
-    is_searching: bool,
+    /// The shortest counterexample so far, and its scenario.
     found: Option<Counterexample>,
-    /// The current step. Until there is a counterexample, it is the step in the address, or 0.
+    scenario: Option<String>,
     step: u64,
+    /// The step that the address or the reader has chosen, which a shorter counterexample keeps if it can.
+    chosen_step: Option<u64>,
     pace: Pace,
     is_playing: bool,
     is_side_by_side: bool,
@@ -69,10 +63,10 @@ impl OneRule {
             case,
             guess,
             searching: None,
-            lengths_shown: 0,
-            is_searching: false,
             found: None,
-            step: link.step.unwrap_or_default(),
+            scenario: None,
+            step: 0,
+            chosen_step: link.step.filter(|step| *step > 0),
             pace: Pace::new(),
             is_playing: false,
             is_side_by_side: link.view == Some(View::Stage),
@@ -91,23 +85,18 @@ impl OneRule {
         }
         let hear = self.handle.callback(|page, report: Option<Option<_>>| {
             page.searching.iter_mut().for_each(|it| it.hear(report.clone().flatten()));
-            // Lengths count down one by one only for a reader who is watching the search.
-            let least = if page.handle.may_autoplay() { 1 } else { usize::MAX };
-            page.lengths_shown = page.lengths_shown.max(page.lengths_found().min(least));
         });
         let search = Search::Without(self.protocol().to_string(), self.case.rule.id.to_string());
         self.searching = Some(Searching::start(search, hear));
-        (self.lengths_shown, self.found, self.is_playing, self.is_searching) =
-            (0, None, false, true);
-        self.pace.start();
+        self.is_playing = false;
     }
 
     fn protocol(&self) -> &'static str {
         self.case.protocol.profile().name
     }
 
-    fn lengths_found(&self) -> usize {
-        self.searching.as_ref().map_or(0, |it| it.progress().lengths.len())
+    fn is_searching(&self) -> bool {
+        self.searching.as_ref().is_some_and(Searching::is_running)
     }
 
     fn last(&self) -> u64 {
@@ -121,14 +110,14 @@ impl OneRule {
                 self.search();
                 self.handle.with_address(|_| async {});
             }
-            Command::Stop => {
-                self.searching.iter_mut().for_each(Searching::stop);
-                self.lengths_shown = self.lengths_found();
+            Command::Stop => self.searching.iter_mut().for_each(Searching::stop),
+            Command::Inspect(step) => {
+                (self.is_side_by_side, self.step, self.chosen_step) = (true, step, Some(step))
             }
-            Command::Inspect(step) => (self.is_side_by_side, self.step) = (true, step),
             Command::OpenInLab(is_on) => {
-                let off = self.searching.as_ref().and_then(|it| it.progress().scenario.clone());
-                let Some((found, off)) = self.found.as_ref().zip(off) else { return };
+                let Some((found, off)) = self.found.as_ref().zip(self.scenario.clone()) else {
+                    return;
+                };
                 let (text, last) = if is_on {
                     (found.with_rule.clone(), found.on.len() as u64)
                 } else {
@@ -140,10 +129,10 @@ impl OneRule {
     }
 
     fn headline(&self) -> String {
-        match (&self.searching, self.lengths_shown) {
+        match (&self.searching, &self.found) {
             (None, _) => tr!("What can go wrong without this rule?").to_string(),
-            (Some(searching), 0) if searching.is_running() => tr!("Searching…").to_string(),
-            (_, 0) => tr!("No violation found so far.").to_string(),
+            (Some(searching), None) if searching.is_running() => tr!("Searching…").to_string(),
+            (_, None) => tr!("No violation found so far.").to_string(),
             _ => format!("{}.", lookup(self.case.description())),
         }
     }
@@ -157,7 +146,7 @@ impl OneRule {
         let choice = |(index, failure): (usize, &'static str)| {
             let (is_guessed, happens) = (
                 self.guess == Some(index),
-                self.lengths_shown > 0 && failure == self.case.description(),
+                self.found.is_some() && failure == self.case.description(),
             );
             html! {
                 <button type="button" class={classes!("choice", happens.then_some("happens"))} aria-pressed={is_guessed.to_string()} data-do={Command::Guess(index)}>
@@ -180,35 +169,21 @@ impl OneRule {
         html! { <p class="switch"><b>{ title }</b><small>{ tr!("off · {section}", section) }</small></p> }
     }
 
-    /// The length of the shortest counterexample, after the longer ones that were found first.
+    /// The length of the counterexample, and whether a shorter one may exist.
     fn progress(&self, searching: &Searching) -> Html {
-        let progress = searching.progress();
-        let lengths = milestones(&progress.lengths[..self.lengths_shown]);
-        let length = |(index, steps): (usize, &u64)| {
-            let is_last = index + 1 == lengths.len();
-            let label = if is_last {
-                tr!("shortest")
-            } else if index == 0 {
-                tr!("first found")
-            } else {
-                tr!("shortened")
-            };
-            html! {
-                <li class={is_last.then_some("now")}>
-                    <small>{ label }</small><b>{ steps }</b>
-                    <svg width={(steps * LONGEST_BAR / lengths[0]).max(3).to_string()} height="6" aria-hidden="true"><rect width="100%" height="6" rx="3" /></svg>
-                </li>
+        let state = match searching.progress() {
+            it if it.is_shortest() => tr!("No shorter counterexample exists.").to_string(),
+            it if it.scenario.is_some() && searching.is_running() => {
+                tr!("Looking for a shorter one…").to_string()
             }
+            _ => status::state(searching),
         };
-        let is_shortest = self.lengths_shown == self.lengths_found() && progress.is_shortest();
+        let steps = searching.progress().lengths.last();
         html! {
-            <div class="falling">
-                if !lengths.is_empty() {
-                    <ol aria-label={tr!("Length of the shortest counterexample as the search progressed")}>{ for lengths.iter().enumerate().map(length) }</ol>
-                }
+            <div class="progress-line">
                 <p class="status" role="status">
-                    if !lengths.is_empty() { <b>{ tr!("steps in the counterexample") }</b> }
-                    <span>{ if is_shortest { tr!("No shorter counterexample exists.").to_string() } else { status::state(searching) } }</span>
+                    if let Some(steps) = steps { <b>{ tr!("The counterexample has {steps} steps.", steps) }</b>{ " " } }
+                    <span>{ state }</span>
                 </p>
                 if searching.is_running() { <button type="button" class="btn stop" data-do={Command::Stop}>{ tr!("Stop") }</button> }
             </div>
@@ -246,7 +221,7 @@ impl Playable for OneRule {
                     <a class="btn" href={format!("#/find/{}", self.protocol())}>{ tr!("Try another rule") }</a>
                 </aside>
                 if let Some(searching) = &self.searching {
-                    <section class="result" aria-busy={self.is_searching.to_string()}>
+                    <section class="result" aria-busy={self.is_searching().to_string()}>
                         <h1>{ self.headline() }</h1>
                         { self.progress(searching) }
                         if let Some(diagram) = self.diagram() {
@@ -320,9 +295,15 @@ impl Playable for OneRule {
         own.push("rule", self.case.rule.id);
         self.guess.iter().for_each(|guess| own.push("guess", &guess.to_string()));
         // Without a guess, the step is what makes the link start the search.
-        let has_step = self.found.is_some() || (self.searching.is_some() && self.guess.is_none());
+        let is_final = self.found.is_some() && !self.is_searching();
+        let has_step =
+            self.searching.is_some() && (self.guess.is_none() || self.chosen_step.is_some());
         let link = Link {
-            step: has_step.then_some(self.step),
+            step: if is_final {
+                Some(self.step)
+            } else {
+                has_step.then_some(self.chosen_step.unwrap_or(0))
+            },
             view: self.is_side_by_side.then_some(View::Stage),
             ..Link::default()
         };
@@ -378,6 +359,7 @@ impl Playable for OneRule {
             }
         };
         (self.step, self.is_playing) = (step.clamp(1, self.last()), false);
+        self.chosen_step = Some(self.step);
         Ok(())
     }
 
@@ -390,30 +372,29 @@ impl Playable for OneRule {
     }
 
     fn is_busy(&self) -> bool {
-        self.is_searching
+        self.is_searching()
     }
 
     fn is_moving(&self) -> bool {
-        self.is_playing || self.lengths_shown < self.lengths_found()
+        self.is_playing
     }
 
     fn tick(&mut self, at: f64) {
         if self.is_playing {
             let step = self.step + self.pace.steps(at, STEP_MS) as u64;
             (self.step, self.is_playing) = (step.min(self.last()), step <= self.last());
-        } else if self.pace.steps(at, LENGTH_MS) > 0 {
-            self.lengths_shown += (self.lengths_found() - self.lengths_shown).div_ceil(3);
         }
     }
 
-    /// Shows the counterexample once the search has ended and its last length has been shown.
+    /// Shows the first counterexample at once, and then each shorter one.
     fn refresh(&mut self) {
-        let Some(searching) = self.searching.as_ref().filter(|it| !it.is_running()) else { return };
-        if self.lengths_shown == self.lengths_found() && std::mem::take(&mut self.is_searching) {
-            let text = searching.progress().scenario.as_ref();
-            self.found = text.and_then(|text| Counterexample::new(&self.case, text).ok());
+        let latest = self.searching.as_ref().and_then(|it| it.progress().scenario.as_ref());
+        if latest != self.scenario.as_ref() {
+            self.scenario = latest.cloned();
+            self.found = latest.and_then(|text| Counterexample::new(&self.case, text).ok());
             let first = self.found.as_ref().map_or(0, |found| found.parts);
-            self.step = if self.step == 0 { first } else { self.step.min(self.last()) };
+            self.step = self.chosen_step.map_or(first, |step| step.min(self.last()));
+            self.is_playing = false;
         }
     }
 
