@@ -11,6 +11,8 @@ commands! {
         OpenRange = "open",
         /// Switches the timeline between the whole run and a part of it.
         WholeRun = "whole",
+        /// Shows or hides the panel that compares heartbeat strategies.
+        Heartbeats = "heartbeats",
         Preset(name: String) = "preset",
         Switch(branch: usize) = "switch",
         /// Stops fast-forwarding.

@@ -143,6 +143,9 @@ impl FleetPage {
                     else if let Some(reached) = self.clock.reached { { tr!("only {speed} (no steps skipped)", speed = times(reached)) } }
                 </span>
                 <span class="grow" />
+                if self.story.is_none() && self.view == View::Stores {
+                    <button type="button" class="btn quiet" aria-pressed={self.shows_heartbeats.to_string()} data-do={Command::Heartbeats}>{ tr!("Heartbeats") }</button>
+                }
                 { button("btn quiet wide", if self.clock.shows_whole { tr!("Show 16 s") } else { tr!("Show whole run") }, Command::WholeRun) }
                 <form class="wide" data-do="do {line}">
                     <input class="field mono" name="line" aria-label={tr!("Statement to run")} placeholder="request pear=1" spellcheck="false" autocomplete="off" />

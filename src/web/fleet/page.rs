@@ -54,6 +54,8 @@ pub struct FleetPage {
     pub(super) drawn: Drawn,
     pub(super) view: View,
     pub(super) selected: Option<RangeId>,
+    /// True if the reader has asked for the panel that compares heartbeat strategies.
+    pub(super) shows_heartbeats: bool,
     pub(super) rejected: Option<Rejected>,
     /// True if this page was opened only to rebuild a range for the lab.
     pub(super) is_reopening: bool,
@@ -84,6 +86,7 @@ impl FleetPage {
             drawn: Drawn::default(),
             view: View::default(),
             selected: None,
+            shows_heartbeats: false,
             rejected: None,
             is_reopening: false,
             curve: Measured::new(0, 0),
@@ -132,6 +135,7 @@ impl FleetPage {
             }
             Command::OpenRange if self.loading.is_none() => self.open_selected(),
             Command::OpenRange => {}
+            Command::Heartbeats => self.shows_heartbeats ^= true,
             Command::WholeRun => self.clock.shows_whole ^= true,
             Command::Switch(branch) => self.switch(branch),
             Command::Preset(name) => {

@@ -35,11 +35,15 @@ fn on_scale(speed: f64) -> u32 {
 
 impl FleetPage {
     pub(super) fn panel(&self, moment: &Moment) -> Html {
-        let is_alone = self.story.is_none();
+        let settings = match self.view {
+            _ if self.story.is_some() => None,
+            View::Stores => self.shows_heartbeats.then(|| self.speedometer(moment)),
+            _ => Some(controls(moment.session.fleet())),
+        };
         html! {
-            if is_alone || self.selected.is_some() {
+            if settings.is_some() || self.selected.is_some() {
                 <aside class="panel" aria-label={tr!("Controls")}>
-                    if is_alone && self.view == View::Stores { { self.speedometer(moment) } } else if is_alone { { controls(moment.session.fleet()) } }
+                    { settings }
                     { self.range(moment) }
                 </aside>
             }
