@@ -20,3 +20,4 @@ mod presets;
 mod reference;
 mod rule_sources;
 mod rule_table;
+mod sentences;
