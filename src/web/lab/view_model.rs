@@ -2,6 +2,7 @@
 
 use crate::language::{msg, tr};
 use crate::protocol::fact::fill;
+use crate::protocol::invariant;
 use crate::session::explanation::Explanation;
 use crate::session::scene::{BranchSummary, Scene};
 use crate::session::traffic::HEARTBEAT;
@@ -164,10 +165,11 @@ impl TraceCache {
     }
 }
 
-/// The protocol's invariants. Linearizability is a property of the clients' history instead, so it is listed only once a stale
+/// The protocol's invariants, by their titles. Linearizability is a property of the clients' history instead, so it is listed only once a stale
 /// read has violated it.
 fn invariants(session: &Session) -> Vec<InvariantStatus> {
     let mut all = session.invariants();
+    all.iter_mut().for_each(|it| it.name = invariant::title(it.name));
     if let Some(noticed) = session.world().consequences().first_stale_read() {
         let (says, claim) = noticed.what.headline(session.world().cluster());
         all.push(InvariantStatus {
