@@ -42,7 +42,7 @@ pub fn choices(state: &LabState) -> Vec<Suggestion> {
     let scene = &*state.run.shown.scene;
     if scene.service.is_some() {
         let console =
-            Suggestion::new(icons::CLIENT, tr!("Console"), tr!("command line"), "sheet request");
+            Suggestion::new(icons::CLIENT, tr!("Console"), tr!("commands"), "sheet request");
         return [console].into_iter().chain(extra::lock(scene)).collect();
     }
     if scene.workload != Workload::Requests {

@@ -113,7 +113,7 @@ fn heal_lists_several_faults_and_can_repair_them_all() {
 fn a_lesson_offers_a_lock_only_if_it_is_about_locks() {
     let mut lab = lab("cluster zookeeper 3; ELECT");
     assert_eq!((&*extra(&lab), &*labels(&lab)[0]), ("", "Console or use a lock"));
-    assert_eq!(label(&suggestions(&lab, true)[1]), "Console command line");
+    assert_eq!(label(&suggestions(&lab, true)[1]), "Console commands");
     lab.asked_for = Some("recipe lock /lock".to_string());
     assert_eq!(extra(&lab), "Request lock for c1");
 }
