@@ -9,7 +9,7 @@ use crate::scenario::statement::Statement;
 use crate::scenario::word::Word;
 use crate::session::scene::Scene;
 use crate::sim::history::Record;
-use crate::web::action::UiAction;
+use crate::web::action::{Sheet, UiAction};
 
 /// Resolves a context-dependent action. Returns `None` if the action has no effect in the current state.
 pub fn resolve(lab: &LabState, action: UiAction) -> Option<UiAction> {
@@ -86,6 +86,9 @@ fn press(lab: &LabState, target: Target) -> Option<UiAction> {
         Target::Step(step) => Some(UiAction::Seek(step)),
         Target::Branch(place) => switch(&lab.run, place),
         _ if lab.view_options.is_about(target) => Some(UiAction::Close),
+        Target::Message(number) if lab.playback.is_stack(number) => {
+            Some(UiAction::Sheet(Sheet::Messages))
+        }
         // A reader who clicks the kubectl terminal wants to type a command.
         Target::Node(place) if lab.run.shown.scene.kubectl() == Some(place) => {
             Some(UiAction::OpenRequest(place))

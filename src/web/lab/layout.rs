@@ -71,6 +71,7 @@ impl LabParts<'_> {
             <div class="stage" ref={drawing.stage.clone()}>
                 { layer(&drawing.shapes, stage::title(scene, self.state.run.title())) }
                 { layer(&drawing.beside, (self.state.run.stage().describe)(scene)) }
+                { self.drop_button().unwrap_or_default() }
             </div>
         };
         if scene.service.is_none() {
@@ -84,6 +85,18 @@ impl LabParts<'_> {
                 { console.map(|console| (console.view)(self.state)).unwrap_or_default() }
             </div>
         }
+    }
+
+    /// The button that drops the message under the pointer. It travels along with the message's card.
+    fn drop_button(&self) -> Option<Html> {
+        let (number, card) =
+            self.state.playback.hovered_card().filter(|_| !self.state.is_recording())?;
+        let style = format!("left:{}px;top:{}px", (card.left + card.right) / 20, card.bottom / 10);
+        Some(html! {
+            <button type="button" class="btn drop-message" {style} data-do={format!("do drop #{number}")}>
+                { tr!("Drop") }
+            </button>
+        })
     }
 
     /// Draws the headline, with the description of the last step and the scenario's caption below it.

@@ -2,7 +2,7 @@
 
 use super::drawing::{Appearance, Drawing};
 use super::focus::Focus;
-use super::pointer::{Pointed, Pointer};
+use super::pointer::{self, Pointed, Pointer};
 use super::rule_source::{self, Sources};
 use super::scrolling::Scrolling;
 use super::state::LabState;
@@ -111,6 +111,7 @@ impl LiveLab {
     /// Follows a gesture. Returns true if the picture has changed.
     fn take_pointer(&mut self, event: &Event) -> bool {
         self.focus.follows_keys &= event.type_() == "pointermove";
+        self.state.playback.hovered = pointer::hovered(event, self.state.playback.hovered);
         match self.pointer.point(event, &self.drawing, self.zoom(), &self.state.run.shown.scene) {
             Pointed::Nothing => return false,
             Pointed::Moved => {}

@@ -4,6 +4,7 @@ use super::captions::Captions;
 use super::run::LabRun;
 use super::transition::Transition;
 use crate::protocol::time::Micros;
+use crate::render::layout::Bounds;
 use crate::render::message::{Board, Flights};
 use crate::session::scene::Scene;
 use crate::session::traffic::{Tempo, Traffic};
@@ -125,6 +126,17 @@ impl Playback {
         }
         let shows_cards = !self.is_playing || self.reduced_motion || self.tempo().shows_cards();
         (&mut self.board, Flights { trips: self.traffic.trips(), selected, shows_cards })
+    }
+
+    /// True if this message shares its card with others.
+    pub(super) fn is_stack(&self, message: u64) -> bool {
+        self.board.card_of(message).is_some_and(|(_, messages)| messages > 1)
+    }
+
+    /// The message under the pointer during playback, and the bounds of its card.
+    pub fn hovered_card(&self) -> Option<(u64, Bounds)> {
+        let message = self.hovered.filter(|_| self.is_playing)?;
+        Some((message, self.board.card_of(message)?.0))
     }
 
     /// Brings the messages up to date with the run.

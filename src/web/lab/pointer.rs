@@ -135,6 +135,15 @@ impl Pointer {
     }
 }
 
+/// The message under the mouse after this event. The one that was there `before` stays while the mouse is on its Drop button.
+pub fn hovered(event: &Event, before: Option<u64>) -> Option<u64> {
+    let pointer = event.dyn_ref::<PointerEvent>().filter(|it| it.pointer_type() == "mouse")?;
+    match dom_events::element(pointer.target())?.closest(".drop-message").ok()?.is_some() {
+        true => before,
+        false => dom_events::key_of(pointer.target())?.parse::<Target>().ok()?.message(),
+    }
+}
+
 fn begin(pointer: &PointerEvent, drawing: &Drawing, zoom: f64) -> Option<Drag> {
     let stage = drawing.stage.cast::<Element>()?;
     let target = dom_events::element(pointer.target())?;

@@ -193,8 +193,8 @@ impl LabState {
             UiAction::Sheet(sheet) => {
                 options.toggle_sheet(sheet);
                 self.sharing.begin_sheet();
-                // A link points to a single step, so playback pauses while the sheet shows one.
-                playback.is_playing &= !sheet.needs_address();
+                // A link and a list of messages belong to a single step, so playback pauses while they are shown.
+                playback.is_playing &= !sheet.needs_address() && sheet != Sheet::Messages;
             }
             UiAction::HideHeartbeats(hides) => options.hides_heartbeats = hides,
             UiAction::FilterEvents(only) => {

@@ -93,6 +93,12 @@ struct Drawing<'a> {
 }
 
 impl Board {
+    /// The bounds of the card that shows this message, and the number of messages on it.
+    pub fn card_of(&self, message: u64) -> Option<(Bounds, usize)> {
+        let card = self.cards.iter().find(|card| card.members.contains(&message))?;
+        Some((card.place?.bounds(), card.members.len()))
+    }
+
     /// Draws the trails, which lie under the nodes, and the cards, which keep off the `obstacles`.
     pub(super) fn draw(
         &mut self,
