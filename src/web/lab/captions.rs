@@ -7,6 +7,8 @@ use crate::protocol::fact::fill;
 use crate::protocol::inspect::{Glyph, NodeView};
 use crate::render::node::shortened;
 use crate::session::scene::Scene;
+use crate::sim::event::EventKind;
+use crate::sim::trace::TraceLine;
 use std::rc::Rc;
 
 /// The shortest time that a caption stays, and the time for each of its words, in real milliseconds.
@@ -14,6 +16,9 @@ const READING_MS: (f64, f64) = (2_000.0, 300.0);
 
 /// How long a caption that has been read stays if no other follows, in real milliseconds.
 const LINGER_MS: f64 = 3_000.0;
+
+/// The maximum number of words in a caption.
+const WORDS: usize = 12;
 
 /// The maximum number of letters of a command in a caption.
 const COMMAND: usize = 24;
@@ -95,12 +100,27 @@ fn key_event(run: &LabRun, before: &Scene) -> Option<Caption> {
     if let Some(text) = urgent.or_else(|| changed(step_down)) {
         return Some(Caption { text, is_urgent: true });
     }
+    // The writes with which a service keeps its leases alive are routine.
+    let is_news =
+        lines().any(|line| line.event.committed) && world.last_notable_step() > before.step;
     let action = lines().rfind(|line| line.event.by_hand && line.event.kind.is_intervention());
-    let text = action.and_then(|line| Some(line.sentences.first()?.what.clone()));
+    let text = action.and_then(|line| self::action(line));
     let text = text.or_else(|| changed(election)).or_else(|| changed(candidacy));
-    let text =
-        text.or_else(|| lines().any(|line| line.event.committed).then(|| changed(commit))?)?;
+    let text = text.or_else(|| is_news.then(|| changed(commit))?)?;
     Some(Caption { text, is_urgent: false })
+}
+
+/// The first sentence about an action, or a plain one if that sentence lists too many nodes.
+fn action(line: &TraceLine) -> Option<String> {
+    let first = line.sentences.first()?.what.split_inclusive(". ").next()?.trim_end();
+    let says = match line.event.kind {
+        _ if first.split(' ').count() <= WORDS => first,
+        EventKind::Cut => tr!("Several links are cut."),
+        EventKind::Heal => tr!("Several links are healed."),
+        EventKind::Reconfigure => tr!("The leader is asked to change the configuration."),
+        _ => return None,
+    };
+    Some(says.to_string())
 }
 
 /// The term, ballot or epoch of a node in words: "term 2", "ballot 2.A".
@@ -139,5 +159,6 @@ fn commit(scene: &Scene, _: &str, was: &NodeView, is: &NodeView) -> Option<Strin
     let cell =
         is.log.iter().rfind(|cell| cell.committed && cell.index > known && !cell.is_noop())?;
     let command = shortened(&written(cell.name()), COMMAND);
+    let command = if scene.service.is_some() { format!("\"{command}\"") } else { command };
     Some(tr!("{command} is {decided}.", command, decided = lookup(scene.vocabulary.decided)))
 }

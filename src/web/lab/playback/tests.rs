@@ -3,7 +3,7 @@
 use crate::presets::PRESETS;
 use crate::session::runner::end_of_scenario;
 use crate::web::action::UiAction;
-use crate::web::lab::state::{LabState, open_session};
+use crate::web::lab::state::LabState;
 use crate::web::pace::Speed;
 use std::collections::BTreeMap;
 
@@ -21,7 +21,7 @@ struct Viewer {
 
 impl Viewer {
     fn new(text: &str) -> Viewer {
-        Viewer::of(LabState::new(open_session(text).expect("a scenario")))
+        Viewer::of(LabState::new(end_of_scenario(text, "test").expect("a scenario")))
     }
 
     fn of(mut lab: LabState) -> Viewer {
@@ -136,7 +136,7 @@ fn a_round_of_heartbeats_takes_about_a_second_and_all_of_it_is_drawn() {
 #[test]
 fn pacing_never_changes_a_run() {
     let text = "cluster raft 5\nset loss 10%\nrun until leader != none\nrequest x=1\nrequest y=2";
-    let mut plain = open_session(text).expect("a scenario");
+    let mut plain = end_of_scenario(text, "test").expect("a scenario");
     for (speed, reduced_motion) in
         Speed::ALL.map(|it| (it, false)).into_iter().chain([(Speed(4), true)])
     {
