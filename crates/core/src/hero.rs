@@ -27,7 +27,7 @@ pub fn open() -> Result<Session, String> {
     let mut session = fresh(protocol.ok_or("Raft has not been loaded.")?, SEED, &[])?;
     let has_write_in_flight = |scene: &Scene| {
         scene.requests > WRITES
-            && scene.count.as_ref().is_some_and(|count| count.counted().len() == 1)
+            && scene.count.as_ref().is_some_and(|count| (count.known | count.unheard).len() == 1)
     };
     while !has_write_in_flight(&session.scene())
         && session.last_step() < STEPS_MAX

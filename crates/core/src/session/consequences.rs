@@ -100,9 +100,9 @@ impl Consequences {
         rules_off_label(&self.rules_off).or_else(|| self.unsafe_quorums.clone())
     }
 
-    /// True if a node has an entry that is struck out.
-    pub(crate) fn has_lost_entry(&self, index: usize) -> bool {
-        self.marks.iter().any(|mark| matches!(mark, Mark::Entry { node, .. } if *node == index))
+    /// The mark of the last entry that a node has lost.
+    pub(crate) fn lost_entry(&self, index: usize) -> Option<&Mark> {
+        self.marks.iter().rfind(|mark| matches!(mark, Mark::Entry { node, .. } if *node == index))
     }
 
     /// The lost write to tell the reader about. It is mentioned for as long as its entry is struck out.

@@ -1,10 +1,11 @@
 //! The parts of a picture that a lesson can choose: which count it shows, and what else it draws.
 
-use super::partition::QuorumSize;
-use super::scene::NodeScene;
+use super::decided::cell_at;
+use super::partition::{QuorumSize, quorum_size};
+use super::scene::{NodeScene, Scene};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::{Count, CountKind};
-use crate::protocol::inspect::LogCell;
+use crate::protocol::inspect::{Glyph, LogCell, NodeView};
 use crate::sim::network::Body;
 use crate::sim::world::World;
 
@@ -29,21 +30,35 @@ pub struct Extras {
     /// The entries that the cluster has ever committed or chosen, in order.
     #[doc(hidden)]
     pub decided: Vec<LogCell>,
+    /// The counts of the candidates in an election that is still open.
+    #[doc(hidden)]
+    pub rivals: Vec<Count>,
+    /// True if the logs keep their share of a narrow picture, at the network's expense.
+    #[doc(hidden)]
+    pub favors_logs: bool,
+    /// True if the picture outlines quorums, whose legend takes the place of the key.
+    #[doc(hidden)]
+    pub has_outlines: bool,
 }
 
-/// The replies that elect a leader.
+/// The replies that elect a leader, and those that Multi-Paxos and ZAB send for an entry.
 const ELECTING: [&str; 2] = ["RequestVoteReply", "Promise"];
+const ACKNOWLEDGING: [&str; 2] = ["Accepted", "ACK"];
 
-/// Removes the votes or promises that are still in flight from a leader's count. A leader does not keep its votes, so its
-/// protocol counts them on the voters' disks.
+/// Removes the replies that are still in flight from a leader's count. A leader forgets who has replied once it has a
+/// quorum, so from then on its protocol counts the other nodes' disks.
 fn received(mut count: Count, world: &World, nodes: &[NodeScene], needed: QuorumSize) -> Count {
-    let is_election = matches!(count.kind, CountKind::Votes | CountKind::Promises);
+    let kinds = match count.kind {
+        CountKind::Votes | CountKind::Promises => ELECTING,
+        _ if count.entry.is_some() && count.unheard.is_empty() => ACKNOWLEDGING,
+        _ => return count,
+    };
     let view = count.owner.and_then(|owner| nodes[owner.index()].view.as_ref());
-    let Some(leader) = view.filter(|view| view.leads && is_election) else { return count };
+    let Some(leader) = view.filter(|view| view.leads) else { return count };
     for packet in world.in_flight().iter().filter(|packet| packet.to.node() == count.owner) {
         // A reply in flight may be a duplicate, but the leader must have received a quorum.
         if let (Body::Protocol(reply), Some(voter)) = (&packet.body, packet.from.node())
-            && ELECTING.contains(&reply.kind())
+            && kinds.contains(&reply.kind())
             && reply.epoch() == leader.epoch
             && count.known.contains(voter)
             && count.known.len() > count.quorum.unwrap_or(needed(count.of))
@@ -55,10 +70,52 @@ fn received(mut count: Count, world: &World, nodes: &[NodeScene], needed: Quorum
     count
 }
 
+/// The counts of the candidates whose election is open: those of the latest term, or of any ballot above the leader's.
+fn rivals(counts: &[Count], nodes: &[NodeScene]) -> Vec<Count> {
+    let is_open = |count: &&Count| {
+        let view = count.owner.and_then(|owner| nodes[owner.index()].view.as_deref());
+        let Some(own) = view.filter(|view| view.glyph == Glyph::Diamond) else { return false };
+        let ends_it = |other: &NodeView| match count.kind {
+            // A ZAB server's epoch says nothing about its election.
+            CountKind::Votes if own.votes_for.is_some() => other.glyph == Glyph::Hexagon,
+            CountKind::Votes => (other.epoch, other.leads) > (own.epoch, false),
+            CountKind::Promises => other.leads && other.epoch > own.epoch,
+            _ => true,
+        };
+        !nodes.iter().filter_map(|node| node.view.as_deref()).any(ends_it)
+    };
+    counts.iter().filter(is_open).cloned().collect()
+}
+
+impl Scene {
+    /// The counts that the picture shows: one for each of several candidates, or else the scene's own count, if it has one.
+    #[doc(hidden)]
+    pub fn tallies(&self) -> &[Count] {
+        let rivals = &self.extras.rivals;
+        let is_split = rivals.len() > 1 && self.count.as_ref().is_none_or(|it| rivals.contains(it));
+        if is_split { rivals } else { self.count.as_slice() }
+    }
+}
+
 impl Extras {
     pub(super) fn of(world: &World, nodes: &[NodeScene], needed: QuorumSize) -> Extras {
         let counts = world.counts().into_iter().map(|count| received(count, world, nodes, needed));
-        Extras { counts: counts.collect(), decided: world.decided(), ..Extras::default() }
+        let counts: Vec<Count> = counts.collect();
+        let (rivals, decided) = (rivals(&counts, nodes), world.decided());
+        Extras { counts, rivals, decided, ..Extras::default() }
+    }
+
+    /// Makes the headline's count of an entry a count of the acknowledgments that the leader has received. A new leader may
+    /// have too few for an entry that was committed before its time, and then the replicas are counted instead.
+    pub(super) fn acknowledged(&self, count: Count, world: &World, nodes: &[NodeScene]) -> Count {
+        let Some(index) = count.entry else { return count };
+        let is_learned = cell_at(&self.decided, index).is_some_and(|cell| cell.committed);
+        if is_learned && count.known.len() < count.needed() {
+            let known = count.known | count.unheard;
+            return Count { known, unheard: NodeSet::EMPTY, owner: None, ..count };
+        }
+        let owner = count.owner.or(count.hub).or(world.leader());
+        received(Count { owner, ..count }, world, nodes, quorum_size(&[]))
     }
 
     /// The count that says most about what is going on. A pending read comes before the headline's count, and a new

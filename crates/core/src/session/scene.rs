@@ -392,8 +392,9 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
     let extras = Extras::of(world, &nodes, quorum_size(&consequences.rules_off));
     let extras =
         Extras { index: consequences.overwritten_index(), headline_template: says, ..extras };
+    let count = claim.count.map(|count| extras.acknowledged(count, world, &nodes));
     Scene {
-        count: extras.default_count(claim.count, &nodes).filter(|_| !consequences.holds_headline),
+        count: extras.default_count(count, &nodes).filter(|_| !consequences.holds_headline),
         consequences,
         vocabulary: world.protocol().profile().vocabulary,
         service: world.service_view(),
