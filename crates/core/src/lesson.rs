@@ -225,7 +225,7 @@ pub struct Predict {
     pub until: String,
     /// Two to four answers.
     pub choices: Vec<Choice>,
-    /// The targets that it is about, in the syntax of [`prose::LinkTarget::Look`]. Everything else is dimmed.
+    /// The targets that it is about, in the syntax of [`prose::LinkTarget::Look`]. The picture marks them.
     pub focus: Vec<String>,
 }
 

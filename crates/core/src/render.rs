@@ -17,8 +17,8 @@ mod flatten;
 pub mod fleet;
 #[doc(hidden)]
 pub mod flow;
-mod footer;
 mod gauges;
+pub(crate) mod key;
 pub mod layout;
 mod links;
 pub mod members;
@@ -31,18 +31,24 @@ pub(crate) mod pen;
 pub mod quorum;
 pub mod recipes;
 pub mod ring;
+mod rivals;
 pub mod rows;
+#[doc(hidden)]
+pub mod selection;
+pub(crate) mod sign;
 pub mod space_time;
 pub mod stage;
 pub mod still;
 pub mod stylesheet;
 pub mod svg;
+mod table;
 pub mod target;
 #[cfg(test)]
 pub(crate) mod test_support;
 pub mod timeline;
 pub mod undecided;
 mod values;
+mod votes;
 
 pub use crate::deprecated::render::*;
 
@@ -190,7 +196,23 @@ pub struct Label {
     pub is_tab_stop: bool,
 }
 
+impl Form {
+    /// A rectangle whose lengths are given in tenths of a pixel.
+    pub(crate) fn rect(width: i32, height: i32, corner: i32) -> Form {
+        Form::Rect { width: Length(width), height: Length(height), corner: Length(corner) }
+    }
+}
+
 impl Shape {
+    /// A path whose key is its class.
+    pub(crate) fn path(class: &str, at: Point, data: &str) -> Shape {
+        Shape::new(class, class, at, Form::Path { data: data.to_string() })
+    }
+
+    pub(crate) fn has_class(&self, class: &str) -> bool {
+        self.class.split(' ').any(|it| it == class)
+    }
+
     /// Keeps only the visible parts of a shape, dropping click areas, focus rings and screen reader labels.
     #[doc(hidden)]
     pub fn inert(mut self) -> Option<Shape> {

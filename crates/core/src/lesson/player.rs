@@ -194,8 +194,7 @@ impl Player {
         self.pending() == Pending::Nothing && self.seen.len() == self.blocks().len()
     }
 
-    /// The targets in the current scene that stay highlighted while the rest is dimmed. If the list is empty, nothing is
-    /// dimmed.
+    /// The targets in the current scene that the open question or goal is about.
     pub fn focus(&self, session: &Session) -> Vec<Target> {
         let focus = match (self.pending(), self.seen.last()) {
             (Pending::Question(_), Some(ShownBlock::Question(question))) => &question.predict.focus,
@@ -224,7 +223,9 @@ impl Player {
     /// The count and the extras of the stage. Words that this release does not know leave the stage as it is.
     #[doc(hidden)]
     pub fn emphasis(&self) -> Emphasis {
-        self.picture().and_then(|picture| picture.emphasis().ok()).unwrap_or_default()
+        let mut emphasis = self.picture().and_then(|it| it.emphasis().ok()).unwrap_or_default();
+        (emphasis.favors_logs, emphasis.has_outlines) = (true, self.outlines_quorums());
+        emphasis
     }
 
     /// The range whose replicas a Multi-Raft picture marks.

@@ -79,6 +79,7 @@ fn layout(scene: &Scene, frame: Frame, _: Beside) -> Layout {
         lettered: vec![Bounds { left: table.0, top: 0, right: table.1, bottom }],
         without_figure: NodeSet::EMPTY,
         partition: partition::Areas::default(),
+        clients: Vec::new(),
     };
     // The lines to the learners start where the table ends, or at the acceptors while it is empty.
     let table_end = match scene.ballots.len() {

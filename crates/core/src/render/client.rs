@@ -1,74 +1,140 @@
-//! Draws the clients of a protocol, each with its last command and the reply.
+//! Places and draws the clients of a protocol, each with its last command and the reply.
 
-use super::footer::CLIENT_WIDEST;
-use super::layout::{Bounds, Layout, count, tenths};
-use super::{Anchor, Form, Point, Shape, px};
+use super::layout::{Bounds, Layout, count, length, letters, tenths};
+use super::node::{self, shortened};
+use super::{Anchor, Form, Point, Shape};
 use crate::language::tr;
 use crate::protocol::command::written;
-use crate::session::scene::ClientScene;
+use crate::session::scene::{ClientScene, Scene};
 
-/// The position of a client. Clients are in the footer or in their side of a partition. Otherwise they start in the lower
-/// left corner, side by side if the last line is free, or else stacked.
+/// The side of a client's square, and the width of a letter of its status.
+const SQUARE: i32 = 280;
+const LETTER: i32 = 66;
+
+/// The height of a line of clients.
+pub(super) const LINE: i32 = 320;
+
+/// The most clients around a ring.
+const MOST: usize = 9;
+
+/// The place of a client.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Spot {
+    at: Point,
+    /// The width for its status, which is below its square or else after it.
+    room: i32,
+    is_below: bool,
+}
+
+impl Spot {
+    /// The bounds of the square and of the longest status.
+    pub(super) fn bounds(self) -> Bounds {
+        let square = Bounds::around(self.at, SQUARE + 20, SQUARE + 20);
+        let half = self.room / 2;
+        match self.is_below {
+            true => Bounds {
+                left: self.at.x.0 - half,
+                right: self.at.x.0 + half,
+                bottom: square.bottom + 190,
+                ..square
+            },
+            false => Bounds { right: square.right + self.room + 40, ..square },
+        }
+    }
+}
+
+pub(super) fn spot(index: usize, layout: &Layout) -> Option<Spot> {
+    *layout.clients.get(index)?
+}
+
+/// The position of a client. The messages of a client that has no room start in the network's lower left corner.
 pub(super) fn client_position(index: usize, layout: &Layout) -> Point {
-    if let Some((at, _)) = layout.rows.footer.and_then(|footer| footer.client(index)) {
-        return at;
+    let bottom =
+        if layout.is_ring() { layout.area_of(0).bottom } else { tenths(layout.frame.height) };
+    spot(index, layout).map_or(Point::new(0, bottom), |spot| spot.at)
+}
+
+/// Places the clients side by side in a line that ends at `bottom`, as far as they fit.
+pub(super) fn in_line(scene: &Scene, width: i32, bottom: i32) -> Vec<Option<Spot>> {
+    let clients = count(scene.clients.len());
+    let pitch = ((width - 100) / clients.max(1)).clamp(SQUARE + 80, 1_800);
+    let spot = |index| {
+        let at = Point::new(220 + pitch * index, bottom - LINE / 2);
+        let spot = Spot { at, room: pitch - SQUARE - 80, is_below: false };
+        Some(spot).filter(|it| it.bounds().right <= width)
+    };
+    (0..clients).map(spot).collect()
+}
+
+/// Places each client at the edge of the network, as near to its node as there is room.
+pub(super) fn around_ring(scene: &Scene, layout: &Layout) -> Vec<Option<Spot>> {
+    let mut taken = Vec::new();
+    for (place, node) in scene.nodes.iter().enumerate().filter(|_| !scene.clients.is_empty()) {
+        taken.extend(node::claims(place, node, scene, layout));
     }
-    if let Some((_, at, _)) = layout.partition.clients.get(index) {
-        return *at;
-    }
-    let (index, fit) = (count(index), clients_per_line(layout));
-    let y = tenths(layout.frame.height) - 200 - 400 * (index / fit);
-    Point::new(260 + CLIENT_WIDEST * (index % fit), y)
+    let place = |(index, client): (usize, &ClientScene)| {
+        let node = *layout.places.get(client.node).filter(|_| index < MOST)?;
+        let area = layout.area_of(client.node);
+        // A shorter status is better than a covered link, and a covered link is better than a missing client.
+        let forms = [(1_200, true), (1_000, false), (560, true), (500, false), (0, false)];
+        let mut forms = forms.into_iter().map(|it| (it, true)).chain([((0, false), false)]);
+        let spot = forms.find_map(|((room, is_below), spares_links)| {
+            let is_free = |spot: &Spot| {
+                let bounds = spot.bounds();
+                !(taken.iter().any(|it| it.meets(&bounds))
+                    || spares_links && layout.is_on_a_link(bounds))
+            };
+            // The best distance leaves a link that is long enough to see.
+            let distance = |spot: &Spot| length(spot.at.x.0 - node.x.0, spot.at.y.0 - node.y.0);
+            let spots = along_edges(area, Spot { at: Point::default(), room, is_below });
+            spots.filter(is_free).min_by_key(|it| (distance(it) - 4 * layout.outer()).abs())
+        })?;
+        taken.push(spot.bounds());
+        Some(spot)
+    };
+    scene.clients.iter().enumerate().map(place).collect()
 }
 
-fn clients_per_line(layout: &Layout) -> i32 {
-    let top = tenths(layout.frame.height) - 280;
-    let is_free = layout.places.iter().all(|it| it.y.0 + layout.outer() < top);
-    if is_free { (layout.rows.log.1 / CLIENT_WIDEST).max(1) } else { 1 }
+/// Copies of a spot along the inside of an area's edges.
+fn along_edges(area: Bounds, spot: Spot) -> impl Iterator<Item = Spot> {
+    const STEPS: i32 = 6;
+    let own = spot.bounds();
+    let (left, top) = (area.left + 40 - own.left, area.top + 20 - own.top);
+    let (width, height) = (area.right - 40 - own.right - left, area.bottom - 20 - own.bottom - top);
+    let grid = (0..=STEPS).rev().flat_map(|y| (0..=STEPS).map(move |x| (x, y)));
+    grid.filter(move |(x, y)| (x % STEPS == 0 || y % STEPS == 0) && width >= 0 && height >= 0).map(
+        move |(x, y)| Spot {
+            at: Point::new(left + width * x / STEPS, top + height * y / STEPS),
+            ..spot
+        },
+    )
 }
 
-/// The client's last command, and the reply.
-fn exchange(client: &ClientScene) -> String {
-    format!("{}: {}", written(&client.command), client.heard.as_deref().unwrap_or(tr!("waiting")))
-}
-
-/// The part of the exchange that fits beside a client at this position: all of it, the reply, or nothing.
-fn fitting_exchange(client: &ClientScene, at: Point, layout: &Layout) -> String {
-    let is_in_line = clients_per_line(layout) > 1 && at.y.0 == tenths(layout.frame.height) - 200;
-    let end = if is_in_line { at.x.0 + CLIENT_WIDEST - 160 } else { layout.free_until(at.y.0) };
-    let in_side = layout.partition.clients.iter().find(|(name, ..)| *name == client.name);
-    let room = in_side.map_or(end - at.x.0 - 200, |(.., room)| *room);
-    let room = layout.rows.footer.and_then(|footer| footer.client(0)).map_or(room, |it| it.1);
-    let fits = |text: &String| count(text.chars().count()) * LETTER <= room;
-    let reply = client.heard.as_deref().unwrap_or(tr!("waiting")).to_string();
-    [exchange(client), reply].into_iter().find(fits).unwrap_or_default()
-}
-
-/// The width of a letter in a client's text.
-const LETTER: i32 = 74;
-
-/// The bounds of a client and of the text beside it.
-pub(super) fn client_bounds(client: &ClientScene, at: Point, layout: &Layout) -> Bounds {
-    let letters = count(fitting_exchange(client, at, layout).chars().count());
-    Bounds { right: at.x.0 + 200 + LETTER * letters, ..Bounds::around(at, 260, 280) }
-}
-
-pub(super) fn client(index: usize, client: &ClientScene, layout: &Layout) -> Shape {
-    let square = Form::Rect { width: px(26), height: px(26), corner: px(4) };
+/// Draws a client with as much of its status as fits: its command and the reply, or only the reply.
+pub(super) fn client(index: usize, client: &ClientScene, layout: &Layout) -> Option<Shape> {
+    let Spot { at, room, is_below } = spot(index, layout)?;
+    let corner = Point::new(-SQUARE / 2, -SQUARE / 2);
     let mut parts = vec![
-        Shape::new("square", "body", Point::new(-130, -130), square),
+        Shape::new("square", "body", corner, Form::rect(SQUARE, SQUARE, 70)),
         Shape::text("name", "nm", Point::new(0, 42), Anchor::Middle, &*client.name),
     ];
-    let at = client_position(index, layout);
-    let (seen, whole) = (fitting_exchange(client, at, layout), exchange(client));
+    let (command, reply) = (written(&client.command), client.heard.as_deref());
+    let reply = reply.unwrap_or(tr!("waiting"));
+    let whole = format!("{command}: {reply}");
+    let seen = match (room / LETTER) as usize {
+        ..4 => String::new(),
+        _ if LETTER * letters(&whole) <= room => whole.clone(),
+        fit => shortened(reply, fit),
+    };
     // Speech control matches the visible words, so they come first.
-    let words = match seen.is_empty() || seen == whole {
-        true => whole,
-        false => format!("{seen}, {}", written(&client.command)),
+    let words = if seen.is_empty() || seen == whole { whole } else { format!("{seen}, {command}") };
+    let (start, anchor) = match is_below {
+        true => (Point::new(0, SQUARE / 2 + 150), Anchor::Middle),
+        false => (Point::new(SQUARE / 2 + 50, 42), Anchor::Start),
     };
     if !seen.is_empty() {
-        parts.push(Shape::text("heard", "lab2 m", Point::new(200, 42), Anchor::Start, seen));
+        parts.push(Shape::text("heard", "lab2 status", start, anchor, seen));
     }
-    Shape::new(format!("client-{index}"), "client", at, Form::Group { parts })
-        .labelled("button", tr!("{name} {words}, client", name = client.name, words))
+    let shape = Shape::new(format!("client-{index}"), "client", at, Form::Group { parts });
+    Some(shape.labelled("button", tr!("{name} {words}, client", name = client.name, words)))
 }

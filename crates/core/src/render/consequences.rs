@@ -1,9 +1,11 @@
-//! Marks consequences in a picture: an overwritten entry is struck out, and a tag says what happened to a node or a client.
+//! Marks consequences in a picture: a tag says what happened to a node or a client, or names an overwritten entry that
+//! its row has no room for.
 
 use super::count::wrapped;
-use super::layout::{Beside, Bounds, Layout, count, tenths};
-use super::target::Target;
-use super::{Anchor, Form, Frame, Length, Point, Shape, hue, node};
+use super::layout::{Bounds, Layout, count, tenths};
+use super::rows::struck_key;
+use super::table::Tally;
+use super::{Anchor, Form, Frame, Length, Point, Shape, client, figures, node};
 use crate::language::tr;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::epoch::Epoch;
@@ -20,7 +22,7 @@ const COMMAND: usize = 12;
 const LABEL: usize = 40;
 
 /// The width of the card about a lost write.
-const CARD: i32 = 2_900;
+const CARD: i32 = 1_960;
 
 /// The distances between the spots that are tried for a tag.
 const ACROSS: usize = 200;
@@ -34,11 +36,15 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         return Vec::new();
     }
     let bodies = (0..scene.nodes.len()).map(|at| layout.body(at));
-    let mut room = Room { frame: layout.frame, taken: bodies.collect() };
+    let mut room = Room { frame: layout.frame, taken: figures::obstacles(scene, layout) };
+    room.taken.extend(bodies);
     shapes.iter().for_each(|shape| room.take(shape, Point::default()));
     let (mut all, mut marked) = (Vec::new(), Vec::new());
     for (place, mark) in marks.iter().enumerate().rev() {
         let (name, tag) = match mark {
+            Mark::Entry { node, .. } if shapes.iter().any(|it| has(it, &struck_key(*node))) => {
+                continue;
+            }
             Mark::Entry { node, epoch, command, label, .. } => {
                 let tag = Tag { struck: Some((command, *epoch)), label, is_violation: false };
                 (&scene.nodes[*node].name, tag)
@@ -51,7 +57,7 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
             continue;
         }
         marked.push((name, tag.struck.is_some()));
-        let Some(owner) = bounds_of(scene, layout, shapes, name) else { continue };
+        let Some(owner) = bounds_of(scene, layout, name) else { continue };
         // A row of nodes has no room for a tag above each, so nodes that lost the same entry share one.
         let sharing = if layout.is_row { losers(scene, mark) } else { NodeSet::EMPTY };
         let bodies = || sharing.iter().map(|node| layout.body(node.index()));
@@ -66,15 +72,12 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         let label = format!("{names}: {}", tag.label);
         let named = Tag { label: &label, ..tag };
         let tag = if sharing.is_empty() { tag } else { named };
-        let corners = match mark {
-            Mark::Entry { node, index, .. } if has_rows(scene, layout) => {
-                in_row(shapes, layout, (*node, *index), tag.width())
-            }
-            _ => around(scene, owner, tag.width(), layout.frame),
-        };
+        let corners = around(scene, owner, tag.width(), layout.frame);
         all.extend(match room.claim_first(corners, tag.width(), TAG) {
-            Some(corner) => Some(tag.shape(place, corner)),
-            None => room.claim_nearest(owner, named.width()).map(|it| named.shape(place, it)),
+            Some(corner) => Some(tag.shape(scene, place, corner)),
+            None => {
+                room.claim_nearest(owner, named.width()).map(|it| named.shape(scene, place, it))
+            }
         });
     }
     all.extend(card(scene, layout, &mut room));
@@ -105,7 +108,7 @@ impl Room {
     /// Adds the entries and the texts of a shape. The size of a text is a generous estimate.
     fn take(&mut self, shape: &Shape, origin: Point) {
         let (x, y) = (origin.x.0 + shape.at.x.0, origin.y.0 + shape.at.y.0);
-        let has = |class: &str| shape.class.split(' ').any(|it| it == class);
+        let has = |class: &str| shape.has_class(class);
         match &shape.form {
             Form::Group { parts } => parts.iter().for_each(|it| self.take(it, Point::new(x, y))),
             Form::Rect { width, height, .. } if has("c") || has("body") => {
@@ -167,50 +170,22 @@ fn rectangle(corner: Point, width: i32, height: i32) -> Bounds {
     Bounds { left, top, right: left + width, bottom: top + height }
 }
 
-fn has_rows(scene: &Scene, layout: &Layout) -> bool {
-    let is_ring = scene.service.is_none() && scene.members.is_none();
-    is_ring && matches!(layout.beside, Beside::All | Beside::Logs)
-}
-
-/// Finds a shape by its key, with its position in the picture.
-fn find<'s>(shape: &'s Shape, key: &str) -> Option<(Point, &'s Shape)> {
-    let (at, found) = match &shape.form {
-        _ if shape.key == key => (Point::default(), shape),
-        Form::Group { parts } => parts.iter().find_map(|part| find(part, key))?,
-        _ => return None,
-    };
-    Some((Point::new(shape.at.x.0 + at.x.0, shape.at.y.0 + at.y.0), found))
-}
-
-/// The corners for a lost entry, best first: below the entry that replaced it, and then in the free part of its row.
-fn in_row(
-    shapes: &[&Shape],
-    layout: &Layout,
-    (node, index): (usize, u64),
-    width: i32,
-) -> Vec<Point> {
-    let (rows, key) = (layout.rows, Target::Cell(node, index).to_string());
-    let (middle, last) = (rows.middle(node), tenths(layout.frame.width) - width - 20);
-    let cell = shapes.iter().find_map(|shape| find(shape, &key));
-    let below =
-        cell.map(|(at, _)| Point::new((at.x.0 - 30).min(last), middle + rows.cell() / 2 + 20));
-    let beside = (rows.log.0..=last).step_by(ACROSS / 4).map(|x| Point::new(x, middle - TAG / 2));
-    below.into_iter().chain(beside).collect()
+/// True if a shape, or any of its parts, has this key.
+fn has(shape: &Shape, key: &str) -> bool {
+    shape.key == key
+        || matches!(&shape.form, Form::Group { parts } if parts.iter().any(|it| has(it, key)))
 }
 
 /// The space that a node takes, or a client with its text.
-fn bounds_of(scene: &Scene, layout: &Layout, shapes: &[&Shape], name: &str) -> Option<Bounds> {
-    if let Some(node) = scene.nodes.iter().position(|node| node.name == name) {
-        return Some(layout.body(node));
+fn bounds_of(scene: &Scene, layout: &Layout, name: &str) -> Option<Bounds> {
+    match scene.nodes.iter().position(|node| node.name == name) {
+        Some(node) if layout.is_ring() => Some(node::surroundings(node, layout)),
+        Some(node) => Some(layout.body(node)),
+        None => {
+            let index = scene.clients.iter().position(|it| it.name == name)?;
+            Some(client::spot(index, layout)?.bounds())
+        }
     }
-    let key = Target::Client(scene.clients.iter().position(|it| it.name == name)?).to_string();
-    let (at, shape) = shapes.iter().find_map(|shape| find(shape, &key))?;
-    let Form::Group { parts } = &shape.form else { return None };
-    let letters = match parts.iter().find(|part| part.key == "heard").map(|part| &part.form) {
-        Some(Form::Text { text, .. }) => count(text.chars().count()),
-        _ => 0,
-    };
-    Some(Bounds { right: at.x.0 + 200 + LETTER * letters, ..Bounds::around(at, 260, 260) })
 }
 
 /// The corners for a tag next to its owner, best first.
@@ -219,12 +194,10 @@ fn around(scene: &Scene, owner: Bounds, width: i32, frame: Frame) -> Vec<Point> 
     let y = (owner.top + owner.bottom - TAG) / 2;
     let (above, below) = (Point::new(x, owner.top - TAG - 40), Point::new(x, owner.bottom + 40));
     let (left, right) = (Point::new(owner.left - width - 40, y), Point::new(owner.right + 40, y));
-    match owner.bottom - owner.top {
+    match scene.recipes() {
         // In the columns of a recipe, a client has its session above it and its belief below it.
-        _ if scene.recipes().is_some() => vec![Point::new(x, below.y.0 + 220), right, left],
-        // Clients are stacked, so the space below one may belong to another.
-        ..300 => vec![right, above],
-        _ => vec![above, right, below, left],
+        Some(_) => vec![Point::new(x, below.y.0 + 220), right, left],
+        None => vec![above, right, below, left],
     }
 }
 
@@ -246,7 +219,7 @@ impl Tag<'_> {
         self.command_width() + LETTER * count(self.label.chars().count().min(LABEL)) + 2 * PADDING
     }
 
-    fn shape(&self, place: usize, at: Point) -> Shape {
+    fn shape(&self, scene: &Scene, place: usize, at: Point) -> Shape {
         let rect = |width, height, corner| Form::Rect {
             width: Length(width),
             height: Length(height),
@@ -264,7 +237,7 @@ impl Tag<'_> {
                 Shape::text("label", "v", middle, Anchor::Middle, command),
                 Shape::new("strike", "strike", Point::new(50, TAG / 2), line),
             ];
-            let class = format!("cell hol {}", hue(epoch));
+            let class = format!("cell hol {}", scene.hue(epoch));
             parts.push(Shape::new("entry", class, Point::default(), Form::Group { parts: cell }));
         }
         let middle = Point::new((left + self.width()) / 2, base);
@@ -278,22 +251,22 @@ impl Tag<'_> {
 /// Says that a write is lost, in the space of the count.
 fn card(scene: &Scene, layout: &Layout, room: &mut Room) -> Option<Shape> {
     let lost = scene.consequences.lost_write()?;
-    let left = tenths(layout.frame.width) - CARD - 280;
-    if !has_rows(scene, layout) || scene.count.is_some() || left < layout.rows.bracket {
+    let left = tenths(layout.frame.width) - CARD - 100;
+    if layout.rows.table.tally != Tally::LargeColumn || !scene.tallies().is_empty() {
         return None;
     }
-    let lines = wrapped(&node::shortened(&lost.sentence(), 120), 32);
-    let height = 760 + 220 * count(lines.len());
+    let lines = wrapped(&node::shortened(&lost.sentence(), 120), 22);
+    let height = 660 + 200 * count(lines.len());
     let form = Form::Rect { width: Length(CARD), height: Length(height), corner: Length(140) };
     let text = |line: usize, class, y, text: String| {
-        Shape::text(format!("line{line}"), class, Point::new(200, y), Anchor::Start, text)
+        Shape::text(format!("line{line}"), class, Point::new(150, y), Anchor::Start, text)
     };
     let mut parts = vec![
         Shape::new("back", "back", Point::default(), form),
-        text(0, "sum", 400, tr!("Write lost").to_string()),
+        text(0, "sum", 370, tr!("Write lost").to_string()),
     ];
     parts.extend(
-        (1..).zip(lines).map(|(line, it)| text(line, "sentence", 500 + 220 * count(line), it)),
+        (1..).zip(lines).map(|(line, it)| text(line, "sentence", 460 + 200 * count(line), it)),
     );
     let at = Point::new(left, (tenths(layout.frame.height) - height) / 2);
     room.claim_first(vec![at], CARD, height)?;

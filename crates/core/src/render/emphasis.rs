@@ -50,6 +50,12 @@ pub struct Emphasis {
     timeouts: bool,
     index: Option<u64>,
     range: Option<u32>,
+    /// True in a lesson or on a slide, where the logs keep their share of a narrow picture.
+    #[doc(hidden)]
+    pub favors_logs: bool,
+    /// True if the picture outlines quorums, whose legend takes the place of the key.
+    #[doc(hidden)]
+    pub has_outlines: bool,
 }
 
 /// The count that an author chose.
@@ -132,6 +138,10 @@ impl Emphasis {
         }
         if self.count != Counted::Auto {
             scene.count = self.count_in(scene);
+            if scene.count.is_none() {
+                scene.extras.rivals.clear();
+            }
+            let subject = scene.count.as_ref().map(|it| super::count::subject(scene, it));
             if let (Some(members), Some(count)) = (&mut scene.members, &scene.count) {
                 members.entry = count.entry;
                 members.what = match count.entry {
@@ -141,12 +151,13 @@ impl Emphasis {
                 members.says.clone_from(&count.what);
                 for group in &mut members.groups {
                     (group.counted, group.subject) =
-                        (count.counted() & group.nodes, count.subject());
+                        (count.known & group.nodes, subject.clone().unwrap_or_default());
                 }
             }
         }
         let extras = &mut scene.extras;
         (extras.values, extras.timeouts) = (Some(self.values), self.timeouts);
+        (extras.favors_logs, extras.has_outlines) = (self.favors_logs, self.has_outlines);
         (extras.index, extras.hides_count) = (self.index, self.hides_count());
         if let Counted::Kind(kind) = self.count {
             extras.kind = Some(kind);
@@ -217,8 +228,8 @@ fn quorum_count(scene: &Scene, what: String, known: NodeSet) -> Count {
     Count { what, known, of, quorum, enough, ..Count::default() }
 }
 
-/// The nodes that have an entry on disk. If the headline counts the same nodes, its count is kept, because it also says
-/// what the leader knows.
+/// The nodes that have an entry on disk. If the headline counts the same entry, its count is kept, so that the
+/// two agree while acknowledgments are in flight.
 fn replicas(scene: &Scene, entry: &LogCell) -> Count {
     let is_entry = |cell: &LogCell| {
         (&cell.number, &cell.label) == (&entry.number, &entry.label)
@@ -236,7 +247,8 @@ fn replicas(scene: &Scene, entry: &LogCell) -> Count {
         }
         command => command,
     };
-    let is_same = |own: &&Count| own.entry == Some(entry.index) && own.counted() == holders;
+    let is_same =
+        |own: &&Count| own.entry == Some(entry.index) && own.known | own.unheard == holders;
     let counted = Count { entry: Some(entry.index), ..quorum_count(scene, what, holders) };
     scene.count.as_ref().filter(is_same).cloned().unwrap_or(counted)
 }

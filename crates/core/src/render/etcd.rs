@@ -213,6 +213,7 @@ fn layout(plan: &Plan, frame: Frame, beside: Beside) -> Layout {
         lettered: Vec::new(),
         without_figure: (0..size).filter(is_hidden).map(id).collect::<NodeSet>(),
         partition: partition::Areas::default(),
+        clients: Vec::new(),
     };
     for (row, member) in plan.members.iter().enumerate() {
         layout.places[*member] = plan.member(row);

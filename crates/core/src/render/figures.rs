@@ -1,56 +1,71 @@
 //! Draws the nodes and the clients with everything around them, and tells messages which places to keep clear.
 
-use super::client::{client, client_bounds, client_position};
-use super::layout::{Bounds, Layout};
+use super::client::{self, Spot};
+use super::layout::{Bounds, Layout, tenths};
 use super::node::{self, Attention};
 use super::stage::StageParams;
-use super::{Anchor, Frame, Shape, links};
+use super::{Anchor, Point, Shape, key, links, votes};
 use crate::protocol::cluster::NodeId;
+use crate::protocol::time::Micros;
 use crate::session::scene::{NodeScene, Scene};
 
 /// The figures, which lie over the links and under the messages.
 pub(super) fn shapes(scene: &Scene, layout: &Layout, look: StageParams) -> Vec<Shape> {
     let mut all = Vec::new();
     let nodes = || figures(scene, layout);
-    all.extend(nodes().filter_map(|(at, it)| node::timer_arc(at, it, layout, look.clock)));
+    // A timer that is fired by hand does not run, so its arc keeps the length that it was set to.
+    let clock = if scene.timers_manual { Micros::ZERO } else { look.clock };
+    all.extend(nodes().filter_map(|(at, it)| node::timer_arc(at, it, layout, clock)));
     all.extend(super::gauges::shapes(scene, layout, look.clock));
     let clients = scene.clients.iter().enumerate();
-    all.extend(clients.map(|(at, it)| client(at, it, layout)));
-    // The speed meter shares the last line with the clients.
-    let Frame { width, height } = look.frame;
-    let is_taken = look.frame.is_narrow() && scene.count.is_some();
-    let fits =
-        |text: &&String| !is_taken && 180 * scene.clients.len() + 9 * text.len() < width as usize;
-    let class = if scene.speed.as_ref() == Some(&scene.headline) {
-        "lab1 meter again"
-    } else {
-        "lab1 meter"
-    };
-    let corner = super::pen::at(width as i32 - 16, height as i32 - 14);
-    all.extend(
-        scene
-            .speed
-            .iter()
-            .filter(fits)
-            .map(|it| Shape::text("meter", class, corner, Anchor::End, it)),
-    );
+    all.extend(clients.filter_map(|(at, it)| client::client(at, it, layout)));
+    all.extend(meter(scene, layout));
     all.extend(links::cut_marks(scene, layout));
+    let hue = |it: &NodeScene| scene.hue(node::epoch(it));
     all.extend(nodes().map(|(at, it)| {
-        node::figure(at, it, &scene.vocabulary, layout, attention(at, it, scene, look))
+        let attention = attention(at, it, scene, look);
+        node::figure_in(&hue(it), at, it, &scene.vocabulary, layout, attention)
     }));
     all.extend(nodes().filter_map(|(at, it)| node::caption(at, it, scene, layout, look.clock)));
-    all.extend(nodes().filter_map(|(at, it)| node::badge(at, it, layout)));
+    all.extend(nodes().filter_map(|(at, it)| node::badge_in(&hue(it), at, it, layout)));
     all
 }
 
-/// The places that no message may cover: the nodes, the clients and their labels.
+/// The speed meter, at the end of the last line. It shares that line with the key, or else with the clients.
+fn meter(scene: &Scene, layout: &Layout) -> Option<Shape> {
+    let (text, frame) = (scene.speed.as_ref()?, layout.frame);
+    let class = if *text == scene.headline { "lab1 meter again" } else { "lab1 meter" };
+    let (rise, clients) = match layout.rows.footer {
+        Some(_) => (key::height(frame) / 2 - 50, 0),
+        None if layout.is_ring() && frame.is_narrow() => return None,
+        None => (140, scene.clients.len()),
+    };
+    let corner = Point::new(tenths(frame.width) - 160, tenths(frame.height) - rise);
+    let fits = 180 * clients + 9 * text.len() < frame.width as usize;
+    fits.then(|| Shape::text("meter", class, corner, Anchor::End, text))
+}
+
+/// The places that no message may cover: the nodes with their arcs and badges, the clients with their status, the marks of
+/// cut links, and the labels of votes. The labels of a partition's sides are among the layout's lettered areas.
 pub(super) fn obstacles(scene: &Scene, layout: &Layout) -> Vec<Bounds> {
-    let clients = scene.clients.iter().enumerate();
-    let clients = clients.map(|(at, it)| client_bounds(it, client_position(at, layout), layout));
-    let nodes = figures(scene, layout).flat_map(|(at, node)| {
-        std::iter::once(layout.body(at)).chain(node::labels(at, node, layout))
-    });
-    nodes.chain(clients).collect()
+    let mut all = fixed_obstacles(scene, layout);
+    let labels = votes::labels(scene, layout, &all);
+    all.extend(labels.into_iter().map(|(_, bounds)| bounds));
+    all
+}
+
+/// The obstacles that the labels of votes have to avoid too.
+pub(super) fn fixed_obstacles(scene: &Scene, layout: &Layout) -> Vec<Bounds> {
+    let mut all = Vec::new();
+    for (at, node) in figures(scene, layout) {
+        let has_arc = layout.is_ring() || node::timeout(node).is_some();
+        all.push(if has_arc { node::surroundings(at, layout) } else { layout.body(at) });
+        all.extend(node::labels(at, node, layout));
+    }
+    all.extend(layout.clients.iter().flatten().copied().map(Spot::bounds));
+    let side = 2 * links::SCISSORS;
+    all.extend(links::cuts(scene, layout).map(|(.., at)| Bounds::around(at, side, side)));
+    all
 }
 
 /// The nodes that are drawn as figures, with their indexes.

@@ -2,9 +2,11 @@
 //! the messages that synchronize it with a new leader.
 
 use super::attachment::Attachment;
-use super::layout::{Beside, Layout, count, tenths};
-use super::node::{latest_view, shortened};
-use super::{Anchor, Form, Length, Point, Shape, hue};
+use super::layout::{Layout, count, tenths};
+use super::node::{latest_view, shortened, time_left};
+use super::rows::is_free_below;
+use super::table::has_logs;
+use super::{Anchor, Form, Length, Point, Shape, values};
 use crate::language::tr;
 use crate::protocol::time::Micros;
 use crate::session::scene::{MessageEnd, NodeScene, Scene, TimerScene};
@@ -30,16 +32,12 @@ struct Gauge {
 
 /// Draws the gauges of all nodes at an instant.
 pub(super) fn shapes(scene: &Scene, layout: &Layout, clock: Micros) -> Vec<Shape> {
-    let has_rows = matches!(layout.beside, Beside::All | Beside::Logs)
-        && !layout.is_row
-        && scene.service.is_none()
-        && scene.nodes.iter().all(|node| node.part.is_none());
-    // A struck-out entry takes the same line.
-    let is_free = |index: usize| has_rows && !scene.consequences.has_lost_entry(index);
+    let has_rows = layout.is_ring() && has_logs(layout.beside);
+    let is_free = |index: usize| has_rows && is_free_below(scene, layout.rows, index);
     let nodes = scene.nodes.iter().enumerate().filter(|(index, node)| is_free(*index) && node.up);
     let line = |(index, node): (usize, &NodeScene)| {
         let all = [
-            lease(node, clock),
+            lease(scene, node, clock),
             timeout(scene, node, clock),
             fsync(node, clock),
             synchronization(scene, index),
@@ -57,19 +55,17 @@ fn line(
     layout: &Layout,
 ) -> Vec<Shape> {
     let rows = layout.rows;
-    let (mut x, right) = (rows.log.0, rows.log.1.max(rows.mark));
+    let mut x = rows.log.0 + values::width_below(scene, &scene.nodes[index], layout);
+    let right = rows.log.1;
     let room = rows.pitch - rows.cell();
     // Until some node has an entry, the gauges take the place of the logs.
     let has_logs = scene.nodes.iter().filter_map(latest_view).any(|view| !view.log.is_empty());
-    let below = if has_logs { rows.cell() / 2 + (room / 2).min(110) } else { 0 };
+    let between = if room >= 290 { 190 } else { room / 2 };
+    let below = if has_logs || x > rows.log.0 { rows.cell() / 2 + between } else { 0 };
     let y = (rows.middle(index) + below).min(tenths(layout.frame.height) - 50);
-    if !has_logs && rows.role.is_some() {
-        // The longest captions reach into the first column.
-        x += 2 * SPACE;
-    }
     let full = match has_logs || layout.frame.is_narrow() {
         true => ((right - x) / 4).min(900),
-        false => ((right - x) / 2).min(2_400),
+        false => (right - x - 1_150).clamp(400, 2_400),
     };
     let mut all = Vec::new();
     for (number, Gauge { class, label, bar }) in gauges.enumerate() {
@@ -106,26 +102,21 @@ fn timer<'s>(node: &'s NodeScene, name: &str) -> Option<&'s TimerScene> {
     node.timers.iter().find(|timer| timer.name == name)
 }
 
-/// The time until a timer fires, by the node's own clock.
-fn left(node: &NodeScene, timer: &TimerScene, clock: Micros) -> u64 {
-    timer.due.saturating_sub(clock).0.saturating_mul(node.clock.into()) / 1_000
-}
-
 fn thousandths(part: u64, whole: u64) -> u64 {
     (part.saturating_mul(1_000) / whole.max(1)).min(1_000)
 }
 
 /// A leader's lease, as a bar that runs out.
-fn lease(node: &NodeScene, clock: Micros) -> Option<Gauge> {
+fn lease(scene: &Scene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
     let view = node.view.as_ref().filter(|view| view.uses_lease)?;
     let (label, filled) = match timer(node, "lease") {
         Some(timer) => {
-            let left = left(node, timer, clock);
+            let left = time_left(node, timer, clock);
             (tr!("lease: {ms} ms", ms = left.div_ceil(1_000)), thousandths(left, timer.length.0))
         }
         None => (tr!("no lease").to_string(), 0),
     };
-    Some(Gauge { class: hue(view.epoch), label, bar: Some((1_000, filled)) })
+    Some(Gauge { class: scene.hue(view.epoch), label, bar: Some((1_000, filled)) })
 }
 
 /// The election timeout that a node picked. All bars have the same scale, so the shortest one runs out first.
@@ -134,14 +125,13 @@ fn timeout(scene: &Scene, node: &NodeScene, clock: Micros) -> Option<Gauge> {
     let all = scene.nodes.iter().filter_map(|node| timer(node, "election"));
     let all: Vec<u64> = all.map(|timer| timer.length.0).collect();
     let longest = *all.iter().max()?;
-    // Whole milliseconds would hide the difference between short or nearly equal timeouts.
-    let is_close = |one: &u64| all.iter().any(|other| (1..1_000).contains(&one.abs_diff(*other)));
-    let ms = match longest < 10_000 || all.iter().any(is_close) {
+    // Whole milliseconds would hide the differences if all timeouts are short or nearly equal.
+    let ms = match longest < 10_000 || all.iter().all(|it| longest - it < 2_000) {
         true => own.length.in_millis().trim_end_matches(" ms").to_string(),
         false => own.length.0.div_ceil(1_000).to_string(),
     };
     // A timer that is fired by hand does not run.
-    let left = if scene.timers_manual { own.length.0 } else { left(node, own, clock) };
+    let left = if scene.timers_manual { own.length.0 } else { time_left(node, own, clock) };
     Some(Gauge {
         class: "t0".to_string(),
         label: tr!("timeout: {ms} ms", ms),

@@ -1,7 +1,9 @@
 //! The places in a picture: the nodes, the links between them, and beside each node its row.
 
-use super::footer::Footer;
+use super::client::Spot;
+use super::key::Footer;
 use super::partition::Areas;
+use super::table::Table;
 use super::{Anchor, Form, Frame, Point};
 use crate::protocol::cluster::NodeSet;
 use crate::scenario::phrase::NODES_MAX;
@@ -35,6 +37,8 @@ pub struct Layout {
     pub lettered: Vec<Bounds>,
     /// The sides of a network partition.
     pub partition: Areas,
+    /// The place of each client, or `None` if there is no room for it.
+    pub(crate) clients: Vec<Option<Spot>>,
 }
 
 /// The end of a link.
@@ -65,10 +69,12 @@ pub struct Rows {
     pub mark: i32,
     /// The bracket that holds them together.
     pub bracket: i32,
-    /// The last line of a narrow stage.
+    /// The line of the key, if there is room for it.
     pub footer: Option<Footer>,
     /// How far each row is from its usual place, because a partition groups the rows by side.
     pub shifts: [i32; NODES_MAX as usize],
+    /// What only the rows of a ring have.
+    pub(crate) table: Table,
 }
 
 /// What stands beside the nodes of a ring.
@@ -112,6 +118,7 @@ impl Rows {
             bracket: 0,
             footer: None,
             shifts: Default::default(),
+            table: Table::default(),
         }
     }
 
@@ -134,6 +141,11 @@ impl Rows {
         }
     }
 
+    /// The upper edge of the entries in the top row.
+    pub(super) fn head(self) -> i32 {
+        self.first - self.cell() / 2
+    }
+
     /// The radius of the nodes.
     pub fn radius(self) -> i32 {
         (self.pitch * 2 / 5).min(RADIUS).max((self.pitch / 2).min(RADIUS_LOW))
@@ -141,13 +153,16 @@ impl Rows {
 
     /// The height of an entry.
     pub fn cell(self) -> i32 {
+        if self.table.cell > 0 {
+            return self.table.cell;
+        }
         // Where it can, an entry leaves room for a line of text below it.
         (self.pitch - 80).min((self.pitch - 140).max(240)).clamp(160, 330)
     }
 }
 
 /// A rectangle that something is drawn in, in tenths of a pixel.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bounds {
     /// Left edge.
     pub left: i32,
@@ -184,15 +199,50 @@ impl Bounds {
             && self.top < other.bottom
             && other.top < self.bottom
     }
+
+    /// True if a straight line passes through the rectangle.
+    pub(super) fn is_crossed_by(&self, from: Point, to: Point) -> bool {
+        let (x, y) = (to.x.0 - from.x.0, to.y.0 - from.y.0);
+        let middle = Point::new(from.x.0 + x / 2, from.y.0 + y / 2);
+        let is_left = |corner_x: i32, corner_y: i32| {
+            i64::from(x) * i64::from(corner_y - from.y.0)
+                < i64::from(y) * i64::from(corner_x - from.x.0)
+        };
+        let Bounds { left, top, right, bottom } = *self;
+        self.meets(&Bounds::around(middle, x.abs(), y.abs()))
+            && (is_left(left, top) != is_left(right, bottom)
+                || is_left(left, bottom) != is_left(right, top))
+    }
 }
 
 /// The distance from the edge of a figure to that of everything that is drawn around it.
-const AROUND: i32 = 90;
+pub(super) const AROUND: i32 = 110;
 
 impl Layout {
     /// True if the picture shows the sides of a network partition.
     pub(crate) fn is_partitioned(&self) -> bool {
         self.partition != Areas::default()
+    }
+
+    /// True if the nodes form a ring, which has an area of the picture to itself.
+    pub(super) fn is_ring(&self) -> bool {
+        self.rows.table.network.right > 0
+    }
+
+    /// The part of a ring's area in which a node stands: all of it, or the node's side of a partition.
+    pub(super) fn area_of(&self, node: usize) -> Bounds {
+        self.partition.network_of(node).unwrap_or(self.rows.table.network)
+    }
+
+    /// True if a rectangle lies on the line between any two nodes of one side.
+    pub(super) fn is_on_a_link(&self, bounds: Bounds) -> bool {
+        let places = self.places.iter().enumerate();
+        places.clone().any(|(one, from)| {
+            let mut others = places.clone().skip(one + 1);
+            others.any(|(other, to)| {
+                bounds.is_crossed_by(*from, *to) && !self.partition.separates(one, other)
+            })
+        })
     }
 
     /// The distance from a node's middle to the edge of everything that is drawn around it.
@@ -277,15 +327,6 @@ impl Layout {
         Form::Path { data: format!("M0 0Q{pull} {}", Point::new(x, y)) }
     }
 
-    /// Where a line of text at this height must end if it starts at the left edge: at a node, a role or the logs.
-    pub(crate) fn free_until(&self, y: i32) -> i32 {
-        let level = |reach: i32| self.places.iter().filter(move |it| (it.y.0 - y).abs() < reach);
-        let node = level(self.outer() + 60).map(|it| it.x.0 - self.outer()).min();
-        let role = self.rows.role.filter(|_| level(self.rows.pitch / 2 + 60).next().is_some());
-        let logs = Some(self.rows.log.0).filter(|left| *left > 0);
-        node.or(role).or(logs).unwrap_or(tenths(self.frame.width) / 2)
-    }
-
     /// The room of a node's figure: hexagons and diamonds reach a little over their circle.
     pub fn body(&self, node: usize) -> Bounds {
         let reach = self.radius * 1_120 / 1_000 + 20;
@@ -301,6 +342,11 @@ pub fn tenths(pixels: u32) -> i32 {
 /// So many things as a number to reckon with.
 pub fn count(things: usize) -> i32 {
     i32::try_from(things).unwrap_or_default()
+}
+
+/// The number of letters in a text.
+pub(super) fn letters(text: &str) -> i32 {
+    count(text.chars().count())
 }
 
 /// The whole length of a vector.
@@ -322,6 +368,15 @@ pub fn along(from: Point, to: Point, forward: i32) -> Point {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_line_crosses_only_the_rectangles_that_it_passes_through() {
+        let (from, to) = (Point::new(0, 0), Point::new(1_000, 1_000));
+        let is_crossed = |x, y| Bounds::around(Point::new(x, y), 200, 100).is_crossed_by(from, to);
+        assert!(is_crossed(500, 500) && is_crossed(600, 500));
+        assert!(!is_crossed(700, 500) && !is_crossed(1_200, 1_200));
+        assert!(Bounds::around(from, 20, 20).is_crossed_by(Point::new(0, -50), Point::new(0, 50)));
+    }
 
     #[test]
     fn a_way_is_walked_forward() {

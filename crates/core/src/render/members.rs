@@ -1,13 +1,13 @@
 //! The stage for membership changes. The nodes form a row, with the focused entry below each node. Below the entries is a
 //! bracket for each group that must reach a majority. Learners are outside the brackets.
 
-use super::footer::{self, Footer};
-use super::layout::{Beside, Layout, Rows, count, tenths};
+use super::key::{self, Footer};
+use super::layout::{AROUND, Beside, Bounds, Layout, Rows, count, tenths};
 use super::node::latest_view;
 use super::partition;
 use super::stage::{Seen, Stage};
 use super::target::Target;
-use super::{Anchor, Form, Frame, Length, Point, Shape, hue};
+use super::{Anchor, Form, Frame, Length, Point, Shape, client, rows};
 use crate::language::{lookup, tr};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::written;
@@ -65,9 +65,9 @@ impl Heights {
         let groups = count(scene.members.as_ref().map_or(1, |members| members.groups.len().max(1)));
         let height = tenths(frame.height);
         let cell = (height * 8 / 100).clamp(200, 460);
-        // The clients get the last line. In a low picture, the nodes move up to make room for the brackets.
-        let bottom =
-            height - if scene.clients.is_empty() { 0 } else { tenths(footer::HEIGHT) + 40 };
+        // The clients get the line above the key. In a low picture, the nodes move up to make room for the brackets.
+        let clients = if scene.clients.is_empty() { 0 } else { client::LINE };
+        let bottom = height - key_height(frame) - clients;
         let spare = bottom - BRACKET * groups - height / 50 - cell - 150 - 2 * radius;
         let nodes = (height * 24 / 100).min(spare).max(ABOVE) + radius;
         let cells = nodes + radius + 150;
@@ -75,6 +75,11 @@ impl Heights {
         let bracket = (bottom - brackets) / groups;
         Heights { nodes, cells, cell, brackets, bracket: bracket.min(1_500) }
     }
+}
+
+/// The height of the key, which a low picture does without, because its brackets need the room.
+fn key_height(frame: Frame) -> i32 {
+    if frame.height >= 340 { key::height(frame) } else { 0 }
 }
 
 fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
@@ -89,7 +94,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
     let room = tenths(frame.width) - left - if frame.is_narrow() { 60 } else { 200 };
     let places = 100 * count(size) + if apart > 0 { APART } else { 0 };
     let pitch = (room * 100 / places.max(1)).min(PITCH);
-    let radius = RADIUS.min(pitch * 36 / 100).min(tenths(frame.height) * 8 / 100);
+    let radius = RADIUS.min((pitch / 2 - AROUND).max(110)).min(tenths(frame.height) * 8 / 100);
     let heights = Heights::new(scene, frame, radius);
     let place = |at: usize| {
         let gap = if at + apart >= size { pitch * APART / 100 } else { 0 };
@@ -107,14 +112,24 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         links: pairs.filter(is_cut).collect(),
         rows: Rows {
             pitch,
-            footer: Some(Footer::new(scene, frame, false)),
+            footer: Footer::new(160, tenths(frame.width) - 160, key_height(frame)),
             ..Rows::between(0, 0, 1)
         },
         captions: vec![None; size],
         ends: vec![None; size],
         is_row: true,
         ports: Vec::new(),
-        lettered: Vec::new(),
+        lettered: vec![Bounds {
+            left: 0,
+            top: heights.cells,
+            right: tenths(frame.width),
+            bottom: tenths(frame.height),
+        }],
+        clients: client::in_line(
+            scene,
+            tenths(frame.width),
+            tenths(frame.height) - key_height(frame),
+        ),
         without_figure: NodeSet::EMPTY,
         partition: partition::Areas::default(),
     }
@@ -159,6 +174,7 @@ fn beside(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
             groups.map(|(at, group)| bracket(scene, (at, group), is_asked, layout, &heights)),
         );
     }
+    all.extend(key::of_cluster(scene, layout, &all));
     all
 }
 
@@ -169,7 +185,7 @@ fn is_disputed(scene: &Scene, members: &MembersView) -> bool {
     terms.next().is_some_and(|first| terms.any(|term| term != first))
 }
 
-/// Draws a node's copy of the focused entry, which is solid if the node knows that it is committed. A learner shows how
+/// Draws a node's copy of the focused entry, which is solid once it is committed. A learner shows how
 /// much of the log it has.
 fn entry(
     scene: &Scene,
@@ -209,22 +225,21 @@ fn entry(
             ("cell none learns t0".to_string(), learnt)
         }
         (Some(cell), None) => {
-            let sure = if cell.committed { "ok" } else { "hol" };
             let text = match is_disputed(scene, members) {
                 true => {
                     format!("{}{} {}", scene.vocabulary.letter, cell.number, written(&cell.label))
                 }
                 false => tr!("stored").to_string(),
             };
-            (format!("cell {sure} {}", hue(cell.epoch)), text)
+            (scene.cell_class(cell), text)
         }
         (None, None) if is_covered => ("cell ok t0".to_string(), tr!("stored").to_string()),
         (None, None) if members.entry.is_none() => {
             let has_voted = members.groups.iter().any(|group| group.counted.contains(id));
-            let class = if has_voted { "cell hol" } else { "cell none" };
+            let class = if has_voted { "cell plain" } else { "cell none" };
             let epoch = latest_view(node).map(|view| view.epoch).unwrap_or_default();
             let voted = if has_voted { tr!("voted") } else { "" };
-            (format!("{class} {}", hue(epoch)), voted.to_string())
+            (format!("{class} {}", scene.hue(epoch)), voted.to_string())
         }
         (None, None) if !members.voters().contains(id) => {
             ("cell none t0".to_string(), tr!("not a member").to_string())
@@ -247,7 +262,9 @@ fn entry(
     let seen_text = if fits { text.as_str() } else { "" };
     parts.push(Shape::text("label", "w", base, Anchor::Middle, seen_text));
     let is_new = found.is_some() && seen.before.is_some_and(|before| log(before).is_none());
-    let class = if is_new { format!("{class} new") } else { class };
+    if is_new {
+        parts.insert(0, rows::glow(width, heights.cell));
+    }
     let words = match (learns, members.entry) {
         (Some(_), _) => {
             tr!("{text}, replication progress of learner {name}", text, name = node.name)

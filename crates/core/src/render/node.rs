@@ -1,9 +1,12 @@
 //! Draws a node. The shape shows its role, the color and number show its term, and an arc shows its timer.
 
 use super::attachment::Attachment;
-use super::layout::{Bounds, Layout, count};
-use super::{Anchor, Form, Length, Point, Shape, hue, px};
+use super::layout::{AROUND, Bounds, Layout, count, letters};
+use super::selection::{self, Mark};
+use super::table::ROLES;
+use super::{Anchor, Form, Length, Point, Shape, px};
 use crate::language::{lookup, tr};
+use crate::protocol::epoch::Epoch;
 use crate::protocol::headline::capitalised;
 use crate::protocol::inspect::{Glyph, NodeView, Vocabulary};
 use crate::protocol::time::Micros;
@@ -21,13 +24,21 @@ pub struct Attention {
 }
 
 /// The classes of a name, with the height and the width of a letter in tenths of a pixel.
-const SIZES: [(&str, i32, i32); 4] =
-    [("nm", 240, 165), ("nm medium", 190, 130), ("nm small", 150, 100), ("nm tiny", 120, 80)];
+const SIZES: [(&str, i32, i32); 5] = [
+    ("nm large", 340, 235),
+    ("nm", 240, 165),
+    ("nm medium", 190, 130),
+    ("nm small", 150, 100),
+    ("nm tiny", 120, 80),
+];
 
 /// The minimum radius of a figure with an icon above its name.
-const WITH_ICON: i32 = 270;
+const WITH_ICON: i32 = 195;
 
-/// Draws the clickable figure, with its name and its badge.
+/// The minimum radius of a figure of a ring that has a badge. Below it, the badge would cover a neighbor.
+const WITH_BADGE: i32 = 140;
+
+/// Draws the clickable figure, with its name. Its color is that of its term in a run without rival terms.
 pub fn figure(
     place: usize,
     node: &NodeScene,
@@ -35,11 +46,20 @@ pub fn figure(
     layout: &Layout,
     attention: Attention,
 ) -> Shape {
+    figure_in(&format!("t{}", epoch(node).hue()), place, node, vocabulary, layout, attention)
+}
+
+/// Draws the figure in the color that the class `hue` gives it.
+pub(super) fn figure_in(
+    hue: &str,
+    place: usize,
+    node: &NodeScene,
+    vocabulary: &Vocabulary,
+    layout: &Layout,
+    attention: Attention,
+) -> Shape {
     let radius = layout.radius;
-    let mut class = format!("node {}", class_of(node));
-    if attention.is_selected {
-        class.push_str(" sel");
-    }
+    let mut class = format!("node {}", class_of(node, hue));
     if attention.is_touched {
         class.push_str(" touched");
     }
@@ -48,12 +68,12 @@ pub fn figure(
     };
     let outline = node.view.as_ref().map_or(Glyph::Circle, |view| view.glyph);
     let mut parts = vec![
-        circle("halo", layout.outer() + 10),
+        circle("halo", layout.outer() + 25),
         circle("focusring", layout.outer() + 40),
         circle("hit", layout.outer()),
         Shape::new("body", "body", Point::default(), self::outline(outline, radius)),
     ];
-    let icon = icon(node).filter(|_| node.up && radius >= WITH_ICON);
+    let icon = icon(node, radius).filter(|_| radius >= WITH_ICON);
     let name = match size(&node.name, radius) {
         Some((class, height, _)) => {
             let base = height * 36 / 100 + if icon.is_some() { radius / 4 } else { 0 };
@@ -67,24 +87,43 @@ pub fn figure(
     };
     parts.extend(icon);
     parts.push(name);
+    let corner = radius * 3 / 4;
+    parts.extend((node.up && node.paused).then(|| pause_tag(Point::new(corner, corner))));
     let form = Form::Group { parts };
     let mut shape = Shape::new(format!("node-{place}"), class, layout.places[place], form)
         .labelled("button", describe(node, vocabulary));
     if let Some(label) = &mut shape.label {
         label.is_tab_stop = attention.is_tab_stop;
     }
+    if attention.is_selected {
+        selection::frame(&mut shape, Mark::Selected);
+    }
     shape
 }
 
+/// The pause sign of a node whose process is paused.
+pub(super) fn pause_tag(at: Point) -> Shape {
+    let parts = vec![
+        Shape::new("back", "bg", Point::default(), Form::Circle { radius: px(9) }),
+        Shape::path("fg", Point::default(), "M-2.5-3.5v7M2.5-3.5v7"),
+    ];
+    Shape::new("paused", "token", at, Form::Group { parts })
+}
+
+/// A node's term, ballot or epoch, which it keeps on its disk while it is down.
+pub(super) fn epoch(node: &NodeScene) -> Epoch {
+    latest_view(node).map(|view| view.epoch).unwrap_or_default()
+}
+
 /// The distance from a figure's outer edge, including its decorations, to the baseline of a name below it.
-const BELOW: i32 = 90;
+const BELOW: i32 = 110;
 
 /// The largest font size at which a name fits in a figure, or `None` if the name is too long.
 fn size(name: &str, radius: i32) -> Option<&'static (&'static str, i32, i32)> {
     let letters = count(name.chars().count());
     let smallest = SIZES[SIZES.len() - 1].1;
     SIZES.iter().find(|(_, height, letter)| {
-        letters * letter <= 2 * radius - 60 && *height <= (radius * 3 / 4).max(smallest)
+        letters * letter <= 2 * radius - 60 && *height <= (radius * 4 / 5).max(smallest)
     })
 }
 
@@ -95,15 +134,37 @@ pub fn is_long(name: &str, radius: i32) -> bool {
 
 /// The bounds of a node's badge, and of its name if the name is below the figure.
 pub fn labels(place: usize, node: &NodeScene, layout: &Layout) -> impl Iterator<Item = Bounds> {
-    let badge = badge(place, node, layout).map(|badge| {
-        let letters = latest_view(node).map_or(0, |view| view.badge.chars().count());
-        Bounds::around(badge.at, 2 * half_badge(letters), 210)
-    });
+    let badge =
+        badge_text(node, layout).map(|text| badge_bounds(place, text.chars().count(), layout));
+    badge.into_iter().chain(name_below(place, node, layout))
+}
+
+fn name_below(place: usize, node: &NodeScene, layout: &Layout) -> Option<Bounds> {
     let at = layout.places[place];
     let middle = Point::new(at.x.0, at.y.0 + layout.outer() + BELOW - 45);
-    let width = 80 * count(node.name.chars().count());
-    let name = is_long(&node.name, layout.radius).then(|| Bounds::around(middle, width, 140));
-    badge.into_iter().chain(name)
+    is_long(&node.name, layout.radius)
+        .then(|| Bounds::around(middle, 80 * letters(&node.name), 140))
+}
+
+/// The bounds of a figure with its arc.
+pub(super) fn surroundings(place: usize, layout: &Layout) -> Bounds {
+    Bounds::around(layout.places[place], 2 * layout.outer(), 2 * layout.outer())
+}
+
+/// The room that a node needs in any term, so that a client next to it need not move when the node gets a badge.
+pub(super) fn claims(
+    place: usize,
+    node: &NodeScene,
+    scene: &Scene,
+    layout: &Layout,
+) -> Vec<Bounds> {
+    let longest = scene.nodes.iter().max_by_key(|it| it.name.len()).unwrap_or(node);
+    let letters = scene.vocabulary.number(10, &longest.name).chars().count();
+    let badge = (layout.radius >= WITH_BADGE).then(|| badge_bounds(place, letters, layout));
+    [Some(surroundings(place, layout)), badge, name_below(place, node, layout)]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// The view of a node, or the view of its disk while it is down.
@@ -122,13 +183,13 @@ fn half_badge(letters: usize) -> i32 {
 }
 
 /// The CSS classes for a node's shape and color.
-fn class_of(node: &NodeScene) -> String {
+fn class_of(node: &NodeScene, hue: &str) -> String {
     let Some(view) = node.view.as_ref().filter(|_| node.up) else {
         return "down t0".to_string();
     };
     let figure = kind_of(view.glyph);
     let paused = if node.paused { " paused" } else { "" };
-    format!("{figure} {}{paused}", hue(view.epoch))
+    format!("{figure} {hue}{paused}")
 }
 
 /// The CSS class for a role's shape, which shows how close the node is to being the leader.
@@ -167,48 +228,90 @@ pub fn outline(figure: Glyph, radius: i32) -> Form {
     Form::Path { data: format!("M{}z", points.join("L")) }
 }
 
-fn icon(node: &NodeScene) -> Option<Shape> {
+/// The crown of a leader, the eye of a learner, or the power sign of a crashed node.
+fn icon(node: &NodeScene, radius: i32) -> Option<Shape> {
     let data = match node.view.as_ref().map(|view| view.glyph) {
-        Some(Glyph::Hexagon) => "M4 17.5h16M4.5 14 3.5 6.8l5 3.6L12 5l3.5 5.4 5-3.6L19.5 14z",
-        Some(Glyph::Diamond) => "M6 21V4M6 4.5h11.5l-2.6 4 2.6 4H6",
-        Some(Glyph::Eye) => {
-            "M2.5 12S6 5.500 12 5.500 21.5 12 21.5 12 18 18.5 12 18.5 2.5 12 2.5 12zM12 9.2a2.800 2.800 0 1 0 .1 0z"
-        }
-        Some(Glyph::Pentagon | Glyph::Square | Glyph::Box) => return None,
-        _ => "M5.2 10.5a9 9 0 0 1 13.6 0M8.4 13.2a5 5 0 0 1 7.2 0M12 16.6v.1",
+        None => "M0-5.5v5M-3.2-3.3a4.7 4.7 0 1 0 6.4 0",
+        Some(Glyph::Hexagon) => "M-6 5h12M-5.7 2-6.7-3.5-3-1l3-4.3L3-1l3.7-2.5L5.7 2z",
+        Some(Glyph::Eye) => "M-7 0Q0-8 7 0 0 8-7 0zM0-1.3a1.3 1.3 0 1 0 .1 0",
+        Some(_) => return None,
     };
-    let form = Form::Path { data: data.to_string() };
-    Some(Shape::new("icon", "ic", Point::new(-85, -230), form))
+    Some(Shape::path("ic", Point::new(0, -radius * 45 / 100), data))
 }
 
-/// Draws the term, ballot or epoch in its color, at the figure's upper outer corner.
+/// Draws the term, ballot or epoch at the figure's upper outer corner. Its color is the one in a run without rival terms.
 pub fn badge(place: usize, node: &NodeScene, layout: &Layout) -> Option<Shape> {
-    let view = latest_view(node).filter(|view| view.epoch.number > 0 && !view.badge.is_empty())?;
-    if layout.frame.is_narrow() && is_long(&node.name, layout.radius) {
-        // The name and the badge do not both fit, and the color already shows the term.
-        return None;
-    }
-    let half = half_badge(view.badge.chars().count());
-    let middle = layout.places[place];
-    let (x, y) = (layout.radius * 70 / 100 + half - 70, layout.radius * 78 / 100);
-    let x = if middle.x.0 < layout.places[0].x.0 { -x } else { x };
-    let form = Form::Rect { width: Length(2 * half), height: px(21), corner: Length(105) };
-    let parts = vec![
-        Shape::new("back", "", Point::new(-half, -105), form),
-        Shape::text("number", "", Point::new(0, 42), Anchor::Middle, &*view.badge),
-    ];
-    let at = Point::new(middle.x.0 + x, middle.y.0 - y);
-    let class = format!("bdg {}", hue(view.epoch));
-    Some(Shape::new(Attachment::Badge.key(place), class, at, Form::Group { parts }))
+    badge_in(&format!("t{}", epoch(node).hue()), place, node, layout)
 }
 
-/// The timer that fires next, as an arc that gets shorter.
+fn badge_text<'n>(node: &'n NodeScene, layout: &Layout) -> Option<&'n str> {
+    let view = latest_view(node).filter(|view| view.epoch.number > 0 && !view.badge.is_empty())?;
+    // Where the badge does not fit, the color still shows the term.
+    let is_crowded = (layout.frame.is_narrow() && is_long(&node.name, layout.radius))
+        || (layout.is_ring() && layout.radius < WITH_BADGE);
+    (!is_crowded).then_some(&view.badge)
+}
+
+fn badge_bounds(place: usize, letters: usize, layout: &Layout) -> Bounds {
+    let (half, Point { x, y }, area) =
+        (half_badge(letters), layout.places[place], layout.area_of(place));
+    // In a ring, the badge stands outside the timer's arc.
+    let middle = if layout.is_ring() {
+        let (aside, up) = (layout.outer() * 72 / 100 + half - 10, layout.outer() * 85 / 100);
+        let x = if 2 * x.0 + 100 < area.left + area.right { x.0 - aside } else { x.0 + aside };
+        Point::new(
+            x.min(area.right - half).max(area.left + half + 10),
+            (y.0 - up).max(area.top + 110),
+        )
+    } else {
+        let aside = layout.radius * 70 / 100 + half - 70;
+        let x = if x < layout.places[0].x { x.0 - aside } else { x.0 + aside };
+        Point::new(x, y.0 - layout.radius * 78 / 100)
+    };
+    Bounds::around(middle, 2 * half, 210)
+}
+
+/// Draws the badge in the color that the class `hue` gives it.
+pub(super) fn badge_in(
+    hue: &str,
+    place: usize,
+    node: &NodeScene,
+    layout: &Layout,
+) -> Option<Shape> {
+    let text = badge_text(node, layout)?;
+    let Bounds { left, top, right, .. } = badge_bounds(place, text.chars().count(), layout);
+    let half = (right - left) / 2;
+    let parts = vec![
+        Shape::new("back", "", Point::new(-half, -105), Form::rect(2 * half, 210, 105)),
+        Shape::text("number", "", Point::new(0, 42), Anchor::Middle, text),
+    ];
+    let at = Point::new(left + half, top + 105);
+    Some(Shape::new(Attachment::Badge.key(place), format!("bdg {hue}"), at, Form::Group { parts }))
+}
+
+/// A node's timeout as an arc that gets shorter. A full circle is the longest timeout that the node could have picked, so
+/// the shortest arc runs out first.
 pub fn timer_arc(place: usize, node: &NodeScene, layout: &Layout, clock: Micros) -> Option<Shape> {
-    let timer = next_timer(node)?;
-    let left = timer.due.saturating_sub(clock).0.saturating_mul(1_000);
-    let share = u32::try_from(left / timer.length.0.max(1)).unwrap_or(1_000).min(1_000);
-    let form = Form::Arc { radius: Length(layout.radius + 60), share };
-    Some(Shape::new(Attachment::Timer.key(place), "timer", layout.places[place], form))
+    let timer = timeout(node)?;
+    let left = time_left(node, timer, clock).min(timer.length.0);
+    let share = (left.saturating_mul(1_000) / timer.longest.0.max(1)).min(1_000) as u32;
+    let radius = Length(layout.radius + AROUND - 35);
+    let parts = vec![
+        Shape::new("spent", "spent", Point::default(), Form::Circle { radius }),
+        Shape::new("left", "left", Point::default(), Form::Arc { radius, share }),
+    ];
+    let class = if layout.radius < 180 { "timer thin" } else { "timer" };
+    Some(Shape::new(
+        Attachment::Timer.key(place),
+        class,
+        layout.places[place],
+        Form::Group { parts },
+    ))
+}
+
+/// The time until a timer fires, by the node's own clock.
+pub(super) fn time_left(node: &NodeScene, timer: &TimerScene, clock: Micros) -> u64 {
+    timer.due.saturating_sub(clock).0.saturating_mul(node.clock.into()) / 1_000
 }
 
 /// Draws the node's role and what it is waiting for, if they fit.
@@ -220,42 +323,60 @@ pub fn caption(
     clock: Micros,
 ) -> Option<Shape> {
     let (at, anchor) = layout.captions[place]?;
-    let leads = node.up
-        && node
-            .view
-            .as_ref()
-            .is_some_and(|view| matches!(view.glyph, Glyph::Hexagon | Glyph::Diamond));
-    let class = if leads { "role now" } else { "role" };
-    let role = role_name(node);
-    let waits = next_timer(node).filter(|_| node.synced && !scene.timers_manual);
-    let more = match waits {
-        _ if node.synced
-            && !node.paused
-            && let Some(local) = &node.local =>
-        {
-            ("lab2", local.clone())
-        }
-        Some(timer) => ("lab2 wait", waiting(timer, clock)),
-        None => ("lab2", doing(node)),
-    };
-    let more = Some(more).filter(|(_, more)| !more.is_empty() && layout.rows.pitch >= 500);
-    let base = if more.is_some() { -20 } else { 50 };
+    let stands_out = |view: &NodeView| matches!(view.glyph, Glyph::Hexagon | Glyph::Diamond);
+    let is_bold = node.view.as_deref().is_none_or(stands_out);
+    // The second line must end before the entries begin.
+    let width = if layout.is_ring() { layout.rows.table.roles } else { ROLES + 160 };
+    let (is_short, fit) = (width < ROLES, ((width - 80) / 60) as usize);
+    let class = ["role", "role now", "role small", "role now small"];
+    let class = class[usize::from(is_bold) + 2 * usize::from(is_short)];
+    let role = shortened(role_name(node), if is_short { fit } else { 14 });
+    let (more_class, more) = status(node, scene, clock, fit);
+    let has_more =
+        !more.is_empty() && layout.rows.pitch >= 440 && (!is_short || more.chars().count() <= fit);
+    let base = if has_more { -20 } else { 45 };
     let mut parts = vec![Shape::text("role", class, Point::new(0, base), anchor, role)];
-    parts.extend(more.map(|(class, more)| {
-        Shape::text("more", class, Point::new(0, 150), anchor, shortened(&more, 20))
-    }));
+    if has_more {
+        parts.push(Shape::text(
+            "more",
+            more_class,
+            Point::new(0, 145),
+            anchor,
+            shortened(&more, fit),
+        ));
+    }
     Some(Shape::new(Attachment::Caption.key(place), "", at, Form::Group { parts }))
 }
 
-/// Describes a timer, such as "election in 170 ms".
-fn waiting(timer: &TimerScene, clock: Micros) -> String {
-    let left = timer.due.saturating_sub(clock).0.div_ceil(1_000);
-    tr!("{timer} in {left} ms", timer = lookup(timer.name), left)
+/// The line below a node's role, with its class. A countdown is cut down to its number if it has more than `fit` letters.
+fn status(node: &NodeScene, scene: &Scene, clock: Micros, fit: usize) -> (&'static str, String) {
+    let is_idle = node.synced && !node.paused;
+    if let Some(local) = node.local.as_ref().filter(|_| is_idle) {
+        return ("lab2", local.clone());
+    }
+    if let Some(timer) = timeout(node).filter(|_| is_idle && !scene.timers_manual) {
+        let left = time_left(node, timer, clock).div_ceil(1_000);
+        // The longest countdown decides, so that the words do not come and go while it runs.
+        let longest = tr!("timeout in {left} ms", left = timer.longest.0.div_ceil(1_000));
+        return match longest.chars().count() <= fit {
+            true => ("lab2 wait", tr!("timeout in {left} ms", left)),
+            false => ("lab2 wait", tr!("{left} ms", left)),
+        };
+    }
+    match (node.view.as_ref().filter(|view| view.leads && view.epoch.number > 0), doing(node)) {
+        (Some(view), doing) if doing.is_empty() => {
+            let number = view.badge.trim_start_matches(scene.vocabulary.letter);
+            ("lab2 epoch", format!("{} {number}", lookup(scene.vocabulary.epoch)))
+        }
+        (_, doing) => ("lab2", doing),
+    }
 }
 
-fn next_timer(node: &NodeScene) -> Option<&TimerScene> {
-    let timers = node.timers.iter().filter(|timer| !timer.is_extension);
-    timers.min_by_key(|timer| timer.due).filter(|_| node.up && !node.paused)
+/// The timer after which a node gives up waiting for others. A leader's timers and heartbeats are not such timeouts.
+pub(super) fn timeout(node: &NodeScene) -> Option<&TimerScene> {
+    let view = node.view.as_ref().filter(|_| !node.paused && node.program.is_none())?;
+    let timers = node.timers.iter().filter(|it| !it.is_extension && it.name != "heartbeat");
+    timers.min_by_key(|timer| timer.due).filter(|_| view.glyph != Glyph::Hexagon)
 }
 
 /// The role as a title: "Leader", "Crashed".

@@ -5,13 +5,14 @@ mod areas;
 #[cfg(test)]
 mod tests;
 
-pub(super) use areas::{Areas, Bands, grouped};
+pub(super) use areas::{Areas, grouped, sort_rows};
 
-use super::count::{enough, subject, wrapped};
-use super::layout::{Bounds, Layout, count, tenths};
+use super::count::{enough, share, subject, wrapped};
+use super::layout::{Beside, Bounds, Layout, count, letters, tenths};
 use super::{Anchor, Form, Frame, Length, Point, Shape};
 use crate::language::tr;
 use crate::protocol::cluster::NodeSet;
+use crate::protocol::headline::Count;
 use crate::session::partition::{QuorumKind, Side};
 use crate::session::scene::Scene;
 use areas::Labels;
@@ -25,7 +26,7 @@ const SWATCH: i32 = 150;
 
 /// Puts the partition behind the shapes that a stage draws beside its nodes.
 pub(super) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shape>) -> Vec<Shape> {
-    let Areas { sides, boxes, walls, labels, .. } = &layout.partition;
+    let Areas { sides, boxes, walls, labels, has_wide_walls, .. } = &layout.partition;
     if sides.is_empty() {
         return beside;
     }
@@ -34,16 +35,20 @@ pub(super) fn behind(scene: &Scene, layout: &Layout, beside: Vec<Shape>) -> Vec<
         area(&sides[*side], *bounds, &mut parts);
         match labels {
             Labels::Beside => label_beside(scene, layout, *side, *bounds, &mut parts),
-            Labels::Above => {
-                let at = Point::new(bounds.left + 120, bounds.top + 170);
-                let text = label(scene, &sides[*side]);
-                parts.push(Shape::text("", "side-label", at, Anchor::Start, text));
+            Labels::AboveLogs | Labels::AboveNodes => {
+                label_above(scene, layout, *side, *bounds, &mut parts);
             }
             Labels::Legend => {}
         }
     }
     for (from, to) in walls {
-        wall(*from, *to, *labels != Labels::Legend, &mut parts);
+        wall(*from, *to, *has_wide_walls, &mut parts);
+    }
+    let rows = layout.rows;
+    for side in sides.iter().skip(1).filter(|_| rows.table.is_stacked) {
+        let first = side.nodes.iter().next().unwrap_or_default();
+        let at = |x| Point::new(x, rows.middle(first.index()) - rows.pitch / 2);
+        parts.push(zigzag("barrier thin", at(rows.table.left), at(rows.table.right), 15));
     }
     if *labels == Labels::Legend {
         let (texts, _) = legend(scene, sides, layout.frame);
@@ -114,6 +119,11 @@ fn label(scene: &Scene, side: &Side) -> String {
     verdict(side).map_or_else(|| size.clone(), |verdict| format!("{verdict}, {size}"))
 }
 
+/// The width of a side's label in one line, with its margin.
+fn label_width(scene: &Scene, side: &Side) -> i32 {
+    120 + LETTER * letters(&label(scene, side))
+}
+
 fn named_label(scene: &Scene, side: &Side) -> String {
     format!("{}: {}", scene.spelled(side.nodes), label(scene, side))
 }
@@ -163,8 +173,20 @@ fn area(side: &Side, Bounds { left, top, right, bottom }: Bounds, parts: &mut Ve
     }
 }
 
+/// Draws a zigzag that runs to the right or downward, and swings out by `depth`.
+fn zigzag(class: &str, from: Point, to: Point, depth: i32) -> Shape {
+    let (across, down) = (to.x.0 - from.x.0, to.y.0 - from.y.0);
+    let step = |along, aside| match across > down {
+        true => Point::new(along, aside),
+        false => Point::new(aside, along),
+    };
+    let tooth = format!("l{} {}", step(80, 2 * depth), step(80, -2 * depth));
+    let teeth = tooth.repeat(usize::try_from(across.max(down) / 160).unwrap_or_default());
+    Shape::path(class, from, &format!("M{}{teeth}", step(0, -depth)))
+}
+
 fn wall(from: Point, to: Point, is_labeled: bool, parts: &mut Vec<Shape>) {
-    let line = |from, to| Shape::new("", "barrier", from, Form::Line { to });
+    let line = |from, to| zigzag("barrier", from, to, 28);
     if !is_labeled {
         return parts.push(line(from, to));
     }
@@ -172,11 +194,54 @@ fn wall(from: Point, to: Point, is_labeled: bool, parts: &mut Vec<Shape>) {
     let half = LETTER * count(title.chars().count()) / 2 + 140;
     let (middle, y) = ((from.x.0 + to.x.0) / 2, from.y.0);
     parts
-        .extend([line(from, Point::new(middle - half, y)), line(to, Point::new(middle + half, y))]);
+        .extend([line(from, Point::new(middle - half, y)), line(Point::new(middle + half, y), to)]);
     parts.push(Shape::text("", "side-label", Point::new(middle, y + 45), Anchor::Middle, title));
 }
 
-/// Draws a large label in the count's column. The count itself becomes a line in the side that does the counting.
+/// The counts that belong to a side, because it has the counting node or most of the counted nodes.
+fn counts_in<'s>(scene: &'s Scene, layout: &Layout, place: usize) -> Vec<&'s Count> {
+    let sides = &layout.partition.sides;
+    let is_here = |counted: &&Count| {
+        let hub = counted.owner.map_or(NodeSet::EMPTY, NodeSet::from);
+        let weight = |it: &&Side| ((it.nodes & hub).len(), (it.nodes & counted.known).len());
+        layout.beside == Beside::All && sides.iter().max_by_key(weight) == sides.get(place)
+    };
+    scene.tallies().iter().filter(is_here).collect()
+}
+
+fn count_line(scene: &Scene, counted: &Count) -> String {
+    format!("{} {}", share(counted), subject(scene, counted))
+}
+
+/// Draws a side's label in its first line, and as many of its counts as fit at the other end of that line.
+fn label_above(
+    scene: &Scene,
+    layout: &Layout,
+    place: usize,
+    bounds: Bounds,
+    parts: &mut Vec<Shape>,
+) {
+    let (side, table) = (&layout.partition.sides[place], layout.rows.table);
+    let is_left = layout.partition.labels == Labels::AboveNodes;
+    let left = if is_left { bounds.left + 100 } else { table.left };
+    let text = |class, is_left, text: String| {
+        let (x, anchor) =
+            if is_left { (left, Anchor::Start) } else { (bounds.right - 100, Anchor::End) };
+        Shape::text("", class, Point::new(x, bounds.top + 170), anchor, text)
+    };
+    parts.push(text("side-label", is_left, label(scene, side)));
+    let room = bounds.right - 100 - left - label_width(scene, side);
+    let counts = counts_in(scene, layout, place);
+    let lines: Vec<String> = counts.iter().map(|it| count_line(scene, it)).collect();
+    let shortest = counts.first().map(|it| share(it));
+    let choices = [Some(lines.join(", ")), lines.first().cloned(), shortest];
+    let fitting = choices.into_iter().flatten().find(|it| 62 * letters(it) <= room);
+    if let Some(line) = fitting.filter(|it| !it.is_empty() && !table.is_stacked) {
+        parts.push(text("subject small", !is_left, line));
+    }
+}
+
+/// Draws a large label in the count's column. Each count becomes a line in the side that does the counting.
 fn label_beside(
     scene: &Scene,
     layout: &Layout,
@@ -184,36 +249,35 @@ fn label_beside(
     bounds: Bounds,
     parts: &mut Vec<Shape>,
 ) {
-    let sides = &layout.partition.sides;
-    let side = &sides[place];
-    let counted = scene.count.as_ref().filter(|counted| {
-        let hub = counted.owner.map_or(NodeSet::EMPTY, NodeSet::from);
-        let weight = |it: &&Side| ((it.nodes & hub).len(), (it.nodes & counted.counted()).len());
-        sides.iter().max_by_key(weight) == Some(side)
-    });
-    let room = bounds.bottom - bounds.top - 60;
-    let mut lines = match verdict(side).filter(|_| room >= 1_100) {
-        Some(verdict) => vec![
-            ("side-label huge", 440, verdict.to_string()),
-            ("side-label large", 250, size(scene, side)),
-        ],
-        None => vec![("side-label large", 250, label(scene, side))],
+    let (side, left) = (&layout.partition.sides[place], layout.rows.bracket - 40);
+    let (room, width) = (bounds.bottom - bounds.top - 40, bounds.right - left - 60);
+    let mut lines = Vec::new();
+    let mut add = |class, (letter, height): (i32, i32), text: &str| {
+        let wrapped = wrapped(text, (width / letter) as usize);
+        lines.extend(wrapped.into_iter().map(|line| (class, height, line)));
     };
-    if let Some(counted) = counted {
-        let share = tr!("{have} of {all}", have = counted.counted().len(), all = counted.of);
-        lines.push(("enough", 200, format!("{share} {}", subject(scene, counted))));
-        lines.extend(
-            wrapped(&enough(scene, counted), 40).into_iter().map(|line| ("enough", 200, line)),
-        );
+    match verdict(side).unwrap_or_default() {
+        verdict if room >= 900 => add("side-label huge", (140, 300), verdict),
+        verdict => add("side-label large", (90, 200), verdict),
+    }
+    add("side-label", (LETTER, 200), &size(scene, side));
+    let counts = counts_in(scene, layout, place);
+    for counted in &counts {
+        add("subject", (74, 190), &count_line(scene, counted));
+    }
+    if let Some(counted) = counts.first() {
+        add("enough small", (62, 170), &enough(scene, counted));
     }
     let height = |lines: &[(&str, i32, String)]| lines.iter().map(|line| line.1).sum::<i32>();
-    while lines.len() > 1 && height(&lines) > room {
-        lines.pop();
+    // A sentence that does not fit is left out as a whole.
+    while let [_, .., (last, ..)] = lines[..]
+        && height(&lines) > room
+    {
+        lines.retain(|line| line.0 != last);
     }
     let mut y = (bounds.top + bounds.bottom - height(&lines)) / 2;
     for (class, height, text) in lines {
         y += height;
-        let at = Point::new(layout.rows.bracket + 100, y - height / 4);
-        parts.push(Shape::text("", class, at, Anchor::Start, text));
+        parts.push(Shape::text("", class, Point::new(left, y - height / 4), Anchor::Start, text));
     }
 }

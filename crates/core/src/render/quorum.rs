@@ -1,7 +1,8 @@
 //! Draws quorums on the stage: an outline around the nodes of each quorum, and a mark under the nodes in their
 //! intersection.
 
-use super::layout::{Beside, Layout, count, length, tenths};
+use super::key::{Key, Sample};
+use super::layout::{Layout, count, length, tenths};
 use super::{Anchor, Form, Length, Point, Shape, px};
 use crate::language::tr;
 use crate::session::scene::Scene;
@@ -9,9 +10,6 @@ use crate::session::why::Quorum;
 
 /// The distance from a node's outer edge to the first outline, and between consecutive outlines.
 const GAP: i32 = 70;
-
-/// The height of the legend for two quorums and their intersection.
-pub(super) const LEGEND: i32 = 800;
 
 /// The shapes that lie below everything else on the stage.
 pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> {
@@ -41,9 +39,10 @@ pub fn shapes(scene: &Scene, quorums: &[Quorum], layout: &Layout) -> Vec<Shape> 
     if !meeting.is_empty() {
         lines.push(("meets", tr!("in both: {nodes}", nodes = names(scene, &meeting))));
     }
-    // A narrow stage has no room for both the count and the legend.
-    if layout.is_row || layout.rows.footer.is_none() || layout.beside != Beside::All {
-        all.extend(legend(&lines, layout, !scene.ballots.is_empty()));
+    match layout.rows.footer {
+        Some(footer) => all.extend(key(lines).shape(footer.left, footer.right, layout.frame)),
+        None if layout.is_ring() => {}
+        None => all.extend(legend(&lines, layout, !scene.ballots.is_empty())),
     }
     all
 }
@@ -68,6 +67,16 @@ fn description(scene: &Scene, quorum: &Quorum) -> String {
 fn names(scene: &Scene, nodes: &[usize]) -> String {
     let names = nodes.iter().filter_map(|node| scene.nodes.get(*node));
     names.map(|node| node.name.as_str()).collect::<Vec<_>>().join(", ")
+}
+
+/// The legend of the outlines as a key, which takes the place of the picture's own.
+fn key(lines: Vec<(&str, String)>) -> Key {
+    let mut key = Key::default();
+    for (class, words) in lines {
+        let sample = Shape::new("sample", class, Point::new(0, -60), Form::rect(160, 120, 50));
+        key.add(Sample::Own(vec![sample], 160), words);
+    }
+    key
 }
 
 /// Draws the legend of the outlines, in the lower corner that has no clients or ballot counts.

@@ -188,6 +188,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         )],
         without_figure: (0..size).filter(is_hidden).map(|it| NodeId(it as u8)).collect(),
         partition: partition::Areas::default(),
+        clients: Vec::new(),
     };
     for (place, member) in plan.members.iter().enumerate() {
         layout.places[*member] = plan.server(place);

@@ -1,17 +1,18 @@
-//! The stage of a protocol whose nodes are all alike: a ring, in which each node stands at the height of its own row.
+//! The stage of a protocol whose nodes are all alike: a ring of nodes, and a table with a row for each of them.
 
-use super::layout::{Beside, Bounds, Layout, Rows, count, tenths};
-use super::partition::{self, Areas, Bands};
+#[cfg(test)]
+mod tests;
+
+use super::layout::{AROUND, Beside, Bounds, Layout, Rows, count, tenths};
+use super::partition::{self, Areas};
 use super::stage::Stage;
-use super::{Anchor, Frame, Point, footer, node, rows};
+use super::{Anchor, Frame, Point, client, node, rivals, rows, table};
 use crate::protocol::cluster::NodeSet;
-use crate::session::scene::{NodeScene, Scene};
+use crate::session::scene::Scene;
 
 /// The ring, the logs, and what counts.
 pub static RING: Stage = Stage {
-    layout: |scene, frame, beside| {
-        footer::below(scene, frame, beside, &|frame| layout(scene, frame, beside))
-    },
+    layout,
     beside: |scene, layout, seen| {
         partition::behind(scene, layout, rows::shapes(scene, layout, seen))
     },
@@ -20,153 +21,151 @@ pub static RING: Stage = Stage {
     has_members_on_the_right: false,
 };
 
-/// The height of the line with the indexes.
-const HEAD: i32 = 260;
-
-/// The room below the last row, for what is drawn around its node.
-const FOOT: i32 = 100;
-const FOOT_WITH_NAME: i32 = 230;
-
-/// The least width with room for the roles beside the logs, and for a large count.
-const WITH_ROLES: u32 = 860;
+/// The least width with room for a large count.
 pub const WIDE: u32 = 1_100;
 
-/// The greatest radius of a node that has all the room.
-const LARGE: i32 = 500;
+/// The least and the greatest radius of a node.
+const SMALLEST: i32 = 110;
+const LARGEST: i32 = 480;
 
-/// The greatest distance between the rows of a small cluster.
-const PITCH_LARGE: i32 = 1_600;
+/// The height of a name below its node.
+const NAME: i32 = 140;
+
+/// The width that a few nodes leave free for their clients, in a network that can spare it.
+const CLIENTS: i32 = 1_300;
 
 fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
-    let has_long_name = scene.nodes.iter().any(|node| node::is_long(&node.name, 200));
-    let foot = if has_long_name { FOOT_WITH_NAME - FOOT } else { 0 };
-    match Bands::new(scene, frame, beside, foot) {
-        Some(bands) => {
-            let layout = rings(scene, frame, beside, Some(&bands));
-            bands.add_to(scene, layout)
-        }
-        None => partition::grouped(scene, frame, &|frame| rings(scene, frame, beside, None)),
-    }
+    let (sides, stacked) = (scene.sides(), table::stacked(scene, frame, beside));
+    let usual = stacked.unwrap_or_else(|| table::beside(scene, frame, beside));
+    let in_bands = || {
+        let bands = |rows| Areas::bands(&sides, rows, frame, beside);
+        bands(usual).or_else(|| bands(table::beside(scene, frame, beside)))
+    };
+    let radius = usual_radius(usual, frame);
+    let mut layout = if sides.is_empty() {
+        rings(scene, frame, beside, (usual, Areas::default()), radius)
+    } else if let Some(bands) = in_bands() {
+        rings(scene, frame, beside, bands, radius)
+    } else {
+        let mut layout = partition::grouped(scene, frame, &|frame| {
+            let rows = table::beside(scene, frame, beside);
+            rings(scene, frame, beside, (rows, Areas::default()), radius)
+        });
+        partition::sort_rows(&sides, &mut layout.rows);
+        layout
+    };
+    let rows = layout.rows;
+    let caption = |row| Some((Point::new(rows.role?, rows.middle(row)), Anchor::Start));
+    layout.captions = (0..scene.nodes.len()).map(caption).collect();
+    layout.clients = client::around_ring(scene, &layout);
+    rivals::make_room(scene, &mut layout);
+    layout
 }
 
-/// Lays out the nodes as one ring, or as one ring in each band of a partition.
-fn rings(scene: &Scene, frame: Frame, beside: Beside, bands: Option<&Bands>) -> Layout {
-    let (size, has_logs) = (scene.nodes.len(), matches!(beside, Beside::All | Beside::Logs));
-    // Beside a lesson the ring gives way, so that four entries fit: if it can spare the room, or entries carry whole ballots.
-    let is_tight = matches!(beside, Beside::All)
-        && (WITH_ROLES..WIDE).contains(&frame.width)
-        && (size <= 3 || scene.vocabulary.sample.contains('.'));
-    let rows = Rows::between(HEAD, tenths(frame.height) - FOOT, size);
-    // Long names stand below their nodes.
-    let is_long = |node: &NodeScene| node::is_long(&node.name, rows.radius());
-    let foot = if scene.nodes.iter().any(is_long) { FOOT_WITH_NAME } else { FOOT };
-    let rows = bands.map_or(Rows::between(HEAD, tenths(frame.height) - foot, size), |it| it.rows);
-    // Up to three nodes would fill only a corner of a lesson's stage, so they are drawn larger.
-    let is_large = size <= 3 && bands.is_none() && has_logs && !frame.is_narrow() && !is_tight;
-    let rows = match is_large {
-        true => {
-            let (height, pitch) = (tenths(frame.height) - foot, PITCH_LARGE * count(size));
-            let margin = (height - HEAD - pitch).max(0) / 2;
-            Rows::spread(HEAD + margin, height - margin, size)
+/// The radius of the nodes, unless they have to be smaller to fit.
+fn usual_radius(rows: Rows, frame: Frame) -> i32 {
+    let least = if rows.table.is_stacked { 210 } else { 200 };
+    (rows.pitch / 3).min(tenths(frame.height) / 11).clamp(least, LARGEST)
+}
+
+/// Lays out the nodes as one ring, or as one ring in each side of a partition.
+fn rings(
+    scene: &Scene,
+    frame: Frame,
+    beside: Beside,
+    (rows, areas): (Rows, Areas),
+    radius: i32,
+) -> Layout {
+    let (size, network) = (scene.nodes.len(), rows.table.network);
+    let name = if scene.nodes.iter().any(|it| node::is_long(&it.name, 200)) { NAME } else { 0 };
+    let in_side = areas != Areas::default();
+    let area = |node| areas.network_of(node).unwrap_or(network);
+    let rank = |node| areas.rank(node).unwrap_or((node, size));
+    let largest = |node| largest_radius(rank(node).1, area(node), name, in_side);
+    let radius = (0..size).map(largest).fold(radius, i32::min).max(SMALLEST);
+    let place = |node: usize| {
+        let (rank, size) = rank(node);
+        let mut span = span(area(node), radius + AROUND, name, in_side || size <= 3);
+        if !in_side && !rows.table.is_stacked && beside != Beside::Nothing {
+            // Each node stands level with its row.
+            span.top = span.top.max(rows.first);
+            span.bottom = span.bottom.min(rows.middle(size - 1));
         }
-        false => rows,
+        let (width, height) = (span.right - span.left, span.bottom - span.top);
+        let excess = if in_side { 0 } else { (width - (height * 9 / 5).max(2_400)).max(0) };
+        let (x, y) = position(rank, size, in_side);
+        let x = span.left + excess / 2 + (width - excess) * x / 1_000;
+        Point::new(x, span.top + height * y / 1_000)
     };
-    let wider = if is_large && beside == Beside::Logs { tenths(frame.width) / 10 } else { 0 };
-    let rows = match beside {
-        Beside::All => columns(frame, rows, is_tight),
-        Beside::Logs => {
-            let rows = columns(frame, rows, is_tight);
-            let right = tenths(frame.width) - 200;
-            let role = rows.role.map(|role| role + wider);
-            Rows { role, log: (rows.log.0 + wider, right), mark: right, ..rows }
-        }
-        Beside::Writes => {
-            Rows { log: (tenths(frame.width) * 57 / 100, tenths(frame.width) - 100), ..rows }
-        }
-        Beside::Nothing if bands.is_some() => rows,
-        Beside::Nothing => Rows::spread(HEAD / 2, tenths(frame.height) - foot, size),
-    };
-    let (left, right) = (
-        if frame.is_narrow() { 40 } else { tenths(frame.width) / 40 },
-        end(frame, beside, is_tight) + wider,
-    );
-    // A band keeps its left end free for clients.
-    let left = left + bands.map_or(0, |_| if right >= 4_000 { 1_300 } else { 360 });
-    let radius = match beside {
-        Beside::Nothing => (rows.pitch * 2 / 5).min(LARGE).min((right - left) / 8),
-        _ if frame.is_narrow() => rows.radius().min(260),
-        _ if is_tight => rows.radius().min(340),
-        _ if is_large => rows.radius().max((rows.pitch / 3).min(LARGE).min((right - left) / 7)),
-        _ => rows.radius(),
-    };
-    // The badges of the outermost nodes need a little more than the nodes.
-    let overhang = node::badge_width(scene) - 60 - radius * 3 / 10;
-    let (middle, across) = ((left + right) / 2, (right - left) / 2 - radius - overhang.max(100));
-    let across = across.min(rows.pitch * (count(size) - 1) * 6 / 10).max(0);
-    let place = |row: usize| {
-        let (rank, size) = bands.map_or((row, size), |bands| bands.rank(row));
-        // From -1000 at the top to 1000 at the bottom.
-        let height = if size > 1 { 2_000 * count(rank) / (count(size) - 1) - 1_000 } else { 0 };
-        let aside = match (size, bands) {
-            // A node that is alone in its side leaves the left end to the clients.
-            (1, Some(_)) => -across * 7 / 10,
-            (2, Some(_)) => across * 7 / 10,
-            (3, Some(_)) if rank == 2 => across / 3,
-            (3, _) if is_tight || bands.is_some() => across,
-            _ => across * half_chord(height) / 1_000,
-        };
-        let x = if rank % 2 == 1 { middle + aside } else { middle - aside };
-        Point::new(x, rows.middle(row))
-    };
-    let logs = Bounds { left: rows.log.0, top: 0, right: rows.log.1, bottom: tenths(frame.height) };
-    let caption = |row| Some((Point::new(rows.role?, rows.middle(row)), Anchor::Start));
+    let whole = Bounds { right: tenths(frame.width), bottom: tenths(frame.height), ..network };
+    let (right, below) =
+        (Bounds { left: network.right, ..whole }, Bounds { top: network.bottom, ..whole });
+    let mut links = links(scene);
+    links.retain(|(from, to)| !areas.separates(*from, *to));
     Layout {
         frame,
         beside,
         places: (0..size).map(place).collect(),
         radius,
-        links: links(scene),
+        links,
         rows,
-        captions: (0..size).map(caption).collect(),
+        captions: vec![None; size],
         ends: vec![None; size],
         is_row: false,
         ports: Vec::new(),
-        lettered: Some(logs).filter(|_| beside != Beside::Nothing).into_iter().collect(),
+        lettered: [right, below].into_iter().chain(areas.titles(scene)).collect(),
         without_figure: NodeSet::EMPTY,
-        partition: Areas::default(),
+        partition: areas,
+        clients: Vec::new(),
+    }
+}
+
+/// The greatest radius at which this many nodes fit into an area, with their arcs and their badges.
+fn largest_radius(size: usize, area: Bounds, name: i32, in_side: bool) -> i32 {
+    // The height of the ring, in hundredths of a node's outer radius.
+    let levels = match size {
+        1 | 2 => 185,
+        3 if in_side => 325,
+        4 if in_side => 395,
+        _ => 100 * count(size) + 85,
+    };
+    let outer = (area.bottom - area.top - 140 - name) * 100 / levels;
+    (outer - AROUND).min((area.right - area.left) / 11)
+}
+
+/// The rectangle in which the centers of an area's nodes lie.
+fn span(area: Bounds, outer: i32, name: i32, is_sparse: bool) -> Bounds {
+    let width = area.right - area.left;
+    let margin = outer + (width / 22).min(340);
+    Bounds {
+        left: area.left + margin + if is_sparse && width >= 5_000 { CLIENTS } else { 0 },
+        top: area.top + outer * 85 / 100 + 120,
+        right: area.right - margin,
+        bottom: area.bottom - outer - 20 - name,
+    }
+}
+
+/// The position of a node among `size` nodes, in thousandths of their span. They alternate between the left and the right
+/// half, from the top down. The side of a partition is low, so a few nodes take its corners.
+fn position(rank: usize, size: usize, in_side: bool) -> (i32, i32) {
+    let y = |rank: usize| 1_000 * count(rank) / (count(size) - 1);
+    let aside = |rank: usize| half_chord(2 * y(rank) - 1_000) * if rank % 2 == 1 { 1 } else { -1 };
+    match size {
+        1 => (500, 500),
+        2 => (y(rank), y(rank)),
+        3 if in_side => [(0, 0), (1_000, 200), (400, 1_000)][rank],
+        4 if in_side => [(0, 0), (1_000, 0), (0, 1_000), (1_000, 1_000)][rank],
+        _ => {
+            let all = (0..size).map(aside);
+            let (left, right) = (all.clone().fold(0, i32::min), all.fold(0, i32::max));
+            (1_000 * (aside(rank) - left) / (right - left), y(rank))
+        }
     }
 }
 
 /// The distance from the upright axis of a ring of radius 1000 to its line, so far above or below its middle.
 pub(super) fn half_chord(height: i32) -> i32 {
     f64::from(1_000_000 - height * height).sqrt() as i32
-}
-
-/// The right end of the ring.
-fn end(frame: Frame, beside: Beside, is_tight: bool) -> i32 {
-    let width = tenths(frame.width);
-    match beside {
-        Beside::All | Beside::Logs if frame.is_narrow() => width * 50 / 100,
-        _ if is_tight => width * 26 / 100,
-        Beside::All | Beside::Logs => (width * 35 / 100).min(4_900),
-        Beside::Writes => width * 53 / 100,
-        Beside::Nothing => width - width / 40,
-    }
-}
-
-/// The columns beside the ring.
-fn columns(frame: Frame, rows: Rows, is_tight: bool) -> Rows {
-    let (width, ring) = (tenths(frame.width), end(frame, Beside::All, is_tight));
-    let (beside, mark) = match frame.width {
-        WIDE.. => (3_500, 520),
-        640.. => (1_900, 340),
-        _ => (0, 160),
-    };
-    let role = (frame.width >= WITH_ROLES).then_some(ring + if is_tight { 160 } else { 400 });
-    let bracket = width - beside;
-    let beside_marks = if frame.is_narrow() { bracket - 2 * mark } else { bracket - mark - 220 };
-    let log = (role.map_or(ring + 60, |role| role + 1_250), beside_marks);
-    Rows { role, log, mark: bracket - mark, bracket, ..rows }
 }
 
 /// All nodes send each other messages; where one leads the others through phases, only it does.

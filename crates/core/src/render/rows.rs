@@ -1,108 +1,111 @@
-//! Each node's log, in a row next to the node. An entry is solid if the node knows that it is committed, and the row has
-//! a mark if the node is counted. An entry that is not on disk yet is only an outline.
+//! Each node's log, in a row that starts with the node's name. A committed entry is solid on every node, and a line under
+//! the entries shows which of them the node knows to be committed.
+
+mod columns;
+mod entry;
+
+pub(super) use entry::{glow, memory_tag, struck_key};
 
 use super::layout::{Beside, Layout, Rows, count};
-use super::node::latest_view;
+use super::node::{latest_view, shortened};
+use super::selection::{self, Mark::Selected};
 use super::stage::Seen;
+use super::table::Tally;
 use super::target::Target;
-use super::{Anchor, Form, Length, Point, Shape, count as tally, hue, node, values};
+use super::{Anchor, Form, Point, Shape, count as tally, key, values};
 use crate::language::{lookup, tr};
-use crate::protocol::cluster::NodeId;
-use crate::protocol::command::written;
-use crate::protocol::headline::Count;
 use crate::protocol::inspect::LogCell;
+use crate::session::consequences::Mark;
+use crate::session::decided::cell_at;
 use crate::session::scene::{NodeScene, Scene};
+use columns::{Column, Font, GAP};
+use entry::Slot;
 
-/// The width of a letter of a command, and of an entry's number.
-const LETTER: i32 = 76;
-const SMALL: i32 = 74;
+/// The icon of a disk.
+pub(super) const DISK: &str =
+    "M-5-3.5c0-2.6 10-2.6 10 0s-10 2.6-10 0v7c0 2.6 10 2.6 10 0v-7M-5 0c0 2.6 10 2.6 10 0";
 
-/// The total padding around and between the command and the number.
-const AROUND: i32 = 170;
+/// The least and the greatest height of an overwritten entry.
+const STRUCK: (i32, i32) = (150, 240);
 
-/// The gap between two entries.
-const GAP: i32 = 30;
-
-/// The maximum width of an entry with its gap, and the number of entries that should fit if possible.
-const WIDEST: i32 = 900;
-const FEWEST: i32 = 3;
-
-/// The width of an entry on a narrow stage, including its gap. It fits "no-op" without its number.
-const PACKED: i32 = 490;
-
-/// The number of letters beyond which an entry gets no wider.
-const LETTERS: i32 = 9;
-
-/// The radius of a mark.
-const MARK: i32 = 160;
-const MARK_NARROW: i32 = 110;
-
-/// The entries that are drawn, and their positions.
-struct Columns {
-    first: u64,
-    last: u64,
-    left: i32,
-    /// The end of the space for the entries.
-    right: i32,
-    pitch: i32,
-}
-
-/// All rows. They show the ends of the logs, unless an entry farther back is selected.
+/// All rows, with the tally and the key.
 pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
-    let Seen { selected, before } = seen;
     match layout.beside {
         Beside::All | Beside::Logs => {}
         Beside::Writes => return writes(scene, layout.rows),
         Beside::Nothing => return Vec::new(),
     }
-    let mut all = if layout.is_partitioned() { Vec::new() } else { lines(scene, layout.rows) };
-    let counted = scene.count.as_ref().filter(|_| layout.beside == Beside::All);
-    let columns = Columns::new(scene, layout, selected);
-    let stop = columns.stop(scene, selected);
-    all.push(columns.head(layout));
-    all.extend(values::shapes(scene, before, layout, columns.right));
-    let nodes = scene.nodes.iter().enumerate();
-    all.extend(
-        nodes.map(|(place, node)| columns.row(scene, place, node, layout.rows, (before, stop))),
-    );
-    if let Some(counted) = counted {
-        let nodes = 0..scene.nodes.len();
-        all.extend(nodes.filter_map(|place| mark(scene, (counted, before), place, layout)));
-        if !layout.partition.replaces_count() {
-            all.extend(tally::shapes(scene, counted, layout));
-        }
-    }
+    let right = layout.rows.log.1 - values::column_width(scene, layout);
+    let columns = columns::of(scene, layout, right, seen.selected);
+    let logs = Logs { scene, layout, seen, columns, right };
+    let mut all = tally::of_ring(scene, layout, seen.before);
+    all.extend(lines(scene, layout));
+    all.push(logs.head());
+    all.extend(values::shapes(scene, seen.before, layout, right));
+    let stop = logs.stop();
+    all.extend((0..scene.nodes.len()).map(|place| logs.row(place, stop)));
+    all.extend(key::of_cluster(scene, layout, &all));
     all
+}
+
+/// Draws a row. Its parts are placed relative to the upper edge of its entries, which are `height` high.
+fn row(scene: &Scene, place: usize, rows: Rows, height: i32, mut parts: Vec<Shape>) -> Shape {
+    let ((class, letters), node) = (rows.table.names, &scene.nodes[place]);
+    let rise = if class == "rowname" {
+        87
+    } else if class.ends_with("small") {
+        62
+    } else {
+        44
+    };
+    let (at, name) =
+        (Point::new(rows.table.left, height / 2 + rise), shortened(&node.name, letters));
+    parts.insert(0, Shape::text("name", class, at, Anchor::Start, name));
+    let class = if node.up { "row" } else { "row gone" };
+    let at = Point::new(0, rows.middle(place) - height / 2);
+    Shape::new(format!("log-{place}"), class, at, Form::Group { parts })
+}
+
+/// Draws the gray tray of a crashed node, around entries that end at `end`.
+fn tray(rows: Rows, height: i32, end: i32) -> Shape {
+    let (left, margin) = (rows.log.0, ((rows.pitch - height) / 2 - 10).clamp(10, 70));
+    let side = margin.min(50);
+    let form = Form::rect(end - left + 2 * side, height + 2 * margin, 70);
+    Shape::new("tray", "tray", Point::new(left - side, -margin), form)
 }
 
 /// The side of a square, and the distance from one to the next.
 const SQUARE: i32 = 170;
 const APART: i32 = 220;
 
-/// Each node's last writes as squares, which are solid if the node knows that they are committed.
+/// Each node's last writes as squares.
 fn writes(scene: &Scene, rows: Rows) -> Vec<Shape> {
     let (left, right) = rows.log;
     let fit = usize::try_from((right - left) / APART).unwrap_or_default();
-    let longest = scene.nodes.iter().map(|node| log(node).len()).max().unwrap_or_default();
-    let row = |(place, node): (usize, &NodeScene)| {
-        let log = log(node).iter().filter(|cell| !cell.is_noop());
+    let writes = |place: usize| log(&scene.nodes[place]).iter().filter(|cell| !cell.is_noop());
+    let places = 0..scene.nodes.len();
+    let longest = places.clone().map(|place| writes(place).count()).max().unwrap_or_default();
+    let squares = |place: usize| {
         let square = |(column, cell): (usize, &LogCell)| {
-            let side = Length(SQUARE);
-            let form = Form::Rect { width: side, height: side, corner: Length(40) };
-            let back = vec![Shape::new("back", "c", Point::default(), form)];
-            let sure = if cell.committed { "ok" } else { "hol" };
-            let at = Point::new(left + APART * count(column), 0);
-            let class = format!("cell {sure} {}", hue(cell.epoch));
-            Shape::new(format!("write{}", cell.index), class, at, Form::Group { parts: back })
+            let back = Shape::new("back", "c", Point::default(), Form::rect(SQUARE, SQUARE, 40));
+            let (at, parts) = (Point::new(left + APART * count(column), 0), vec![back]);
+            Shape::new(
+                format!("write{}", cell.index),
+                scene.cell_class(cell),
+                at,
+                Form::Group { parts },
+            )
         };
-        let parts = log.skip(longest.saturating_sub(fit)).enumerate().map(square).collect();
-        let class = if node.up { "row" } else { "row gone" };
-        let at = Point::new(0, rows.middle(place) - SQUARE / 2);
-        Shape::new(format!("log-{place}"), class, at, Form::Group { parts })
+        let shown = writes(place).skip(longest.saturating_sub(fit));
+        let mut parts: Vec<Shape> = shown.enumerate().map(square).collect();
+        if let Some(last) = parts.last().filter(|_| !scene.nodes[place].up) {
+            parts.insert(0, tray(rows, SQUARE, last.at.x.0 + SQUARE));
+        }
+        row(scene, place, rows, SQUARE, parts)
     };
-    let at = Point::new(left, rows.first - SQUARE / 2 - 120);
+    let at = Point::new(rows.table.left, rows.first - SQUARE / 2 - 120);
     let title = Shape::text("title", "lab2", at, Anchor::Start, tr!("each square is a write"));
-    std::iter::once(title).chain(scene.nodes.iter().enumerate().map(row)).collect()
+    std::iter::once(title).chain(places.map(squares)).collect()
 }
 
 /// Describes all logs as text.
@@ -147,259 +150,194 @@ fn buffered(node: &NodeScene) -> &[LogCell] {
     node.view.as_ref().map_or(&[], |view| &view.buffered)
 }
 
-/// True if a crash would lose this entry, because the node has buffered it or has not fsynced it yet.
-fn is_in_memory(node: &NodeScene, cell: &LogCell) -> bool {
-    let is_same = |it: &LogCell| (it.index, &it.number) == (cell.index, &cell.number);
-    let disk = node.disk_view.as_ref().or(node.view.as_ref());
-    disk.is_some_and(|disk| !disk.log.iter().rev().any(is_same))
-}
-
 fn log(node: &NodeScene) -> &[LogCell] {
     latest_view(node).map_or(&[], |view| &view.log)
 }
 
-/// Thin lines between the rows, where they are far from their nodes.
-fn lines(scene: &Scene, rows: Rows) -> Vec<Shape> {
-    let Some(left) = rows.role else { return Vec::new() };
-    let line = |row: usize| {
-        let at = Point::new(left, rows.middle(row) - rows.pitch / 2);
-        let to = Point::new(rows.mark + MARK, at.y.0);
-        Shape::new(format!("line{row}"), "between", at, Form::Line { to })
-    };
-    (1..scene.nodes.len()).map(line).collect()
+/// The entry that a node's row shows at an index.
+fn cell_of(node: &NodeScene, index: u64) -> Option<&LogCell> {
+    cell_at(buffered(node), index).or_else(|| cell_at(log(node), index))
 }
 
-impl Columns {
-    fn new(scene: &Scene, layout: &Layout, selected: Option<Target>) -> Columns {
-        let entries = || scene.nodes.iter().filter_map(latest_view).flat_map(|view| &view.log);
-        let needs = |cell: &LogCell| {
-            let letters = |text: &str| count(text.chars().count());
-            SMALL * letters(&cell.number) + LETTER * letters(&cell.label).min(LETTERS)
-        };
-        let (left, right) = layout.rows.log;
-        let right = right - values::width(scene, layout);
-        let needed = match layout.frame.is_narrow() {
-            // Entries that show only their terms are packed tightly, so that an exercise's whole log fits.
-            _ if entries().any(|cell| cell.label.is_empty())
-                && entries().all(|cell| cell.label.is_empty()) =>
-            {
-                GAP + AROUND / 2 + entries().map(needs).max().unwrap_or_default()
-            }
-            true => PACKED,
-            false => AROUND + GAP + entries().map(needs).max().unwrap_or_default(),
-        };
-        // At least one entry is always shown, and the entries are widened to fill the available space.
-        let ends = scene.nodes.iter().map(end);
-        let last = ends.max().unwrap_or_default();
-        let room = right - left + GAP;
-        let there = i32::try_from(last).unwrap_or(i32::MAX).max(FEWEST);
-        let fit = (room / needed).clamp(1, there);
-        let pitch = (room / fit).min(WIDEST);
-        let fit = u64::try_from(fit).unwrap_or(1);
-        let counted = scene.count.as_ref().and_then(|counted| counted.entry);
-        let wanted = match selected {
-            Some(Target::Cell(_, index)) => Some(index),
-            _ => scene.extras.index.or(counted),
-        };
-        let first = (last + 1).saturating_sub(fit).max(1).min(wanted.unwrap_or(last).max(1));
-        Columns { first, last: last.min(first + fit - 1), left, right, pitch }
+/// The node whose row is this many rows below another's, unless a partition's wall lies between them.
+fn neighbor(scene: &Scene, rows: Rows, place: usize, below: i32) -> Option<usize> {
+    (0..scene.nodes.len()).find(|it| rows.middle(*it) == rows.middle(place) + below * rows.pitch)
+}
+
+/// True if the line below a row is free, because the next row shows no overwritten entry there.
+pub(super) fn is_free_below(scene: &Scene, rows: Rows, place: usize) -> bool {
+    neighbor(scene, rows, place, 1).is_none_or(|next| scene.consequences.lost_entry(next).is_none())
+}
+
+/// Thin lines between rows that are far apart, and between the network and a table below it.
+fn lines(scene: &Scene, layout: &Layout) -> Vec<Shape> {
+    let (rows, table) = (layout.rows, layout.rows.table);
+    let line = |key: String, y: i32| {
+        let to = Point::new(rows.mark + table.sign, y);
+        Shape::new(key, "between", Point::new(table.left, y), Form::Line { to })
+    };
+    if table.is_stacked {
+        return vec![line("line".to_string(), table.network.bottom + 20)];
+    }
+    let has_lines =
+        rows.pitch - rows.cell() >= 380 && !layout.is_partitioned() && !scene.extras.favors_logs;
+    let between = |row| line(format!("line{row}"), rows.middle(row) - rows.pitch / 2 + 60);
+    (1..scene.nodes.len()).filter(|_| has_lines).map(between).collect()
+}
+
+/// What the rows of one picture are drawn from.
+struct Logs<'a> {
+    scene: &'a Scene,
+    layout: &'a Layout,
+    seen: Seen<'a>,
+    columns: Vec<Column>,
+    /// The end of the space for the entries.
+    right: i32,
+}
+
+/// An overwritten entry above its column.
+struct Struck<'a> {
+    mark: &'a Mark,
+    column: Column,
+    height: i32,
+    /// The height that it takes from the entry below it, because the rows are close together.
+    overlap: i32,
+}
+
+impl Logs<'_> {
+    fn shown(&self) -> impl DoubleEndedIterator<Item = &Column> {
+        self.columns.iter().filter(|column| !column.is_folded)
     }
 
     /// The entry at which the Tab key stops: the selected one, otherwise the last that is drawn.
-    fn stop(&self, scene: &Scene, selected: Option<Target>) -> Option<Target> {
-        let is_drawn = |node: &NodeScene, index: u64| {
-            (self.first..=self.last).contains(&index)
-                && latest_view(node).is_some_and(|view| view.log.iter().any(|it| it.index == index))
-        };
-        let is_there = |target: &Target| match target {
-            Target::Cell(place, index) => {
-                scene.nodes.get(*place).is_some_and(|node| is_drawn(node, *index))
-            }
-            _ => false,
-        };
-        let all = (self.first..=self.last)
-            .rev()
-            .flat_map(|index| (0..scene.nodes.len()).map(move |place| Target::Cell(place, index)));
-        selected.into_iter().chain(all).find(is_there)
+    fn stop(&self) -> Option<Target> {
+        let nodes = &self.scene.nodes;
+        let all = self.shown().rev().flat_map(|column| {
+            let places = (0..nodes.len()).filter(|it| cell_of(&nodes[*it], column.first).is_some());
+            places.map(|place| Target::Cell(place, column.first))
+        });
+        let all: Vec<Target> = all.collect();
+        self.seen.selected.filter(|it| all.contains(it)).or(all.first().copied())
     }
 
-    fn x(&self, index: u64) -> i32 {
-        self.left + self.pitch * i32::try_from(index.saturating_sub(self.first)).unwrap_or_default()
+    /// True if the rows show what each node knows to be committed. A small picture shows that only for the selected node.
+    fn shows_knowledge(&self) -> bool {
+        self.layout.frame.width >= 860 || self.scene.extras.favors_logs
+    }
+
+    /// A node's overwritten entry, unless its column is folded or its row has no room for it.
+    fn struck(&self, place: usize) -> Option<Struck<'_>> {
+        let (scene, rows) = (self.scene, self.layout.rows);
+        let mark @ Mark::Entry { index, .. } = scene.consequences.lost_entry(place)? else {
+            return None;
+        };
+        let column = *self.shown().find(|column| column.first == *index)?;
+        let gap = rows.pitch - rows.cell();
+        let has_header = rows.table.tally == Tally::Above
+            && (self.layout.is_partitioned() || !scene.tallies().is_empty());
+        let free = match neighbor(scene, rows, place, -1) {
+            Some(_) => gap - if self.shows_knowledge() { 100 } else { 20 },
+            None if rows.middle(place) != rows.first => gap / 2 + 40,
+            // The indexes move up to make room, unless the count stands above them.
+            None if has_header => 0,
+            None => (rows.head() - 220).min(230),
+        };
+        let height = free.clamp(STRUCK.0, STRUCK.1);
+        let overlap = height - free.clamp(0, height);
+        (rows.cell() - overlap >= STRUCK.0 - 10).then_some(Struck { mark, column, height, overlap })
     }
 
     /// The indexes.
-    fn head(&self, layout: &Layout) -> Shape {
-        let rows = layout.rows;
-        let base = rows.first - rows.cell() / 2 - 90;
-        let index = |index: u64| {
-            let at = Point::new(self.x(index) + (self.pitch - GAP) / 2, base);
-            Shape::text(format!("index{index}"), "axis m", at, Anchor::Middle, index.to_string())
+    fn head(&self) -> Shape {
+        let rows = self.layout.rows;
+        let top = (0..self.scene.nodes.len()).find(|place| rows.middle(*place) == rows.first);
+        let raised = top.and_then(|it| self.struck(it)).map_or(0, |it| it.height - it.overlap);
+        let index = |Column { first, x, width, .. }: &Column| {
+            let at = Point::new(x + width / 2, rows.head() - 80 - raised);
+            Shape::text(format!("index{first}"), "axis m", at, Anchor::Middle, first.to_string())
         };
-        let mut parts: Vec<Shape> = (self.first..=self.last).map(index).collect();
-        if let Some(left) = rows.role.filter(|_| self.first > 1) {
-            let earlier = tr!("{count} earlier", count = self.first - 1);
-            parts.push(Shape::text(
-                "earlier",
-                "lab2",
-                Point::new(left, base),
-                Anchor::Start,
-                earlier,
-            ));
-        }
+        let parts = self.shown().map(index).collect();
         Shape::new("head", "", Point::default(), Form::Group { parts })
     }
 
-    fn row(
-        &self,
-        scene: &Scene,
-        place: usize,
-        node: &NodeScene,
-        rows: Rows,
-        (before, stop): (Option<&Scene>, Option<Target>),
-    ) -> Shape {
-        let log = log(node);
-        let had = before.and_then(|scene| scene.nodes.get(place)).map(self::log);
-        let is_new = |cell: &LogCell| {
-            had.is_some_and(|had| {
-                !had.iter().any(|it| (it.index, &it.number) == (cell.index, &cell.number))
-            })
-        };
-        let end = self::end(node);
-        let height = rows.cell();
-        let cell = |index: u64| {
-            let found = buffered(node).iter().chain(log).rfind(|cell| cell.index == index);
-            let mut shape = self.cell(scene, place, found, index, height);
-            if found.is_some_and(is_new) {
-                shape.class.push_str(" new");
-            }
+    fn row(&self, place: usize, stop: Option<Target>) -> Shape {
+        let Logs { scene, layout, seen, .. } = *self;
+        let (node, rows, font) = (&scene.nodes[place], layout.rows, Font::of(layout));
+        let (height, struck) = (rows.cell(), self.struck(place));
+        let had = seen.before.and_then(|scene| scene.nodes.get(place));
+        let cell = |column: &Column| {
+            let above = struck.as_ref().filter(|it| it.column.first == column.first);
+            let top = above.map_or(0, |it| it.overlap);
+            let slot = Slot { column: *column, top, height: height - top, font };
+            let found = cell_of(node, column.first).filter(|_| !column.is_folded);
+            let Some(cell) = found else { return slot.placeholder(node) };
+            let is_new = |had| cell_of(had, cell.index).is_none_or(|it| it.number != cell.number);
+            let mut shape = slot.entry(scene, place, cell, had.is_some_and(is_new));
+            let target = Some(Target::Cell(place, cell.index));
             if let Some(label) = &mut shape.label {
-                label.is_tab_stop = stop.is_some_and(|stop| shape.key == stop.to_string());
+                label.is_tab_stop = stop == target;
+            }
+            if seen.selected == target {
+                selection::frame(&mut shape, Selected);
             }
             shape
         };
-        let mut parts: Vec<Shape> = (self.first..=self.last.min(end)).map(cell).collect();
-        if 0 < end && end < self.first {
-            // The log is not empty, but it ends before the first visible index.
-            let at = Point::new(self.left, height / 2 + 44);
-            let says = if rows.role.is_some() { tr!("ends at") } else { tr!("up to") };
-            let last = log.last().map(|cell| format!(": {}", written(cell.name())));
-            let letters = usize::try_from((self.right - self.left) / 66).unwrap_or_default();
-            let says =
-                node::shortened(&format!("{says} {end}{}", last.unwrap_or_default()), letters);
-            parts.push(Shape::text("end", "lab2", at, Anchor::Start, says));
+        let own = &self.columns[..self.columns.partition_point(|it| it.first <= end(node))];
+        let mut parts = match own.last() {
+            Some(last) if !node.up => self.on_disk(last.x + last.width),
+            _ => Vec::new(),
+        };
+        parts.extend(own.iter().map(cell));
+        if self.shows_knowledge() || seen.selected == Some(Target::Node(place)) {
+            parts.extend(self.knowledge(node, own));
         }
-        if let Some(view) = node.view.as_ref().filter(|_| self.last == 0 && scene.code.is_some()) {
+        if let Some(Struck { mark, column, height, overlap }) = struck {
+            let font = Font { letter: 78, ..font };
+            let slot = Slot { column, top: overlap - height - 15, height, font };
+            let room = Some((rows.log.0, self.right)).filter(|_| overlap == 0);
+            parts.extend(slot.struck(scene, mark, room));
+        }
+        if let Some(view) =
+            node.view.as_ref().filter(|_| self.columns.is_empty() && scene.code.is_some())
+        {
             // Until there are entries, a learner's node shows the variables that explain an election.
-            let letters = usize::try_from((self.right - self.left) / LETTER).unwrap_or_default();
-            let (at, says) = (Point::new(self.left, height / 2 + 44), view.card.join(", "));
-            parts.push(Shape::text(
-                "card",
-                "lab2 m",
-                at,
-                Anchor::Start,
-                node::shortened(&says, letters),
-            ));
+            let letters = usize::try_from((self.right - rows.log.0) / 76).unwrap_or_default();
+            let (at, says) = (Point::new(rows.log.0, height / 2 + 44), view.card.join(", "));
+            parts.push(Shape::text("card", "lab2 m", at, Anchor::Start, shortened(&says, letters)));
         }
-        let class = if node.up { "row" } else { "row gone" };
-        let at = Point::new(0, rows.middle(place) - height / 2);
-        Shape::new(format!("log-{place}"), class, at, Form::Group { parts })
+        row(scene, place, rows, height, parts)
     }
 
-    /// Draws an entry, with its number in the corner and its command centered in the remaining space. If only one fits, the
-    /// command wins, because the color already shows the number. An entry without a command shows only its number, and a
-    /// missing entry is drawn as a gap.
-    fn cell(
-        &self,
-        scene: &Scene,
-        place: usize,
-        cell: Option<&LogCell>,
-        index: u64,
-        height: i32,
-    ) -> Shape {
-        let (width, base) = (self.pitch - GAP, height / 2 + 44);
-        let form = Form::Rect { width: Length(width), height: Length(height), corner: Length(40) };
-        let mut parts = vec![Shape::new("back", "c", Point::default(), form)];
-        let at = Point::new(self.x(index), 0);
-        let Some(cell) = cell else {
-            let middle = Point::new(width / 2, base);
-            let is_saved = index <= covered(&scene.nodes[place]);
-            let (text, class) = match is_saved {
-                true if width >= 560 => (tr!("snapshot"), "cell none saved"),
-                true => ("…", "cell none saved"),
-                false => (tr!("empty"), "cell none"),
-            };
-            parts.push(Shape::text("label", "lab2", middle, Anchor::Middle, text));
-            return Shape::new(format!("none{index}"), class, at, Form::Group { parts });
-        };
-        let node = &scene.nodes[place];
-        let command = written(&cell.label);
-        let letters = |number: i32| {
-            usize::try_from((width - number - AROUND + 40) / LETTER).unwrap_or_default().max(1)
-        };
-        let number = SMALL * count(cell.number.chars().count());
-        let fits = |number: i32| letters(number) >= command.chars().count();
-        let is_alone = command.is_empty() || (fits(-50) && !fits(number));
-        let number = if is_alone { -50 } else { number };
-        let seen = node::shortened(&command, letters(number));
-        if !is_alone {
-            let corner = Point::new(60, base);
-            parts.push(Shape::text("term", "n", corner, Anchor::Start, &*cell.number));
-        }
-        let middle = Point::new((width + number + 50) / 2, base);
-        let label = if command.is_empty() { &cell.number } else { &seen };
-        parts.push(Shape::text("label", "v", middle, Anchor::Middle, &**label));
-        let sure = if cell.committed { "ok" } else { "hol" };
-        let in_memory = is_in_memory(node, cell);
-        let class = format!("cell {} {}", if in_memory { "memory" } else { sure }, hue(cell.epoch));
-        let vocabulary = &scene.vocabulary;
-        let known = match cell.committed {
-            true => tr!(", known to be {decided}", decided = lookup(vocabulary.decided)),
-            false => String::new(),
-        };
-        // Speech control matches the visible words, so they come first, followed by any text that did not fit.
-        let whole = if seen == command { String::new() } else { format!(", {command}") };
-        let words = tr!(
-            "{number} {command}, {place} {index} on {node}, {epoch} {number}",
-            number = cell.number,
-            command = seen + &whole,
-            place = lookup(vocabulary.place),
-            index,
-            node = node.name,
-            epoch = lookup(vocabulary.epoch)
-        ) + &known
-            + if in_memory { tr!(", not on disk yet") } else { "" };
-        let key = Target::Cell(place, index).to_string();
-        Shape::new(key, class, at, Form::Group { parts }).labelled("button", words)
+    /// The tray of a crashed node whose entries end at `end`, with an icon and words as far as they fit.
+    fn on_disk(&self, end: i32) -> Vec<Shape> {
+        let (rows, words) = (self.layout.rows, tr!("on disk"));
+        let (middle, room) = (rows.cell() / 2, self.right - end);
+        let widths = [280 + 66 * super::layout::letters(words), 200, 0];
+        let width = widths.into_iter().find(|it| *it <= room).unwrap_or_default();
+        let mut parts = vec![
+            tray(rows, rows.cell(), end + width),
+            Shape::path("disk", Point::new(end + 130, middle), DISK),
+            Shape::text("kept", "kept", Point::new(end + 250, middle + 44), Anchor::Start, words),
+        ];
+        parts.truncate(1 + usize::from(width > 0) + usize::from(width > 200));
+        parts
     }
-}
 
-/// The mark of a counted node, which is solid if the counting node knows about it.
-fn mark(
-    scene: &Scene,
-    (counted, before): (&Count, Option<&Scene>),
-    place: usize,
-    layout: &Layout,
-) -> Option<Shape> {
-    let node = NodeId(u8::try_from(place).ok()?);
-    let (is_known, is_unheard) = (counted.known.contains(node), counted.unheard.contains(node));
-    if !is_known && !is_unheard {
-        return None;
+    /// The line under the entries that a running node knows to be committed. It ends in a hook.
+    fn knowledge(&self, node: &NodeScene, own: &[Column]) -> Option<Shape> {
+        let view = node.view.as_ref().filter(|_| self.scene.has_commits())?;
+        let is_known = |column: &Column| {
+            let index = column.last.min(end(node));
+            index <= view.covered || cell_at(&view.log, index).is_some_and(|cell| cell.committed)
+        };
+        let rows = self.layout.rows;
+        let (below, mut data) = (((rows.pitch - rows.cell()) / 2).min(70), String::new());
+        for (place, column) in own.iter().enumerate().filter(|(_, column)| is_known(column)) {
+            let goes_on = own.get(place + 1).is_some_and(is_known);
+            let end = Point::new(column.x + column.width + if goes_on { GAP } else { -10 }, 0);
+            let hook = if goes_on { "" } else { "v-3" };
+            data += &format!("M{}L{end}{hook}", Point::new(column.x + 10, 0));
+        }
+        (!data.is_empty()).then(|| Shape::path("known", Point::new(0, rows.cell() + below), &data))
     }
-    let rows = layout.rows;
-    let radius =
-        Length(if layout.frame.is_narrow() { MARK_NARROW } else { MARK }.min(rows.pitch * 2 / 5));
-    let mut parts = vec![Shape::new("back", "c", Point::default(), Form::Circle { radius })];
-    if is_known {
-        let data = "M-5 .5-1.500 4 5-3.500".to_string();
-        parts.push(Shape::new("tick", "sign", Point::default(), Form::Path { data }));
-    }
-    let epoch = latest_view(&scene.nodes[place]).map(|view| view.epoch).unwrap_or_default();
-    let same = before
-        .and_then(|scene| scene.count.as_ref())
-        .filter(|it| (it.kind, &it.what) == (counted.kind, &counted.what));
-    let is_new = is_known && same.is_some_and(|before| !before.known.contains(node));
-    let (sure, new) = (if is_known { "ok" } else { "hol" }, if is_new { " new" } else { "" });
-    let class = format!("cell mark {sure} {}{new}", hue(epoch));
-    let at = Point::new(rows.mark, rows.middle(place));
-    Some(Shape::new(format!("mark-{place}"), class, at, Form::Group { parts }))
 }

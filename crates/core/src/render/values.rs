@@ -1,19 +1,24 @@
-//! Each node's state machine, in a column after the logs.
+//! Each node's state machine. It stands below the node's log, or in a column after the logs if the rows are too close.
 
-use super::layout::{Layout, count};
+use super::layout::{Layout, Rows, letters};
 use super::node::shortened;
-use super::{Anchor, Form, Length, Point, Shape};
+use super::rows::{glow, is_free_below};
+use super::{Anchor, Form, Point, Shape};
 use crate::language::tr;
 use crate::protocol::value::Value;
 use crate::session::scene::{NodeScene, Scene};
 
-/// The width from which a stage has room for the values, even if no lesson asks for them.
-const ROOMY: u32 = 1_300;
+/// The width from which a stage shows the values, even if no lesson asks for them.
+const ROOMY: u32 = 1_600;
 
-/// The width of a letter, the padding of a value, and the gap between the logs and the column.
-const LETTER: i32 = 76;
-const PADDING: i32 = 120;
+/// The width of a letter, the padding of a value, and the gap before it.
+const LETTER: i32 = 78;
+const PADDING: i32 = 140;
 const GAP: i32 = 80;
+
+/// The height of a value below a log, and the least space between two rows that has room for it.
+const HEIGHT: i32 = 170;
+const BETWEEN_ROWS: i32 = 290;
 
 /// The keys and values of a running node.
 fn pairs(node: &NodeScene) -> Vec<(&String, &Value)> {
@@ -23,57 +28,89 @@ fn pairs(node: &NodeScene) -> Vec<(&String, &Value)> {
     }
 }
 
+fn is_shown(scene: &Scene, layout: &Layout) -> bool {
+    let has_values = || scene.nodes.iter().any(|node| !pairs(node).is_empty());
+    scene.extras.values.unwrap_or_else(|| layout.frame.width >= ROOMY && has_values())
+}
+
+fn is_below(rows: Rows) -> bool {
+    rows.pitch - rows.cell() >= BETWEEN_ROWS
+}
+
+/// The width of the word before a value that is below a log.
+fn title_width() -> i32 {
+    62 * letters(tr!("state")) + GAP
+}
+
+/// The most letters of a value. It does not depend on the values, so that a new key takes no entry out of the picture.
+fn most_letters(layout: &Layout) -> i32 {
+    let room = layout.rows.log.1 - layout.rows.log.0;
+    match is_below(layout.rows) {
+        true => (room - title_width() - PADDING) / LETTER,
+        false => (room / 3 / LETTER).clamp(5, 19),
+    }
+}
+
 /// The first few pairs of a node's state machine, such as "x = 1, y = 2".
 fn text(node: &NodeScene, layout: &Layout) -> String {
-    let (equals, comma, letters) =
-        if layout.frame.is_narrow() { ("=", " ", 7) } else { (" = ", ", ", 19) };
+    let most = most_letters(layout).max(1) as usize;
+    let (equals, comma) = if most < 12 { ("=", " ") } else { (" = ", ", ") };
     let pair = |(key, value): &(&String, &Value)| format!("{key}{equals}{value}");
     let all: Vec<String> = pairs(node).iter().take(4).map(pair).collect();
-    shortened(&all.join(comma), letters)
+    if all.is_empty() { "–".to_string() } else { shortened(&all.join(comma), most) }
 }
 
-/// The width that the column takes from the logs, which is 0 if it is not drawn.
-pub(super) fn width(scene: &Scene, layout: &Layout) -> i32 {
-    let letters = scene.nodes.iter().map(|node| text(node, layout).chars().count());
-    let letters = count(letters.max().unwrap_or_default());
-    let is_shown = scene.extras.values.unwrap_or(layout.frame.width >= ROOMY && letters > 0);
-    let least = if layout.frame.is_narrow() { 3 } else { 5 };
-    if is_shown { GAP + PADDING + LETTER * letters.max(least) } else { 0 }
+/// The width that the values take from the logs.
+pub(super) fn column_width(scene: &Scene, layout: &Layout) -> i32 {
+    let is_column = is_shown(scene, layout) && !is_below(layout.rows);
+    if is_column { GAP + PADDING / 2 + LETTER * most_letters(layout) } else { 0 }
 }
 
-/// Draws the column, which starts at `left`. A value that the last step changed is highlighted.
+/// The width that a node's value takes from the line below its log.
+pub(super) fn width_below(scene: &Scene, node: &NodeScene, layout: &Layout) -> i32 {
+    match is_shown(scene, layout) && is_below(layout.rows) {
+        true => title_width() + PADDING + LETTER * letters(&text(node, layout)) + GAP,
+        false => 0,
+    }
+}
+
+/// Draws the values. Their column, if they have one, starts at `left`. A value that the last step changed is highlighted.
 pub(super) fn shapes(
     scene: &Scene,
     before: Option<&Scene>,
     layout: &Layout,
     left: i32,
 ) -> Option<Shape> {
-    let (rows, width) = (layout.rows, width(scene, layout) - GAP);
-    let (left, height) = (left + GAP, rows.cell());
+    let (rows, column) = (layout.rows, column_width(scene, layout) - GAP);
+    let title = |at, anchor| Shape::text("title", "axis", at, anchor, tr!("state"));
     let value = |(index, node): (usize, &NodeScene)| {
-        let shown = text(node, layout);
+        let (shown, top) = (text(node, layout), rows.middle(index) - rows.cell() / 2);
+        let mut parts = Vec::new();
+        let (at, width, height) = if is_below(rows) {
+            parts.push(title(Point::new(-title_width(), HEIGHT / 2 + 44), Anchor::Start));
+            let at = Point::new(rows.log.0 + title_width(), top + rows.cell() + 105);
+            (at, PADDING + LETTER * letters(&shown), HEIGHT)
+        } else {
+            (Point::new(left + GAP, top), column, rows.cell())
+        };
         let was = before.and_then(|scene| scene.nodes.get(index)).map(|it| text(it, layout));
-        let class =
-            if was.is_some_and(|was| was != shown) { "cell state new" } else { "cell state" };
-        let shown = if shown.is_empty() { "–".to_string() } else { shown };
-        let form =
-            Form::Rect { width: Length(width), height: Length(height), corner: Length(height / 2) };
-        let parts = vec![
-            Shape::new("back", "c", Point::default(), form),
-            Shape::text(
-                "value",
-                "v",
-                Point::new(width / 2, height / 2 + 44),
-                Anchor::Middle,
-                shown,
-            ),
-        ];
-        let at = Point::new(left, rows.middle(index) - height / 2);
-        Shape::new(format!("state{index}"), class, at, Form::Group { parts })
+        parts.extend(was.filter(|was| *was != shown).map(|_| glow(width, height)));
+        let base = Point::new(width / 2, height / 2 + 44);
+        parts.push(Shape::new(
+            "back",
+            "c",
+            Point::default(),
+            Form::rect(width, height, height / 2),
+        ));
+        parts.push(Shape::text("value", "v", base, Anchor::Middle, shown));
+        Shape::new(format!("state{index}"), "cell state", at, Form::Group { parts })
     };
-    let running = scene.nodes.iter().enumerate().filter(|(_, node)| node.up);
-    let at = Point::new(left + width / 2, rows.first - height / 2 - 90);
-    let title = Shape::text("title", "axis", at, Anchor::Middle, tr!("state"));
-    let parts = || running.map(value).chain([title]).collect();
-    (width > 0).then(|| Shape::new("values", "", Point::default(), Form::Group { parts: parts() }))
+    let has_room = |index: usize| !is_below(rows) || is_free_below(scene, rows, index);
+    let running =
+        scene.nodes.iter().enumerate().filter(|(index, node)| node.up && has_room(*index));
+    let head = Point::new(left + GAP + column / 2, rows.head() - 80);
+    let head = (column > 0).then(|| title(head, Anchor::Middle));
+    let parts = || running.map(value).chain(head).collect();
+    is_shown(scene, layout)
+        .then(|| Shape::new("values", "", Point::default(), Form::Group { parts: parts() }))
 }

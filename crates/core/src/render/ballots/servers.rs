@@ -50,5 +50,6 @@ pub(super) fn layout(scene: &Scene, frame: Frame) -> Layout {
         lettered: vec![Bounds { left: end, top: 0, right, bottom }],
         without_figure: NodeSet::EMPTY,
         partition: Areas::default(),
+        clients: Vec::new(),
     }
 }

@@ -20,22 +20,21 @@ fn scene(script: &str, count: &str, extras: &[&str]) -> Scene {
     let mut session = opened.session;
     session.seek(session.last_step());
     let (mut scene, extras) = (session.scene(), extras.iter().map(ToString::to_string));
-    Emphasis::parse(count, &extras.collect::<Vec<_>>()).unwrap().apply(&mut scene);
+    let emphasis = Emphasis::parse(count, &extras.collect::<Vec<_>>()).unwrap();
+    Emphasis { favors_logs: true, ..emphasis }.apply(&mut scene);
     scene
 }
 
 fn count(script: &str, words: &str) -> String {
     let count = scene(script, words, &[]).count;
-    count.map_or_else(String::new, |it| {
-        format!("{} of {} {}", it.counted().len(), it.of, it.subject())
-    })
+    count.map_or_else(String::new, |it| format!("{} of {} {}", it.known.len(), it.of, it.subject()))
 }
 
 /// All texts of a picture and the classes of its log cells, each followed by a bar.
 fn drawn(scene: &Scene, frame: Frame) -> String {
     fn words(shape: &Shape) -> String {
         match &shape.form {
-            Form::Group { parts } if shape.class.starts_with("cell memory") => {
+            Form::Group { parts } if shape.has_class("memory") => {
                 format!("memory {}", parts.iter().map(words).collect::<String>())
             }
             Form::Group { parts } => parts.iter().map(words).collect(),
@@ -156,7 +155,7 @@ fn clients_keep_their_status_and_a_partitioned_phone_keeps_three_entries() {
     );
     for height in [240, 300, 420] {
         let drawn = drawn(&scene(&isolated, "", &[]), Frame { height, ..PHONE });
-        assert!(drawn.contains("1|x←1|1|x←2|1|x←3|"), "{drawn}");
+        assert!(drawn.contains("A|x←1|x←2|x←3|"), "{drawn}");
     }
 }
 
@@ -204,7 +203,11 @@ fn timeouts_and_values_are_drawn_on_request() {
     assert_draws(&close, LESSON, &["timeout: 150."]);
     let stale = format!("cluster raft 3\n{WRITTEN}request x=2\nsettle");
     assert!(!drawn(&scene(&stale, "", &[]), LESSON).contains("x = "));
-    assert_draws(&scene(&stale, "", &["values"]), LESSON, &["x = 2|x = 1|x = 1|"]);
+    assert_draws(
+        &scene(&stale, "", &["values"]),
+        LESSON,
+        &["state|x = 2|state|x = 1|state|x = 1|"],
+    );
 }
 
 #[test]
@@ -215,7 +218,7 @@ fn a_phone_keeps_the_entries_the_count_and_the_clients() {
     assert_draws(
         &scene(&script, "", &[]),
         PHONE,
-        &["x←1|", "x←2|", "confirmed the read|", "c2|waiting|"],
+        &["x←1|", "x←2|", "confirmed the read|", "c2|", "waiting|"],
     );
 }
 

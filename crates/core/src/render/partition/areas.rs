@@ -3,7 +3,7 @@
 use crate::protocol::cluster::NodeId;
 use crate::protocol::sort::sort_by_number;
 use crate::render::layout::{Beside, Bounds, Layout, Rows, count, tenths};
-use crate::render::ring::WIDE;
+use crate::render::table::{self, Tally};
 use crate::render::{Frame, Point};
 use crate::session::partition::Side;
 use crate::session::scene::Scene;
@@ -14,10 +14,12 @@ pub struct Areas {
     pub(super) sides: Vec<Side>,
     /// Each area with the index of its side.
     pub(super) boxes: Vec<(usize, Bounds)>,
+    /// The part of each band that its nodes have. It is empty if the sides are not bands.
+    networks: Vec<Bounds>,
     pub(super) walls: Vec<(Point, Point)>,
+    /// True if the walls have room for a label.
+    pub(super) has_wide_walls: bool,
     pub(super) labels: Labels,
-    /// The name and position of each client that is drawn inside a side, and the width that is left for its text.
-    pub(crate) clients: Vec<(String, Point, i32)>,
 }
 
 /// Where the sides are labeled.
@@ -25,133 +27,128 @@ pub struct Areas {
 pub(super) enum Labels {
     /// In the count's column.
     Beside,
-    /// In the first line of each side.
-    Above,
+    /// In the first line of each side, above its logs.
+    AboveLogs,
+    /// In the first line of each side, above its nodes.
+    AboveNodes,
     /// Below the picture.
     #[default]
     Legend,
 }
 
+/// The height of a wall with and without its label, of a label above a side, and of the line of log indexes.
+const WALL: i32 = 260;
+const WALL_THIN: i32 = 140;
+const TITLE: i32 = 220;
+const INDEXES: i32 = 170;
+
+/// The space around the sides, and between a side's edge and its rows.
+const MARGIN: i32 = 40;
+const PADDING: i32 = 60;
+
+/// Below this height of a row, or of the room for a side's nodes, a stage uses a legend instead of bands.
+const LOWEST_ROW: i32 = 200;
+const LOWEST_NETWORK: i32 = 440;
+
 impl Areas {
     /// True if the labels of the sides take the count's place.
-    pub(crate) fn replaces_count(&self) -> bool {
-        self.labels == Labels::Beside
+    pub(crate) fn replaces_count(&self, rows: Rows) -> bool {
+        self.labels != Labels::Legend && !rows.table.is_stacked
     }
 
     fn side_of(&self, node: usize) -> Option<usize> {
         self.sides.iter().position(|side| side.nodes.contains(NodeId(node as u8)))
     }
 
-    /// Adds the partition to a layout, in place of the links that cross it.
-    fn add_to(self, mut layout: Layout) -> Layout {
-        layout.links.retain(|(from, to)| {
-            self.side_of(*from).zip(self.side_of(*to)).is_none_or(|(one, other)| one == other)
-        });
-        Layout { partition: self, ..layout }
+    /// True if two nodes are on different sides.
+    pub(crate) fn separates(&self, one: usize, other: usize) -> bool {
+        self.side_of(one).zip(self.side_of(other)).is_some_and(|(one, other)| one != other)
     }
-}
 
-/// The height of a wall with its label, of a label above a side, and of the line of log indexes.
-const WALL: i32 = 260;
-const TITLE: i32 = 220;
-const INDEXES: i32 = 170;
-
-/// The space above the first side and below the last.
-const MARGIN: i32 = 70;
-
-/// Below this row height, a stage uses a legend instead of bands.
-const LOWEST_ROW: i32 = 300;
-
-/// The distance between two clients in a side.
-const CLIENT: i32 = 320;
-
-/// Sides that span the picture's width, one above the other, with the rows of their nodes.
-pub(crate) struct Bands {
-    areas: Areas,
-    pub rows: Rows,
-}
-
-impl Bands {
-    /// Returns `None` if the network is not partitioned, or the frame is too low. `foot` is extra room below each side.
-    pub fn new(scene: &Scene, frame: Frame, beside: Beside, foot: i32) -> Option<Bands> {
-        let sides = Some(scene.sides()).filter(|sides| !sides.is_empty())?;
-        let has_count = beside == Beside::All;
-        let labels = if has_count && frame.width >= WIDE { Labels::Beside } else { Labels::Above };
-        let title = if labels == Labels::Above { TITLE } else { 0 };
-        let indexes = if beside == Beside::Nothing { 0 } else { INDEXES };
-        let (bands, size) = (count(sides.len()), scene.nodes.len());
-        let room = tenths(frame.height)
-            - 2 * MARGIN
-            - indexes
-            - WALL * (bands - 1)
-            - (title + foot) * bands;
-        let mut rows = Rows::between(0, room - 100 * bands, size);
-        if rows.pitch < LOWEST_ROW {
-            return None;
-        }
-        let spare = room - rows.pitch * count(size);
-        let padding = (spare / bands / 2).min(200);
-        let left = match frame.width {
-            WIDE.. => 280,
-            640.. => 120,
-            _ => 40,
-        };
-        let right = tenths(frame.width) - left;
-        let mut areas = Areas { labels, ..Areas::default() };
-        let mut top = MARGIN + spare / 2 - padding * bands;
-        rows.first = top + title + indexes + padding + rows.pitch / 2;
-        let mut y = rows.first;
-        for (place, side) in sides.iter().enumerate() {
-            if place > 0 {
-                let middle = top - WALL / 2;
-                areas.walls.push((Point::new(left, middle), Point::new(right, middle)));
-            }
-            for node in side.nodes.iter() {
-                rows.move_to(node.index(), y);
-                y += rows.pitch;
-            }
-            let bottom = y - rows.pitch / 2 + padding + foot;
-            areas.boxes.push((place, Bounds { left, top, right, bottom }));
-            top = bottom + WALL;
-            y = top + title + padding + rows.pitch / 2;
-        }
-        Some(Bands { areas: Areas { sides, ..areas }, rows })
+    /// The part of a node's band that the nodes have.
+    pub(crate) fn network_of(&self, node: usize) -> Option<Bounds> {
+        self.networks.get(self.side_of(node)?).copied()
     }
 
     /// A node's position within its side, and the number of nodes in that side.
-    pub fn rank(&self, node: usize) -> (usize, usize) {
-        let nodes = self.areas.sides[self.areas.side_of(node).unwrap_or_default()].nodes;
-        (nodes.iter().take_while(|it| it.index() < node).count(), nodes.len())
+    pub(crate) fn rank(&self, node: usize) -> Option<(usize, usize)> {
+        let nodes = self.sides[self.side_of(node)?].nodes;
+        Some((nodes.iter().take_while(|it| it.index() < node).count(), nodes.len()))
     }
 
-    /// Completes a layout that uses these rows. Each client is drawn in the side of the node that it talks to.
-    pub fn add_to(self, scene: &Scene, mut layout: Layout) -> Layout {
-        let mut areas = self.areas;
-        if areas.labels == Labels::Above && layout.beside == Beside::All && scene.count.is_some() {
-            // The count may span several sides, so the walls end before it.
-            for (_, end) in &mut areas.walls {
-                end.x.0 = layout.rows.bracket - 80;
+    /// The labels that stand above the nodes of their sides.
+    pub(crate) fn titles(&self, scene: &Scene) -> impl Iterator<Item = Bounds> {
+        self.boxes.iter().filter(|_| self.labels == Labels::AboveNodes).map(|(side, area)| {
+            let right = area.left + super::label_width(scene, &self.sides[*side]);
+            Bounds { right, bottom: area.top + TITLE, ..*area }
+        })
+    }
+
+    /// Lays out the sides of a ring as bands that span the picture's width, one above the other. A band has the rows of its
+    /// nodes too, unless they are stacked below the network. Returns `None` if the frame is too low.
+    pub(crate) fn bands(
+        sides: &[Side],
+        mut rows: Rows,
+        frame: Frame,
+        beside: Beside,
+    ) -> Option<(Rows, Areas)> {
+        let (network, is_stacked) = (rows.table.network, rows.table.is_stacked);
+        let labels = match rows.table.tally {
+            Tally::Above if frame.is_narrow() || beside == Beside::Nothing => Labels::AboveNodes,
+            Tally::Above => Labels::AboveLogs,
+            Tally::Column | Tally::LargeColumn => Labels::Beside,
+        };
+        let has_wide_walls = network.bottom >= 3_800;
+        let wall = if has_wide_walls { WALL } else { WALL_THIN };
+        let title = if labels == Labels::Beside { 0 } else { TITLE };
+        let mut indexes = if beside == Beside::Nothing || is_stacked { 0 } else { INDEXES };
+        // Without rows to hold, a side with few nodes gets more than its share.
+        let padding = if is_stacked { 200 } else { PADDING };
+        let (bands, size) = (count(sides.len()), sides.iter().map(|it| count(it.nodes.len())));
+        let fixed = 2 * MARGIN + indexes + wall * (bands - 1) + (title + 2 * padding) * bands;
+        let pitch = ((network.bottom - fixed) / size.sum::<i32>()).min(table::PITCH);
+        let (left, right) = (MARGIN * 2, tenths(frame.width) - MARGIN * 2);
+        let mut areas = Areas { sides: sides.to_vec(), labels, has_wide_walls, ..Areas::default() };
+        let mut top = MARGIN;
+        if is_stacked {
+            sort_rows(sides, &mut rows);
+        } else {
+            (rows.first, rows.pitch) = (top + title + indexes + padding + pitch / 2, pitch);
+            rows.table.cell = rows.table.cell.min(table::cell_height(pitch, frame));
+        }
+        for (place, side) in sides.iter().enumerate() {
+            if place > 0 {
+                let y = top - wall / 2;
+                areas.walls.push((Point::new(left, y), Point::new(right, y)));
             }
+            let mut y = top + title + std::mem::take(&mut indexes) + padding;
+            for node in side.nodes.iter() {
+                if !is_stacked {
+                    rows.move_to(node.index(), y + pitch / 2);
+                }
+                y += pitch;
+            }
+            let area = Bounds { left, top, right, bottom: y + padding };
+            let below_title = top + if labels == Labels::AboveNodes { TITLE } else { 0 };
+            if pitch < LOWEST_ROW || area.bottom - below_title < LOWEST_NETWORK {
+                return None;
+            }
+            areas.networks.push(Bounds {
+                top: below_title,
+                right: network.right.min(right),
+                ..area
+            });
+            areas.boxes.push((place, area));
+            top = area.bottom + wall;
         }
-        let title = if areas.labels == Labels::Above { TITLE } else { 0 };
-        for (place, client) in scene.clients.iter().enumerate() {
-            let side = areas.side_of(client.node);
-            let shares = |other: &usize| areas.side_of(scene.clients[*other].node) == side;
-            let before = count((0..place).filter(shares).count());
-            let all = count((0..scene.clients.len()).filter(shares).count());
-            let (_, area) = areas.boxes[side.unwrap_or_default()];
-            let fit = ((area.bottom - area.top - title - 60) / CLIENT).max(1);
-            let y = area.bottom - 200 - CLIENT * (before % fit);
-            // The clients in one line share the width that is free.
-            let in_line = (all - before % fit + fit - 1) / fit;
-            let width = ((layout.free_until(y) - area.left - 80) / in_line).max(CLIENT);
-            let at = Point::new(area.left + 210 + width * (before / fit), y);
-            areas.clients.push((client.name.clone(), at, width - CLIENT - 20));
-        }
-        for (_, area) in areas.boxes.iter().filter(|_| title > 0) {
-            layout.lettered.push(Bounds { bottom: area.top + title, ..*area });
-        }
-        areas.add_to(layout)
+        Some((rows, areas))
+    }
+}
+
+/// Puts the rows in the order of the sides.
+pub(crate) fn sort_rows(sides: &[Side], rows: &mut Rows) {
+    for (rank, node) in (0..).zip(sides.iter().flat_map(|side| side.nodes.iter())) {
+        rows.move_to(node.index(), rows.first + rows.pitch * rank);
     }
 }
 
@@ -179,7 +176,8 @@ pub(crate) fn grouped(scene: &Scene, frame: Frame, lay_out: &dyn Fn(Frame) -> La
         }
         enclose(&nodes, is_row, &layout, &mut areas);
     }
-    areas.add_to(layout)
+    layout.links.retain(|(from, to)| !areas.separates(*from, *to));
+    Layout { partition: areas, ..layout }
 }
 
 /// Swaps the places of the nodes, so that they appear in this order from the left or from the top.

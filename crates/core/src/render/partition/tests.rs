@@ -8,7 +8,9 @@ use crate::render::timeline;
 use crate::session::Session;
 use crate::session::open::open_within;
 
-const FRAMES: [Frame; 5] = [
+const FRAMES: [Frame; 7] = [
+    Frame { width: 390, height: 596 },
+    Frame { width: 688, height: 312 },
     Frame { width: 358, height: 270 },
     Frame { width: 390, height: 340 },
     Frame { width: 900, height: 620 },
@@ -137,7 +139,10 @@ fn a_log_moves_with_its_node() {
     for frame in FRAMES {
         let layout = (stage::of(&scene).layout)(&scene, frame, Beside::All);
         let rows: Vec<i32> = (0..5).map(|node| layout.rows.middle(node)).collect();
-        assert_eq!(rows, layout.places.iter().map(|at| at.y.0).collect::<Vec<_>>());
+        let side_at = |y: i32| layout.partition.boxes.iter().position(|(_, it)| y < it.bottom);
+        for (row, place) in rows.iter().zip(&layout.places) {
+            assert!(layout.rows.table.is_stacked || side_at(*row) == side_at(place.y.0));
+        }
         assert!([0, 3, 1, 2, 4].map(|node| rows[node]).is_sorted(), "{frame:?}");
     }
 }

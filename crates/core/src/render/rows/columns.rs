@@ -1,0 +1,146 @@
+//! Chooses the indexes that the logs show. The others are folded, each run of them into one narrow column.
+
+use super::{cell_of, end, log};
+use crate::render::layout::{Layout, letters};
+use crate::render::target::Target;
+use crate::session::consequences::Mark;
+use crate::session::decided::cell_at;
+use crate::session::scene::Scene;
+
+/// The gap between two entries, and the total padding around and between an entry's number and its command.
+pub(super) const GAP: i32 = 30;
+const PADDING: i32 = 150;
+
+/// The least and the greatest number of letters that a column has room for. All short commands get the same width.
+const LETTERS: (i32, i32) = (5, 9);
+
+/// The most letters of a term or a ballot.
+pub(super) const NUMBER: i32 = 5;
+
+/// The letters in the entries.
+#[derive(Clone, Copy)]
+pub(super) struct Font {
+    pub class: &'static str,
+    /// The width of a letter of a command, and of an entry's number.
+    pub letter: i32,
+    pub digit: i32,
+    /// False if the entries are so narrow that only their color shows their term.
+    pub has_numbers: bool,
+}
+
+/// One index, or a run of indexes that are folded.
+#[derive(Clone, Copy)]
+pub(super) struct Column {
+    pub first: u64,
+    pub last: u64,
+    pub is_folded: bool,
+    pub x: i32,
+    pub width: i32,
+}
+
+impl Font {
+    pub fn of(layout: &Layout) -> Font {
+        let rows = layout.rows;
+        let room = rows.mark - rows.log.0;
+        let (class, letter, digit) = match rows.cell() {
+            560.. if room >= 5_000 => (" grand", 120, 96),
+            300.. if layout.frame.width >= 1_000 => (" ample", 96, 72),
+            _ => ("", 78, 72),
+        };
+        Font { class, letter, digit, has_numbers: room >= 2_400 }
+    }
+
+    /// The width of an entry without its command.
+    pub fn around_command(self, number: i32) -> i32 {
+        if self.has_numbers && number > 0 { PADDING + self.digit * number } else { 70 }
+    }
+}
+
+/// The columns of all logs, between the left edge of the logs and `right`.
+pub(super) fn of(
+    scene: &Scene,
+    layout: &Layout,
+    right: i32,
+    selected: Option<Target>,
+) -> Vec<Column> {
+    let (font, left) = (Font::of(layout), layout.rows.log.0);
+    let (room, last) = (right - left, scene.nodes.iter().map(end).max().unwrap_or_default());
+    let fold = 84 + 72 * (letters(&last.to_string()).max(2) + 1);
+    let width = |index: u64| {
+        let cells = scene.nodes.iter().filter_map(|node| cell_of(node, index));
+        let widths =
+            cells.map(|cell| match (letters(&cell.number).min(NUMBER), letters(&cell.label)) {
+                // Entries that show only their terms are packed tightly, so that an exercise's whole log fits.
+                (number, 0) => ((room + GAP) / last.min(40) as i32 - GAP)
+                    .min(440)
+                    .max(font.letter * number + 80),
+                (number, label) => {
+                    font.around_command(number) + font.letter * label.clamp(LETTERS.0, LETTERS.1)
+                }
+            });
+        let usual = font.around_command(1) + font.letter * LETTERS.0;
+        widths.max().unwrap_or(usual).min(room - fold - GAP).max(160)
+    };
+    let columns = |shown: &[u64]| {
+        let (mut all, mut x, mut next) = (Vec::new(), left, 1);
+        let mut add = |first, last, is_folded, width| {
+            all.push(Column { first, last, is_folded, x, width });
+            x += width + GAP;
+        };
+        for index in shown.iter().copied().chain([last + 1]) {
+            if next < index {
+                add(next, index - 1, true, fold);
+            }
+            if index <= last {
+                add(index, index, false, width(index));
+            }
+            next = index + 1;
+        }
+        all
+    };
+    let fits = |shown: &[u64]| columns(shown).last().is_none_or(|it| it.x + it.width <= right);
+    let mut shown: Vec<u64> = (1..=last.min(40)).collect();
+    if last <= 40 && fits(&shown) {
+        return columns(&shown);
+    }
+    shown.clear();
+    let mut show = |index: u64| {
+        let Err(place) = shown.binary_search(&index) else { return true };
+        shown.insert(place, index);
+        let has_room = fits(&shown);
+        if !has_room {
+            shown.remove(place);
+        }
+        has_room
+    };
+    for index in that_matter(scene, selected).filter(|index| (1..=last).contains(index)) {
+        show(index);
+    }
+    (1..=last).rev().all(show);
+    columns(&shown)
+}
+
+/// The indexes that are shown before all others, the most important first.
+fn that_matter(scene: &Scene, selected: Option<Target>) -> impl Iterator<Item = u64> {
+    let selected = match selected {
+        Some(Target::Cell(_, index)) => Some(index),
+        _ => None,
+    };
+    let counted = scene.count.as_ref().and_then(|counted| counted.entry);
+    let overwritten = scene.consequences.marks.iter().rev().filter_map(|mark| match mark {
+        Mark::Entry { index, .. } => Some(*index),
+        Mark::Tag { .. } => None,
+    });
+    let named = [selected, scene.extras.index, counted].into_iter().flatten();
+    named.chain(overwritten).chain(divergence(scene))
+}
+
+/// The first index at which a log has another entry than the longest log.
+fn divergence(scene: &Scene) -> Option<u64> {
+    let longest = log(scene.nodes.iter().max_by_key(|node| end(node))?);
+    let firsts = scene.nodes.iter().filter_map(|node| {
+        let mut cells = log(node).iter();
+        cells.find(|it| cell_at(longest, it.index).is_some_and(|own| !scene.is_same_entry(own, it)))
+    });
+    firsts.map(|cell| cell.index).min()
+}

@@ -1,0 +1,155 @@
+//! Draws the cells of a row: an entry, a gap, a run of folded entries, and an entry that was overwritten.
+
+use super::columns::{Column, Font, NUMBER};
+use super::{covered, end};
+use crate::language::{lookup, tr};
+use crate::protocol::command::written;
+use crate::protocol::inspect::LogCell;
+use crate::render::layout::letters;
+use crate::render::node::shortened;
+use crate::render::target::Target;
+use crate::render::{Anchor, Form, Length, Point, Shape};
+use crate::session::consequences::Mark;
+use crate::session::decided::cell_at;
+use crate::session::scene::{NodeScene, Scene};
+
+/// The place of a cell, relative to its row.
+#[derive(Clone, Copy)]
+pub(super) struct Slot {
+    pub column: Column,
+    pub top: i32,
+    pub height: i32,
+    pub font: Font,
+}
+
+impl Slot {
+    fn back(self) -> Shape {
+        Shape::new("back", "c", Point::default(), Form::rect(self.column.width, self.height, 40))
+    }
+
+    /// A text in the middle of the space that starts at `left`.
+    fn text(self, class: &str, left: i32, text: &str) -> Shape {
+        let rise = if class == "v" { self.font.letter * 58 / 100 } else { 44 };
+        let at = Point::new((left + self.column.width) / 2, self.height / 2 + rise);
+        Shape::text("label", class, at, Anchor::Middle, text)
+    }
+
+    fn group(self, key: String, class: String, parts: Vec<Shape>) -> Shape {
+        Shape::new(key, class, Point::new(self.column.x, self.top), Form::Group { parts })
+    }
+
+    /// Draws a column in which a node has no entry to show: a fold, a part of its snapshot, or a gap in its log.
+    pub fn placeholder(self, node: &NodeScene) -> Shape {
+        let Column { first, last, is_folded, width, .. } = self.column;
+        let (class, text) = match first <= covered(node) {
+            _ if is_folded => ("cell folded", format!("+{}", last.min(end(node)) + 1 - first)),
+            true => ("cell saved ok t0", if width >= 580 { tr!("snapshot") } else { "…" }.into()),
+            false => ("cell none", if width >= 400 { tr!("empty") } else { "" }.into()),
+        };
+        let parts = vec![self.back(), self.text("w", 0, &text)];
+        self.group(format!("none{first}"), class.to_string(), parts)
+    }
+
+    /// Draws an entry, with its number before its command. An entry without a command shows only its number.
+    pub fn entry(self, scene: &Scene, place: usize, cell: &LogCell, is_new: bool) -> Shape {
+        let (Slot { height, font, .. }, width) = (self, self.column.width);
+        let (node, command) = (&scene.nodes[place], written(&cell.label));
+        let number = shortened(&cell.number, NUMBER as usize);
+        let digits = if font.has_numbers && !command.is_empty() { letters(&number) } else { 0 };
+        let room = (width - font.around_command(digits)) / font.letter;
+        let seen = shortened(&command, room.max(1) as usize);
+        let mut parts: Vec<Shape> = is_new.then(|| glow(width, height)).into_iter().collect();
+        parts.push(self.back());
+        let mut left = 0;
+        if digits > 0 {
+            left = font.digit * digits + 80;
+            let base = Point::new(50, height / 2 + font.digit * 6 / 10);
+            parts.push(Shape::text("term", "n", base, Anchor::Start, &*number));
+            let to = Point::new(left, height * 3 / 4);
+            parts.push(Shape::new("bar", "n bar", Point::new(left, height / 4), Form::Line { to }));
+        }
+        parts.push(self.text("v", left, if command.is_empty() { &number } else { &seen }));
+        let mut class = scene.cell_class(cell) + font.class;
+        let in_memory = is_in_memory(node, cell);
+        if in_memory {
+            parts.push(memory_tag(Point::new(width - 40, 0)));
+            class += " memory";
+        }
+        let vocabulary = &scene.vocabulary;
+        let decided = lookup(vocabulary.decided);
+        let state = match scene.is_learned(cell) {
+            _ if cell.committed => tr!(", known to be {decided}", decided),
+            true => format!(", {decided}"),
+            false => String::new(),
+        };
+        // Speech control matches the visible words, so they come first, followed by any text that did not fit.
+        let whole = if seen == command { String::new() } else { format!(", {command}") };
+        let words = tr!(
+            "{number} {command}, {place} {index} on {node}, {epoch} {number}",
+            number = cell.number,
+            command = seen + &whole,
+            place = lookup(vocabulary.place),
+            index = cell.index,
+            node = node.name,
+            epoch = lookup(vocabulary.epoch)
+        ) + &state
+            + if in_memory { tr!(", not on disk yet") } else { "" };
+        self.group(Target::Cell(place, cell.index).to_string(), class, parts)
+            .labelled("button", words)
+    }
+
+    /// Draws an overwritten entry struck through. Its word goes beside it, if it fits within `room`.
+    pub fn struck(self, scene: &Scene, mark: &Mark, room: Option<(i32, i32)>) -> Option<Shape> {
+        let Mark::Entry { node, index, epoch, command, label } = mark else { return None };
+        let (Column { x, width, .. }, height) = (self.column, self.height);
+        let was_decided = cell_at(&scene.extras.decided, *index).is_some_and(|it| {
+            if it.number.is_empty() { written(&it.label) == *command } else { it.epoch == *epoch }
+        });
+        let class =
+            format!("cell {} {}", if was_decided { "ok" } else { "hol" }, scene.hue(*epoch));
+        let command = shortened(command, ((width - 40) / self.font.letter).max(1) as usize);
+        let to = Point::new(width - 30, height / 2);
+        let strike = Shape::new("strike", "strike", Point::new(30, height / 2), Form::Line { to });
+        let entry = vec![self.back(), self.text("v", 0, &command), strike];
+        let mut parts =
+            vec![Shape::new("entry", class, Point::default(), Form::Group { parts: entry })];
+        let word = 70 * letters(label) + 120;
+        let starts = [width + 40, -word - 40];
+        let fits =
+            |start: &i32| room.is_some_and(|it| it.0 <= x + start && x + start + word <= it.1);
+        if let Some(start) = starts.into_iter().find(fits) {
+            let (corner, base) =
+                (Point::new(start, 0), Point::new(start + word / 2, height / 2 + 44));
+            parts.push(Shape::new("back", "back", corner, Form::rect(word, height, 50)));
+            parts.push(Shape::text("label", "word", base, Anchor::Middle, &**label));
+        }
+        Some(self.group(struck_key(*node), "consequence".to_string(), parts))
+    }
+}
+
+/// The key of the entry that a node's row shows struck through.
+pub(crate) fn struck_key(node: usize) -> String {
+    format!("struck{node}")
+}
+
+/// The yellow halo behind a cell that the last step changed.
+pub(crate) fn glow(width: i32, height: i32) -> Shape {
+    Shape::new("glow", "glow", Point::new(-40, -40), Form::rect(width + 80, height + 80, 80))
+}
+
+/// True if a crash would lose this entry, because the node has buffered it or has not fsynced it yet.
+fn is_in_memory(node: &NodeScene, cell: &LogCell) -> bool {
+    let disk = node.disk_view.as_ref().or(node.view.as_ref());
+    disk.is_some_and(|disk| {
+        cell_at(&disk.log, cell.index).is_none_or(|it| it.number != cell.number)
+    })
+}
+
+/// A lightning bolt, which marks an entry that a power cut would destroy.
+pub(crate) fn memory_tag(at: Point) -> Shape {
+    let parts = vec![
+        Shape::new("disc", "disc", Point::default(), Form::Circle { radius: Length(70) }),
+        Shape::path("bolt", Point::default(), "M1-5-3 .8h2.6L-1 5 3-.8H.4z"),
+    ];
+    Shape::new("volatile", "volatile", at, Form::Group { parts })
+}

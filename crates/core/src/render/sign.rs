@@ -1,0 +1,38 @@
+//! The signs of a reply: a tick for yes, a cross for no, and three dots while it is in flight.
+
+use super::{Form, Length, Point, Shape};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Sign {
+    Yes,
+    No,
+    Pending,
+}
+
+impl Sign {
+    pub fn class(self) -> &'static str {
+        ["yes", "no", "awaited"][self as usize]
+    }
+}
+
+/// Draws a sign on a disc, in the color that the class `hue` gives it.
+pub(crate) fn shape(key: &str, sign: Sign, hue: &str, at: Point, radius: i32) -> Shape {
+    // The coordinates are percentages of the radius.
+    let strokes: &[&[(i32, i32)]] = match sign {
+        Sign::Yes => &[&[(-45, 3), (-13, 35), (45, -30)]],
+        Sign::No => &[&[(-35, -35), (35, 35)], &[(35, -35), (-35, 35)]],
+        Sign::Pending => &[&[(-42, 0); 2], &[(0, 0); 2], &[(42, 0); 2]],
+    };
+    let mut data = String::new();
+    for stroke in strokes {
+        for (place, (x, y)) in stroke.iter().enumerate() {
+            let point = Point::new(radius * x / 100, radius * y / 100);
+            data += &format!("{}{point}", if place == 0 { "M" } else { "L" });
+        }
+    }
+    let parts = vec![
+        Shape::new("disc", "disc", Point::default(), Form::Circle { radius: Length(radius) }),
+        Shape::path(if radius >= 130 { "ink bold" } else { "ink" }, Point::default(), &data),
+    ];
+    Shape::new(key, format!("tallied {} {hue}", sign.class()), at, Form::Group { parts })
+}
