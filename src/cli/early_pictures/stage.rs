@@ -3,6 +3,7 @@
 
 use quorarium::render::emphasis::Emphasis;
 use quorarium::render::layout::Beside;
+use quorarium::render::selection::{self, Mark};
 use quorarium::render::stage::{self, Seen, StageParams};
 use quorarium::render::target::Target;
 use quorarium::render::{Form, Frame, Shape, quorum, svg};
@@ -23,7 +24,7 @@ pub struct Grid {
 pub struct View {
     pub beside: Beside,
     pub emphasis: Emphasis,
-    /// The targets that stay bright while all others are dimmed.
+    /// The targets that the open question or goal is about.
     pub focus: Vec<Target>,
     pub quorums: Vec<Quorum>,
     pub has_console: bool,
@@ -45,18 +46,15 @@ impl View {
             let seen = Seen { selected: None, before: before.as_ref() };
             let params = StageParams { frame, clock, selected: None, beside };
             shapes.extend(stage.picture(&scene, seen, params));
-            shapes.into_iter().filter_map(|shape| self.markup(shape)).collect()
+            selection::mark(&mut shapes, &self.focus, Mark::Focus);
+            shapes.into_iter().filter_map(View::markup).collect()
         };
         let column =
             |&width| grid.heights.iter().map(|&height| draw(Frame { width, height })).collect();
         grid.widths.iter().map(column).collect()
     }
 
-    fn markup(&self, mut shape: Shape) -> Option<String> {
-        let target = shape.owner();
-        if !self.focus.is_empty() && target.is_some_and(|it| !self.focus.contains(&it)) {
-            shape.class.push_str(" dimmed");
-        }
+    fn markup(shape: Shape) -> Option<String> {
         let is_node = matches!(shape.key.parse(), Ok(Target::Node(_)));
         let action = if is_node { format!(" data-early=\"{}\"", shape.key) } else { String::new() };
         Some(element(&shape.inert()?, &action))

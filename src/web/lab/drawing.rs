@@ -7,6 +7,7 @@ use super::views::{Look, ViewCache};
 use crate::link::View;
 use crate::render::emphasis::Emphasis;
 use crate::render::layout::Beside;
+use crate::render::selection::{self, Mark};
 use crate::render::stage::{self, Seen, StageParams};
 use crate::render::target::Target;
 use crate::render::{Frame, Point, Shape, partition};
@@ -29,24 +30,14 @@ pub struct Appearance {
 #[derive(Clone, Default, PartialEq)]
 pub struct Highlights {
     pub lit: Vec<Target>,
-    /// The targets that stay bright while all others are dimmed. If the list is empty, nothing is dimmed.
+    /// The targets that the open question or goal is about.
     pub focus: Vec<Target>,
 }
 
 impl Highlights {
     fn apply(&self, shapes: &mut [Shape]) {
-        if *self == Highlights::default() {
-            return;
-        }
-        for shape in shapes {
-            match shape.owner() {
-                Some(owner) if self.lit.contains(&owner) => shape.class.push_str(" lit"),
-                Some(owner) if !self.focus.is_empty() && !self.focus.contains(&owner) => {
-                    shape.class.push_str(" dimmed")
-                }
-                _ => {}
-            }
-        }
+        selection::mark(shapes, &self.lit, Mark::Selected);
+        selection::mark(shapes, &self.focus, Mark::Focus);
     }
 }
 
@@ -141,22 +132,28 @@ impl Drawing {
             Beside::All if emphasis.hides_count() => Beside::Logs,
             kind => kind,
         };
+        let emphasis = &mut emphasis.clone();
+        emphasis.favors_logs |= state.view_options.is_presenting;
+        emphasis.has_outlines = state.view_options.shows_quorums;
+        let (stage, (scene, clock)) = (state.stage(), state.on_stage());
+        let scene = &self.emphasize(scene, emphasis);
         if let Some(look) = look {
-            (look.prepare)(&mut self.views, state, self.frame, kind);
+            let layout = (stage.layout)(scene, self.frame, kind);
+            (look.prepare)(&mut self.views, state, self.frame, &layout);
         }
         if self.turns.is_due(Part::Timeline) {
             self.views.draw(state);
         }
-        let (stage, (scene, clock)) = (state.stage(), state.on_stage());
-        let scene = &self.emphasize(scene, emphasis);
         self.draw_beside(state, scene, kind, (emphasis, highlights));
         let options = &state.view_options;
-        // A node is marked as selected only while the panel is open.
-        let selected = options.panel.map(|_| options.inspected_node);
+        let selected = options.selected_node();
         let params = StageParams { frame: self.frame, clock, selected, beside: kind };
         let message = options.selected.and_then(Target::message);
         let (board, flights) = state.playback.flights(&state.run, message);
         let mut shapes = stage.frame(scene, params, board, flights, &self.beside);
+        let other =
+            options.selected.filter(|it| matches!(it, Target::Link(..) | Target::Client(_)));
+        selection::mark(&mut shapes, other.as_slice(), Mark::Selected);
         pointer.show(&mut shapes);
         partition::mark_chosen(&mut shapes, options.choosing().unwrap_or_default());
         stage::set_tab_stop(&mut shapes, options.selected);

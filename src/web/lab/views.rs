@@ -11,7 +11,7 @@ use super::view_options::Spacing;
 use crate::language::tr;
 use crate::link::View;
 use crate::live::style_sheets;
-use crate::render::layout::Beside;
+use crate::render::layout::Layout;
 use crate::render::timeline::{self, Timeline, stops};
 use crate::render::{Frame, Shape, quorum, space_time as diagram};
 use crate::session::causal_past::{CausalPast, causal_past, is_noticed};
@@ -31,7 +31,7 @@ const LISTED: usize = 7;
 #[derive(Clone, Copy)]
 pub struct Look {
     /// Brings the pictures and the explanation up to date.
-    pub prepare: fn(&mut ViewCache, &mut LabState, Frame, Beside),
+    pub prepare: fn(&mut ViewCache, &mut LabState, Frame, &Layout),
     /// Draws the space-time view or the tables. The `NodeRef` is used to measure the space for the diagram.
     pub view: fn(&ViewCache, &LabState, Frame, &NodeRef, Html) -> Html,
     /// Draws the panel if it is open. The `NodeRef` is used to scroll the list of steps.
@@ -42,7 +42,7 @@ pub const STYLE: &str = style_sheets!("views.css");
 
 lazy!(CODE: Look, views, STYLE, Look { prepare, view, panel: panels::panel });
 
-fn prepare(views: &mut ViewCache, state: &mut LabState, frame: Frame, beside: Beside) {
+fn prepare(views: &mut ViewCache, state: &mut LabState, frame: Frame, layout: &Layout) {
     state.explain();
     let (spacing, scene) = (state.spacing(), &state.run.shown.scene);
     let is_same = |(of, at, by): &(Rc<Scene>, Frame, Spacing)| {
@@ -55,8 +55,7 @@ fn prepare(views: &mut ViewCache, state: &mut LabState, frame: Frame, beside: Be
     }
     let quorums =
         if state.view_options.shows_quorums { &state.run.explained.quorums[..] } else { &[] };
-    let layout = (state.stage().layout)(&state.run.shown.scene, frame, beside);
-    views.quorums = quorum::shapes(&state.run.shown.scene, quorums, &layout);
+    views.quorums = quorum::shapes(&state.run.shown.scene, quorums, layout);
 }
 
 fn view(views: &ViewCache, state: &LabState, frame: Frame, room: &NodeRef, words: Html) -> Html {
