@@ -35,7 +35,7 @@ const LAB: [Grid; 4] = [
 
 /// The console takes a part of a service's stage.
 const SERVICE_LAB: [Grid; 4] = [
-    Grid { widths: &[340, 430, 639], heights: &[380, 480] },
+    Grid { widths: &[340, 430, 639], heights: &[360, 480] },
     Grid { widths: &[390, 639, 640, 860], heights: &[340, 600, 800] },
     Grid { widths: &[820, 1010, 1180], heights: &[340, 440, 600, 800] },
     Grid { widths: &[1180, 1480, 2120], heights: &[440, 600, 800] },
