@@ -23,7 +23,7 @@ use crate::session::scene::{NodeScene, Scene};
 /// | `read` | the nodes that confirmed the leader's latest read (Raft with ReadIndex or leases) |
 /// | `synced` | the nodes that have the new leader's history (ZAB) |
 /// | `up` | the voters that are running |
-/// | `replicas` | the nodes that have the newest entry on disk |
+/// | `replicas` | the nodes that have the newest entry on disk, or their acknowledgments if the headline counts those |
 /// | `replicas 3` | the nodes that have the entry at index 3 on disk |
 /// | `replicas x=1` | the nodes that have this command on disk, which may be none of them |
 ///
@@ -36,7 +36,7 @@ use crate::session::scene::{NodeScene, Scene};
 /// |---|---|
 /// | `values` | each node's state machine, such as "x = 1" |
 /// | `timeouts` | the election timeout that each node picked, as a bar and in milliseconds |
-/// | `index 3` | this index of the logs, even if later entries have to be left out |
+/// | `index 3` | this index of the logs, even if later entries have to be folded |
 /// | `range r1` | the replicas of this range, marked among all others (Multi-Raft) |
 ///
 /// Leases, fsyncs in progress, entries that are only in memory, ZAB's sync messages and quiesced ranges are always drawn.

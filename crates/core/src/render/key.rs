@@ -20,10 +20,7 @@ pub(crate) const SWATCH: (i32, i32) = (220, 140);
 pub(crate) fn height(frame: Frame) -> i32 {
     match frame.height {
         ..230 => 0,
-        400.. if frame.is_narrow() => 240,
-        500.. => 360,
-        400.. => 280,
-        _ => 220,
+        _ => (tenths(frame.height) / 15).clamp(220, if frame.is_narrow() { 240 } else { 360 }),
     }
 }
 

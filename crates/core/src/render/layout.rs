@@ -218,6 +218,14 @@ impl Bounds {
 /// The distance from the edge of a figure to that of everything that is drawn around it.
 pub(super) const AROUND: i32 = 110;
 
+/// The radius below which a node has a thinner arc, and so less is drawn around it.
+pub(super) const SMALL: i32 = 180;
+
+/// The distance from the middle of a figure with this radius to the edge of its arc.
+pub(super) fn outer_radius(radius: i32) -> i32 {
+    radius + if radius < SMALL { 75 } else { AROUND }
+}
+
 impl Layout {
     /// True if the picture shows the sides of a network partition.
     pub(crate) fn is_partitioned(&self) -> bool {
@@ -247,7 +255,7 @@ impl Layout {
 
     /// The distance from a node's middle to the edge of everything that is drawn around it.
     pub fn outer(&self) -> i32 {
-        self.radius + AROUND
+        outer_radius(self.radius)
     }
 
     /// The point where the line from a node to another leaves the node.

@@ -31,7 +31,7 @@ const WITH_TITLES: u32 = 640;
 
 /// The height that a bracket needs with one line of text, and the minimum space for the messages above the nodes.
 const BRACKET: i32 = 320;
-const ABOVE: i32 = 300;
+const ABOVE: i32 = 380;
 
 /// The width of those titles.
 const TITLES: i32 = 1_400;
@@ -67,7 +67,7 @@ impl Heights {
         let cell = (height * 8 / 100).clamp(200, 460);
         // The clients get the line above the key. In a low picture, the nodes move up to make room for the brackets.
         let clients = if scene.clients.is_empty() { 0 } else { client::LINE };
-        let bottom = height - key_height(frame) - clients;
+        let bottom = height - key_height(scene, frame) - clients;
         let spare = bottom - BRACKET * groups - height / 50 - cell - 150 - 2 * radius;
         let nodes = (height * 24 / 100).min(spare).max(ABOVE) + radius;
         let cells = nodes + radius + 150;
@@ -77,9 +77,10 @@ impl Heights {
     }
 }
 
-/// The height of the key, which a low picture does without, because its brackets need the room.
-fn key_height(frame: Frame) -> i32 {
-    if frame.height >= 340 { key::height(frame) } else { 0 }
+/// The height of the key, which also explains the outlines of quorums. Without those, a low picture has no key, because
+/// its brackets need the room.
+fn key_height(scene: &Scene, frame: Frame) -> i32 {
+    if frame.height >= 340 || scene.extras.has_outlines { key::height(frame) } else { 0 }
 }
 
 fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
@@ -112,7 +113,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         links: pairs.filter(is_cut).collect(),
         rows: Rows {
             pitch,
-            footer: Footer::new(160, tenths(frame.width) - 160, key_height(frame)),
+            footer: Footer::new(160, tenths(frame.width) - 160, key_height(scene, frame)),
             ..Rows::between(0, 0, 1)
         },
         captions: vec![None; size],
@@ -128,7 +129,7 @@ fn layout(scene: &Scene, frame: Frame, beside: Beside) -> Layout {
         clients: client::in_line(
             scene,
             tenths(frame.width),
-            tenths(frame.height) - key_height(frame),
+            tenths(frame.height) - key_height(scene, frame),
         ),
         without_figure: NodeSet::EMPTY,
         partition: partition::Areas::default(),

@@ -1,7 +1,7 @@
 //! Draws a node. The shape shows its role, the color and number show its term, and an arc shows its timer.
 
 use super::attachment::Attachment;
-use super::layout::{AROUND, Bounds, Layout, count, letters};
+use super::layout::{Bounds, Layout, SMALL, count, letters};
 use super::selection::{self, Mark};
 use super::table::ROLES;
 use super::{Anchor, Form, Length, Point, Shape, px};
@@ -35,8 +35,8 @@ const SIZES: [(&str, i32, i32); 5] = [
 /// The minimum radius of a figure with an icon above its name.
 const WITH_ICON: i32 = 195;
 
-/// The minimum radius of a figure of a ring that has a badge. Below it, the badge would cover a neighbor.
-const WITH_BADGE: i32 = 140;
+/// The height that each of a ring's small figures needs, so that its badge covers no neighbor.
+const WITH_BADGE: i32 = 340;
 
 /// Draws the clickable figure, with its name. Its color is that of its term in a run without rival terms.
 pub fn figure(
@@ -160,7 +160,7 @@ pub(super) fn claims(
 ) -> Vec<Bounds> {
     let longest = scene.nodes.iter().max_by_key(|it| it.name.len()).unwrap_or(node);
     let letters = scene.vocabulary.number(10, &longest.name).chars().count();
-    let badge = (layout.radius >= WITH_BADGE).then(|| badge_bounds(place, letters, layout));
+    let badge = (!is_crowded(layout)).then(|| badge_bounds(place, letters, layout));
     [Some(surroundings(place, layout)), badge, name_below(place, node, layout)]
         .into_iter()
         .flatten()
@@ -244,12 +244,17 @@ pub fn badge(place: usize, node: &NodeScene, layout: &Layout) -> Option<Shape> {
     badge_in(&format!("t{}", epoch(node).hue()), place, node, layout)
 }
 
+/// True if a ring has no room for badges.
+fn is_crowded(layout: &Layout) -> bool {
+    let height = layout.rows.table.network.bottom / count(layout.places.len().max(1));
+    layout.is_ring() && layout.radius < SMALL && height < WITH_BADGE
+}
+
 fn badge_text<'n>(node: &'n NodeScene, layout: &Layout) -> Option<&'n str> {
     let view = latest_view(node).filter(|view| view.epoch.number > 0 && !view.badge.is_empty())?;
     // Where the badge does not fit, the color still shows the term.
-    let is_crowded = (layout.frame.is_narrow() && is_long(&node.name, layout.radius))
-        || (layout.is_ring() && layout.radius < WITH_BADGE);
-    (!is_crowded).then_some(&view.badge)
+    let has_long_name = layout.frame.is_narrow() && is_long(&node.name, layout.radius);
+    (!has_long_name && !is_crowded(layout)).then_some(&view.badge)
 }
 
 fn badge_bounds(place: usize, letters: usize, layout: &Layout) -> Bounds {
@@ -257,7 +262,13 @@ fn badge_bounds(place: usize, letters: usize, layout: &Layout) -> Bounds {
         (half_badge(letters), layout.places[place], layout.area_of(place));
     // In a ring, the badge stands outside the timer's arc.
     let middle = if layout.is_ring() {
-        let (aside, up) = (layout.outer() * 72 / 100 + half - 10, layout.outer() * 85 / 100);
+        let is_at_bottom = y.0 + 2 * layout.outer() > area.bottom
+            && (2 * x.0 - area.left - area.right).abs() < (area.right - area.left) / 3;
+        // Above the lowest node is the inside of the ring, which the messages need.
+        let (aside, up) = match is_at_bottom && layout.radius < SMALL {
+            true => (layout.outer() + half, -layout.radius / 2),
+            false => (layout.outer() * 72 / 100 + half - 10, layout.outer() * 85 / 100),
+        };
         let x = if 2 * x.0 + 100 < area.left + area.right { x.0 - aside } else { x.0 + aside };
         Point::new(
             x.min(area.right - half).max(area.left + half + 10),
@@ -295,12 +306,12 @@ pub fn timer_arc(place: usize, node: &NodeScene, layout: &Layout, clock: Micros)
     let timer = timeout(node)?;
     let left = time_left(node, timer, clock).min(timer.length.0);
     let share = (left.saturating_mul(1_000) / timer.longest.0.max(1)).min(1_000) as u32;
-    let radius = Length(layout.radius + AROUND - 35);
+    let (class, half) = if layout.radius < SMALL { ("timer thin", 25) } else { ("timer", 35) };
+    let radius = Length(layout.outer() - half);
     let parts = vec![
         Shape::new("spent", "spent", Point::default(), Form::Circle { radius }),
         Shape::new("left", "left", Point::default(), Form::Arc { radius, share }),
     ];
-    let class = if layout.radius < 180 { "timer thin" } else { "timer" };
     Some(Shape::new(
         Attachment::Timer.key(place),
         class,

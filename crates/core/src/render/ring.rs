@@ -3,7 +3,7 @@
 #[cfg(test)]
 mod tests;
 
-use super::layout::{AROUND, Beside, Bounds, Layout, Rows, count, tenths};
+use super::layout::{AROUND, Beside, Bounds, Layout, Rows, SMALL, count, outer_radius, tenths};
 use super::partition::{self, Areas};
 use super::stage::Stage;
 use super::{Anchor, Frame, Point, client, node, rivals, rows, table};
@@ -85,14 +85,14 @@ fn rings(
     let radius = (0..size).map(largest).fold(radius, i32::min).max(SMALLEST);
     let place = |node: usize| {
         let (rank, size) = rank(node);
-        let mut span = span(area(node), radius + AROUND, name, in_side || size <= 3);
+        let mut span = span(area(node), outer_radius(radius), name, size, in_side);
         if !in_side && !rows.table.is_stacked && beside != Beside::Nothing {
             // Each node stands level with its row.
             span.top = span.top.max(rows.first);
             span.bottom = span.bottom.min(rows.middle(size - 1));
         }
         let (width, height) = (span.right - span.left, span.bottom - span.top);
-        let excess = if in_side { 0 } else { (width - (height * 9 / 5).max(2_400)).max(0) };
+        let excess = if in_side { 0 } else { (width - (height * 5 / 2).max(2_400)).max(0) };
         let (x, y) = position(rank, size, in_side);
         let x = span.left + excess / 2 + (width - excess) * x / 1_000;
         Point::new(x, span.top + height * y / 1_000)
@@ -127,21 +127,29 @@ fn largest_radius(size: usize, area: Bounds, name: i32, in_side: bool) -> i32 {
         1 | 2 => 185,
         3 if in_side => 325,
         4 if in_side => 395,
-        _ => 100 * count(size) + 85,
+        _ => 110 * count(size) + 75,
     };
-    let outer = (area.bottom - area.top - 140 - name) * 100 / levels;
-    (outer - AROUND).min((area.right - area.left) / 11)
+    let outer = (area.bottom - area.top - 165 - name) * 100 / levels;
+    let radius = if outer >= SMALL + AROUND {
+        outer - AROUND
+    } else {
+        (outer - outer_radius(0)).min(SMALL - 10)
+    };
+    radius.min((area.right - area.left) / 13)
 }
 
 /// The rectangle in which the centers of an area's nodes lie.
-fn span(area: Bounds, outer: i32, name: i32, is_sparse: bool) -> Bounds {
+fn span(area: Bounds, outer: i32, name: i32, size: usize, in_side: bool) -> Bounds {
     let width = area.right - area.left;
-    let margin = outer + (width / 22).min(340);
+    // A narrow network has no room for badges beside the ring, because the messages need all of its inside.
+    let margin = outer + if width < 2_500 { 40 } else { (width / 22).min(340) };
+    let padding = if in_side { ((area.bottom - area.top - 1_200) / 10).clamp(0, 120) } else { 0 };
+    let is_sparse = in_side || size <= 3;
     Bounds {
         left: area.left + margin + if is_sparse && width >= 5_000 { CLIENTS } else { 0 },
-        top: area.top + outer * 85 / 100 + 120,
+        top: area.top + (outer * 85 / 100 + 120).max(outer + 50) + padding,
         right: area.right - margin,
-        bottom: area.bottom - outer - 20 - name,
+        bottom: area.bottom - outer - 45 - name - padding,
     }
 }
 

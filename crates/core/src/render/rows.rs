@@ -38,8 +38,8 @@ pub fn shapes(scene: &Scene, layout: &Layout, seen: Seen) -> Vec<Shape> {
     let right = layout.rows.log.1 - values::column_width(scene, layout);
     let columns = columns::of(scene, layout, right, seen.selected);
     let logs = Logs { scene, layout, seen, columns, right };
-    let mut all = tally::of_ring(scene, layout, seen.before);
-    all.extend(lines(scene, layout));
+    let mut all = lines(scene, layout);
+    all.extend(tally::of_ring(scene, layout, seen.before));
     all.push(logs.head());
     all.extend(values::shapes(scene, seen.before, layout, right));
     let stop = logs.stop();

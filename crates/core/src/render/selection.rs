@@ -51,7 +51,7 @@ pub(super) fn frame(shape: &mut Shape, how: Mark) {
     shape.class = format!("{} {class}", shape.class);
     let Form::Group { parts } = &mut shape.form else { return };
     let Some(Bounds { left, top, right, bottom }) = outline(parts) else { return };
-    let gap = ((bottom - top) / 14).clamp(25, 60);
+    let (gap, round) = (30, (bottom - top) / 6);
     let (left, top, right, bottom) = (left - gap, top - gap, right + gap, bottom + gap);
     let corner = |(x, y, across, down): (i32, i32, i32, i32)| {
         let (start, end) = (Point::new(x + ARM * across, y), Point::new(x, y + ARM * down));
@@ -61,7 +61,7 @@ pub(super) fn frame(shape: &mut Shape, how: Mark) {
         [(left, top, 1, 1), (right, top, -1, 1), (left, bottom, 1, -1), (right, bottom, -1, -1)];
     parts.push(match how {
         Mark::Selected => {
-            let form = Form::rect(right - left, bottom - top, 2 * gap);
+            let form = Form::rect(right - left, bottom - top, round);
             Shape::new("framed", "framed", Point::new(left, top), form)
         }
         Mark::Focus => Shape::path("corners", Point::default(), &corners.map(corner).concat()),

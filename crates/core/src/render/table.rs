@@ -50,10 +50,11 @@ const ROLES_SHORT: i32 = 640;
 
 /// The usual and the least height of a network that is above its table.
 const STACKED: i32 = 3_520;
-const STACKED_LEAST: i32 = 1_900;
+const STACKED_LEAST: i32 = 1_750;
 
-/// The width that the logs keep beside a side panel.
+/// The width that the logs keep beside a side panel, and the width that three entries need on a phone.
 const LOGS_LEAST: i32 = 3_160;
+const LOGS_NARROW: i32 = 2_040;
 
 pub(super) fn has_logs(beside: Beside) -> bool {
     matches!(beside, Beside::All | Beside::Logs)
@@ -66,7 +67,7 @@ fn network_width(scene: &Scene, frame: Frame, beside: Beside) -> i32 {
     match beside {
         Beside::Nothing => width,
         Beside::Writes => width * 58 / 100,
-        _ if frame.is_narrow() => width * 45 / 100,
+        _ if frame.is_narrow() => (width - LOGS_NARROW).clamp(width * 45 / 100, width / 2),
         _ if scene.extras.favors_logs => (width * 46 / 100).min(most),
         _ if frame.width >= 860 => (width - LOGS_LEAST).min(most),
         _ => width * 49 / 100,

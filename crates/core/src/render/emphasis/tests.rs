@@ -170,7 +170,9 @@ fn replicas_are_those_of_one_entry_on_disk() {
     let writing = format!("cluster raft 3\nset disk 1ms\n{WRITTEN}request y=2");
     assert_eq!(count(&writing, "replicas"), "0 of 3 have y←2");
     assert_draws(&scene(&writing, "", &[]), LESSON, &["memory 1|y←2|", "fsync|"]);
-    assert_draws(&scene(&writing, "replicas", &[]), LESSON, &["0 of 3|have y←2 on disk|"]);
+    assert_draws(&scene(&writing, "replicas", &[]), LESSON, &["0 of 3|acknowledged y←2|"]);
+    let later = scene(&format!("{writing}\nrequest z=3"), "replicas z=3", &[]);
+    assert_draws(&later, LESSON, &["0 of 3|have z←3 on disk|"]);
 }
 
 #[test]

@@ -79,7 +79,7 @@ impl Drawn {
         self.0.iter().map(text).collect()
     }
 
-    /// The signs of the tally, from top to bottom and then from left to right.
+    /// The signs of the tally, column by column.
     fn signs(&self) -> Vec<&str> {
         let mut signs: Vec<_> = self.0.iter().filter(|it| it.key.starts_with("mark-")).collect();
         signs.sort_by_key(|it| (it.at.x, it.at.y));
