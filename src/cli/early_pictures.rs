@@ -27,10 +27,10 @@ use std::rc::Rc;
 const LAYOUTS: [&str; 4] = ["phone", "tablet", "laptop", "desktop"];
 
 const LAB: [Grid; 4] = [
-    Grid { widths: &[340, 639], heights: &[340, 500, 640] },
-    Grid { widths: &[690, 859, 860, 1099], heights: &[340, 531, 900] },
-    Grid { widths: &[1180, 1400, 1620], heights: &[330, 390, 531, 900] },
-    Grid { widths: &[1620, 2560], heights: &[400, 531, 620, 1000] },
+    Grid { widths: &[340, 430], heights: &[420, 550, 650, 720] },
+    Grid { widths: &[690, 859, 860, 946, 1099], heights: &[500, 790, 1000] },
+    Grid { widths: &[1180, 1499], heights: &[330, 420, 540, 670, 790] },
+    Grid { widths: &[1620, 2560], heights: &[480, 699, 700, 790, 1000] },
 ];
 
 /// The console takes a part of a service's stage.
@@ -42,10 +42,10 @@ const SERVICE_LAB: [Grid; 4] = [
 ];
 
 const LESSON: [Grid; 4] = [
-    Grid { widths: &[340, 430, 639], heights: &[207, 291] },
-    Grid { widths: &[690, 859, 860, 1099], heights: &[340, 490] },
-    Grid { widths: &[700, 859, 860, 1099], heights: &[400, 531, 700] },
-    Grid { widths: &[1100, 1400, 2040], heights: &[531, 640, 900] },
+    Grid { widths: &[340, 375, 390, 639], heights: &[207, 291] },
+    Grid { widths: &[690, 820, 1099], heights: &[340, 490] },
+    Grid { widths: &[700, 920, 1099], heights: &[380, 520, 640] },
+    Grid { widths: &[1100, 1370, 2040], heights: &[530, 690, 900] },
 ];
 
 /// The first frame of one address.
