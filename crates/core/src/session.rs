@@ -24,6 +24,7 @@ mod given;
 pub mod json;
 #[doc(hidden)]
 pub mod leadership;
+mod older_ballots;
 pub mod open;
 #[doc(hidden)]
 pub mod partition;

@@ -5,7 +5,7 @@ use super::partition::{QuorumSize, quorum_size};
 use super::scene::{NodeScene, Scene};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::{Count, CountKind};
-use crate::protocol::inspect::{Glyph, LogCell, NodeView};
+use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
 use crate::sim::network::Body;
 use crate::sim::world::World;
 
@@ -39,6 +39,9 @@ pub struct Extras {
     /// True if the picture outlines quorums, whose legend takes the place of the key.
     #[doc(hidden)]
     pub has_outlines: bool,
+    /// The ballots below those of the scene that are chosen, or that an acceptor still holds, from the highest down.
+    #[doc(hidden)]
+    pub older_ballots: Vec<BallotRow>,
 }
 
 /// The replies that elect a leader, and those that Multi-Paxos and ZAB send for an entry.

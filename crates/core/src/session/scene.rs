@@ -2,6 +2,7 @@
 
 use super::consequences::Consequences;
 use super::extras::Extras;
+use super::older_ballots;
 use super::partition::quorum_size;
 use crate::language::tr;
 use crate::protocol::card::Card;
@@ -390,8 +391,9 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
         world.cluster().nodes().map(|node| node_scene(world, node)).collect();
     let consequences = Consequences::of(world);
     let extras = Extras::of(world, &nodes, quorum_size(&consequences.rules_off));
-    let extras =
-        Extras { index: consequences.overwritten_index(), headline_template: says, ..extras };
+    let older_ballots = older_ballots::of(world, &nodes, &ballots, lower_ballots);
+    let index = consequences.overwritten_index();
+    let extras = Extras { index, headline_template: says, older_ballots, ..extras };
     let count = claim.count.map(|count| extras.acknowledged(count, world, &nodes));
     Scene {
         count: extras.default_count(count, &nodes).filter(|_| !consequences.holds_headline),

@@ -422,6 +422,9 @@ pub struct BallotCell {
     pub promise: Option<RequestStatus>,
     /// The request to accept the value.
     pub accept: Option<RequestStatus>,
+    /// True if the proposer has counted the acceptor's promise.
+    #[doc(hidden)]
+    pub is_counted: bool,
 }
 
 /// The progress of a request.

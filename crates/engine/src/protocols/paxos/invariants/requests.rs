@@ -2,7 +2,7 @@
 
 use super::ghost::Ghost;
 use super::{Seen, acceptors};
-use crate::protocol::cluster::{Cluster, NodeId};
+use crate::protocol::cluster::{Cluster, NodeId, NodeSet};
 use crate::protocol::inspect::{BallotCell, BallotRow, RequestStatus};
 use crate::protocol::shared_map::SharedMap;
 use crate::protocols::ballot::Ballot;
@@ -24,6 +24,8 @@ pub(super) struct Requests {
     unsent: Vec<(NodeId, Ballot)>,
     /// The acceptors' answers to prepare requests.
     promises: SharedMap<(Ballot, NodeId), RequestStatus>,
+    /// The promises that each proposer has counted, which it forgets when it moves on.
+    counted: SharedMap<Ballot, NodeSet>,
     /// The promises that the acceptors' disks do not hold yet.
     unwritten: Vec<(NodeId, Ballot)>,
     /// The acceptors' rejections of accept requests.
@@ -93,6 +95,11 @@ impl Requests {
         {
             self.unsent.push((node, n));
         }
+        if let Some((n, promises)) = proposer.n.zip(proposer.promises())
+            && self.counted_for(n) != promises.who()
+        {
+            self.counted.insert(n, promises.who());
+        }
         let ballots = &mut self.ballots;
         self.unsent.retain(|(by, n)| {
             let is_sent = *by == node && disk.number() >= Some(*n);
@@ -101,6 +108,10 @@ impl Requests {
             }
             !is_sent
         });
+    }
+
+    fn counted_for(&self, n: Ballot) -> NodeSet {
+        self.counted.get(&n).copied().unwrap_or(NodeSet::EMPTY)
     }
 
     /// What an acceptor did under a number; nothing is left of it if a crash made the acceptor forget.
@@ -167,6 +178,7 @@ fn row(
     };
     let cell = |node: NodeId| BallotCell {
         acceptor: node.index(),
+        is_counted: ghost.requests().counted_for(n).contains(node),
         promise: ghost
             .requests()
             .promises
