@@ -109,17 +109,13 @@ window.geometry = (() => {
     add('.stage [data-key^="link-"] .hit', it => it.parentElement.dataset.key);
     add('.top button, .top a, .transport .buttons button, .acts-now button, .panel .seg button, .speed select',
       (it, place) => `button ${place}`);
-    shots.ballots = all('.stage [data-key^="ballot-"]').length;
     return shots;
   };
   // Where others are linked than before, another scene stands on the stage, and its nodes may stand elsewhere.
   const onStage = key => /^(node|link)-/.test(key);
   const links = places => Object.keys(places).filter(key => key.startsWith('link-')).sort().join();
-  const withoutLeft = place => place?.slice(place.indexOf(','));
   const moved = (before, after) => Object.keys(before).filter(key => {
-    if (key === 'ballots' || (onStage(key) && links(before) !== links(after))) return false;
-    // The lines to the learners start where the table of ballots ends, so a new column moves their left ends.
-    if (key.startsWith('link-') && before.ballots !== after.ballots) return withoutLeft(before[key]) !== withoutLeft(after[key]);
+    if (onStage(key) && links(before) !== links(after)) return false;
     return before[key] !== after[key];
   }).map(key => `${key} moved from ${before[key]} to ${after[key] || 'nowhere'}`);
 

@@ -4,6 +4,7 @@
 //! changed since the last picture. Lengths are integers in tenths of a pixel, so a scene gives the same picture on every
 //! machine.
 
+mod area;
 mod attachment;
 pub mod ballots;
 mod client;

@@ -12,6 +12,11 @@ pub fn fitted(text: &str, width: i32) -> String {
     node::shortened(text, (width * 10 / 75).max(1) as usize)
 }
 
+/// Like [`fitted`], for the interface's font at 12 pixels.
+pub fn fitted_words(text: &str, width: i32) -> String {
+    node::shortened(text, (width * 10 / 65).max(1) as usize)
+}
+
 /// Shapes in the making. Those that cannot be pressed have their places in the list as keys.
 #[derive(Default)]
 pub struct Pen(pub Vec<Shape>);
@@ -31,6 +36,16 @@ impl Pen {
 
     pub fn before(&mut self, class: &str, x: i32, y: i32, text: &str) {
         self.add(class, x, y, Form::Text { text: text.to_string(), anchor: Anchor::End });
+    }
+
+    /// The name at the start of a row.
+    pub fn row_name(&mut self, x: i32, y: i32, name: &str) {
+        self.text(
+            if name.chars().count() > 2 { "rowname tiny" } else { "rowname small" },
+            x,
+            y,
+            name,
+        );
     }
 
     pub fn path(&mut self, class: &str, x: i32, y: i32, data: &str) {
