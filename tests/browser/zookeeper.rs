@@ -38,12 +38,12 @@ fn a_paused_holder_is_yellow_on_both_services() {
         for lab in ["zookeeper?scenario=five-clients", "etcd?scenario=lock"] {
             page.open(&format!("#/lab/{lab}")).await?;
             page.sees(".lab", "c1 holds the lock.").await?;
-            assert_eq!(page.count(".differs").await?, 0);
+            assert_eq!(page.count(".differs:not(.looks *)").await?, 0);
             tell_c1(page, "pause c1").await?;
             page.change("do run 1500ms").await?;
             page.sees(".lab", "Two clients claim to hold the lock.").await?;
             page.sees(".recipe [aria-current]", "I hold the lock.").await?;
-            assert_eq!(page.count(".differs").await?, 1);
+            assert_eq!(page.count(".differs:not(.looks *)").await?, 1);
             assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
         }
         page.assert_no_console_errors().await

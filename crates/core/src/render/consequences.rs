@@ -195,8 +195,8 @@ fn around(scene: &Scene, owner: Bounds, width: i32, frame: Frame) -> Vec<Point> 
     let (above, below) = (Point::new(x, owner.top - TAG - 40), Point::new(x, owner.bottom + 40));
     let (left, right) = (Point::new(owner.left - width - 40, y), Point::new(owner.right + 40, y));
     match scene.recipes() {
-        // In the columns of a recipe, a client has its session above it and its belief below it.
-        Some(_) => vec![Point::new(x, below.y.0 + 220), right, left],
+        // A client of a recipe has its belief to its right.
+        Some(_) => vec![left, below, Point::new(right.x.0, below.y.0), above],
         None => vec![above, right, below, left],
     }
 }
