@@ -49,7 +49,7 @@ fn created_is_never_on_the_screen_before_its_entry_is_committed() {
         println!("{} steps: committed in {solid}, created in {created}", seen.len());
         assert_eq!(Some(solid), committed);
         assert!(solid < created);
-        assert_eq!(page.count(".pod.runs").await?, 2);
+        assert_eq!(page.count(".pod.runs:not(.looks *)").await?, 2);
         assert_eq!(page.accessibility_violations().await?, Vec::<String>::new());
         page.assert_no_console_errors().await
     });

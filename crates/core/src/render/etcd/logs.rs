@@ -1,87 +1,154 @@
-//! The lower half of etcd's stage: the focused log entry on each member, the entries before it, and how many disks have
-//! it.
+//! The members' logs on etcd's stage: the entries around the focused one, and how many disks have that entry.
 
-use super::{LINE, Pen, Plan, fitted, id};
+use super::id;
+use super::plan::Plan;
 use crate::language::tr;
 use crate::protocol::command::{CommandKind, written};
 use crate::protocol::headline::{capitalised, in_words};
 use crate::protocol::inspect::{LogCell, NodeView};
-use crate::render::count::bracket;
-use crate::render::layout::{Rows, count};
+use crate::render::area::Area;
+use crate::render::key::{Key, Sample};
+use crate::render::layout::count;
 use crate::render::node::{self, latest_view};
+use crate::render::pen::{Pen, fitted, fitted_words};
 use crate::render::target::Target;
-use crate::render::{hue, px};
 use crate::services::etcd::kubernetes::object::{Kind, ObjectWrite};
 use crate::session::scene::NodeScene;
 
-/// The widths of an earlier entry with its gap, and of a member's role.
-const EARLIER: i32 = 104;
-const ROLE: i32 = 104;
+/// The least width of an entry with its gap, and the width of the marks for hidden entries.
+const ENTRY: i32 = 92;
+const FOLD: i32 = 32;
 
-/// Draws the logs. The focused entry is the selected one, or else the last one that is not routine.
-pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, pen: &mut Pen) {
-    let nodes = &plan.scene.nodes;
-    let has_roles = plan.gutter.0 - plan.ring >= ROLE && plan.pitch >= 2 * LINE;
-    if plan.width >= 1_000 || plan.top > 220 {
-        pen.text("role now", plan.margin, plan.top - 2, "etcd");
+/// The heights of the count and of the line of indexes.
+pub const TALLY: i32 = 24;
+pub const INDEXES: i32 = 14;
+
+/// The least height of a row whose member is described above its entries.
+const WITH_LINE: i32 = 54;
+
+/// The geometry of the logs.
+struct Grid {
+    /// The area of the entries, without the marks for hidden ones.
+    area: Area,
+    rows: usize,
+    /// The number of entries in a row, and the index of the first.
+    slots: u64,
+    first: u64,
+    has_line: bool,
+    /// True if there is room to mark the entries after those that are shown.
+    has_tail: bool,
+}
+
+impl Grid {
+    fn new(plan: &Plan) -> Grid {
+        let (logs, rows) = (plan.logs, plan.members.len());
+        let top = logs.top + TALLY + INDEXES + if logs.width() < 220 { 14 } else { 0 };
+        let area = Area { top, bottom: logs.bottom.min(top + 84 * count(rows)), ..logs };
+        let has_line = area.pitch(rows) >= WITH_LINE;
+        let longest =
+            plan.members.iter().map(|it| plan.scene.nodes[*it].name.chars().count()).max();
+        let names = if has_line { 0 } else { 9 * count(longest.unwrap_or(0).min(6)) + 8 };
+        let roles = if !has_line && logs.width() >= 440 { 66 } else { 0 };
+        let has_tail = logs.width() >= 220;
+        let (left, right) =
+            (logs.left + names + roles + FOLD, logs.right - if has_tail { FOLD } else { 0 });
+        let area = Area { left, right, ..area };
+        Grid {
+            area,
+            rows,
+            slots: (area.width() / ENTRY).max(1) as u64,
+            first: 1,
+            has_line,
+            has_tail,
+        }
     }
-    for (row, member) in plan.members.iter().enumerate().filter(|_| has_roles) {
-        let (node, x, y) = (&nodes[*member], plan.ring + 12, plan.row(row));
-        pen.text(
-            if node.leads() { "role now" } else { "role" },
-            x,
-            y - 2,
-            &node::role(node).to_ascii_lowercase(),
-        );
-        pen.text(
-            "lab2",
-            x,
-            y + 14,
-            if node.paused { tr!("paused") } else { plan.notes(*member).pop().unwrap_or("") },
-        );
+
+    /// The area of the entries in a row.
+    fn row(&self, row: usize) -> Area {
+        let (y, pitch) = (self.area.row(row, self.rows), self.area.pitch(self.rows));
+        let (y, height) = if self.has_line { (y + 6, pitch - 26) } else { (y, pitch - 4) };
+        let half = height.min(40) / 2;
+        Area { top: y - half, bottom: y + half, ..self.area }
     }
-    let views = plan.members.iter().filter_map(|member| latest_view(&nodes[*member]));
-    let Some(newest) =
-        views.max_by_key(|view| view.log.last().map(|last| (last.epoch.number, last.index)))
-    else {
-        return;
-    };
-    let entry = selected
-        .and_then(|index| find(newest, index))
-        .or_else(|| newest.log.iter().rfind(|it| !is_routine(it)));
-    let first = plan.ring + if has_roles { ROLE + 16 } else { 0 };
-    let Some((entry, last)) = entry.or(newest.log.last()).zip(newest.log.last()) else {
-        return empty(plan, if plan.apis.is_empty() { first + 14 } else { plan.gutter.1 }, pen);
-    };
-    // A short log starts next to its members, unless the API servers' lines fix the position of the focused entry.
-    let earlier = ((plan.gutter.0 - first) / EARLIER).min((entry.index - 1).min(99) as i32);
-    let shift = if plan.apis.is_empty() { plan.gutter.0 - first - EARLIER * earlier } else { 0 };
-    let gutter = (plan.gutter.0 - shift, plan.gutter.1 - shift);
-    for before in 1..=earlier {
-        column(
-            plan,
-            entry.index - before as u64,
-            (gutter.0 - EARLIER * before + 4, EARLIER - 4),
-            false,
-            pen,
-        );
-    }
-    let width = (plan.width - plan.gutter.1 - if plan.is_narrow { 120 } else { 170 })
-        .clamp(24, plan.width / 8 + 60);
-    column(plan, entry.index, (gutter.1, width), true, pen);
-    if counts {
-        tally(plan, newest, entry, last.index - entry.index, gutter.1 + width, pen);
+
+    fn cell(&self, row: usize, index: u64) -> Area {
+        let pitch = self.area.width() / self.slots as i32;
+        let left = self.area.left + pitch * (index - self.first) as i32;
+        Area { left, right: left + pitch - 4, ..self.row(row) }
     }
 }
 
-/// Marks the place of each member's log until the log has an entry.
-fn empty(plan: &Plan, left: i32, pen: &mut Pen) {
-    let height = (plan.pitch * 7 / 8).min(52);
-    for row in (0..plan.members.len()).filter(|_| height >= 14) {
-        let (y, mut parts) = (plan.row(row), Pen::default());
-        parts.rect("c", (left, y - height / 2), (EARLIER + 20, height), 4);
-        parts.centred("lab2", left + EARLIER / 2 + 10, y + 4, tr!("empty log"));
-        pen.group("cell none", parts, None, "");
+/// Draws the logs. The focused entry is the selected one, or else the last one that is not routine.
+pub(super) fn draw(plan: &Plan, selected: Option<u64>, counts: bool, key: &mut Key, pen: &mut Pen) {
+    let views = plan.members.iter().filter_map(|member| latest_view(&plan.scene.nodes[*member]));
+    let newest =
+        views.max_by_key(|view| view.log.last().map(|last| (last.epoch.number, last.index)));
+    let Some(newest) = newest else { return };
+    let usual = plan.scene.extras.index.and_then(|index| find(newest, index));
+    let usual = usual.or(newest.log.iter().rfind(|it| !is_routine(it))).or(newest.log.last());
+    let focus = selected.and_then(|index| find(newest, index)).or(usual);
+    let mut grid = Grid::new(plan);
+    let ending_at = |index: u64| index.saturating_sub(grid.slots) + 1;
+    let [usual, focused] = [usual, focus].map(|it| it.map_or(newest.covered, |it| it.index));
+    // Selecting an entry that is already in view moves nothing.
+    let is_in_view = (ending_at(usual)..ending_at(usual) + grid.slots).contains(&focused);
+    grid.first = ending_at(if is_in_view { usual } else { focused });
+    for (row, member) in plan.members.iter().enumerate() {
+        head(plan, &grid, row, *member, pen);
+    }
+    let last = newest.log.last().map_or(newest.covered, |it| it.index);
+    for index in grid.first..(grid.first + grid.slots).min(last + 1) {
+        column(plan, &grid, index, index == focused, pen);
+    }
+    if last > 0 {
+        key.add(Sample::Cell("ok"), tr!("committed"));
+        key.add(Sample::Cell("hol"), tr!("not committed"));
+    }
+    match focus.filter(|_| counts) {
+        Some(entry) => tally(plan, newest, entry, pen),
+        None => pen.text("role now", plan.logs.left, plan.logs.top + 18, tr!("Logs")),
+    }
+}
+
+/// Draws what belongs to a whole row: the member's name and role, and the marks for the entries that are not shown.
+fn head(plan: &Plan, grid: &Grid, row: usize, member: usize, pen: &mut Pen) {
+    let (node, area, left) = (&plan.scene.nodes[member], grid.row(row), plan.logs.left);
+    let (y, name) = (area.row(0, 1), node::shortened(&node.name, 6));
+    if !node.up {
+        let size = (plan.logs.right - area.left + FOLD + 2, area.height() + 4);
+        pen.rect("tray", (area.left - FOLD - 2, area.top - 2), size, 6);
+    }
+    let role = if node.paused { tr!("paused") } else { node::role_name(node) };
+    let revision = plan.notes(member).pop();
+    if grid.has_line {
+        let x = left + 9 * count(name.chars().count()) + 9;
+        let words = revision
+            .filter(|_| grid.has_tail)
+            .map_or(role.to_string(), |it| format!("{role}, {it}"));
+        pen.row_name(left, area.top - 6, &name);
+        pen.text("lab2", x, area.top - 6, &fitted_words(&words, plan.logs.right - x));
+    } else {
+        pen.row_name(left, y + 5, &name);
+        if plan.logs.width() >= 440 {
+            let (x, revision) = (area.left - FOLD - 66, revision.filter(|_| area.height() >= 24));
+            pen.text("lab2", x, if revision.is_some() { y - 2 } else { y + 4 }, role);
+            revision.iter().for_each(|it| pen.text("lab2", x, y + 11, &fitted_words(it, 64)));
+        }
+    }
+    let Some(view) = latest_view(node) else { return };
+    let last = view.log.last().map_or(view.covered, |it| it.index);
+    if last == 0 {
+        pen.text("lab2", area.left, y + 4, tr!("empty log"));
+    }
+    let later = (last + 1).saturating_sub(grid.first + grid.slots) * u64::from(grid.has_tail);
+    for (hidden, x) in [(last.min(grid.first - 1), area.left - FOLD), (later, area.right)] {
+        if hidden > 0 {
+            let mut parts = Pen::default();
+            parts.rect("c", (x, area.top), (FOLD - 3, area.height()), 4);
+            let mark = if hidden < 100 { format!("+{hidden}") } else { "…".to_string() };
+            parts.centred("w", x + FOLD / 2 - 2, y + 4, &mark);
+            pen.group("cell folded", parts, None, "");
+        }
     }
 }
 
@@ -120,39 +187,37 @@ fn is_on_disk(node: &NodeScene, entry: &LogCell) -> bool {
     })
 }
 
-/// Draws one index on all members. An entry is solid if the member knows that it is committed.
-fn column(plan: &Plan, index: u64, (left, width): (i32, i32), is_focused: bool, pen: &mut Pen) {
-    let (middle, height) = (left + width / 2, (plan.pitch * 7 / 8).min(52));
-    pen.centred("axis m", middle, plan.row(0) - height / 2 - 5, &index.to_string());
+/// Draws one index on all members.
+fn column(plan: &Plan, grid: &Grid, index: u64, is_focused: bool, pen: &mut Pen) {
+    let class = if is_focused { "verdict m" } else { "axis m" };
+    pen.centred(class, grid.cell(0, index).across(50), grid.area.top - 2, &index.to_string());
     let mut needs_stop = is_focused;
     for (row, member) in plan.members.iter().enumerate() {
-        let (node, y, mut parts) = (&plan.scene.nodes[*member], plan.row(row), Pen::default());
-        let Some(view) = latest_view(node) else { continue };
-        parts.rect("c", (left, y - height / 2), (width, height), 4);
+        let (node, area, mut parts) =
+            (&plan.scene.nodes[*member], grid.cell(row, index), Pen::default());
+        let (Some(view), y) = (latest_view(node), area.row(0, 1)) else { continue };
+        parts.rect("c", (area.left, area.top), (area.width(), area.height()), 4);
         let found = find(view, index);
         let Some(cell) = found.filter(|cell| is_on_disk(node, cell)) else {
             let says = match found {
                 Some(_) => tr!("writing"),
                 None if index <= view.covered => tr!("snapshot"),
-                None => tr!("missing"),
+                None if is_focused && view.covered + view.log.len() as u64 > 0 => tr!("missing"),
+                None => continue,
             };
-            if height >= 14 {
-                parts.centred("lab2", middle, y + 4, &fitted(says, width));
-            }
+            parts.centred("lab2", area.across(50), y + 4, &fitted_words(says, area.width()));
             pen.group("cell none", parts, None, "");
             continue;
         };
-        let room = width - 24;
+        let number = 8 * count(cell.number.len()) + 6;
+        let room = area.width() - number - 2;
         let says = short_label(cell, room);
-        if height >= 14 {
-            parts.text("n", left + 5, y + 4, &cell.number);
-            let is_large = is_focused && height >= 30 && 10 * count(says.len()) <= room;
-            parts.centred(if is_large { "v large" } else { "v" }, middle + 7, y + 5, &says);
-        }
-        let (sure, known) =
-            if cell.committed { ("ok", tr!(", known to be committed")) } else { ("hol", "") };
+
+        parts.text("n", area.left + 4, y + 4, &cell.number);
+        parts.centred("v", area.left + number + room / 2, y + 4, &says);
+        let known = if cell.committed { tr!(", known to be committed") } else { "" };
         pen.group(
-            &format!("cell {sure} {}", hue(cell.epoch)),
+            &plan.scene.cell_class(cell),
             parts,
             Some(Target::Cell(*member, index)),
             &tr!("index {index} on {name}{known}", index, name = node.name, known),
@@ -163,56 +228,35 @@ fn column(plan: &Plan, index: u64, (left, width): (i32, i32), is_focused: bool, 
     }
 }
 
-/// Draws a bracket around the voters that have an entry on disk, and says whether they are a quorum.
-fn tally(plan: &Plan, newest: &NodeView, entry: &LogCell, later: u64, left: i32, pen: &mut Pen) {
+/// Counts the voters that have an entry on disk, and says whether they are a quorum.
+fn tally(plan: &Plan, newest: &NodeView, entry: &LogCell, pen: &mut Pen) {
     let Some(members) = &newest.members else { return };
-    let (voters, mut holding, mut running) = (members.voters(), Vec::new(), Vec::new());
-    let mut is_committed = plan.view.commits.last().is_some_and(|(index, _)| *index >= entry.index);
-    for (row, member) in plan.members.iter().enumerate() {
-        let node = &plan.scene.nodes[*member];
-        let y = voters.contains(id(*member)).then_some(px(plan.row(row)).0);
-        holding.extend(y.filter(|_| is_on_disk(node, entry)));
-        running.extend(y.filter(|_| node.up));
-        is_committed |= node
-            .view
-            .as_ref()
-            .and_then(|view| find(view, entry.index))
-            .is_some_and(|it| it.committed);
-    }
+    let (voters, is_committed) = (members.voters(), plan.scene.is_decided(entry));
+    let those = |are: &dyn Fn(&NodeScene) -> bool| {
+        plan.members
+            .iter()
+            .filter(|it| voters.contains(id(**it)) && are(&plan.scene.nodes[**it]))
+            .count()
+    };
     // Once the entry is committed, what matters is whether enough members are up to commit the next one.
-    let counts_members = is_committed && running.len() < voters.len();
-    let (rows, what) =
-        if counts_members { (running, tr!("up")) } else { (holding, tr!("on disk")) };
-    pen.0.extend(bracket(
-        &rows,
-        Rows { mark: px(left - 17).0, bracket: px(left + 14).0, ..Rows::between(0, 0, 1) },
-    ));
-    let (x, y) = (
-        left + if plan.is_narrow { 22 } else { 36 },
-        (plan.row(0) + plan.row(plan.members.len() - 1)) / 2,
-    );
-    let (number, needed) =
-        (tr!("{have} of {all}", have = rows.len(), all = voters.len()), voters.len() / 2 + 1);
-    let is_tight = plan.width - x < 350;
+    let running = those(&|node| node.up);
+    let counts_members = is_committed && running < voters.len();
+    let (have, what) = match counts_members {
+        true => (running, tr!("up")),
+        false => (those(&|node| is_on_disk(node, entry)), tr!("on disk")),
+    };
+    let (area, needed) = (plan.logs, voters.len() / 2 + 1);
     let state = if is_committed { tr!("committed") } else { tr!("not committed") };
-    let verdict = match counts_members || (!is_committed && rows.len() < needed) {
+    let verdict = match counts_members || (!is_committed && have < needed) {
         true if !members.is_joint() => tr!("{n} needed.", n = capitalised(&in_words(needed))),
-        _ if is_tight => capitalised(state) + ".",
+        _ if area.width() < 310 => capitalised(state) + ".",
         _ => tr!("Entry {index} is {state}.", index = entry.index, state),
     };
-    if is_tight {
-        pen.text("of small", x, y - 4, &number);
-        pen.text("lab2", x, y + 16, what);
-        return pen.text("enough small", x, y + 32, &verdict);
-    }
-    pen.text("of", x, y, &format!("{number} {what}"));
-    pen.text("enough large", x, y + 28, &verdict);
-    if later > 0 {
-        pen.text(
-            "lab2",
-            x,
-            y + 48,
-            &tr!("The log continues up to index {index}.", index = entry.index + later),
-        );
+    let number = format!("{} {what}", tr!("{have} of {all}", have, all = voters.len()));
+    let is_large = area.width() >= 220;
+    pen.text(if is_large { "of tiny" } else { "verdict" }, area.left, area.top + 18, &number);
+    match is_large {
+        true => pen.before("enough small", area.right, area.top + 18, &verdict),
+        false => pen.text("enough small", area.left, area.top + 32, &verdict),
     }
 }
