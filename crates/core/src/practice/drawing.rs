@@ -104,8 +104,8 @@ fn network(flow: &mut Flow, sides: &[Side]) {
         let height = 36 + lines * NODE.1;
         match (index, is_stacked) {
             (0, _) => {}
-            (_, true) => flow.pen.line("severed", (0, y - CUT / 3), (width, y - CUT / 3)),
-            (_, false) => flow.pen.line("severed", (x - CUT / 2, y), (x - CUT / 2, y + height)),
+            (_, true) => flow.pen.path("severed", 0, y - CUT / 3 + 3, &zigzag("l6-6 6 6", width)),
+            (_, false) => flow.pen.path("severed", x - CUT / 2 - 3, y, &zigzag("l6 6-6 6", height)),
         }
         flow.pen.rect("region", (x + 1, y + 1), (width - 2, height - 2), 14);
         flow.pen.text("nametag", x + 14, y + 25, &side.label);
@@ -116,6 +116,11 @@ fn network(flow: &mut Flow, sides: &[Side]) {
         flow.height = y + height;
         (x, y) = if is_stacked { (0, y + height + CUT * 2 / 3) } else { (x + width + CUT, y) };
     }
+}
+
+/// The path of a partition, which repeats a tooth that is 12 pixels long.
+fn zigzag(tooth: &str, length: i32) -> String {
+    format!("M0 0{}", tooth.repeat((length / 12).max(0) as usize))
 }
 
 fn node(pen: &mut Pen, x: i32, y: i32, node: &Node) {
