@@ -7,11 +7,12 @@ mod colors;
 mod fonts;
 mod legibility;
 mod runs;
+mod stillness;
 mod walk;
 
 use walk::Check;
 
-const CHECKS: &[Check] = &[legibility::check, colors::check];
+const CHECKS: &[Check] = &[legibility::check, colors::check, stillness::check];
 
 #[test]
 fn every_step_of_every_scenario_and_lesson_is_legible_at_every_size() {

@@ -17,7 +17,7 @@ use std::rc::Rc;
 const LAB: &[Frame] = &[
     Frame { width: 1_366, height: 438 },
     Frame { width: 1_366, height: 536 },
-    Frame { width: 946, height: 438 },
+    BESIDE_CONSOLE[0],
     Frame { width: 688, height: 312 },
     Frame { width: 390, height: 596 },
     Frame { width: 358, height: 270 },
@@ -26,10 +26,14 @@ const LAB: &[Frame] = &[
 /// The stage of a lesson in a window of 1366×650, alone and beside the console, and in windows of 688 and 390 pixels.
 const LESSON: &[Frame] = &[
     Frame { width: 846, height: 389 },
-    Frame { width: 546, height: 357 },
+    BESIDE_CONSOLE[1],
     Frame { width: 673, height: 291 },
     Frame { width: 375, height: 291 },
 ];
+
+/// The stage beside the console, in a lab and in a lesson.
+pub const BESIDE_CONSOLE: [Frame; 2] =
+    [Frame { width: 946, height: 438 }, Frame { width: 546, height: 357 }];
 
 /// Clusters of other sizes, long names and long commands.
 const UNUSUAL: &str = include_str!("../../data/unusual-clusters.txt");

@@ -5,7 +5,7 @@ use super::runs::{self, Run, Stretch};
 use crate::full_run::repetitions;
 use quorarium::protocol::time::Micros;
 use quorarium::render::layout::Layout;
-use quorarium::render::stage::{self, Seen, StageParams};
+use quorarium::render::stage::{self, Seen, Stage, StageParams};
 use quorarium::render::{Form, Frame, Point, Shape, quorum, svg};
 use quorarium::session::Session;
 use quorarium::session::scene::Scene;
@@ -36,12 +36,17 @@ impl Picture<'_> {
         let quorums = if self.has_quorums { self.session.quorums() } else { Vec::new() };
         let mut shapes = quorum::shapes(self.scene, &quorums, &self.layout());
         let params = StageParams { clock, ..self.params };
-        shapes.extend(stage::of(self.scene).picture(self.scene, seen, params));
+        shapes.extend(self.stage().picture(self.scene, seen, params));
         shapes
     }
 
+    fn stage(&self) -> &'static Stage {
+        let has_console = runs::BESIDE_CONSOLE.contains(&self.params.frame);
+        if has_console { stage::beside_console(self.scene) } else { stage::of(self.scene) }
+    }
+
     pub fn layout(&self) -> Layout {
-        (stage::of(self.scene).layout)(self.scene, self.params.frame, self.params.beside)
+        (self.stage().layout)(self.scene, self.params.frame, self.params.beside)
     }
 
     fn save(&self, name: &str) {

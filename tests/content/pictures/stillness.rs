@@ -1,0 +1,22 @@
+//! Checks that a step moves no node in the pictures of Basic Paxos and the services, except to regroup a partition.
+
+use super::walk::Picture;
+use quorarium::render::stage;
+use quorarium::session::scene::Scene;
+
+pub fn check(picture: &Picture) -> Vec<String> {
+    let (scene, params) = (picture.scene, picture.params);
+    let Some(before) = picture.before else { return Vec::new() };
+    // The first lock or ephemeral znode adds columns, and on etcd it brings another picture.
+    let columns = |scene: &Scene| {
+        scene.recipes().map(|it| it.lock.is_some() || it.columns.iter().any(|it| it.node.is_some()))
+    };
+    let is_ring = scene.service.is_none() && scene.proposers().is_empty();
+    let is_partitioned = !scene.sides().is_empty() || !before.sides().is_empty();
+    if is_ring || is_partitioned || columns(scene) != columns(before) {
+        return Vec::new();
+    }
+    let places = |scene| (stage::of(scene).layout)(scene, params.frame, params.beside).places;
+    let moved = places(before).into_iter().zip(places(scene)).position(|(old, new)| old != new);
+    moved.iter().map(|node| format!("{} has moved", scene.nodes[*node].name)).collect()
+}
