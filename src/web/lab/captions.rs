@@ -2,7 +2,7 @@
 
 use super::run::LabRun;
 use crate::language::{lookup, tr};
-use crate::protocol::command::written;
+use crate::protocol::command::in_sentence;
 use crate::protocol::fact::fill;
 use crate::protocol::inspect::{Glyph, NodeView};
 use crate::render::node::shortened;
@@ -158,7 +158,6 @@ fn commit(scene: &Scene, _: &str, was: &NodeView, is: &NodeView) -> Option<Strin
     let known = was.committed();
     let cell =
         is.log.iter().rfind(|cell| cell.committed && cell.index > known && !cell.is_noop())?;
-    let command = shortened(&written(cell.name()), COMMAND);
-    let command = if scene.service.is_some() { format!("\"{command}\"") } else { command };
+    let command = in_sentence(&shortened(cell.name(), COMMAND));
     Some(tr!("{command} is {decided}.", command, decided = lookup(scene.vocabulary.decided)))
 }

@@ -147,7 +147,7 @@ fn a_read_is_stale_exactly_if_the_history_is_not_linearizable() {
         assert_eq!(verdict != crate::sim::linearize::Verdict::Linearizable, is_stale);
         assert_eq!(headline(&lab) == "c2 read a stale value.", is_stale);
         assert_eq!(lab.run.alarm().starts_with("Linearizability was violated"), is_stale);
-        assert_eq!(still::figure(lab.run.session()).contains("stale: x is 2"), is_stale);
+        assert_eq!(still::figure(lab.run.session()).contains("stale: latest x is 2"), is_stale);
         assert!(lab.run.session().invariants().iter().all(|it| it.broken.is_none()));
     }
 }
