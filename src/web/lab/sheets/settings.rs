@@ -1,8 +1,10 @@
 //! The Settings sheet for the cluster, network, disk, timers and rules. Each option can be reset to its default.
 
 use crate::language::{lookup, msg, tr};
+use crate::protocol::invariant;
 use crate::protocol::options::{OptionKind, OptionSpec, OptionValue};
 use crate::protocol::rule::{Rule, Switch};
+use crate::session::sources::source_name;
 use crate::web::lab::state::LabState;
 use crate::web::topics::{self, Topic, option_names};
 use crate::web::widgets::field::Field;
@@ -174,7 +176,7 @@ fn rule(rule: &'static Rule, name: &'static str, is_on: bool) -> Html {
     let next = if is_on { "off" } else { "on" };
     let breaks = match rule.switch {
         Switch::Safety { breaks, .. } => {
-            tr!("Without this rule, {breaks} can be violated.", breaks)
+            tr!("Without this rule, {breaks} can be violated.", breaks = invariant::title(breaks))
         }
         Switch::Efficiency { costs } => tr!("Without this rule, {costs}.", costs = lookup(costs)),
         Switch::Liveness { .. } => {
@@ -188,7 +190,7 @@ fn rule(rule: &'static Rule, name: &'static str, is_on: bool) -> Html {
             <span>
                 <b>{ lookup(name) }</b>
                 if !is_on { <small>{ lookup(rule.says) }</small> }
-                <small class="dim">{ format!("{breaks} ({})", lookup(rule.section)) }</small>
+                <small class="dim">{ format!("{breaks} ({})", source_name(rule.section)) }</small>
             </span>
         </label>
     }

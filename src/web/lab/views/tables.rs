@@ -6,6 +6,7 @@ use crate::protocol::inspect::{BallotCell, BallotRow, Vocabulary};
 use crate::render::ballots;
 use crate::session::InvariantStatus;
 use crate::session::scene::{NodeScene, Scene};
+use crate::session::sources::source_name;
 use crate::sim::world::queries::NodeVariable;
 use crate::web::widgets::memo::Memo;
 use std::rc::Rc;
@@ -284,7 +285,7 @@ fn invariants(lines: &[InvariantStatus]) -> Table {
         let prose = |class: &str, text: &str| Cell { class: class.to_string(), ..plain(text) };
         let cells = vec![
             prose("prose", lookup(line.says)),
-            prose("prose", lookup(line.section)),
+            prose("prose", &source_name(line.section)),
             prose(class, &state),
         ];
         rows.push(Row { head: line.name.to_string(), cells });
