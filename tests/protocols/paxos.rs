@@ -243,7 +243,10 @@ fn citations_say_what_was_compared() {
     );
     let mut careless = acceptor(Some(n(2, P2)), None).without(&[&REFUSE_ACCEPT]).go();
     let step = careless.hears(P1, PaxosMessage::Accept { proposal: vote(1, P1, "x") });
-    assert_eq!(step.because(&ACCEPT), "A1 accepts 1.P1:x. A1 had previously promised 2.P2.");
+    assert_eq!(
+        step.because(&ACCEPT),
+        "A1 accepts proposal 1.P1 (\"x\"). A1 had previously promised 2.P2."
+    );
     let mut free = acceptor(None, None).go();
     let step = free.hears(P1, PaxosMessage::Prepare { n: n(1, P1) });
     assert_eq!(
@@ -256,7 +259,7 @@ fn citations_say_what_was_compared() {
     let step = proposes.hears(A2, promise(number, Some(vote(2, P2, "y"))));
     assert_eq!(
         step.because(&ADOPT_REPORTED),
-        "P1 will propose \"y\". The highest-numbered proposal reported in the promises is 2.P2:y."
+        "P1 will propose \"y\". The highest-numbered proposal reported in the promises is 2.P2 (\"y\")."
     );
 }
 

@@ -176,6 +176,22 @@ impl Variable for Quoted<'_> {
     }
 }
 
+/// A value with its proposal number or ballot, as a sentence names it: `1.P1 ("tea")` for `1.P1:tea`.
+pub(crate) struct Numbered<'a>(pub &'a dyn Variable);
+
+impl Variable for Numbered<'_> {
+    fn value(&self, cluster: &Cluster) -> Value {
+        let value = self.0.value(cluster);
+        match value.to_string().split_once(':') {
+            Some((number, command)) => Value::Word(format!("{number} ({})", in_sentence(command))),
+            None => value,
+        }
+    }
+    fn digest(&self) -> u64 {
+        self.0.digest()
+    }
+}
+
 /// An owner, as a sentence about the first node names it: "its own" or "B's".
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Whose(pub NodeId, pub NodeId);

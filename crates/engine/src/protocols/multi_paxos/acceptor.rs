@@ -7,7 +7,7 @@ use super::rules::*;
 use super::slots::{Decree, Filled, Slots, Vote};
 use crate::protocol::cluster::NodeId;
 use crate::protocol::consequence::LostEntry;
-use crate::protocol::fact::{Quoted, facts};
+use crate::protocol::fact::{Numbered, Quoted, facts};
 use crate::protocol::outbox::Outbox;
 use crate::protocol::rule::Rule;
 use crate::protocols::ballot::Ballot;
@@ -54,7 +54,10 @@ impl MultiPaxos {
         }
         self.follow(leader, ballot, out);
         let (vote, had) = (Vote { ballot, decree }, self.stable.log.get(slot).cloned());
-        out.cite(&ACCEPT, facts![slot, command = Quoted(&vote.decree), ballot, promised, had]);
+        out.cite(
+            &ACCEPT,
+            facts![slot, command = Quoted(&vote.decree), ballot, promised, had = Numbered(&had)],
+        );
         if let Some(Vote { ballot, decree }) = had.clone().filter(|it| it.decree != vote.decree) {
             let Decree { command, origin } = decree;
             let lost = LostEntry { index: slot, epoch: ballot.epoch(), origin, command };

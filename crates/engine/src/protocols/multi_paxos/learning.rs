@@ -5,7 +5,7 @@ use super::node::{MultiPaxos, Role};
 use super::rules::*;
 use super::slots::{Decree, Vote};
 use crate::protocol::cluster::NodeId;
-use crate::protocol::fact::{Places, Quoted, facts};
+use crate::protocol::fact::{Numbered, Places, Quoted, facts};
 use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocols::ballot::Ballot;
 
@@ -21,7 +21,7 @@ impl MultiPaxos {
         self.follow(leader, ballot, out);
         let vote = self.stable.log.get(slot).cloned();
         if vote.as_ref().is_none_or(|vote| vote.ballot != ballot) {
-            out.cite(&COMMIT_SAME_BALLOT, facts![leader, slot, ballot, vote]);
+            out.cite(&COMMIT_SAME_BALLOT, facts![leader, slot, ballot, vote = Numbered(&vote)]);
             if out.enforces(&COMMIT_SAME_BALLOT) {
                 return;
             }

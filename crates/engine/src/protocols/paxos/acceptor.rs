@@ -5,7 +5,7 @@ use super::node::{LEARNERS, Paxos, Persistent};
 use super::options::NACKS;
 use super::rules::*;
 use crate::protocol::cluster::NodeId;
-use crate::protocol::fact::facts;
+use crate::protocol::fact::{Numbered, facts};
 use crate::protocol::outbox::{Outbox, When};
 use crate::protocol::rule::Rule;
 use crate::protocols::ballot::Ballot;
@@ -29,7 +29,7 @@ impl Acceptor {
             out.cite(&PERSIST_PROMISE, facts![promised]);
         }
         if accepted.is_some() {
-            out.cite(&PERSIST_ACCEPTED, facts![accepted]);
+            out.cite(&PERSIST_ACCEPTED, facts![accepted = Numbered(&accepted)]);
         }
         Acceptor { promised, accepted }
     }
@@ -50,7 +50,7 @@ impl Acceptor {
             return refuse(&REFUSE_PREPARE, proposer, n, promised, out);
         }
         if self.accepted.as_ref().is_some_and(|vote| vote.n == n) {
-            return out.cite(&LATE_PREPARE, facts![proposer, accepted = self.accepted]);
+            return out.cite(&LATE_PREPARE, facts![proposer, accepted = Numbered(&self.accepted)]);
         }
         if before != Some(n) {
             self.promised = Some(n);
@@ -59,7 +59,7 @@ impl Acceptor {
         out.cite(&PROMISE, facts![proposer, n, before]);
         let accepted = self.accepted.clone().filter(|_| out.enforces(&REPORT_ACCEPTED));
         if self.accepted.is_some() {
-            out.cite(&REPORT_ACCEPTED, facts![accepted]);
+            out.cite(&REPORT_ACCEPTED, facts![accepted = Numbered(&accepted)]);
         }
         reply(proposer, PaxosMessage::Promise { n, accepted }, out);
     }
@@ -90,7 +90,7 @@ impl Acceptor {
             self.accepted = Some(proposal.clone());
             out.write(disk.with_acceptor(self.clone()));
         }
-        out.cite(&ACCEPT, facts![proposal, before]);
+        out.cite(&ACCEPT, facts![proposal = Numbered(&proposal), before]);
         let learners = out.cluster().with_role(&LEARNERS).filter(|node| *node != proposer);
         for node in learners.chain([proposer]) {
             reply(node, PaxosMessage::Accepted { proposal: proposal.clone() }, out);

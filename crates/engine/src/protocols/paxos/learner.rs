@@ -7,7 +7,7 @@ use super::rules::*;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Origin};
 use crate::protocol::digest::Digest;
-use crate::protocol::fact::{Quoted, facts};
+use crate::protocol::fact::{Numbered, Quoted, facts};
 use crate::protocol::outbox::{Effect, Outbox};
 use crate::protocol::shared_map::SharedMap;
 use crate::protocols::ballot::Ballot;
@@ -82,7 +82,10 @@ impl Learner {
         let acceptors = self.record(acceptor, &proposal, out);
         let (accepts, needed) = (acceptors.len(), accepts_needed(out));
         if !is_counted {
-            out.cite(&COUNT_ACCEPTED, facts![acceptor, proposal, accepts, needed]);
+            out.cite(
+                &COUNT_ACCEPTED,
+                facts![acceptor, proposal = Numbered(&proposal), accepts, needed],
+            );
         }
         if accepts < needed || self.value() == Some(&proposal.value) {
             return;

@@ -9,7 +9,7 @@ use super::quorums::election_quorum;
 use super::rules::*;
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Operation};
-use crate::protocol::fact::{Quoted, facts};
+use crate::protocol::fact::{Numbered, Quoted, facts};
 use crate::protocol::outbox::{Outbox, Proposal};
 use crate::protocol::time::Micros;
 use crate::protocols::ballot::Ballot;
@@ -168,7 +168,10 @@ impl Proposer {
         out.cite(&MAJORITY_PROMISES, &[]);
         let value = self.value_to_propose(&promises, out);
         let proposal = Vote { n, value: value.clone() };
-        out.cite(&SEND_ACCEPT, facts![proposal, n, acceptors = promises.who()]);
+        out.cite(
+            &SEND_ACCEPT,
+            facts![proposal = Numbered(&proposal), n, acceptors = promises.who()],
+        );
         for acceptor in out.cluster().with_role(&ACCEPTORS) {
             out.send(acceptor, PaxosMessage::Accept { proposal: proposal.clone() });
         }
@@ -188,7 +191,7 @@ impl Proposer {
         }
         let reported = if out.enforces(&HIGHEST_NUMBERED) { highest } else { lowest };
         let value = if out.enforces(&ADOPT_REPORTED) { reported.value.clone() } else { own };
-        out.cite(&ADOPT_REPORTED, facts![value = Quoted(&value), highest = *highest]);
+        out.cite(&ADOPT_REPORTED, facts![value = Quoted(&value), highest = Numbered(highest)]);
         value
     }
 
@@ -207,7 +210,10 @@ impl Proposer {
             _ => return self.ignore(acceptor, proposal.n, out),
         };
         let (accepts, needed) = (acceptors.len(), accepts_needed(out));
-        out.cite(&COUNT_ACCEPTED, facts![acceptor, proposal, accepts, needed]);
+        out.cite(
+            &COUNT_ACCEPTED,
+            facts![acceptor, proposal = Numbered(&proposal), accepts, needed],
+        );
         if accepts >= needed {
             out.cite(&KNOW_CHOSEN, facts![value = Quoted(&value), acceptors]);
             self.phase = Phase::Done { value, accepts: acceptors };

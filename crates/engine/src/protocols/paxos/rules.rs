@@ -73,13 +73,13 @@ rules! {
     SEND_ACCEPT = "send-accept", "PMS §2.2, phase 2(a)", Switch::Fixed,
         "Phase 2a: once a proposer has promises for proposal n from a majority, it asks the acceptors to accept that proposal. The proposer sends this request only once per proposal, with a single value.",
         ["when promises are a majority:", "  send Accept(n, value) to all acceptors"], line 1,
-        what "{me} starts Phase 2 by sending Accept({proposal}) to every acceptor.",
+        what "{me} starts Phase 2 by asking every acceptor to accept {proposal}.",
         why "{acceptors} promised not to accept proposals below {n}.",
         counts acceptors through COUNT_PROMISE: "prepared {n}";
     ACCEPT = "accept", "PMS §2.2, phase 2(b)", Switch::Fixed,
         "Phase 2b: an acceptor accepts proposal n unless it has promised a number higher than n. An acceptor can accept a proposal even if it never received the Prepare for that proposal.",
         ["on Accept(n, v) with n >= promised:", "  promised := n; accepted := (n, v)", "  write both to disk", "  send Accepted(n, v) to the proposer and all learners"], line 1,
-        what "{me} accepts {proposal}.",
+        what "{me} accepts proposal {proposal}.",
         why "{me} had previously promised {before|nothing}.";
     REFUSE_ACCEPT = "refuse-accept", "PMS §2.2, P1a", safety(&["accept_ignores_promise"], "Agreement"),
         "An acceptor rejects proposal n if it has already promised a number higher than n.",
