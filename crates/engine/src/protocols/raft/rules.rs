@@ -272,7 +272,7 @@ rules! {
         "With CheckQuorum, the leader checks once per election timeout that a majority is still replying to it.",
         ["leader, once per election timeout:", "  if a majority replied since the last check:", "    remain leader"], line 2,
         what "{me} remains the leader.",
-        why "{me} counts {share} servers as active ({answered}), which is a quorum.";
+        why "{me} still has an active quorum: {answered} ({share}).";
     CHECK_QUORUM_FAILS = "check-quorum", "Raft thesis §6.2", Switch::Fixed,
         "With CheckQuorum, a leader steps down if it stops receiving replies from a majority, so that its clients can try another server.",
         ["leader, once per election timeout:", "  if no majority replied since the last check:", "    become follower"], line 2,

@@ -35,12 +35,12 @@ rules! {
     CREATE = "create", "apiserver, etcd3/store.go", Switch::Fixed,
         "The API server creates an object with a transaction that puts the key only if the key does not exist yet.",
         ["txn if mod = 0 then put"],
-        what "{me} asks {member} to {what} if that object does not exist yet.";
+        what "{me} asks {member} to {what}, provided that it does not exist yet.";
 
     UPDATE = "update", "apiserver, etcd3/store.go", Switch::Fixed,
         "The API server updates an object with a transaction that checks that the object's resourceVersion has not changed (a compare-and-swap). If the check fails, the API server retries the change on the latest version of the object.",
         ["txn if mod = resourceVersion then put else get"],
-        what "{me} asks {member} to {what} if that object is still at version {version}.";
+        what "{me} asks {member} to {what}, provided that it is still at version {version}.";
 
     ANSWER_AFTER_COMMIT = "answer-after-commit", "apiserver, etcd3/store.go", safety(&[], "Acknowledged Is Committed"),
         "An API server acknowledges a write only after etcd has replied. By then, a majority of the etcd members have the write on disk.",
@@ -106,7 +106,7 @@ rules! {
     LIST = "list", "client-go, reflector.go", Switch::Fixed,
         "When a Kubernetes component starts, it fills its informer cache by listing the objects that it needs. Since Kubernetes 1.35, the client-go library by default receives the initial list as the first events of a watch.",
         ["cache ← list"],
-        what "{me} sends {server} a list request for the objects it needs.";
+        what "{me} asks {server} to list the objects that it needs.";
 
     RESUME_FROM_LAST = "resume-from-last", "client-go, reflector.go", safety(&[], "Caches Are a Past"),
         "A component starts or resumes its watch from the last revision that it has seen.",
