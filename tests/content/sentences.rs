@@ -87,6 +87,16 @@ fn a_step_down_is_the_main_sentence_in_every_protocol() {
 }
 
 #[test]
+fn a_late_reply_of_raft_does_not_explain_a_headline_about_pods() {
+    let text = quorarium::presets::named("etcd", "kubectl-apply").unwrap().text;
+    let mut session = open_scenario(text).unwrap().session;
+    session.seek(197);
+    assert!(session.is_late_reply(&session.tell(197, 197)[0]));
+    let cause = session.cause_of_headline();
+    assert!(session.tell(cause, cause)[0].says.starts_with("cm1 learns that"));
+}
+
+#[test]
 fn a_partition_is_told_by_its_sides() {
     let says = |actions: &str| lines(&format!("cluster raft 5\n{actions}")).pop().unwrap().says;
     assert_eq!(says("partition A B C | D E"), "D and E can no longer reach A, B and C.");

@@ -38,22 +38,26 @@ impl Explanation {
 
 impl Session {
     /// The step whose sentence explains the current headline while only heartbeats follow: the step that caused the headline,
-    /// or the user's last action if that came later. This replays a few steps.
+    /// or the user's last action if that came later. If a service's headline is older than the search reaches, it is the last step
+    /// of one of its programs. This replays a few steps.
     #[doc(hidden)]
     pub fn cause_of_headline(&self) -> u64 {
         let last = self.world().last_notable_step();
-        let (mut cause, mut headline) = (last, None);
+        let (mut cause, mut of_program, mut headline) = (None, None, None);
         self.context.history.visit(last.saturating_sub(SEARCHED), last, &mut |world, event| {
             let (says, claim) = world.headline();
             let now = Some((says, claim.facts));
-            if let Some(event) = event
-                && (now != headline || (event.by_hand && event.kind.is_intervention()))
-            {
-                cause = event.step;
+            if let Some(event) = event {
+                if now != headline || (event.by_hand && event.kind.is_intervention()) {
+                    cause = Some(event.step);
+                }
+                if event.node.is_some_and(|node| world.cluster().program(node).is_some()) {
+                    of_program = Some(event.step);
+                }
             }
             headline = now;
         });
-        cause
+        cause.or(of_program).unwrap_or(last)
     }
 
     /// True if the current step is only a reply that the leader no longer needs, because it already has a quorum.
