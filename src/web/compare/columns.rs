@@ -182,7 +182,10 @@ fn answer(comparison: &Comparison, run: &Run, column: &Column) -> Html {
     html! {
         <div class="answer">
             <p><b>{ says }</b></p>
-            if let Some(line) = line {
+            // The rest of the step in which a leader steps down does not bear on the answer.
+            if let Some((what, why, section)) = line.filter(|it| it.step_down().is_some()).map(TraceLine::brief) {
+                <p>{ what }{ " " }<span class="mid">{ why }</span>{ " " }<span class="cite">{ source_name(section) }</span></p>
+            } else if let Some(line) = line {
                 <p>
                     { &line.says }{ " " }<span class="mid">{ &line.why }</span>{ " " }
                     <span class="cite">{ sources(line) }</span>
