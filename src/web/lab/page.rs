@@ -128,7 +128,9 @@ impl Playable for LabPage {
     built_around!(lab);
 
     fn class(&self) -> String {
-        self.lab.class() + " lab-page"
+        let scene = &self.lab.state.run.shown.scene;
+        let is_ring = scene.service.is_none() && scene.nodes.iter().all(|it| it.part.is_none());
+        self.lab.class() + if is_ring { " lab-page" } else { " lab-page no-ring" }
     }
 
     fn view(&self) -> Html {
