@@ -124,15 +124,15 @@ fn steps_are_announced_to_screen_readers() {
         // A step: the words above the picture.
         page.act("step").await?;
         let is_over = "document.querySelector('#narration').textContent
-            .includes(document.querySelector('.brief').textContent.trim())";
+            .includes(document.querySelector('.brief').textContent.replace('Why?', '').trim())";
         page.until("the end of its transition", is_over).await?;
         let said = page.text("#narration").await?;
         let (headline, brief) = (page.text(".headline").await?, page.text(".brief").await?);
         assert!(!headline.is_empty() && !brief.is_empty());
-        assert_eq!(
-            said.trim(),
-            format!("Step {}. {headline} {}", page.step().await?, brief.trim())
-        );
+        // The source is spoken in place of the button.
+        let caption = brief.replace("Why?", "");
+        let expected = format!("Step {}. {headline} {}", page.step().await?, caption.trim());
+        assert!(said.trim().starts_with(&expected), "{said}");
         // A refusal is read out there too.
         page.act(&format!("do restart {}", page.names().await?[0])).await?;
         page.until("a refusal", "document.querySelector('.refusal').textContent").await?;

@@ -150,7 +150,7 @@ fn a_typed_request_is_sent_or_rejected_beside_the_form() {
             page.until("the field", &has_keys).await?;
             page.keys(word + Key::Enter).await?;
             let told = format!(
-                "/(sends|propose) {word}\\b/.test(document.querySelector('.scrub').ariaValueText)"
+                "/(sends|propose) \"?{word}\\b/.test(document.querySelector('.scrub').ariaValueText)"
             );
             page.until(word, &told).await?;
         }
