@@ -138,7 +138,7 @@ pub const OF_MESSAGES: &[Fault] = &[
         action: "do delay #{m} by 20ms",
         letter: Some("l"),
         shows: "{message}",
-        says: "is delayed by 20ms",
+        says: "is delayed by 20 ms",
     },
     Fault {
         on: On::Message,
@@ -148,7 +148,7 @@ pub const OF_MESSAGES: &[Fault] = &[
         // The copy may be the first to arrive, and gives its number to the capsule of both.
         shows: "[...document.querySelectorAll('.stage .cap')]
             .some(cap => cap.ariaLabel.startsWith('2') && cap.ariaLabel.includes('{way}'))",
-        says: "A duplicate of",
+        says: "The network duplicates",
     },
 ];
 

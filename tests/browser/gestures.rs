@@ -35,6 +35,7 @@ fn a_clock_is_set_with_the_pointer_and_with_the_keyboard() {
         page.go_to("node-0").await?;
         page.keys(Key::Enter + "").await?;
         page.until("a panel", "document.activeElement.closest('.panel')").await?;
+        page.reveal_by_keys(".target .rate input").await?;
         for _ in 0..12 {
             if page.is_true("document.activeElement.type === 'range'").await? {
                 break;

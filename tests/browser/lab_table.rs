@@ -136,7 +136,11 @@ pub const LABS: [Lab; 5] = [
         logs: false,
         ready: &[],
         asks: ["propose P1 red", "propose P2 blue"],
-        form: Form { asked: "value", node: ("proposer", "P2"), says: "P2 is asked to propose Y" },
+        form: Form {
+            asked: "value",
+            node: ("proposer", "P2"),
+            says: "P2 is asked to propose \"Y\"",
+        },
         role: "acceptor",
         link: ("link-0-2", ["P1", "A1"]),
         faults: fault_table::OF_PAXOS,
