@@ -185,7 +185,7 @@ impl Board {
                         nearest.members.extend(members);
                         nearest.place = None;
                     }
-                    // The picture is too small for even one card, so the card has to cover something.
+                    // Not even one card has room near its lane.
                     None => self.cards.push(Card { members, place: Some(drawing.forced(&stack)) }),
                 }
             }
@@ -246,9 +246,12 @@ impl<'a> Drawing<'a> {
         })
     }
 
+    /// The place of the only card: in any gap of the picture, or else on its lane, where it covers something.
     fn forced(&self, stack: &Stack) -> Place {
         let size = Face::new(self.scene, &stack.trips, Detail::Least).size;
-        stack.on_lane(Detail::Least, size, (500, 500))
+        let mut place = stack.on_lane(Detail::Least, size, (500, 500));
+        place.at = self.room.nearest_gap(place.at, size).unwrap_or(place.at);
+        place
     }
 }
 

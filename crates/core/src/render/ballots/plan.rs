@@ -122,7 +122,7 @@ impl<'s> Plan<'s> {
             let level = if self.is_aligned { self.rows } else { self.network };
             // The labels hang below their nodes, and the legend of the quorums takes the lower corner.
             let bottom = match self.is_aligned && !self.scene.extras.has_outlines {
-                true => self.whole.bottom - self.whole.strip(self.frame),
+                true => self.whole.bottom - self.whole.strip(self.frame) * 5 / 4,
                 false => self.network.bottom - if self.is_aligned { 16 } else { 0 },
             };
             let labeled = Area { top: self.whole.top + 16, bottom: bottom - 12, ..self.network };

@@ -76,6 +76,23 @@ impl Room {
         })
     }
 
+    /// The nearest place in the whole picture at which a card covers no obstacle. It finds even a gap that the card fills
+    /// exactly, because it tries the places that touch an obstacle.
+    pub fn nearest_gap(&self, wanted: Point, size: (i32, i32)) -> Option<Point> {
+        let (across, down) = (size.0 / 2 + MARGIN, size.1 / 2 + MARGIN);
+        let (mut nearest, mut least) = (None, i32::MAX);
+        for x in self.obstacles.iter().flat_map(|it| [it.left - across, it.right + across, across])
+        {
+            for y in self.obstacles.iter().flat_map(|it| [it.top - down, it.bottom + down]) {
+                let (at, distance) = (Point::new(x, y), length(x - wanted.x.0, y - wanted.y.0));
+                if distance < least && self.blocker(bounds(at, size), &[]).is_none() {
+                    (nearest, least) = (Some(at), distance);
+                }
+            }
+        }
+        nearest
+    }
+
     /// Moves a card by at most `reach` toward its `goal`. If something is in its way, the card slides along that, and steps
     /// aside if the `end` of its way lies beyond.
     pub fn slide(
