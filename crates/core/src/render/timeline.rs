@@ -158,7 +158,7 @@ fn with_leaders(
         records: &session.records(),
         proposers: &scene.proposers(),
         vocabulary: scene.vocabulary,
-        palette: &scene.palette,
+        palette: &scene.extras.palette,
         step: session.position(),
         branches,
         members: &[],

@@ -6,6 +6,7 @@ use super::scene::{NodeScene, Scene};
 use crate::protocol::cluster::NodeSet;
 use crate::protocol::headline::{Count, CountKind};
 use crate::protocol::inspect::{BallotRow, Glyph, LogCell, NodeView};
+use crate::sim::history::Palette;
 use crate::sim::network::Body;
 use crate::sim::world::World;
 
@@ -42,6 +43,9 @@ pub struct Extras {
     /// The ballots below those of the scene that are chosen, or that an acceptor still holds, from the highest down.
     #[doc(hidden)]
     pub older_ballots: Vec<BallotRow>,
+    /// The colors of the run's terms, epochs or ballots.
+    #[doc(hidden)]
+    pub palette: Palette,
 }
 
 /// The replies that elect a leader, and those that Multi-Paxos and ZAB send for an entry.

@@ -82,9 +82,6 @@ pub struct Scene {
     pub broken: Vec<&'static str>,
     /// The overwritten entries, stale reads and other consequences since the user last acted.
     pub consequences: Consequences,
-    /// The colors of the run's terms, epochs or ballots.
-    #[doc(hidden)]
-    pub palette: Palette,
 }
 
 /// What is known about the protocol that a learner's code implements.
@@ -100,7 +97,7 @@ impl Scene {
     /// The CSS class for the color of a term, ballot or epoch of this run.
     #[doc(hidden)]
     pub fn hue(&self, epoch: Epoch) -> String {
-        self.palette.hue(epoch)
+        self.extras.palette.hue(epoch)
     }
 
     /// True if the node is a proposer. In a protocol with proposers, the other nodes accept no requests.
@@ -393,7 +390,7 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
     let extras = Extras::of(world, &nodes, quorum_size(&consequences.rules_off));
     let older_ballots = older_ballots::of(world, &nodes, &ballots, lower_ballots);
     let index = consequences.overwritten_index();
-    let extras = Extras { index, headline_template: says, older_ballots, ..extras };
+    let extras = Extras { index, headline_template: says, older_ballots, palette, ..extras };
     let count = claim.count.map(|count| extras.acknowledged(count, world, &nodes));
     Scene {
         count: extras.default_count(count, &nodes).filter(|_| !consequences.holds_headline),
@@ -424,7 +421,6 @@ pub(super) fn scene_with(world: &World, has_changes: bool, palette: Palette) -> 
         extras,
         ballots,
         lower_ballots,
-        palette,
         broken: world.breaches().iter().map(|breach| breach.invariant).collect(),
     }
 }
