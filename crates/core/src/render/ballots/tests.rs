@@ -1,3 +1,5 @@
+//! What the table of ballots counts and shows, and that new ballots move nothing.
+
 use super::BALLOTS;
 use super::table::{Outcome, outcome, shown};
 use crate::render::Frame;

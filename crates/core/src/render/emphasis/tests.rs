@@ -137,7 +137,8 @@ fn members_that_lose_the_same_entries_share_one_mark() {
 fn a_learner_shows_its_value() {
     let learned = scene("cluster paxos 3\npropose P1 tea\nrun 20ms", "", &[]);
     for frame in [LESSON, PHONE] {
-        assert_eq!(drawn(&learned, frame).matches("tea|").count(), 2);
+        // Three acceptors have the value in the table, and the learner has it below its figure.
+        assert_eq!(drawn(&learned, frame).matches("tea|").count(), 4);
     }
 }
 
