@@ -18,7 +18,7 @@ pub(super) fn draw(plan: &Plan, pen: &mut Pen) {
     let [nodes, sessions, writes] = plan.edges;
     if plan.view.columns.is_empty() {
         let says = fitted_words(tr!("No client requests yet."), plan.rows.width() + 10);
-        return pen.text("lab2", plan.rows.left, plan.rows.top + 20, &says);
+        return pen.text("lab2", plan.rows.left, plan.rows.top - 6, &says);
     }
     headings(plan, pen);
     for column in &plan.view.columns {
