@@ -205,7 +205,8 @@ impl<'s> Plan<'s> {
         };
         let has_name_below = is_long(&self.scene.nodes[node].name, layout.radius);
         let is_free = !has_name_below && !layout.places.iter().any(is_in_the_way);
-        (is_free && area.top >= self.whole.top + 18).then_some(area)
+        let floor = self.whole.bottom - self.whole.strip(self.frame);
+        (is_free && area.top >= self.whole.top + 18 && area.bottom <= floor).then_some(area)
     }
 
     /// The area for the sentence about the size of a quorum, if there is room for it.
