@@ -36,7 +36,7 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         return Vec::new();
     }
     let bodies = (0..scene.nodes.len()).map(|at| layout.body(at));
-    let mut room = Room { frame: layout.frame, taken: figures::obstacles(scene, layout) };
+    let mut room = Room { layout, spares_links: false, taken: figures::obstacles(scene, layout) };
     room.taken.extend(bodies);
     shapes.iter().for_each(|shape| room.take(shape, Point::default()));
     let (mut all, mut marked) = (Vec::new(), Vec::new());
@@ -72,13 +72,18 @@ pub fn marks(scene: &Scene, layout: &Layout, shapes: &[&Shape]) -> Vec<Shape> {
         let label = format!("{names}: {}", tag.label);
         let named = Tag { label: &label, ..tag };
         let tag = if sharing.is_empty() { tag } else { named };
-        let corners = around(scene, owner, tag.width(), layout.frame);
-        all.extend(match room.claim_first(corners, tag.width(), TAG) {
-            Some(corner) => Some(tag.shape(scene, place, corner)),
-            None => {
-                room.claim_nearest(owner, named.width()).map(|it| named.shape(scene, place, it))
+        // The messages need the links of a ring, so a tag covers one only if there is no other place.
+        let mut spot = |spares_links| {
+            room.spares_links = spares_links;
+            let corners = around(scene, owner, tag.width(), layout.frame);
+            match room.claim_first(corners, tag.width(), TAG) {
+                Some(corner) => Some(tag.shape(scene, place, corner)),
+                None => {
+                    room.claim_nearest(owner, named.width()).map(|it| named.shape(scene, place, it))
+                }
             }
-        });
+        };
+        all.extend(layout.is_ring().then(|| spot(true)).flatten().or_else(|| spot(false)));
     }
     all.extend(card(scene, layout, &mut room));
     all
@@ -99,12 +104,13 @@ fn losers(scene: &Scene, mark: &Mark) -> NodeSet {
 }
 
 /// The parts of a picture that a mark must not cover.
-struct Room {
-    frame: Frame,
+struct Room<'a> {
+    layout: &'a Layout,
+    spares_links: bool,
     taken: Vec<Bounds>,
 }
 
-impl Room {
+impl Room<'_> {
     /// Adds the entries and the texts of a shape. The size of a text is a generous estimate.
     fn take(&mut self, shape: &Shape, origin: Point) {
         let (x, y) = (origin.x.0 + shape.at.x.0, origin.y.0 + shape.at.y.0);
@@ -139,7 +145,9 @@ impl Room {
     }
 
     fn is_free(&self, spot: Bounds) -> bool {
-        spot.is_in(self.frame) && self.taken.iter().all(|it| !it.meets(&spot))
+        spot.is_in(self.layout.frame)
+            && self.taken.iter().all(|it| !it.meets(&spot))
+            && !(self.spares_links && self.layout.is_on_a_link(spot))
     }
 
     /// Takes the first free rectangle with one of these upper left corners.
@@ -152,8 +160,8 @@ impl Room {
     /// Takes the free spot for a tag that is nearest to its owner.
     fn claim_nearest(&mut self, owner: Bounds, width: i32) -> Option<Point> {
         let (mut nearest, mut least) = (None, i32::MAX);
-        for x in (20..tenths(self.frame.width) - width).step_by(ACROSS) {
-            for y in (0..=tenths(self.frame.height) - TAG).rev().step_by(DOWN) {
+        for x in (20..tenths(self.layout.frame.width) - width).step_by(ACROSS) {
+            for y in (0..=tenths(self.layout.frame.height) - TAG).rev().step_by(DOWN) {
                 let gap = (x - owner.right).max(owner.left - x - width).max(0);
                 let distance = gap + 2 * (y - owner.top).abs();
                 if distance < least && self.is_free(rectangle(Point::new(x, y), width, TAG)) {

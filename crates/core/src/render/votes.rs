@@ -56,7 +56,11 @@ pub(super) fn labels(scene: &Scene, layout: &Layout, taken: &[Bounds]) -> Vec<(S
                 && !others.any(|other| other.meets(it))
                 && !layout.is_on_a_link(*it)
         };
-        let spots = [beside(1), beside(-1), near(1), near(-1)];
+        let from_center = |it: Point| {
+            length(2 * it.x.0 - area.left - area.right, 2 * it.y.0 - area.top - area.bottom)
+        };
+        let outward = if from_center(beside(1)) > from_center(beside(-1)) { 1 } else { -1 };
+        let spots = [beside(outward), near(1), near(-1)];
         let spot = spots.map(|it| Bounds::around(it, width, HEIGHT)).into_iter().find(is_free);
         all.extend(spot.map(|bounds| (text, bounds)));
     }
