@@ -3,7 +3,9 @@
 #[cfg(test)]
 mod tests;
 
-use super::layout::{AROUND, Beside, Bounds, Layout, Rows, SMALL, count, outer_radius, tenths};
+use super::layout::{
+    AROUND, Beside, Bounds, Layout, Rows, SMALL, count, letters, outer_radius, tenths,
+};
 use super::partition::{self, Areas};
 use super::stage::Stage;
 use super::{Anchor, Frame, Point, client, node, rivals, rows, table};
@@ -77,7 +79,9 @@ fn rings(
     radius: i32,
 ) -> Layout {
     let (size, network) = (scene.nodes.len(), rows.table.network);
-    let name = if scene.nodes.iter().any(|it| node::is_long(&it.name, 200)) { NAME } else { 0 };
+    let long_names = scene.nodes.iter().filter(|it| node::is_long(&it.name, 200));
+    let half_name = long_names.map(|it| 40 * letters(&it.name)).max().unwrap_or_default();
+    let name = if half_name > 0 { NAME } else { 0 };
     let in_side = areas != Areas::default();
     let area = |node| areas.network_of(node).unwrap_or(network);
     let rank = |node| areas.rank(node).unwrap_or((node, size));
@@ -86,6 +90,8 @@ fn rings(
     let place = |node: usize| {
         let (rank, size) = rank(node);
         let mut span = span(area(node), outer_radius(radius), name, size, in_side);
+        span.left = span.left.max(area(node).left + half_name);
+        span.right = span.right.min(area(node).right - half_name).max(span.left);
         if !in_side && !rows.table.is_stacked && beside != Beside::Nothing {
             // Each node stands level with its row.
             span.top = span.top.max(rows.first);

@@ -9,7 +9,7 @@ use crate::session::scene::Scene;
 
 /// The gap between two entries, and the total padding around and between an entry's number and its command.
 pub(super) const GAP: i32 = 30;
-const PADDING: i32 = 150;
+const PADDING: i32 = 140;
 
 /// The least and the greatest number of letters that a column has room for. All short commands get the same width.
 const LETTERS: (i32, i32) = (5, 9);
