@@ -98,7 +98,7 @@ impl Areas {
             Tally::Above => Labels::AboveLogs,
             Tally::Column | Tally::LargeColumn => Labels::Beside,
         };
-        let has_wide_walls = network.bottom >= 3_800;
+        let has_wide_walls = network.bottom >= 3_400;
         let wall = if has_wide_walls { WALL } else { WALL_THIN };
         let title = if labels == Labels::Beside { 0 } else { TITLE };
         let mut indexes = if beside == Beside::Nothing || is_stacked { 0 } else { INDEXES };
