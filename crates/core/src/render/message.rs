@@ -14,6 +14,7 @@ use self::face::{Detail, Face};
 use self::lane::Lane;
 use self::room::Room;
 use super::layout::{Bounds, Layout, count, length};
+use super::selection::{self, Mark};
 use super::{Frame, Point, Shape};
 use crate::protocol::sort::sort_by_number;
 use crate::session::scene::Scene;
@@ -79,7 +80,7 @@ struct Stack<'a> {
 const NEAR_SENDER: i32 = 150;
 
 /// The part of the network's area that cards may fill, in percent.
-const FILLED: i64 = 35;
+const FILLED: i64 = 25;
 
 /// The shortest way that a card should have, in tenths of a pixel. On a shorter way it gets smaller.
 const WAY_MIN: i32 = 240;
@@ -129,7 +130,11 @@ impl Board {
             }
             let has_room = |bounds| drawing.room.blocker(bounds, &self.others(index)).is_none();
             let face = Face::new(scene, &stack.trips, place.detail);
-            cards.push(face.shape(scene, &stack.trips, place.at, flights.selected, &has_room));
+            let mut shape = face.shape(scene, &stack.trips, place.at, &has_room);
+            if flights.selected.is_some_and(|it| card.members.contains(&it)) {
+                selection::frame(&mut shape, Mark::Selected);
+            }
+            cards.push(shape);
         }
         (trails, cards)
     }
@@ -233,8 +238,7 @@ impl<'a> Drawing<'a> {
             let span = self.room.span(&stack.lane, size);
             let way = span.map_or(0, |(first, last)| (last - first) * stack.lane.length() / 1_000);
             let filled = i64::from(size.0) * i64::from(size.1) * crowd;
-            if detail != Detail::Least && (way < WAY_MIN || filled * 100 > self.room.area * FILLED)
-            {
+            if detail < Detail::Brief && (way < WAY_MIN || filled * 100 > self.room.area * FILLED) {
                 return None;
             }
             let mut place = stack.on_lane(detail, size, span.unwrap_or((500, 500)));

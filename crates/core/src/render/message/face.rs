@@ -4,7 +4,7 @@ use crate::language::tr;
 use crate::protocol::command::written;
 use crate::protocol::epoch::Epoch;
 use crate::protocol::inspect::LogCell;
-use crate::render::layout::{Bounds, count};
+use crate::render::layout::{Bounds, letters};
 use crate::render::node::{latest_view, shortened};
 use crate::render::target::Target;
 use crate::render::{Anchor, Form, Length, Point, Shape};
@@ -18,11 +18,13 @@ pub(super) enum Detail {
     /// The short name and at most two entries, without the note.
     Short,
     /// One line: the badge with the sign, or with the first entry, or else with the short name.
+    Brief,
+    /// Only the badge and the sign, for a picture that has hardly any room.
     Least,
 }
 
 impl Detail {
-    pub const ALL: [Detail; 3] = [Detail::Full, Detail::Short, Detail::Least];
+    pub const ALL: [Detail; 4] = [Detail::Full, Detail::Short, Detail::Brief, Detail::Least];
 }
 
 /// The height of a card's first line, of a heartbeat, and of an entry on a card.
@@ -57,44 +59,46 @@ impl Face {
     pub fn new(scene: &Scene, stack: &[&Trip], detail: Detail) -> Face {
         let message = &stack[0].message;
         let (card, badge) = (&message.card, badge(scene, message.epoch));
-        let height = if card.is_heartbeat { HEARTBEAT } else { LINE };
         let (is_full, is_least) = (detail == Detail::Full, detail == Detail::Least);
+        let is_brief = detail >= Detail::Brief;
+        let is_uniform = stack.iter().all(|it| it.message.card == *card);
+        let height = if card.is_heartbeat || is_least { HEARTBEAT } else { LINE };
         let note = Some(&card.note).filter(|note| is_full && !note.is_empty());
-        let has_second_line = note.is_some() || (!is_least && !card.cells.is_empty());
-        let padding = if has_second_line && card.verdict.is_some() { 110 } else { 60 };
-        let mut face =
-            Face { parts: Vec::new(), size: (0, height), cursor: Point::new(padding, height / 2) };
+        let has_second_line = note.is_some() || (!is_brief && !card.cells.is_empty());
+        let padding = match card.verdict {
+            _ if is_least => 30,
+            Some(_) if has_second_line => 110,
+            _ => 60,
+        };
+        let cursor = Point::new(padding, height / 2);
+        let mut face = Face { parts: Vec::new(), size: (0, height), cursor };
         if card.is_heartbeat {
             face.sign("pulse", if message.is_reply { TICK } else { PULSE });
             face.text("term m", &badge, MONO * letters(&badge));
         } else {
             face.badge(&badge);
-            match card.verdict {
+            match card.verdict.filter(|_| is_uniform || !is_least) {
                 Some(true) => face.sign("yes", TICK),
                 Some(false) => face.sign("no", CROSS),
                 None => {}
             }
         }
-        let name = shortened(
-            if is_full { &card.name } else { &card.short_name },
-            if is_full { 22 } else { 15 },
-        );
         let is_bare = match card.is_heartbeat {
             true => message.is_reply || !is_full,
-            false => is_least && (card.verdict.is_some() || !card.cells.is_empty()),
+            false => is_least || (is_brief && (card.verdict.is_some() || !card.cells.is_empty())),
         };
         if !is_bare || badge.is_empty() {
+            let name = if is_full { &card.name } else { &card.short_name };
+            let name = shortened(name, [22, 15, 15, 5][detail as usize]);
             face.words(if card.is_heartbeat { "note" } else { "ht" }, &name);
         }
-        if is_least && card.verdict.is_none() {
-            face.cells(scene, &stack[0].message.card.cells, card.more_cells, (1, &badge));
+        if detail == Detail::Brief && card.verdict.is_none() {
+            face.cells(scene, &card.cells, card.more_cells, (1, &badge));
         }
-        if let Some(others) = stack.get(1..).filter(|others| !others.is_empty()) {
-            let says = match others.iter().all(|it| it.message.card == *card) {
-                true => format!("×{}", stack.len()),
-                false => tr!("+{count} more", count = others.len()),
-            };
-            face.words("ht count", &says);
+        match stack.len() {
+            1 => {}
+            all if is_uniform || is_least => face.words("ht", &format!("×{all}")),
+            all => face.words("ht", &tr!("+{count} more", count = all - 1)),
         }
         if has_second_line {
             let line = if card.cells.is_empty() { 120 } else { CELL };
@@ -132,7 +136,7 @@ impl Face {
     fn badge(&mut self, badge: &str) {
         if !badge.is_empty() {
             let width = MONO * letters(badge) + 90;
-            self.add("tag", 0, (0, -90), rectangle(width, 180, 90));
+            self.add("tag", 0, (0, -90), Form::rect(width, 180, 90));
             self.text("number m", badge, width);
         }
     }
@@ -163,7 +167,7 @@ impl Face {
                 + MONO * letters(number);
             let (width, base) = (before + MONO * letters(&command) + 100, CELL / 2 + 44);
             let mut parts =
-                vec![Shape::new("back", "c", Point::default(), rectangle(width, CELL, 40))];
+                vec![Shape::new("back", "c", Point::default(), Form::rect(width, CELL, 40))];
             let texts = [
                 ("n", 50, Anchor::Start, number),
                 ("v", (width + before) / 2, Anchor::Middle, &command),
@@ -186,7 +190,6 @@ impl Face {
         scene: &Scene,
         stack: &[&Trip],
         at: Point,
-        selected: Option<u64>,
         has_room: &dyn Fn(Bounds) -> bool,
     ) -> Shape {
         let (trip, (width, height)) = (stack[0], self.size);
@@ -195,14 +198,11 @@ impl Face {
         let corner = if is_pill { (height / 2).min(220) } else { 50 };
         let boxed = |class: &str, by: i32, (width, height): (i32, i32)| {
             let at = Point::new(by - width / 2, by - height / 2);
-            Shape::new(class, class, at, rectangle(width, height, corner))
+            Shape::new(class, class, at, Form::rect(width, height, corner))
         };
         let mut parts = Vec::new();
         if scene.network_manual && has_room(Bounds::around(at, width, FINGER)) {
             parts.push(boxed("hit", 0, (width, FINGER)));
-        }
-        if selected == Some(message.number) {
-            parts.push(boxed("selection", 0, (width + 80, height + 80)));
         }
         if stack.len() > 1 {
             parts.push(boxed("under", 30, self.size));
@@ -232,14 +232,6 @@ impl Face {
         );
         if trip.is_in_flight() { shape.labelled("button", words) } else { shape }
     }
-}
-
-fn rectangle(width: i32, height: i32, corner: i32) -> Form {
-    Form::Rect { width: Length(width), height: Length(height), corner: Length(corner) }
-}
-
-fn letters(text: &str) -> i32 {
-    count(text.chars().count())
 }
 
 /// The width of a letter of a card's name. It is an estimate, because pictures are the same in every browser.

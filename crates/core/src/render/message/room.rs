@@ -60,10 +60,10 @@ impl Room {
         Some((first, shares.rfind(is_free).unwrap_or(first)))
     }
 
-    /// The free place that is nearest to a card, preferably on its own lane. A card in its smallest form may go anywhere,
-    /// but a larger one has to stay close.
+    /// The free place that is nearest to a card, preferably on its own lane. A small card may go
+    /// farther than a large one, which can still get smaller.
     pub fn nearest_free(&self, place: &Place, lane: &Lane, others: &[Bounds]) -> Option<Point> {
-        let farthest = if place.detail == Detail::Least { 56 } else { 18 };
+        let farthest = if place.detail >= Detail::Brief { 32 } else { 18 };
         // A step to the side costs as much as two along the lane.
         (0..=farthest).find_map(|cost| {
             (0..=cost / 2).find_map(|right| {
