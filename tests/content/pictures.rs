@@ -6,13 +6,15 @@
 mod colors;
 mod fonts;
 mod legibility;
+mod messages;
+mod playing;
 mod runs;
 mod stillness;
 mod walk;
 
 use walk::Check;
 
-const CHECKS: &[Check] = &[legibility::check, colors::check, stillness::check];
+const CHECKS: &[Check] = &[legibility::check, colors::check, stillness::check, messages::check];
 
 #[test]
 fn every_step_of_every_scenario_and_lesson_is_legible_at_every_size() {
