@@ -29,6 +29,7 @@ mod site;
 
 mod explorer;
 mod first_visit;
+mod pacing;
 mod practice;
 mod write;
 
