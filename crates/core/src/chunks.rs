@@ -1,10 +1,14 @@
 //! The chunk `scenarios`, which holds what a new lab does not need: the parser, conditions, the checks of `given` lines, the
 //! marks of consequences, the titles of rules, and the stage of a membership change.
 
+use crate::protocol::deferred::Deferred;
 use crate::protocols::{self, Missing};
 use crate::render::stage;
 use crate::scenario::evaluate;
 use crate::session::{reader, rule_titles};
+
+/// It is provided once the chunk itself has arrived, and not by [`include_parser`].
+static WHOLE_CHUNK: Deferred<()> = Deferred::new(());
 
 /// Downloads the chunk, unless it is here. A failed download can be retried.
 pub async fn fetch_scenarios() -> Result<(), Missing> {
@@ -12,7 +16,7 @@ pub async fn fetch_scenarios() -> Result<(), Missing> {
 }
 
 pub fn has_scenarios() -> bool {
-    reader::READER.get().is_some()
+    WHOLE_CHUNK.get().is_some()
 }
 
 #[cfg(feature = "split")]
@@ -27,10 +31,17 @@ async fn scenarios() -> Result<(), Missing> {
 }
 
 fn provide() -> Result<(), Missing> {
+    include_parser();
+    stage::provide_members();
+    rule_titles::provide_deferred();
+    WHOLE_CHUNK.provide(());
+    Ok(())
+}
+
+/// Makes the code that runs a scenario part of the caller's own download. Write a node needs no more of the chunk than that.
+pub fn include_parser() {
     protocols::provide_deferred();
     evaluate::provide_deferred();
-    stage::provide_deferred();
+    stage::provide_marks();
     reader::provide_deferred();
-    rule_titles::provide_deferred();
-    Ok(())
 }

@@ -9,7 +9,8 @@
 //!
 //! The chunk `scenarios` holds the parser and the conditions (see [`crate::chunks`]). A chunk that uses either must come after
 //! it, directly or by way of another chunk. Loading `NAME_after_scenarios` loads `scenarios` first, and its file is called just
-//! `NAME`. The console is the exception: it opens at once, and the lab holds its commands back until the parser is there.
+//! `NAME`. There are two exceptions. The console opens at once, and the lab holds its commands back until the parser is there.
+//! Write a node has the parser in its own file.
 
 use super::StyleSheet;
 use crate::catalog::{custom, find_protocol};

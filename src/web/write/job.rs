@@ -2,6 +2,7 @@
 
 use crate::catalog::custom::include_runtime;
 use crate::catalog::find_protocol;
+use crate::chunks::include_parser;
 use crate::custom::{NodeCode, quickjs};
 use crate::exercise::plan::Plan;
 use crate::exercise::report::Report;
@@ -34,6 +35,7 @@ pub enum Progress {
 
 /// Downloads the interpreter and the protocol that runs a learner's code. The error says what is missing.
 pub async fn load_runtime(protocol: &str) -> Result<(), String> {
+    include_parser();
     include_runtime();
     quickjs::load().await?;
     let unknown = || tr!("Unknown protocol \"{name}\".", name = protocol);

@@ -7,6 +7,7 @@ use super::embedding::{EMBEDDED, Embedded, STILLS};
 use super::exercise::ExercisePage;
 use super::job::{Tests, load_runtime};
 use crate::catalog::{find_protocol, is_custom};
+use crate::chunks::include_parser;
 use crate::exercise::catalog::{EXERCISE_LESSONS, find_exercise_lesson};
 use crate::language::{in_english, tr};
 use crate::lesson::exercise::Exercise;
@@ -37,9 +38,10 @@ pub struct Code {
     pub work: fn(),
 }
 
-lazy!(CODE: Code, write_after_scenarios, STYLE, Code { page, work: worker::work::<Tests> });
+lazy!(CODE: Code, write, STYLE, Code { page, work: worker::work::<Tests> });
 
 fn page(page: &Page, name: &str, query: &str) -> Html {
+    include_parser();
     let failed = |problem: &str, retry| {
         let links = [("#/write", tr!("Go to the exercises")), ("#/", tr!("Go to the start page"))];
         failed(tr!("Couldn't open this exercise"), problem, retry, &links)

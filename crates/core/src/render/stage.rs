@@ -78,8 +78,17 @@ type Marks = fn(&Scene, &Layout, &[&Shape]) -> Vec<Shape>;
 static MARKS: Deferred<Marks> = Deferred::new(super::consequences::marks);
 static MEMBERS_STAGE: Deferred<&Stage> = Deferred::new(&MEMBERS);
 
-pub(crate) fn provide_deferred() {
+pub(crate) fn provide_marks() {
     MARKS.provide(super::consequences::marks);
+}
+
+/// True if a scene has consequences, and the code that marks them has not been downloaded yet.
+#[doc(hidden)]
+pub fn lacks_marks(scene: &Scene) -> bool {
+    !scene.consequences.marks.is_empty() && MARKS.get().is_none()
+}
+
+pub(crate) fn provide_members() {
     MEMBERS_STAGE.provide(&MEMBERS);
 }
 
