@@ -3,8 +3,7 @@
 use crate::protocol::time::Micros;
 use crate::session::watching;
 
-#[allow(deprecated)]
-pub use crate::deprecated::web::pace::in_words;
+pub use crate::deprecated::web::pace::*;
 
 /// Real milliseconds per simulated millisecond at 1× speed, when several runs share a clock.
 const REAL_MS_A_SIMULATED: f64 = 12.0;

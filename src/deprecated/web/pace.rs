@@ -1,11 +1,10 @@
 //! The old pacing, in which the whole clock slowed down while a message was in flight.
-#![allow(deprecated)]
 
 use crate::protocol::time::Micros;
-use crate::session::watching;
+use crate::session::watching::{self, shown_ms};
 use crate::web::lab::playback::Playback;
 use crate::web::lab::run::LabRun;
-use crate::web::pace::Pace;
+use crate::web::pace::{Pace, Speed};
 
 /// The real delay at 1× speed before a step that takes no simulated time, in milliseconds. It lets the reader follow a
 /// series of manual actions.
@@ -42,13 +41,7 @@ impl Pace {
     /// 1× shorten only the idle periods.
     #[deprecated(note = "the lab paces its own playback")]
     pub fn rate(&self, flight: Option<Micros>, least: Micros, silence: Micros) -> f64 {
-        let speed = f64::from(self.speed.0) / 4.0;
-        match flight {
-            Some(length) => {
-                length.0.max(1) as f64 / watching::flight(length, least) as f64 * speed.min(1.0)
-            }
-            None => silence.0.max(1) as f64 / watching::silence(silence).max(1) as f64 * speed,
-        }
+        rate(self.speed, flight, least, silence)
     }
 }
 
@@ -60,9 +53,15 @@ impl Playback {
         let in_flight = flights.iter().filter(|(_, due)| *due > self.clock);
         let shortest = in_flight.map(|(sent, due)| due.saturating_sub(*sent)).min();
         let next = run.session().next_due().unwrap_or_default();
-        let mut pace = Pace::new();
-        pace.speed = self.speed();
-        pace.rate(shortest, least, next.saturating_sub(run.session().now()))
+        rate(self.speed(), shortest, least, next.saturating_sub(run.session().now()))
+    }
+}
+
+fn rate(speed: Speed, flight: Option<Micros>, least: Micros, silence: Micros) -> f64 {
+    let speed = f64::from(speed.0) / 4.0;
+    match flight {
+        Some(length) => length.0.max(1) as f64 / shown_ms(length, least) as f64 * speed.min(1.0),
+        None => silence.0.max(1) as f64 / watching::silence(silence).max(1) as f64 * speed,
     }
 }
 

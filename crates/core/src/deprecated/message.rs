@@ -1,5 +1,4 @@
 //! The old way to draw messages in flight, as labels and dots.
-#![allow(deprecated)]
 
 use crate::protocol::time::Micros;
 use crate::render::layout::{Bounds, Layout, along, length};
@@ -7,7 +6,6 @@ use crate::render::{Anchor, Form, Length, Point, Shape, hue, node};
 use crate::session::scene::MessageScene;
 
 /// The messages in flight on one link in the same direction, in order of arrival.
-#[deprecated(note = "use `Stage::shapes`, which draws messages as cards")]
 pub struct Flight<'a> {
     /// Never empty.
     pub messages: Vec<&'a MessageScene>,
@@ -52,6 +50,7 @@ const STRIDE: i32 = 60;
 
 impl Flight<'_> {
     /// Picks the current position, with a label if it fits. Otherwise the message is a dot at the nearest free position.
+    #[deprecated(note = "use `Stage::shapes`, which draws messages as cards")]
     pub fn spot(&self, clock: Micros, taken: &[Bounds]) -> Spot {
         let whole = length(self.to.x.0 - self.from.x.0, self.to.y.0 - self.from.y.0);
         let (least, most) = (whole * SEEN.0 / 100, whole * SEEN.1 / 100);
@@ -123,6 +122,7 @@ impl Flight<'_> {
     }
 
     /// Draws the traveled part of the path, in the color of the message's term.
+    #[deprecated(note = "use `Stage::shapes`, which draws messages as cards")]
     pub fn trail(&self, spot: Spot) -> Shape {
         let first = self.messages[0];
         let form = self.layout.way(self.from, self.to, self.place(spot), self.share(spot));
@@ -132,6 +132,7 @@ impl Flight<'_> {
     }
 
     /// Draws the message. `way` names its sender and receiver.
+    #[deprecated(note = "use `Stage::shapes`, which draws messages as cards")]
     pub fn shape(&self, spot: Spot, way: &str) -> Shape {
         let first = self.messages[0];
         let (width, height) = self.size(spot);
