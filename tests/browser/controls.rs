@@ -90,15 +90,6 @@ impl Page {
         self.press_labeled(selector, label).await
     }
 
-    /// Opens the inspector's More with the keyboard, if this control is hidden under it.
-    pub async fn reveal_by_keys(&self, selector: &str) -> WebDriverResult<()> {
-        if self.is_under_more(selector, "").await? {
-            self.tab_to(".target summary").await?;
-            self.keys(Key::Enter + "").await?;
-        }
-        Ok(())
-    }
-
     /// Clicks a field, selects its text, and types over it.
     pub async fn replace_text(
         &self,

@@ -41,6 +41,15 @@ impl Page {
         panic!("the Tab key does not come to {selector}")
     }
 
+    /// Opens the inspector's More with the keyboard, if this control is hidden under it.
+    pub async fn reveal_by_keys(&self, selector: &str) -> WebDriverResult<()> {
+        if self.is_under_more(selector, "").await? {
+            self.tab_to(".target summary").await?;
+            self.keys(Key::Enter + "").await?;
+        }
+        Ok(())
+    }
+
     pub async fn count(&self, selector: &str) -> WebDriverResult<usize> {
         let script = format!("return document.querySelectorAll({}).length", json!(selector));
         self.evaluate(&script).await?.convert()
