@@ -163,6 +163,27 @@ fn a_section_is_covered_until_more_than_a_tenth_of_it_is_missing() {
 }
 
 #[test]
+fn a_section_that_was_complete_in_a_release_stays_covered_when_rows_are_added() {
+    let (_, all, keys) = File::read("name = \"x\"\nformat = 2")
+        .unwrap()
+        .untranslated()
+        .into_iter()
+        .find(|it| it.0 == "simulation")
+        .unwrap();
+    let is_covered = |rows: usize| {
+        let mut text = "name = \"x\"\nformat = 2\n".to_string();
+        let row = |key: &String| format!("{0} = {0}\n", serde_json::json!(key));
+        text.extend(["[simulation]\n".to_string()].into_iter().chain(keys[..rows].iter().map(row)));
+        let others = pseudo_language().rows().into_iter().filter(|(key, _)| !keys.contains(key));
+        text.extend(["[others]\n".to_string()].into_iter().chain(others.map(|(key, _)| row(&key))));
+        !File::read(&text).unwrap().covered().is_empty()
+    };
+    // The section had 107 rows in the release, so 97 were enough.
+    assert!(97 * 10 < all * 9);
+    assert_eq!([97, 96].map(is_covered), [true, false]);
+}
+
+#[test]
 fn an_error_in_a_file_has_its_line_and_missing_rows_are_listed() {
     let wrong = |text: &str| File::read(text).err().unwrap().remove(0);
     let error = wrong("name = \"x\"\n[raft]\n\n\"{me} leads.\" = \"{ich} führt.\"");

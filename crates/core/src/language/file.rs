@@ -19,6 +19,8 @@ const FORMAT: i64 = 2;
 pub struct File {
     sections: BTreeMap<String, Vec<(String, String)>>,
     is_earlier_format: bool,
+    /// The sections in which it has enough rows for the template of an earlier release.
+    released: Vec<String>,
     translations: OnceLock<BTreeMap<String, String>>,
 }
 
@@ -30,7 +32,7 @@ impl File {
         let table: toml::Table = text.parse().map_err(|error: toml::de::Error| {
             vec![Diagnostic::of_line(line(error.span().map_or(0, |it| it.start)), error.message())]
         })?;
-        let (mut sections, mut wrong) = (BTreeMap::new(), Vec::new());
+        let (mut sections, mut wrong, mut released) = (BTreeMap::new(), Vec::new(), Vec::new());
         if !table.get("name").is_some_and(toml::Value::is_str) {
             wrong.push(Diagnostic::of_line(
                 1,
@@ -55,10 +57,17 @@ impl File {
                     )),
                 }
             }
+            if coverage::was_enough(section, all.iter().filter(|row| !row.1.is_empty()).count()) {
+                released.push(section.clone());
+            }
             sections.insert(section.clone(), all);
         }
-        let file =
-            File { sections, is_earlier_format: format.is_none(), translations: OnceLock::new() };
+        let file = File {
+            sections,
+            is_earlier_format: format.is_none(),
+            released,
+            translations: OnceLock::new(),
+        };
         if wrong.is_empty() { Ok(file.migrated()) } else { Err(wrong) }
     }
 
@@ -105,7 +114,7 @@ impl File {
     /// that need nothing else.
     pub fn covered(&self) -> Vec<String> {
         let sections = self.untranslated();
-        coverage::covered(&sections, self.is_earlier_format)
+        coverage::covered(&sections, self.is_earlier_format, &self.released)
             .into_iter()
             .map(str::to_string)
             .collect()
@@ -115,7 +124,8 @@ impl File {
     #[doc(hidden)]
     pub fn compiled(&self) -> Vec<u8> {
         let mut rows = self.translations().clone();
-        let covered = coverage::covered(&progress(&rows), self.is_earlier_format).join(" ");
+        let covered =
+            coverage::covered(&progress(&rows), self.is_earlier_format, &self.released).join(" ");
         rows.insert(COVERED.to_string(), covered);
         postcard::to_allocvec(&rows.into_iter().collect::<Vec<_>>()).unwrap_or_default()
     }
