@@ -173,7 +173,10 @@ impl Board {
 
     /// Places the cards that have no place, the most important first. One that finds no room joins the nearest card.
     fn enter(&mut self, drawing: &Drawing) {
-        let rank = |card: &Card| drawing.stack(card).map_or(0, |it| drawing.rank(it.trips[0]));
+        // Among equals, a card on a short link goes first, because it has the fewest places to choose from.
+        let rank = |card: &Card| {
+            drawing.stack(card).map(|it| (drawing.rank(it.trips[0]), it.lane.length()))
+        };
         while let Some(index) = (0..self.cards.len())
             .filter(|index| self.cards[*index].place.is_none())
             .min_by_key(|index| rank(&self.cards[*index]))
@@ -199,17 +202,16 @@ impl Board {
 }
 
 impl<'a> Drawing<'a> {
-    /// The lower the rank, the more a message matters. Among equals, the one that arrives first comes first.
+    /// The lower the rank, the more a message matters.
     fn rank(&self, trip: &Trip) -> u64 {
         let card = &trip.message.card;
-        let class = match card.verdict {
+        match card.verdict {
             _ if Some(trip.message.number) == self.flights.selected => 0,
             _ if card.is_heartbeat => 4,
             Some(false) => 1,
             None => 2,
             Some(true) => 3,
-        };
-        (class << 60) | (trip.message.due.0 & (u64::MAX >> 4))
+        }
     }
 
     /// The messages of a card, or `None` if their ends are not in the picture.
@@ -217,7 +219,8 @@ impl<'a> Drawing<'a> {
         let all = self.flights.trips;
         let mut trips: Vec<&Trip> =
             card.members.iter().filter_map(|it| crowd::find(all, *it)).collect();
-        sort_by_number(&mut trips, |trip| self.rank(trip));
+        // A stack shows its most important message, and among equals the one that arrives first.
+        sort_by_number(&mut trips, |trip| (self.rank(trip) << 60) | (trip.message.due.0 >> 4));
         let lane = Lane::new(self.scene, self.layout, &trips, all)?;
         let progress = if lane.is_shared { NEAR_SENDER } else { trips[0].progress() };
         Some(Stack { trips, lane, progress })

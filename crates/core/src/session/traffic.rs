@@ -15,8 +15,7 @@ use crate::sim::event::EventKind;
 use crate::sim::network::{LATENCY, Packet};
 use crate::sim::world::World;
 
-/// The real time between the messages of a broadcast, and between the messages on one link.
-const BROADCAST_SPACING: u64 = 80_000;
+/// The real time between two messages on one link.
 const LINK_SPACING: u64 = 350_000;
 
 /// The longest that a message waits for its turn to leave.
@@ -121,16 +120,14 @@ impl Traffic {
             if is_routine {
                 trip.share_link(&self.trips, is_healthy);
             } else if !seems_routine {
-                trip.wait = self.time_until_turn(&trip, packet, new);
+                trip.wait = self.time_until_turn(&trip);
             }
             self.trips.push(trip);
         }
     }
 
-    /// The real time at normal speed until a message leaves. `wave` are the packets that were sent together with its own.
-    fn time_until_turn(&self, trip: &Trip, packet: &Packet, wave: &[Packet]) -> u64 {
-        let is_earlier = |it: &&Packet| it.to != packet.to && it.due < packet.due;
-        let turn = wave.iter().take(8).filter(is_earlier).count() as u64 * BROADCAST_SPACING;
+    /// The real time at normal speed until a message leaves.
+    fn time_until_turn(&self, trip: &Trip) -> u64 {
         let ahead = self.trips.iter().rfind(|it| it.has_link_of(trip));
         let behind = ahead.map_or(0, |ahead| ahead.time_until_ahead_by(LINK_SPACING));
         // A request lets the late replies of the last round arrive first, so that the two waves do not cross.
@@ -139,10 +136,9 @@ impl Traffic {
                 && it.message.is_reply
                 && !trip.message.is_reply
                 && it.message.to == trip.message.from
-                && it.message.due <= packet.due
         };
         let late = self.trips.iter().filter(is_late_reply).map(|it| it.time_left(Tempo::new(4)));
-        (late.max().unwrap_or_default() + turn).max(behind).min(WAIT_MAX)
+        late.max().unwrap_or_default().max(behind).min(WAIT_MAX)
     }
 
     /// Works out how long the time until the next step lasts on the screen.

@@ -68,6 +68,14 @@ impl<'a> Lane<'a> {
         self.layout.on_way(self.from, self.to, share)
     }
 
+    /// How far along the lane a point is, in thousandths.
+    pub fn share_at(&self, at: Point) -> i32 {
+        let ((x, y), whole) = (self.direction(), i64::from(self.length()));
+        let done = i64::from(at.x.0 - self.from.x.0) * i64::from(x)
+            + i64::from(at.y.0 - self.from.y.0) * i64::from(y);
+        (done * 1_000 / (whole * whole)).clamp(-9_000, 9_000) as i32
+    }
+
     /// Moves a point forward and to the right, as seen in the direction of travel.
     pub fn shifted(&self, at: Point, forward: i32, right: i32) -> Point {
         let ((x, y), whole) = (self.direction(), self.length());
@@ -91,10 +99,7 @@ impl<'a> Lane<'a> {
 
     /// Draws a thick line from the sender to a card of this size, and an arrowhead and a thin line on to the receiver.
     pub fn trail(&self, scene: &Scene, trip: &Trip, at: Point, size: (i32, i32)) -> Shape {
-        let ((x, y), whole) = (self.direction(), i64::from(self.length()));
-        let done = i64::from(at.x.0 - self.from.x.0) * i64::from(x)
-            + i64::from(at.y.0 - self.from.y.0) * i64::from(y);
-        let share = (done * 1_000 / (whole * whole)).clamp(0, 1_000) as i32;
+        let share = self.share_at(at).clamp(0, 1_000);
         let on_lane = self.point(share);
         // Each half is a curve that follows the link, and bends toward the card where the card is off the link.
         let control = |end: Point, share: i32| {

@@ -61,7 +61,7 @@ impl Room {
     }
 
     /// The free place that is nearest to a card, preferably on its own lane. A small card may go
-    /// farther than a large one, which can still get smaller.
+    /// farther than a large one, which can still get smaller. Only the smallest may stand behind one of the lane's ends.
     pub fn nearest_free(&self, place: &Place, lane: &Lane, others: &[Bounds]) -> Option<Point> {
         let farthest = if place.detail >= Detail::Brief { 32 } else { 18 };
         // A step to the side costs as much as two along the lane.
@@ -71,6 +71,9 @@ impl Room {
                 let turns = [(1, 1), (1, -1), (-1, 1), (-1, -1)].into_iter();
                 turns
                     .map(|(x, y)| lane.shifted(place.at, x * forward * STRIDE, y * right * STRIDE))
+                    .filter(|at| {
+                        place.detail == Detail::Least || (0..=1_000).contains(&lane.share_at(*at))
+                    })
                     .find(|at| self.blocker(bounds(*at, place.size), others).is_none())
             })
         })
