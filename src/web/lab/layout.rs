@@ -91,11 +91,16 @@ impl LabParts<'_> {
     fn drop_button(&self) -> Option<Html> {
         let (number, card) =
             self.state.playback.hovered_card().filter(|_| !self.state.is_recording())?;
-        let style = format!("left:{}px;top:{}px", (card.left + card.right) / 20, card.bottom / 10);
+        // It overlaps the lower edge of the card, so that the pointer can reach it without leaving the message. It is an SVG
+        // element because the page's security policy forbids inline styles.
+        let at = format!("translate({} {})", (card.left + card.right) / 20, card.bottom / 10 - 6);
         Some(html! {
-            <button type="button" class="btn drop-message" {style} data-do={format!("do drop #{number}")}>
-                { tr!("Drop") }
-            </button>
+            <svg class="drop-message">
+                <g role="button" transform={at} data-do={format!("do drop #{number}")}>
+                    <rect x="-42" width="84" height="28" rx="8" />
+                    <text y="19" text-anchor="middle">{ tr!("Drop") }</text>
+                </g>
+            </svg>
         })
     }
 
