@@ -68,7 +68,7 @@ pub(super) fn figure_in(
     };
     let outline = node.view.as_ref().map_or(Glyph::Circle, |view| view.glyph);
     let mut parts = vec![
-        circle("halo", layout.outer() + 25),
+        halo(outline, layout),
         circle("focusring", layout.outer() + 40),
         circle("hit", layout.outer()),
         Shape::new("body", "body", Point::default(), self::outline(outline, radius)),
@@ -117,6 +117,15 @@ pub(super) fn epoch(node: &NodeScene) -> Epoch {
 
 /// The distance from a figure's outer edge, including its decorations, to the baseline of a name below it.
 const BELOW: i32 = 110;
+
+/// The halo of a node that has just changed. An acceptor's stays close to its square, which has a badge right above it.
+fn halo(figure: Glyph, layout: &Layout) -> Shape {
+    let form = match figure {
+        Glyph::Square => outline(figure, layout.radius + 35),
+        _ => Form::Circle { radius: Length(layout.outer() + 25) },
+    };
+    Shape::new("halo", "halo", Point::default(), form)
+}
 
 /// The largest font size at which a name fits in a figure, or `None` if the name is too long.
 fn size(name: &str, radius: i32) -> Option<&'static (&'static str, i32, i32)> {

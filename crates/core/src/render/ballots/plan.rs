@@ -167,7 +167,7 @@ impl<'s> Plan<'s> {
     fn in_ring(&self, node: usize) -> Point {
         let (area, size) = (self.network, self.scene.nodes.len());
         let level = Area {
-            top: area.top + self.radius + 8,
+            top: area.top + self.radius + 12,
             bottom: area.bottom - self.radius - 30,
             ..area
         };

@@ -138,7 +138,8 @@ impl<'a> Lane<'a> {
         };
         let is_outside = |t: &i32| {
             let point = on_curve(*t);
-            2 * (point.x.0 - at.x.0).abs() >= width || 2 * (point.y.0 - at.y.0).abs() >= height
+            2 * (point.x.0 - at.x.0).abs() >= width + 60
+                || 2 * (point.y.0 - at.y.0).abs() >= height + 60
         };
         let t = (0..46).find(is_outside).unwrap_or(46);
         let base = on_curve(t);
