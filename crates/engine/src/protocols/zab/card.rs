@@ -36,9 +36,6 @@ impl ZabMessage {
             ZabMessage::Diff { zxid } => named.with_note(tr!("catch up to {zxid}", zxid)),
             ZabMessage::Trunc { zxid } => named.with_note(tr!("truncate after {zxid}", zxid)),
             ZabMessage::Propose { transaction, .. } => named.with_cell(transaction.cell(0, false)),
-            ZabMessage::Ack { zxid } if zxid.counter == 0 => {
-                acknowledged.with_note(tr!("of NEWLEADER").to_string())
-            }
             ZabMessage::Ack { zxid } => Card::reply(true, &format!("ACK {zxid}")).or_short("ACK"),
             ZabMessage::AckLeader { .. } => acknowledged,
             ZabMessage::Commit { zxid } => Card::new(&format!("COMMIT {zxid}")).or_short("COMMIT"),
