@@ -177,3 +177,30 @@ fn a_message_can_be_dragged() {
         Ok(())
     });
 }
+
+#[test]
+fn pointing_at_a_moving_message_offers_to_drop_it() {
+    in_raft_lab(async |page, _| {
+        page.emulate(&[("prefers-reduced-motion", "no-preference")]).await?;
+        // A delayed message waits in the middle of its link while the run plays, so the pointer cannot miss it.
+        page.lab_of("raft", "").await?;
+        for action in ["do timeout A", "do delay #2 by 1000s", "do step 1"] {
+            page.act(action).await?;
+        }
+        page.press(".play").await?;
+        let card = ".stage [data-key=message-2] .bx";
+        for _ in 0..200 {
+            let (x, y) = page.middle(card).await?;
+            page.action_chain().move_to(x, y).move_to(x + 1, y).perform().await?;
+            if page
+                .is_true("document.querySelector('.drop-message [data-do$=\"#2\"]') !== null")
+                .await?
+            {
+                break;
+            }
+        }
+        page.press(".drop-message rect").await?;
+        page.until("it is gone", &format!("!document.querySelector('{card}')")).await?;
+        page.assert_no_console_errors().await
+    });
+}

@@ -14,7 +14,7 @@ const WATCHED: &str = "
     const look = now => {
         watched += Math.min(now - last, 100);
         last = now;
-        const votes = [...document.querySelectorAll('.hero-lab .cap')].filter(it => it.ariaLabel.includes('RequestVote'));
+        const votes = [...document.querySelectorAll('.hero-lab .cap')].filter(it => it.ariaLabel?.includes('RequestVote'));
         for (const { dataset: { key } } of votes) {
             flights.set(key, [flights.get(key)?.[0] ?? watched, watched]);
         }
