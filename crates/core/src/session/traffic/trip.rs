@@ -44,6 +44,8 @@ pub struct Trip {
     is_routine: bool,
     /// True while it waits in the middle of its link, because it has been delayed or must be delivered by hand.
     is_parked: bool,
+    /// True if it must be delivered by hand.
+    is_manual: bool,
     /// True for a routine message that is left out, because its link already shows one.
     is_hidden: bool,
     /// True once a frame has shown it.
@@ -60,15 +62,15 @@ impl Trip {
             fate: Fate::InFlight,
             is_routine,
             is_parked: false,
+            is_manual: false,
             is_hidden: false,
             has_started: false,
         }
     }
 
-    /// A message as a still picture shows it at this time. `is_waiting` is true if it must be delivered by hand.
-    pub(crate) fn at_rest(message: &MessageScene, clock: Micros, is_waiting: bool) -> Trip {
-        let mut trip =
-            Trip { is_parked: is_waiting, ..Trip::new(message.clone(), TRAVEL_MS, false) };
+    /// A message as a still picture shows it at this time. `is_manual` is true if it must be delivered by hand.
+    pub(crate) fn at_rest(message: &MessageScene, clock: Micros, is_manual: bool) -> Trip {
+        let mut trip = Trip { is_manual, ..Trip::new(message.clone(), TRAVEL_MS, false) };
         trip.show(clock);
         trip
     }
@@ -132,7 +134,8 @@ impl Trip {
         if let Some(packet) = packet {
             let longest = *world.latency(packet.from, packet.to).end();
             self.message.due = packet.due;
-            self.is_parked = world.network_manual()
+            self.is_manual = world.network_manual();
+            self.is_parked = self.is_manual
                 || packet.due.saturating_sub(world.now()) > longest
                 || packet.to.node().is_some_and(|node| world.host(node).paused);
         } else if self.is_in_flight() {
@@ -215,7 +218,7 @@ impl Trip {
         let MessageScene { sent, due, .. } = self.message;
         let whole = due.saturating_sub(sent).0.max(1);
         let done = u128::from(clock.saturating_sub(sent).0.min(whole));
-        if self.is_parked { HALF } else { (done * u128::from(WHOLE) / u128::from(whole)) as u64 }
+        if self.is_manual { HALF } else { (done * u128::from(WHOLE) / u128::from(whole)) as u64 }
     }
 
     /// Shows it in a paused picture. If it is already on the screen, it stays where it is.
