@@ -74,12 +74,12 @@ impl Face {
         let mut face = Face { parts: Vec::new(), size: (0, height), cursor };
         if card.is_heartbeat {
             face.sign("pulse", if message.is_reply { TICK } else { PULSE });
-            face.text("term m", &badge, MONO * letters(&badge));
+            face.text("beat m", &badge, MONO * letters(&badge));
         } else {
             face.badge(&badge);
             match card.verdict.filter(|_| is_uniform || !is_least) {
-                Some(true) => face.sign("yes", TICK),
-                Some(false) => face.sign("no", CROSS),
+                Some(true) => face.sign("granted", TICK),
+                Some(false) => face.sign("rejected", CROSS),
                 None => {}
             }
         }
@@ -90,7 +90,7 @@ impl Face {
         if !is_bare || badge.is_empty() {
             let name = if is_full { &card.name } else { &card.short_name };
             let name = shortened(name, [22, 15, 15, 5][detail as usize]);
-            face.words(if card.is_heartbeat { "note" } else { "ht" }, &name);
+            face.words(if card.is_heartbeat { "detail" } else { "ht" }, &name);
         }
         if detail == Detail::Brief && card.verdict.is_none() {
             face.cells(scene, &card.cells, card.more_cells, (1, &badge));
@@ -105,7 +105,7 @@ impl Face {
             face.cursor = Point::new(padding, LINE + line / 2);
             face.size.1 = LINE + line + 60;
             face.cells(scene, &card.cells, card.more_cells, (if is_full { 3 } else { 2 }, &badge));
-            face.words("note", &shortened(note.map_or("", |it| it), 26));
+            face.words("detail", &shortened(note.map_or("", |it| it), 26));
         }
         face.size.0 += padding + 20;
         face
@@ -130,14 +130,14 @@ impl Face {
 
     fn words(&mut self, class: &str, text: &str) {
         let width: i32 = text.chars().map(letter_width).sum();
-        self.text(class, text, if class == "note" { width * 9 / 10 } else { width });
+        self.text(class, text, if class == "detail" { width * 9 / 10 } else { width });
     }
 
     fn badge(&mut self, badge: &str) {
         if !badge.is_empty() {
             let width = MONO * letters(badge) + 90;
             self.add("tag", 0, (0, -90), Form::rect(width, 180, 90));
-            self.text("number m", badge, width);
+            self.text("tag-text m", badge, width);
         }
     }
 
@@ -148,7 +148,7 @@ impl Face {
             return self.add(class, 140, (middle, 0), path);
         }
         self.add(&format!("disc {class}"), 0, (90, 0), Form::Circle { radius: Length(90) });
-        self.add(&format!("answer {class}"), 180, (90, 0), path);
+        self.add(&format!("verdict-sign {class}"), 180, (90, 0), path);
     }
 
     /// Adds up to `most` entries, and the number of the others. An entry leaves out a number that is on the badge already.
@@ -223,7 +223,7 @@ impl Face {
         }
         class += if message.is_reply { " reply" } else { "" };
         // A message that has already arrived, or been lost, is only finishing its way across the screen.
-        class += if trip.is_in_flight() { "" } else { " past" };
+        class += if trip.is_in_flight() { "" } else { " arrived" };
         let shape = Shape::new(
             Target::Message(message.number).to_string(),
             class,

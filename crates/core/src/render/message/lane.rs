@@ -114,10 +114,10 @@ impl<'a> Lane<'a> {
         };
         let (behind, ahead) = (control(self.from, share / 2), control(self.to, 500 + share / 2));
         let path = |key: &str, data| Shape::new(key, key, Point::default(), Form::Path { data });
-        let mut parts = vec![path("behind", format!("M{}Q{behind} {at}", self.from))];
+        let mut parts = vec![path("traveled", format!("M{}Q{behind} {at}", self.from))];
         if !trip.is_struck() {
-            parts.push(path("ahead", format!("M{at}Q{ahead} {}", self.to)));
-            parts.push(path("arrow", self.arrow(at, ahead, size)));
+            parts.push(path("remaining", format!("M{at}Q{ahead} {}", self.to)));
+            parts.push(path("arrowhead", self.arrow(at, ahead, size)));
         }
         let class = format!("trail {}", scene.hue(trip.message.epoch));
         Shape::new(
