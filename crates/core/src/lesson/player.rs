@@ -11,7 +11,7 @@ pub use script::{perform, statements};
 pub use view::{Goal, Outcome, Pending, PlayError, Question, ShownBlock};
 
 use super::prose::{Text, filled, resolve_target};
-use super::{Block, Lesson, Picture, Predict};
+use super::{Block, Detail, Lesson, Picture, Predict};
 use crate::fleet::descriptor::RangeId;
 use crate::render::emphasis::Emphasis;
 use crate::render::target::Target;
@@ -225,6 +225,10 @@ impl Player {
     pub fn emphasis(&self) -> Emphasis {
         let mut emphasis = self.picture().and_then(|it| it.emphasis().ok()).unwrap_or_default();
         (emphasis.favors_logs, emphasis.has_outlines) = (true, self.outlines_quorums());
+        let badges = [(Detail::Terms, "T"), (Detail::Stamps, "#")].into_iter();
+        let hidden =
+            badges.filter(|(detail, _)| self.lesson.parts[self.part].hides.contains(detail));
+        emphasis.hidden_badges = hidden.map(|(_, letter)| letter).collect();
         emphasis
     }
 

@@ -56,6 +56,8 @@ pub struct Emphasis {
     /// True if the picture outlines quorums, whose legend takes the place of the key.
     #[doc(hidden)]
     pub has_outlines: bool,
+    /// The letters of the badges that a lesson has not explained yet, which cards then leave out.
+    pub(crate) hidden_badges: Vec<&'static str>,
 }
 
 /// The count that an author chose.
@@ -133,6 +135,7 @@ impl Emphasis {
 
     /// Sets the count and the extras of a scene. Call it on every scene that a stage gets, including the previous one.
     pub fn apply(&self, scene: &mut Scene) {
+        let hides_epochs = self.hidden_badges.contains(&scene.vocabulary.letter);
         if *self == Emphasis::default() {
             return;
         }
@@ -157,6 +160,7 @@ impl Emphasis {
         }
         let extras = &mut scene.extras;
         (extras.values, extras.timeouts) = (Some(self.values), self.timeouts);
+        extras.hides_epochs = hides_epochs;
         (extras.favors_logs, extras.has_outlines) = (self.favors_logs, self.has_outlines);
         (extras.index, extras.hides_count) = (self.index, self.hides_count());
         if let Counted::Kind(kind) = self.count {

@@ -61,16 +61,6 @@ pub(super) fn describe_service(scene: &Scene) -> String {
     scene.service.as_ref().map_or_else(String::new, ToString::to_string)
 }
 
-/// The CSS classes of the headline above the stage. On a phone, a longer headline gets smaller letters.
-#[doc(hidden)]
-pub fn headline_class(headline: &str) -> &'static str {
-    match headline.chars().count() {
-        ..=22 => "headline",
-        23..=30 => "headline long",
-        _ => "headline longer",
-    }
-}
-
 /// Draws the marks of a scene's consequences, away from the given shapes.
 type Marks = fn(&Scene, &Layout, &[&Shape]) -> Vec<Shape>;
 

@@ -40,6 +40,9 @@ pub struct Extras {
     /// True if the picture outlines quorums, whose legend takes the place of the key.
     #[doc(hidden)]
     pub has_outlines: bool,
+    /// True if cards leave out terms, because a lesson has not explained them yet.
+    #[doc(hidden)]
+    pub hides_epochs: bool,
     /// The ballots below those of the scene that are chosen, or that an acceptor still holds, from the highest down.
     #[doc(hidden)]
     pub older_ballots: Vec<BallotRow>,

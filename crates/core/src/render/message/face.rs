@@ -162,7 +162,11 @@ impl Face {
         for cell in cells.iter().take(most) {
             let command = shortened(&written(&cell.label), if most == 3 { 10 } else { 7 });
             let number =
-                if cell.number == badge && !command.is_empty() { "" } else { &cell.number };
+                if (cell.number == badge || scene.extras.hides_epochs) && !command.is_empty() {
+                    ""
+                } else {
+                    &cell.number
+                };
             let before = if number.is_empty() || command.is_empty() { 0 } else { 50 }
                 + MONO * letters(number);
             let (width, base) = (before + MONO * letters(&command) + 100, CELL / 2 + 44);
@@ -249,6 +253,7 @@ fn letter_width(letter: char) -> i32 {
 fn badge(scene: &Scene, epoch: Epoch) -> String {
     let proposer = epoch.proposer.and_then(|place| scene.nodes.get(usize::from(place)));
     match epoch.number {
+        _ if scene.extras.hides_epochs => String::new(),
         0 => String::new(),
         number => {
             scene.vocabulary.number(number, &shortened(proposer.map_or("", |it| &it.name), 6))
