@@ -44,7 +44,7 @@ const SERVICE_LAB: [Grid; 4] = [
 const LESSON: [Grid; 4] = [
     Grid { widths: &[340, 375, 390, 639], heights: &[207, 291] },
     Grid { widths: &[690, 820, 1099], heights: &[340, 490] },
-    Grid { widths: &[700, 920, 1099], heights: &[380, 520, 640] },
+    Grid { widths: &[700, 920, 1099], heights: &[380, 455, 540, 620, 705] },
     Grid { widths: &[1100, 1370, 2040], heights: &[530, 690, 900] },
 ];
 
