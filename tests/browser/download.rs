@@ -64,7 +64,7 @@ fn a_node_can_be_crashed_with_only_the_files_that_the_caps_count() {
                 let (total, before) = (downloaded(page).await?, page.fingerprint().await?);
                 page.evaluate(HOLD_DOWNLOADS).await?;
                 // The page stays busy while its downloads are held, so the test must not wait for it to settle.
-                page.action_chain().send_keys("k").perform().await?;
+                page.find(By::Css("[data-do^='do crash']")).await?.click().await?;
                 page.query(By::Css(".node.down")).first().await?;
                 page.evaluate("release()").await?;
                 assert_ne!(page.fingerprint().await?, before);
@@ -95,7 +95,9 @@ fn the_first_clicks_need_no_parser_and_other_actions_wait_for_it() {
             page.find(By::Css(format!("[data-do^='do {button}']"))).await?.click().await?;
             page.query(By::Css(result)).first().await?;
         }
-        key("i").await?;
+        page.find(By::Css("[data-do^='do restart']")).await?.click().await?;
+        // The digit selects a node, which `i` then isolates.
+        page.action_chain().send_keys("1i").perform().await?;
         assert!(page.find_all(By::Css("[data-do='do heal']")).await?.is_empty());
         page.evaluate("release()").await?;
         page.query(By::Css("[data-do='do heal']")).first().await?;
@@ -175,7 +177,7 @@ fn a_failed_download_of_a_chunk_can_be_retried() {
         let place = page.query(By::Css(".later[role=alert]")).first().await?;
         page.evaluate("window.fetch = window.fetched").await?;
         place.find(By::Css("button")).await?.click().await?;
-        page.query(By::Css(".sheet.settings")).first().await?;
+        page.query(By::Css(".sheet [data-do='sheet settings']")).first().await?;
         let errors = page.console_errors().await?;
         let is_ours = |error: &String| error.contains("later");
         assert!(!errors.is_empty() && errors.iter().all(is_ours), "{errors:#?}");

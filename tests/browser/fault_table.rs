@@ -145,9 +145,8 @@ pub const OF_MESSAGES: &[Fault] = &[
         before: &["do {ask}"],
         action: "do duplicate #{m}",
         letter: Some("u"),
-        // The copy may be the first to arrive, and gives its number to the capsule of both.
         shows: "[...document.querySelectorAll('.stage .cap')]
-            .some(cap => cap.ariaLabel.startsWith('2') && cap.ariaLabel.includes('{way}'))",
+            .flatMap(cap => cap.ariaLabel.match(/{way}/g) ?? []).length > 1",
         says: "The network duplicates",
     },
 ];

@@ -291,7 +291,7 @@ fn during_fast_playback_every_part_follows_the_run_and_after_a_pause_all_agree()
             .map(it => Number((it?.value ?? it?.textContent)?.match(/\\d+/)))";
         page.until("later steps in all parts", &format!("{steps}.every(it => it > 60)")).await?;
         page.sees(".claim .headline", "lead").await?;
-        page.sees(".stage .role.now", "leader").await?;
+        page.sees(".stage", "leader").await?;
         page.press(".transport .play").await?;
         page.reach_control(".transport .play", "Play").await?;
         let steps: Vec<u64> = page.evaluate(&format!("return {steps}")).await?.convert()?;

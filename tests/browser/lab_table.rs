@@ -157,7 +157,7 @@ pub const LABS: [Lab; 5] = [
             "do request z=1 to C",
             "do request x=2 to D",
         ],
-        goal: "!document.querySelector('.stage .cap')",
+        goal: "!document.querySelector('.stage .trail')",
         counts: false,
         ready: &[],
         asks: ["request x=1 to A", "request x=2 to B"],

@@ -112,7 +112,8 @@ fn a_static_reference_page_differs_from_the_web_apps_only_in_its_links() {
         let page = html(&format!("learn/reference/{}/", handout.name));
         let in_app = String::from_utf8(read(&file)).unwrap();
         assert!(without_links(&page).contains(&without_links(&in_app)), "{file}");
-        let links = page.matches("href=\"../../../#/lab/").count();
+        let (_, article) = page.split_once("<main").unwrap();
+        let links = article.matches("href=\"../../../#/lab/").count();
         assert_eq!(links, in_app.matches("href=").count(), "{file}");
     }
 }

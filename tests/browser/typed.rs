@@ -52,7 +52,7 @@ fn the_request_field_reads_what_a_scenario_reads() {
             page.open(&reference::address("cluster raft 3\ntimers manual\ntimeout A\nsettle"))
                 .await?;
             page.press_node(0).await?;
-            page.press(".panel [data-do='ask 0']").await?;
+            page.press_in_panel(".panel [data-do='ask 0']", "").await?;
             page.until("a field", "document.activeElement.matches('.sheet input')").await?;
             let erase = String::from(Key::Backspace.value()).repeat(20);
             page.keys(Key::End + erase.as_str() + command + Key::Enter).await?;

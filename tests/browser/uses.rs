@@ -130,10 +130,13 @@ fn a_student_predicts_solves_a_goal_and_hands_it_in() {
 fn a_learner_cuts_and_heals_a_link_and_shares_the_run() {
     on_a_laptop(async |page| {
         page.open("#/lab/raft").await?;
-        page.step_until("document.querySelector('[data-key=node-1].leader')").await?;
-        page.press_labeled(".acts-now button", "Write").await?;
+        page.step_until(
+            "document.querySelector('[data-key=node-1].leader') && !document.querySelector('.cap')",
+        )
+        .await?;
         page.press(".stage [data-key=link-1-4]").await?;
         page.press_in_panel(".target button", "Cut both ways").await?;
+        page.press_labeled(".acts-now button", "Write").await?;
         page.keys(".....").await?;
         page.press_node(1).await?;
         page.press_in_panel(".target button", "Heal links").await?;
