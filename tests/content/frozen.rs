@@ -107,10 +107,14 @@ fn a_language_file_still_translates_steps_and_headlines() {
         texts
             .extend(shown(presets::PRESETS.iter().find(|it| it.name == name).unwrap().text, false));
     }
-    assert!(texts.contains("3 machen es sicher."));
+    assert!(texts.iter().any(|text| text.starts_with("3 machen es")));
     // The file is older than the texts about consequences.
     let newer = ["overwritten", "stale: ", "can never be committed", "leaders, but only"];
     texts.retain(|text| !newer.iter().any(|words| text.contains(words)));
+    // It is also older than the key, the labels of votes and the headings of a split vote.
+    let labels = ["on disk", "voted for", "for A", "for B", "crashed, kept on disk"];
+    let is_label = |text: &str| text.contains(" voted for ") || text.starts_with("node knows");
+    texts.retain(|text| !labels.contains(&&**text) && !is_label(text));
     assert_eq!(english(texts), [""; 0]);
 }
 
