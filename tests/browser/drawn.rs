@@ -4,7 +4,7 @@
 use quorarium::presets;
 use quorarium::render::layout::Beside;
 use quorarium::render::stage::{self, Seen, StageParams};
-use quorarium::render::{Form, Frame, Shape, consequences, svg, timeline};
+use quorarium::render::{Form, Frame, Shape, svg, timeline};
 use quorarium::session::Session;
 use quorarium::session::runner::end_of_scenario;
 use thirtyfour::prelude::*;
@@ -60,13 +60,9 @@ fn drawn_here(session: &Session, [on, beside, below]: [Frame; 3]) -> [Vec<String
     let look = StageParams { frame: on, clock: scene.now, selected: None, beside: Beside::All };
     let seen = Seen { selected: None, before: before.as_ref() };
     let layout = (stage.layout)(&scene, beside, Beside::All);
-    let timeline = timeline::of(session, &scene, &session.branches(), false, below.width);
-    let (mut nodes, logs) = (stage.shapes(&scene, look), (stage.beside)(&scene, &layout, seen));
-    // On the page, the marks of consequences do not avoid the messages, which move.
-    let fixed: Vec<&Shape> =
-        logs.iter().chain(&nodes).filter(|shape| !shape.key.starts_with("message-")).collect();
-    let marks = consequences::marks(&scene, &layout, &fixed);
-    nodes.extend(marks);
+    let timeline = timeline::of_bar(session, &scene, &session.branches(), below.width);
+    let logs = (stage.beside)(&scene, &layout, seen);
+    let nodes = stage.picture(&scene, seen, look).split_off(logs.len());
     [nodes, logs, timeline.shapes].map(|shapes| elements(&shapes))
 }
 

@@ -12,7 +12,7 @@ use crate::page::Page;
 const CAPSULE: &str = "const cap = [...document.querySelectorAll('.stage .cap')].find(cap => {
     const box = cap.querySelector('.bx').getBoundingClientRect();
     const at = document.elementFromPoint((box.left + box.right) / 2, (box.top + box.bottom) / 2);
-    return at && cap.contains(at) && !/^\\d/.test(cap.ariaLabel);
+    return at && cap.contains(at) && !cap.querySelector('.under');
 });
 return [cap.dataset.key.slice('message-'.length), cap.ariaLabel.match(/from \\w+ to \\w+/)[0]]";
 

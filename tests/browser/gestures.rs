@@ -199,7 +199,7 @@ fn pointing_at_a_moving_message_offers_to_drop_it() {
                 break;
             }
         }
-        page.press(".drop-message rect").await?;
+        page.press(".drop-message g").await?;
         page.until("it is gone", &format!("!document.querySelector('{card}')")).await?;
         page.assert_no_console_errors().await
     });
