@@ -166,7 +166,9 @@ impl Playback {
         let is_continued =
             self.clock == run.session().now() && run.step() <= run.session().position();
         self.show(run);
-        if !is_continued {
+        self.traffic.follow(run.session());
+        // Another branch can have other messages with the same numbers.
+        if !is_continued || !self.traffic.has_messages_of(&run.shown.scene) {
             self.place_messages(run, self.clock);
         }
     }

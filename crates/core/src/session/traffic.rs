@@ -8,7 +8,7 @@ mod trip;
 pub use trip::Trip;
 
 use super::Session;
-use super::scene::message_scene;
+use super::scene::{MessageScene, Scene, message_scene};
 use super::watching::{self, TRAVEL_MS};
 use crate::protocol::time::Micros;
 use crate::sim::event::EventKind;
@@ -68,6 +68,18 @@ impl Traffic {
     /// The messages on the screen, in order of number. Some may already have been delivered or lost.
     pub fn trips(&self) -> &[Trip] {
         &self.trips
+    }
+
+    /// True if exactly the messages of this scene are in flight.
+    pub fn has_messages_of(&self, scene: &Scene) -> bool {
+        let mut own =
+            self.trips.iter().filter(|trip| trip.is_in_flight()).map(|trip| &trip.message);
+        let is_same = |one: &MessageScene, other: &MessageScene| {
+            (one.number, &one.from, &one.to) == (other.number, &other.from, &other.to)
+                && one.fields == other.fields
+        };
+        scene.messages.iter().all(|it| own.next().is_some_and(|own| is_same(own, it)))
+            && own.next().is_none()
     }
 
     /// Catches up with a session that has taken a step or performed an action. Returns false if it has done neither.

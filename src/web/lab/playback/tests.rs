@@ -2,6 +2,7 @@
 
 use crate::presets::PRESETS;
 use crate::session::runner::end_of_scenario;
+use crate::session::scene::MessageEnd;
 use crate::web::action::UiAction;
 use crate::web::lab::state::LabState;
 use crate::web::pace::Speed;
@@ -230,4 +231,19 @@ fn a_message_under_the_pointer_slows_playback_until_it_arrives() {
         seconds
     };
     assert!((3.8..4.2).contains(&(seconds(true) / seconds(false))));
+}
+
+#[test]
+fn another_branch_shows_its_own_messages() {
+    let mut lab = LabState::new(
+        end_of_scenario("cluster raft 3\nnetwork manual\ntimeout A", "test").expect("it runs"),
+    );
+    lab.apply(UiAction::Seek(0));
+    for (statement, sender) in [("timeout B", 1), ("switch main", 0)] {
+        lab.apply(UiAction::Statement(statement.to_string()));
+        assert_eq!(lab.refusal, "");
+        let trips = lab.playback.flights(&lab.run, None).1.trips;
+        let senders: Vec<_> = trips.iter().map(|trip| &trip.message.from).collect();
+        assert_eq!(senders, [&MessageEnd::Node(sender); 2], "{statement}");
+    }
 }
