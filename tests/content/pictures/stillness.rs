@@ -1,4 +1,5 @@
-//! Checks that a step moves no node in the pictures of Basic Paxos and the services, except to regroup a partition.
+//! Checks that a step moves no node in the pictures of Basic Paxos and the services, except to regroup a partition or to make
+//! room for a new member.
 
 use super::walk::Picture;
 use quorarium::render::stage;
@@ -16,7 +17,11 @@ pub fn check(picture: &Picture) -> Vec<String> {
     if is_ring || is_partitioned || columns(scene) != columns(before) {
         return Vec::new();
     }
-    let places = |scene| (stage::of(scene).layout)(scene, params.frame, params.beside).places;
-    let moved = places(before).into_iter().zip(places(scene)).position(|(old, new)| old != new);
+    let [old, new] =
+        [before, scene].map(|it| (stage::of(it).layout)(it, params.frame, params.beside));
+    if (old.places.len(), old.without_figure) != (new.places.len(), new.without_figure) {
+        return Vec::new();
+    }
+    let moved = old.places.iter().zip(&new.places).position(|(old, new)| old != new);
     moved.iter().map(|node| format!("{} has moved", scene.nodes[*node].name)).collect()
 }

@@ -74,10 +74,16 @@ impl Face {
         let mut face = Face { parts: Vec::new(), size: (0, height), cursor };
         if card.is_heartbeat {
             face.sign("pulse", if message.is_reply { TICK } else { PULSE });
-            face.text("beat m", &badge, MONO * letters(&badge));
+            if !is_least || stack.len() == 1 {
+                face.text("beat m", &badge, MONO * letters(&badge));
+            }
         } else {
-            face.badge(&badge);
-            match card.verdict.filter(|_| is_uniform || !is_least) {
+            let verdict = card.verdict.filter(|_| is_uniform || !is_least);
+            // The smallest stack has room for two things, and its edge has the color of the term.
+            if !(is_least && verdict.is_some() && stack.len() > 1) {
+                face.badge(&badge);
+            }
+            match verdict {
                 Some(true) => face.sign("granted", TICK),
                 Some(false) => face.sign("rejected", CROSS),
                 None => {}
