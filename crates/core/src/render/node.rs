@@ -118,10 +118,10 @@ pub(super) fn epoch(node: &NodeScene) -> Epoch {
 /// The distance from a figure's outer edge, including its decorations, to the baseline of a name below it.
 const BELOW: i32 = 110;
 
-/// The halo of a node that has just changed. An acceptor's stays close to its square, which has a badge right above it.
+/// The halo of a node that has just changed. It stays close to a square or a box, which has a badge or a text next to it.
 fn halo(figure: Glyph, layout: &Layout) -> Shape {
     let form = match figure {
-        Glyph::Square => outline(figure, layout.radius + 35),
+        Glyph::Square | Glyph::Box => outline(figure, layout.radius + 35),
         _ => Form::Circle { radius: Length(layout.outer() + 25) },
     };
     Shape::new("halo", "halo", Point::default(), form)
