@@ -45,7 +45,7 @@ const LESSON: [Grid; 4] = [
     Grid { widths: &[340, 375, 390, 639], heights: &[207, 291] },
     Grid { widths: &[690, 820, 1099], heights: &[340, 490] },
     Grid { widths: &[700, 920, 1099], heights: &[380, 455, 540, 620, 705] },
-    Grid { widths: &[1100, 1370, 2040], heights: &[530, 690, 900] },
+    Grid { widths: &[1100, 1370, 1499, 1500, 1870, 2040], heights: &[530, 699, 700, 790, 900] },
 ];
 
 /// The first frame of one address.
