@@ -94,7 +94,7 @@ pub const LABS: [Lab; 5] = [
     Lab {
         name: "raft",
         stands: "{F} becomes a candidate",
-        notable: &["becomes the leader", "commits"],
+        notable: &["becomes the leader", "is committed"],
         mutant: "majority",
         preset: Some(Preset { name: "figure-8", title: "Figure 8", remark: "must not commit" }),
         ..LED
@@ -102,7 +102,7 @@ pub const LABS: [Lab; 5] = [
     Lab {
         name: "multi-paxos",
         stands: "{F} starts ballot 2.{F}",
-        notable: &["the leader for ballot", "is chosen"],
+        notable: &["becomes the leader", "is chosen"],
         mutant: "accept_ignores_promise",
         preset: Some(Preset {
             name: "gaps",
@@ -119,7 +119,7 @@ pub const LABS: [Lab; 5] = [
         stands: "{F} stops following",
         faults: fault_table::OF_ZAB,
         messages: fault_table::OF_CONNECTIONS,
-        notable: &["established leader", "commits"],
+        notable: &["becomes the leader", "is committed"],
         mutant: "newepoch_ge",
         preset: Some(Preset {
             name: "late-read",
@@ -144,7 +144,7 @@ pub const LABS: [Lab; 5] = [
         role: "acceptor",
         link: ("link-0-2", ["P1", "A1"]),
         faults: fault_table::OF_PAXOS,
-        notable: &["is asked to propose", "is chosen"],
+        notable: &["is asked to propose", "starts round", "is chosen"],
         mutant: "accept_ignores_promise",
         preset: Some(Preset { name: "dueling-proposers", title: "Dueling", remark: "preempts" }),
         ..LED
