@@ -349,7 +349,7 @@ impl Playback {
         if self.captions.follow(run, at) {
             self.narration = self.captions.shown().to_string();
         }
-        if !self.is_playing && !self.is_replaying() {
+        if !self.is_playing && !self.is_replaying() && self.must_pause(run) {
             self.narration = run.sentence();
         }
     }
