@@ -236,7 +236,7 @@ fn the_why_panel_explains_a_step_and_shows_its_source_code() {
         for action in lab.ready {
             page.change(action).await?;
         }
-        page.find(By::Css(".brief [data-do='panel why']")).await?.click().await?;
+        page.query(By::Css(".brief [data-do='panel why']")).first().await?.click().await?;
         page.until("a reason", "document.querySelector('.reasons [data-do^=seek]')").await?;
         page.find(By::Css(".rule [data-do^=source]")).await?.click().await?;
         let source = "document.querySelector('pre.source')?.textContent.includes('fn ')";
