@@ -32,7 +32,7 @@ pub const HEARTBEAT: &str = "heartbeat";
 pub struct Tempo {
     /// The speed, in quarters of normal speed.
     pub quarters: u64,
-    /// True if heartbeats never hold the clock.
+    /// True if playback never waits for a heartbeat to arrive.
     pub skips_heartbeats: bool,
 }
 

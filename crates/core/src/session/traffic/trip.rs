@@ -37,7 +37,7 @@ pub struct Trip {
     progress: u64,
     /// How long it takes to cross its link at normal speed, in real milliseconds.
     travel: u64,
-    /// The real time at normal speed until it leaves.
+    /// How long the message waits before it departs, in real time at normal speed.
     pub(super) wait: u64,
     fate: Fate,
     /// True if it only keeps the cluster alive, and changes nothing.
@@ -100,7 +100,7 @@ impl Trip {
         matches!(self.fate, Fate::Lost { at, .. } if self.progress >= at)
     }
 
-    /// True if it is on its way, and is more than routine.
+    /// True if the message is in flight, is not parked, and will have an effect.
     pub fn is_telling(&self) -> bool {
         self.is_in_flight() && !self.is_routine && !self.is_parked
     }
@@ -148,7 +148,7 @@ impl Trip {
         }
     }
 
-    /// Fits a routine message in with the others on its link. A reply follows its request. Unless heartbeats can hold the
+    /// Schedules a routine message among the others on its link. A reply follows its request. Unless heartbeats can hold the
     /// clock, they are sent faster than they cross the screen, so a link shows only one exchange at a time.
     pub(super) fn share_link(&mut self, others: &[Trip], is_healthy: bool) {
         let mut shown = others.iter().filter(|it| !it.is_hidden && !it.is_struck());
@@ -221,7 +221,7 @@ impl Trip {
         if self.is_manual { HALF } else { (done * u128::from(WHOLE) / u128::from(whole)) as u64 }
     }
 
-    /// Shows it in a paused picture. If it is already on the screen, it stays where it is.
+    /// Shows the message in a paused picture. A message that is already on the screen stays where it is.
     pub(super) fn show(&mut self, clock: Micros) {
         if !self.has_started || self.is_hidden {
             self.progress = self.resting_progress(clock);
