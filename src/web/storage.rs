@@ -30,6 +30,17 @@ pub struct Memory {
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
+impl Memory {
+    /// Everything that e84b297b stored in a browser during one visit.
+    pub fn of_e84b297b() -> Memory {
+        let text = include_str!("../../tests/data/frozen/storage-e84b297b.json");
+        let mut sample: serde_json::Value = serde_json::from_str(text).unwrap();
+        let entries = serde_json::from_value(sample["localStorage"].take()).unwrap();
+        Memory { entries: std::cell::RefCell::new(entries), ..Memory::default() }
+    }
+}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
 impl Storage for Memory {
     fn read(&self, name: &str) -> String {
         self.entries.borrow().get(name).cloned().unwrap_or_default()

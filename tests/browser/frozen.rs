@@ -121,8 +121,10 @@ const MOMENT: &str = "const all = selector => [...document.querySelectorAll(sele
     }";
 
 /// The fields of a sample that are compared.
-const COMPARED: [&str; 10] =
-    ["step", "last", "branch", "view", "nodes", "text", "runs", "question", "panel", "captions"];
+const COMPARED: [&str; 11] = [
+    "step", "last", "branch", "view", "nodes", "text", "runs", "question", "panel", "captions",
+    "stop",
+];
 
 pub fn sample(name: &str) -> Value {
     let text = fs::read_to_string(site::root().join("tests/data/frozen").join(name)).expect(name);
@@ -141,8 +143,11 @@ async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResul
     let is_story = page.is_true("document.querySelector('.take-over, .to-story')").await?;
     let has_caption = "document.querySelector('.to-story, .stop-dots :is(.seen, .here)')";
     let captions = u8::from(page.is_true(has_caption).await?);
+    let stop = "return document.querySelector('.stop-dots input')?.getAttribute('aria-valuetext')";
+    let stop: Value = page.evaluate(stop).await?.convert()?;
     page.take_over().await?;
     let mut seen: Value = page.evaluate(MOMENT).await?.convert()?;
+    seen["stop"] = stop;
     if is_story {
         seen["captions"] = json!(captions);
     }
@@ -208,6 +213,32 @@ fn links_of_958bf616_open_at_their_moment() {
 }
 
 #[test]
+fn links_of_e84b297b_open_at_their_moment() {
+    assert_links_open("links-e84b297b.json", 31);
+}
+
+#[test]
+fn the_saved_work_of_e84b297b_opens() {
+    let Some(browser) = Browser::open() else { return };
+    let sample = sample("storage-e84b297b.json");
+
+    for saved in sample["opens"].as_array().expect("a list of addresses") {
+        browser.run(async |page| {
+            page.viewport(1400, 900).await?;
+            page.open("#/learn").await?;
+            let store = "localStorage.clear(); Object.assign(localStorage, arguments[0])";
+            page.execute(store, vec![sample["localStorage"].clone()]).await?;
+
+            let fragment = saved["fragment"].as_str().expect("a fragment");
+            page.open(fragment).await?;
+            let is_shown = format!("document.body.innerText.includes({})", saved["text"]);
+            page.until(fragment, &is_shown).await?;
+            page.assert_no_console_errors().await
+        });
+    }
+}
+
+#[test]
 fn write_a_node_opens_a_link_and_the_last_exercise_of_958bf616() {
     let Some(browser) = Browser::open() else { return };
     let sample = sample("write-958bf616.json");
@@ -235,7 +266,7 @@ fn write_a_node_opens_a_link_and_the_last_exercise_of_958bf616() {
 fn stored_progress_is_counted() {
     let Some(browser) = Browser::open() else { return };
     browser.run(async |page| {
-        for file in ["progress-97bc6ca.json", "progress-8f70330.json"] {
+        for file in ["progress-97bc6ca.json", "progress-8f70330.json", "storage-e84b297b.json"] {
             let sample = sample(file);
             page.open("#/learn").await?;
             let store = "localStorage.clear(); Object.assign(localStorage, arguments[0])";

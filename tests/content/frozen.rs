@@ -5,6 +5,7 @@ use crate::languages::{english, shown, speak};
 use quorarium::language::file::File;
 use quorarium::lesson::check::check;
 use quorarium::lesson::compile::{self, Source};
+use quorarium::lesson::progress::Progress;
 use quorarium::lesson::{Block, DecodeError, Detail, Lesson};
 use quorarium::presets;
 use std::collections::{BTreeMap, BTreeSet};
@@ -74,6 +75,19 @@ fn a_damaged_lesson_of_any_format_is_an_error() {
             assert_eq!(Lesson::from_bytes(&bytes[..length]), Err(DecodeError::Foreign), "{length}");
         }
         assert_eq!(Lesson::from_bytes(&[bytes, &[0]].concat()), Err(DecodeError::Foreign));
+    }
+}
+
+#[test]
+fn the_stored_progress_of_e84b297b_opens_whole() {
+    let text = include_str!("../data/frozen/storage-e84b297b.json");
+    let sample: serde_json::Value = serde_json::from_str(text).unwrap();
+    let code = sample["localStorage"]["quorarium-progress"].as_str().unwrap();
+
+    let progress: Progress = code.parse().unwrap();
+    assert_eq!(progress.to_string(), code);
+    for (lesson, done) in sample["partsDone"].as_object().unwrap() {
+        assert_eq!(*done, progress.count(lesson), "{lesson}");
     }
 }
 

@@ -5,6 +5,8 @@
 pub mod address;
 pub mod branch_edits;
 mod consent;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod frozen_links;
 mod opening;
 pub mod search;
 

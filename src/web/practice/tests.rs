@@ -95,6 +95,16 @@ fn the_stored_record_of_format_1_opens() {
 }
 
 #[test]
+fn the_stored_record_of_e84b297b_opens() {
+    let text = Memory::of_e84b297b().read(ENTRY);
+    let record = Record::parse(&text);
+
+    let retries = Vec::from_iter(record.missed().map(|it| (it.family.as_str(), it.seed)));
+    assert_eq!(retries, [("raft-commit", 3)]);
+    assert_eq!(record.to_string(), text);
+}
+
+#[test]
 fn a_damaged_entry_loses_nothing_else() {
     let good = "raft-election.1.solved";
     for bad in

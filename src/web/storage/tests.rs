@@ -50,6 +50,21 @@ fn an_entry_of_version_2_keeps_opening_and_a_later_version_is_left_alone() {
 }
 
 #[test]
+fn the_saved_texts_of_e84b297b_open_whole() {
+    let storage = Memory::of_e84b297b();
+    let entries = tab(&storage, "a", 0).around(LAB);
+
+    let kinds = Vec::from_iter(entries.iter().map(|it| (it.place(), it.kind)));
+    let draft = ("lab/two-phase-commit", Kind::Draft);
+    assert_eq!(kinds, [("lab/pbft", Kind::Run), (LAB, Kind::Run), draft]);
+
+    for entry in &entries {
+        let stored = storage.read(&format!("quorarium-draft:{}", entry.id));
+        assert_eq!(entry.text, stored.split_once('\n').unwrap().1);
+    }
+}
+
+#[test]
 fn each_tab_gets_its_own_draft_back() {
     let storage = Memory::default();
     let first = tab(&storage, "a", 1).save_draft(LAB, None, "one");
