@@ -136,8 +136,16 @@ async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResul
     page.open(link["fragment"].as_str().expect("a fragment")).await?;
     let is_open = "document.querySelector('input[type=range][aria-valuetext], .figure .run, .shell [role=alert]')
         && !document.querySelector('[aria-busy=true], .running')
-        && (!document.querySelector('#condition')?.value || document.querySelector('.schedule'))";
+        && (!document.querySelector('#condition')?.value || document.querySelector('.schedule, .answer .entries'))
+        && !document.querySelector('.answer progress')";
     page.until("the moment", is_open).await?;
+    if let Some(answer) = link["showed"].get("answer") {
+        // The sample has the start of the panel's text, which includes the verdict as a heading.
+        let is_same = format!(
+            "{answer}.includes(document.querySelector('.questions h3')?.textContent || null)"
+        );
+        page.until(&format!("the answer {answer}"), &is_same).await?;
+    }
     page.settle().await?;
     // A story's reader shows stops, so the steps and the branch are read after taking over, which changes neither.
     let is_story = page.is_true("document.querySelector('.take-over, .to-story')").await?;
