@@ -322,3 +322,29 @@ fn compiled_lessons_of_both_formats_are_played() {
         page.assert_no_console_errors().await
     });
 }
+
+#[test]
+fn the_compiled_course_and_lesson_of_e84b297b_are_played() {
+    let with_samples = || {
+        site::with_files("frozen-course", |folder| {
+            let samples = site::root().join("tests/data/frozen");
+            site::copy(&samples, &folder.join("frozen")).expect("a copy");
+        })
+    };
+    let Some(browser) = Browser::open_at(with_samples, &[]) else { return };
+
+    browser.run(async |page| {
+        page.emulate(&[("prefers-reduced-motion", "reduce")]).await?;
+        page.open("#/learn?course=frozen/course-e84b297b").await?;
+        page.sees("h1", "Mine").await?;
+        page.press("a.name").await?;
+        page.lead_on("Next: A small lesson").await?;
+        page.sees(".crumb", "Lesson 2 of 2").await?;
+
+        page.open("#/learn?file=frozen/own-e84b297b.lesson").await?;
+        page.press(".ask .opt").await?;
+        page.lead_on("Run and see").await?;
+        page.sees(".opt.right", "Yes").await?;
+        page.assert_no_console_errors().await
+    });
+}

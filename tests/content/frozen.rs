@@ -4,11 +4,14 @@ use crate::generated;
 use crate::languages::{english, shown, speak};
 use quorarium::language::file::File;
 use quorarium::lesson::check::check;
+use quorarium::lesson::collection::{self, assemble};
 use quorarium::lesson::compile::{self, Source};
+use quorarium::lesson::course::Outline;
 use quorarium::lesson::progress::Progress;
 use quorarium::lesson::{Block, DecodeError, Detail, Lesson};
 use quorarium::presets;
 use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
 use std::process::Command;
 
 const GERMAN: &str = include_str!("../data/frozen/de-8f70330.toml");
@@ -16,6 +19,7 @@ const FORMAT_1: &[u8] = include_bytes!("../data/frozen/old-own-97bc6ca.lesson");
 const FORMAT_4: &[u8] = include_bytes!("../data/frozen/old-own-8f70330.lesson");
 const FORMAT_5: &[u8] = include_bytes!("../data/frozen/own-format5.lesson");
 const FORMAT_6: &[u8] = include_bytes!("../data/frozen/own-format6.lesson");
+const E84B297B: &[u8] = include_bytes!("../data/frozen/own-e84b297b.lesson");
 const EXERCISES: &[u8] = include_bytes!("../data/frozen/exercises-format5.lesson");
 
 /// Runs the command line on a sample, and returns what it prints.
@@ -55,10 +59,32 @@ fn compiled_lessons_of_formats_5_and_6_equal_their_source() {
     for (bytes, text) in [
         (FORMAT_5, include_str!("../data/frozen/own-format5.md")),
         (FORMAT_6, include_str!("../data/frozen/own-format6.md")),
+        (E84B297B, include_str!("../data/frozen/own-e84b297b.md")),
     ] {
         let source = compile::read(text).unwrap();
         assert_eq!(Lesson::from_bytes(bytes).as_ref(), Ok(&source.lesson));
         check(&source).unwrap();
+    }
+}
+
+#[test]
+fn the_compiled_course_of_e84b297b_equals_its_source_and_can_be_played() {
+    let folder = "tests/data/frozen/course-e84b297b";
+    let compiled = |name: &str| fs::read(format!("{folder}/{name}")).unwrap();
+    let course = assemble(&["01-other.md", "02-small.md", "course.toml"].map(|name| {
+        let path = format!("{folder}/source/{name}");
+        collection::File { text: fs::read_to_string(&path).unwrap(), path }
+    }));
+
+    let (outline, paths) = Outline::from_bytes(&compiled("course.list")).unwrap();
+    assert_eq!((outline.lessons.len(), paths.len()), (2, 2));
+    assert_eq!(Some(outline), course.outline);
+    assert_eq!(paths, course.paths);
+
+    for (_, source) in &course.lessons {
+        let bytes = compiled(&format!("{}.lesson", source.lesson.id));
+        assert_eq!(Lesson::from_bytes(&bytes).as_ref(), Ok(&source.lesson));
+        check(source).unwrap();
     }
 }
 
