@@ -136,7 +136,7 @@ async fn differences(page: &Page, release: &str, link: &Value) -> WebDriverResul
     page.open(link["fragment"].as_str().expect("a fragment")).await?;
     let is_open = "document.querySelector('input[type=range][aria-valuetext], .figure .run, .shell [role=alert]')
         && !document.querySelector('[aria-busy=true], .running')
-        && (!document.querySelector('#condition')?.value || document.querySelector('.schedule, .answer .entries'))
+        && (!/[?&]ask=[^&]/.test(location.hash) || document.querySelector('.schedule, .answer .entries'))
         && !document.querySelector('.answer progress')";
     page.until("the moment", is_open).await?;
     if let Some(answer) = link["showed"].get("answer") {
@@ -239,7 +239,8 @@ fn the_saved_work_of_e84b297b_opens() {
 
             let fragment = saved["fragment"].as_str().expect("a fragment");
             page.open(fragment).await?;
-            let is_shown = format!("document.body.innerText.includes({})", saved["text"]);
+            let texts = "[document.body.textContent, ...[...document.querySelectorAll('#text, #code')].map(it => it.value)]";
+            let is_shown = format!("{texts}.join().includes({})", saved["text"]);
             page.until(fragment, &is_shown).await?;
             page.assert_no_console_errors().await
         });

@@ -48,7 +48,8 @@ fn every_lab_link_of_e84b297b_opens_at_its_state() {
         let seen = json!({
             "notice": lab.sharing.notice,
             "step": session.position(),
-            "last": session.last_step(),
+            // The sample has the end of the slider, which is 1 for an empty run.
+            "last": session.last_step().max(1),
             "branch": Bookmark::of(session).branch,
             "view": lab.view_options.view.name(),
             "scenario": matches!(text, ScenarioText::Packed(_)).then(|| text.words()),
