@@ -1,11 +1,18 @@
 //! Uses every documented item of each release, with its signature. Nothing here runs: compiling is the test.
 //!
-//! `cargo xtask freeze-api` generates one file for each version, and `frozen.rs` is that of 8f70330. An error in such a file
-//! means that code written against the release no longer compiles, so fix the library, not the file.
+//! `cargo xtask freeze-api` adds each release to `frozen.rs`. An error there or in `by_hand.rs`
+//! means that code written against a release no longer compiles, so fix the library, not the file.
 //! See "The public Rust API" in `docs/changing.md`.
 
 // Deprecated aliases count as kept, and generated code is not held to our style.
 #![allow(warnings, clippy::all)]
+
+mod by_hand;
+
+/// Stands for a field's value in a literal. `fields!` checks the field's type.
+fn any_value<T>() -> T {
+    unreachable!("nothing in this package runs")
+}
 
 /// Checks that a struct or a variant has these fields with exactly these types. It may have more.
 macro_rules! fields {
@@ -44,7 +51,3 @@ macro_rules! implements {
 
 // rustfmt does not follow `include!`, so the generated file keeps one check per line.
 include!("frozen.rs");
-
-mod v0_1_0 {
-    include!("v0_1_0.rs");
-}

@@ -5,9 +5,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustdoc_types::{
-    Crate, Function, Generics, Id, Impl, Item, ItemEnum, StructKind, Trait, Type, VariantKind,
+    Attribute, Crate, Function, Generics, Id, Impl, Item, ItemEnum, Trait, Type, VariantKind,
 };
 
+use super::construction::{Usage, base, documented_fields};
 use super::libraries::{Export, Libraries};
 use super::names::{Imports, Names};
 use super::syntax::{Printer, Scope, enclose};
@@ -43,6 +44,16 @@ impl Checks {
         for (module, names) in other_paths {
             checks.lines.insert(anonymous(&format!("use ::{module}::{{{}}};", names.join(", "))));
         }
+
+        let usage = Usage::of(libraries);
+        let built = usage.built_by_callers();
+        for export in libraries.exports() {
+            let path = format!("{}::{}", export.module, export.name);
+            if built.contains(&path) || usage.is_argument(&path) {
+                checks.literal(printer(export.krate), &path, export.item, built.contains(&path));
+            }
+        }
+
         for krate in &libraries.crates {
             for block in impl_blocks(krate) {
                 checks.impl_block(printer(krate), block);
@@ -82,11 +93,7 @@ impl Checks {
                 self.add(what, alias(printer, &name(), &it.generics, &it.type_))
             }
             ItemEnum::Struct(it) => {
-                let ids = match &it.kind {
-                    StructKind::Unit => Vec::new(),
-                    StructKind::Tuple(ids) => ids.iter().flatten().copied().collect(),
-                    StructKind::Plain { fields, .. } => fields.clone(),
-                };
+                let (ids, _) = documented_fields(it);
                 self.add(what, fields(printer, &name(), "", &it.generics, &ids))
             }
             ItemEnum::Enum(it) => {
@@ -106,6 +113,37 @@ impl Checks {
             }
             _ => None,
         }
+    }
+
+    /// Builds a struct with a literal. A full literal forbids new fields, so a struct without a
+    /// base value gets one only if `is_required`, which means that a caller has no other way.
+    fn literal(
+        &mut self,
+        printer: Printer,
+        path: &str,
+        item: &Item,
+        is_required: bool,
+    ) -> Option<()> {
+        let ItemEnum::Struct(it) = &item.inner else { return None };
+        let name = printer.imports.name(path);
+        let base = base(printer.krate, &name, item.id, it);
+        let (ids, is_complete) = documented_fields(it);
+
+        // Only its constructors can build an opaque struct, and they have their own checks.
+        let is_opaque = ids.is_empty() || item.attrs.contains(&Attribute::NonExhaustive);
+        if is_opaque || !(is_required || is_complete && base.is_some()) {
+            return None;
+        }
+
+        let fields = ids.iter().filter_map(|id| printer.krate.index[id].name.as_ref());
+        let mut parts = Vec::from_iter(fields.map(|field| format!("{field}: any_value()")));
+        parts.extend(base.map(|base| format!("..{base}")));
+
+        let line = printer.scope(&it.generics).filter(|_| is_complete).map(|scope| {
+            let signature = format!("() -> {name}{}", angled(&scope));
+            anonymous(&function(&scope, &signature, &format!("{name} {{ {} }}", parts.join(", "))))
+        });
+        self.add(&format!("a literal of {path}"), line)
     }
 
     fn impl_block(&mut self, printer: Printer, block: &Impl) -> Option<()> {

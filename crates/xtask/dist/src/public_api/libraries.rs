@@ -40,6 +40,8 @@ impl Libraries {
         let folder = project.root.join("target/freeze-api");
         let mut cargo = project.cargo();
         cargo.args(["doc", "--lib", "--no-deps", "--target-dir"]).arg(&folder);
+        // Only the command line uses the default features.
+        cargo.arg("--no-default-features");
         cargo.args(packages.iter().flat_map(|package| ["-p", package]));
         cargo.args(target.into_iter().flat_map(|target| ["--target", target]));
         cargo.env("RUSTDOCFLAGS", "-Z unstable-options --output-format json --cap-lints allow");

@@ -9,6 +9,20 @@ pub struct Names {
     paths_by_name: RefCell<BTreeMap<String, String>>,
 }
 
+impl Names {
+    /// The names that earlier checks import. They keep their meaning, so that an unchanged item
+    /// gets the same check again.
+    pub fn imported_by<'a>(lines: impl IntoIterator<Item = &'a str>) -> Names {
+        let imports = lines.into_iter().filter_map(|line| {
+            let import = line.strip_prefix("use ::")?.strip_suffix(';')?;
+            let path = import.split(' ').next()?;
+            let name = import.rsplit([' ', ':']).next()?;
+            Some((name.to_owned(), path.to_owned()))
+        });
+        Names { paths_by_name: RefCell::new(imports.collect()) }
+    }
+}
+
 /// The names that the checks for one target use.
 pub struct Imports<'a> {
     names: &'a Names,
@@ -45,6 +59,17 @@ impl<'a> Imports<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_names_of_earlier_releases_keep_their_paths() {
+        let lines = ["use ::q::paxos::Message;", "use ::q::raft::Message as raft_Message;"];
+        let names = Names::imported_by(lines);
+
+        let imports = Imports::new(&names);
+        assert_eq!(imports.name("q::new::raft::Message"), "new_raft_Message");
+        assert_eq!(imports.name("q::raft::Message"), "raft_Message");
+        assert_eq!(imports.name("q::paxos::Message"), "Message");
+    }
 
     #[test]
     fn a_path_keeps_its_name_and_no_other_path_gets_it() {

@@ -1,0 +1,54 @@
+//! What an outside protocol writes, but `freeze-api` cannot generate: the arguments of macros, and
+//! structs that have hidden fields. Add to this file at a release, and never change what it has.
+
+use quorarium::protocol::Protocol;
+use quorarium::protocol::fact::facts;
+use quorarium::protocol::inspect::{BallotCell, LogCell, MembersView, NodeView};
+use quorarium::protocol::outbox::Outbox;
+use quorarium::protocol::rule::{Switch, rules, safety};
+
+use crate::any_value;
+
+rules! {
+    "outside";
+
+    SHORTEST = "shortest", "§1", Switch::Fixed, "A sentence.", [];
+    ASIDE = "aside", "§2", Switch::Fixed, "A sentence.", ["a line"], also "{me} waits.";
+    LONGEST = "longest", "§3", safety(&["a_mutant"], "An Invariant"), "A sentence.",
+        ["a line", "another line",], line 1,
+        what "{me} steps down.",
+        why "{me} has heard from {voters}.",
+        counts voters through SHORTEST: "a decision",
+        ends leadership;
+}
+
+fn cite<P: Protocol>(out: &mut Outbox<P>, term: u64) {
+    out.cite(RULES[0], facts![]);
+    out.cite(&LONGEST, facts![term, next = term + 1]);
+}
+
+fn node_view() -> NodeView {
+    NodeView { log: any_value(), ..NodeView::new(any_value(), any_value(), "T") }
+}
+
+/// In e84b297b, these three have no constructor, so a protocol has to list their hidden fields.
+fn literals() {
+    LogCell {
+        index: any_value(),
+        epoch: any_value(),
+        number: any_value(),
+        label: any_value(),
+        committed: any_value(),
+        kind: any_value(),
+        origin: any_value(),
+    };
+    BallotCell { acceptor: 0, promise: None, accept: None, is_counted: false };
+    MembersView {
+        groups: any_value(),
+        learners: any_value(),
+        what: any_value(),
+        says: any_value(),
+        entry: any_value(),
+        has_joint_groups: any_value(),
+    };
+}
