@@ -1,6 +1,7 @@
-//! What an outside protocol writes, but `freeze-api` cannot generate: the arguments of macros, and
-//! structs that have hidden fields. Add to this file at a release, and never change what it has.
+//! What a caller writes, but `freeze-api` cannot generate: the arguments of macros, and whatever
+//! rustdoc hides in part. Add to this file at a release, and never change what it has.
 
+use quorarium::api::Warning;
 use quorarium::protocol::Protocol;
 use quorarium::protocol::fact::facts;
 use quorarium::protocol::inspect::{BallotCell, LogCell, MembersView, NodeView};
@@ -51,4 +52,9 @@ fn literals() {
         entry: any_value(),
         has_joint_groups: any_value(),
     };
+}
+
+/// `api` re-exports this struct from a hidden module.
+fn warning(it: Warning) -> (u32, String) {
+    (it.line, it.message)
 }

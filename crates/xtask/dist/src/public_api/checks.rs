@@ -44,6 +44,10 @@ impl Checks {
         for (module, names) in other_paths {
             checks.lines.insert(anonymous(&format!("use ::{module}::{{{}}};", names.join(", "))));
         }
+        for path in libraries.undescribed() {
+            checks.lines.insert(anonymous(&format!("use ::{path};")));
+            checks.skipped.insert(path);
+        }
 
         let usage = Usage::of(libraries);
         let built = usage.built_by_callers();
@@ -180,11 +184,28 @@ impl Checks {
         // A bound cannot elide the lifetime in `From<&str>`.
         let bound = Printer { elided: Some("'s"), ..printer }.path(path, &associated);
         let bound = bound.map(|it| if it.contains("'s ") { format!("for<'s> {it}") } else { it });
-        let Some((scope, bound)) = printer.scope(&block.generics).zip(bound) else {
+        let Some((scope, bound)) = impl_scope(printer, block).zip(bound) else {
             return self.add(&format!("impl {} for {self_type}", path.path), None);
         };
         self.traits.entry(macro_scope(&scope) + self_type).or_default().insert(bound);
         Some(())
+    }
+}
+
+/// The parameters of an impl. For an auto trait, rustdoc may omit the bounds that the type needs.
+fn impl_scope(printer: Printer, block: &Impl) -> Option<Scope> {
+    let scope = printer.scope(&block.generics)?;
+    let subject = match &block.for_ {
+        Type::ResolvedPath(path) if block.is_synthetic && scope.predicates.is_empty() => {
+            printer.krate.index.get(&path.id)
+        }
+        _ => None,
+    };
+
+    match subject.map(|item| &item.inner) {
+        Some(ItemEnum::Struct(it)) => printer.scope(&it.generics),
+        Some(ItemEnum::Enum(it)) => printer.scope(&it.generics),
+        _ => Some(scope),
     }
 }
 

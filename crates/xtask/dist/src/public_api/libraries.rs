@@ -28,8 +28,8 @@ pub struct Libraries {
     pub crates: Vec<Crate>,
     /// Ids differ between crates, so an item of another crate is found by the path of its definition.
     definitions: HashMap<(Vec<String>, ItemKind), Key>,
-    /// The module and the name of every public path.
-    exports: Vec<(String, String, Key)>,
+    /// The module and the name of every public path, with its item if rustdoc describes that.
+    exports: Vec<(String, String, Option<Key>)>,
     first_paths: HashMap<Key, String>,
 }
 
@@ -76,34 +76,40 @@ impl Libraries {
             }
         }
         for (module, name, key) in &exports {
+            let Some(key) = key else { continue };
             libraries.first_paths.entry(*key).or_insert_with(|| format!("{module}::{name}"));
         }
         Ok(Libraries { exports, ..libraries })
     }
 
     /// Collects everything that can be named below `path`, following re-exports.
-    fn walk(&self, path: &str, module: Key, found: &mut Vec<(String, String, Key)>) -> Result<()> {
+    fn walk(
+        &self,
+        path: &str,
+        module: Key,
+        found: &mut Vec<(String, String, Option<Key>)>,
+    ) -> Result<()> {
         let krate = &self.crates[module.0];
         let ItemEnum::Module(contents) = &self.item(module).inner else { return Ok(()) };
         for item in contents.items.iter().map(|id| &krate.index[id]) {
             let (name, key) = match &item.inner {
                 ItemEnum::Use(import) => {
-                    let key = import.id.and_then(|id| self.find(krate, id)).with_context(|| {
-                        format!(
-                            "{path} re-exports {}, which is outside this project",
-                            import.source
-                        )
-                    })?;
+                    let key = import.id.and_then(|id| self.find(krate, id));
                     if import.is_glob {
-                        self.walk(path, key, found)?;
+                        let source = &import.source;
+                        let unknown =
+                            || format!("{path} re-exports {source}::*, which is hidden or foreign");
+                        self.walk(path, key.with_context(unknown)?, found)?;
                         continue;
                     }
                     (import.name.clone(), key)
                 }
-                _ => (item.name.clone().unwrap_or_default(), (module.0, item.id)),
+                _ => (item.name.clone().unwrap_or_default(), Some((module.0, item.id))),
             };
             found.push((path.to_owned(), name.clone(), key));
-            self.walk(&format!("{path}::{name}"), key, found)?;
+            if let Some(key) = key {
+                self.walk(&format!("{path}::{name}"), key, found)?;
+            }
         }
         Ok(())
     }
@@ -123,13 +129,23 @@ impl Libraries {
     }
 
     pub fn exports(&self) -> impl Iterator<Item = Export<'_>> {
-        self.exports.iter().map(|(module, name, key)| Export {
+        let described = self
+            .exports
+            .iter()
+            .filter_map(|(module, name, key)| Some((module, name, key.as_ref()?)));
+        described.map(|(module, name, key)| Export {
             module: module.clone(),
             name: name.clone(),
             krate: &self.crates[key.0],
             item: self.item(*key),
             is_first: self.first_paths[key] == format!("{module}::{name}"),
         })
+    }
+
+    /// The paths of items that are re-exported from a hidden module or a foreign crate.
+    pub fn undescribed(&self) -> impl Iterator<Item = String> {
+        let undescribed = self.exports.iter().filter(|(_, _, key)| key.is_none());
+        undescribed.map(|(module, name, _)| format!("{module}::{name}"))
     }
 
     /// The path that a user would write for a type or a trait, or `None` if no user can name it.
