@@ -98,15 +98,14 @@ pub struct Addresses {
 }
 
 /// Writes the bundles and their licenses.
-pub fn write(project: &Project, output: &mut Output, shrink: Option<Shrink>) -> Result<Addresses> {
+pub fn write(project: &Project, output: &mut Output) -> Result<Addresses> {
     let mut addresses = Addresses::default();
     for package in &PACKAGES {
         let Some(mut bundle) = package.bundle(project)? else { continue };
         output.write(package.library.license_file(), bundle.licenses.as_bytes())?;
         let (name, stem) = (package.name, format!("later/{}", package.name));
         if let Some(wasm) = &bundle.wasm {
-            let shrunk = shrink.map(|shrink| shrink(wasm, &bundle.script)).transpose()?;
-            let wasm = output.write_hashed(&stem, "wasm", shrunk.as_ref().unwrap_or(wasm))?;
+            let wasm = output.write_hashed(&stem, "wasm", wasm)?;
             // The list of first screens finds this file by the start of its name, so an earlier build's file has to go first.
             output.remove_other_versions(&wasm)?;
             bundle.script = bundle.script.replace("{{wasm}}", &format!("./{wasm}"));
@@ -117,9 +116,6 @@ pub fn write(project: &Project, output: &mut Output, shrink: Option<Shrink>) -> 
     }
     Ok(addresses)
 }
-
-/// Makes a wasm file smaller, given the script that uses it.
-pub type Shrink = fn(&[u8], &str) -> Result<Vec<u8>>;
 
 /// Installs Node and npm if they are missing and the system allows it.
 pub fn install_node() {

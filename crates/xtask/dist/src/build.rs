@@ -16,9 +16,7 @@ use xtask::project::Project;
 use xtask::{data, install, npm_bundles, progress, sources};
 
 use crate::split::{self, LOADER};
-use crate::{
-    bundles, early_pictures, first_screen, function_order, locals, single, static_pages, style,
-};
+use crate::{bundles, early_pictures, first_screen, single, static_pages, style};
 
 /// Makes a release build of the page, unless `dist/` is up to date.
 pub fn build_unless_fresh(project: &Project) -> Result<()> {
@@ -48,7 +46,7 @@ pub fn build(project: &Project) -> Result<()> {
         early_pictures::write(&generator, &mut dist)
     })?;
     let styles = &(early + &style(&template, &mut dist)?);
-    let bundles = npm_bundles::write(project, &mut dist, Some(function_order::used_by))?;
+    let bundles = npm_bundles::write(project, &mut dist)?;
     let (program, screens) = progress::step("splitting the web app", || {
         program(&generator, web_app.bin, &compiled, &bundles, &mut dist)
     })?;
@@ -116,8 +114,7 @@ fn program(
         }
     }
     split::remove_null_elements(output.wasm_mut());
-    let wasm = function_order::sorted(&locals::renumbered(&output.wasm_mut().emit_wasm())?)?;
-    let wasm = dist.write_hashed(bin, "wasm", &wasm)?;
+    let wasm = dist.write_hashed(bin, "wasm", &output.wasm_mut().emit_wasm())?;
     if !output.snippets().values().all(Vec::is_empty) {
         bail!(
             "the Rust sources contain inline JavaScript: move it to its own file, like src/web/browser/files.js"

@@ -17,8 +17,6 @@ use wasmparser::{
     TypeRef,
 };
 
-use crate::function_order;
-
 /// A module that puts the functions of all these pieces into the program's table.
 pub fn code(pieces: &[&[u8]]) -> Result<Vec<u8>> {
     let pieces = read(pieces)?;
@@ -48,7 +46,7 @@ pub fn code(pieces: &[&[u8]]) -> Result<Vec<u8>> {
     let mut module = Module::new();
     module.section(&type_section).section(&import_section(&imports)?);
     module.section(&functions).section(&elements).section(&bodies);
-    function_order::sorted(&module.finish())
+    Ok(module.finish())
 }
 
 /// A module that writes the data of all these pieces into the program's memory, if they have any.

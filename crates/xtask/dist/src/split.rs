@@ -7,8 +7,7 @@ use std::path::Path;
 use anyhow::{Context, Result, anyhow};
 use walrus::{ConstExpr, Element, ElementItems, ElementKind, Module, ModuleConfig};
 use wasm_split_cli_support::{Options, transform};
-
-use crate::locals;
+use xtask::output::read;
 
 /// The module that the program asks for its further files: a name inside the build, changed when `dist/` is written.
 pub const LOADER: &str = "./later.js";
@@ -47,7 +46,7 @@ pub fn split(compiled: &Path) -> Result<Parts> {
     let split = split.context("could not split the wasm module")?;
     let mut later = BTreeMap::new();
     for path in &split.split_modules {
-        later.insert(piece_name(path)?, locals::renumbered(&tightened(&read(path)?)?)?);
+        later.insert(piece_name(path)?, tightened(&read(path)?)?);
     }
     let loader = folder.join(LOADER);
     let loader = fs::read_to_string(&loader)
@@ -97,10 +96,6 @@ pub fn remove_null_elements(main: &mut Module) {
         main.elements.delete(id);
         main.tables.iter_mut().for_each(|table| _ = table.elem_segments.remove(&id));
     }
-}
-
-fn read(path: &Path) -> Result<Vec<u8>> {
-    fs::read(path).with_context(|| format!("could not read {}", path.display()))
 }
 
 fn piece_name(path: &Path) -> Result<String> {

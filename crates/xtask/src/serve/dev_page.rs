@@ -65,9 +65,7 @@ impl<'a> DevPage<'a> {
             let web_app = scope.spawn(|| compile_web_app(project));
             let mut output = Output::new(folder.clone());
             let bundles = scope.spawn(move || {
-                progress::step("bundling the editors", || {
-                    npm_bundles::write(project, &mut output, None)
-                })
+                progress::step("bundling the editors", || npm_bundles::write(project, &mut output))
             });
             let tools = Tools::compile_bindings(project)?;
             let head_start = Some(Background::start(project, tool_build(project, GENERATOR))?);
@@ -110,7 +108,7 @@ impl<'a> DevPage<'a> {
                 part.write(self.project, &self.tools.generator, &self.folder).map(drop)
             }
             Job::NpmBundles => {
-                npm_bundles::write(self.project, &mut output, None).map(|it| state.bundles = it)
+                npm_bundles::write(self.project, &mut output).map(|it| state.bundles = it)
             }
             Job::Shell => self.write_shell(&state),
         });
