@@ -1,12 +1,11 @@
 //! The files that are fetched later: one for each part of the program, with the pieces that it shares with other parts.
 //!
-//! A piece that several files hold costs less than a request of its own. All code of a file is one module. Its data is in further
-//! modules, whose names are the same in all files that hold them, because writing data a second time would reset its variables.
+//! A piece that several files hold costs less than a request of its own. All code of a file is one
+//! module. Its data is outside that module, so that the loader can skip the segments that another
+//! file has brought: writing them a second time would reset their variables.
 //!
 //! A part named `NAME_after_OTHER` is requested only by the code of the part `OTHER`, so its file leaves out that part's pieces.
 //! Most pages come after the part `scenarios`, which their files' names do not repeat.
-
-use std::collections::BTreeMap;
 
 use anyhow::{Context, Result};
 
@@ -27,31 +26,16 @@ pub fn bundle(
     parts: &Parts,
     mut write: impl FnMut(&str, &[u8]) -> Result<String>,
 ) -> Result<String> {
-    let mut files = BTreeMap::new();
+    let mut loads = String::new();
     for (part, needs) in &parts.needs {
         let loaded = loaded_before(parts, part)?;
-        files.insert(part, Vec::from_iter(needs.iter().filter(|name| !loaded.contains(name))));
-    }
-    // The pieces that are in exactly the same files share a module for their data.
-    let mut groups = BTreeMap::<Vec<&String>, Vec<&[u8]>>::new();
-    for (name, piece) in &parts.later {
-        let holders =
-            files.iter().filter(|(_, names)| names.contains(&name)).map(|(part, _)| *part);
-        groups.entry(holders.collect()).or_default().push(piece);
-    }
-    let mut loads = String::new();
-    for part in files.into_keys() {
-        let (mut modules, mut all) = (Vec::new(), Vec::new());
-        for (number, (_, pieces)) in
-            groups.iter().enumerate().filter(|(_, (it, _))| it.contains(&part))
-        {
-            modules.extend(merge::data(pieces)?.map(|data| (number.to_string(), data)));
-            all.extend(pieces);
-        }
-        modules.push((part.clone(), merge::code(&all)?));
-        let file = write(part, &packed(&modules))?;
+        let own = parts.later.iter().filter(|(it, _)| needs.contains(it) && !loaded.contains(it));
+        let pieces = Vec::from_iter(own.map(|(_, piece)| piece.as_slice()));
+
+        let file = write(part, &packed(&pieces)?)?;
         loads += &format!("export const __wasm_split_load_{part} = load(\"./{file}\");\n");
     }
+
     let script = include_str!("later.js").replace("{{shares}}", &parts.shares);
     Ok(script.replace("{{canary}}", &parts.canary).replace("{{loads}}", &loads))
 }
@@ -65,29 +49,32 @@ fn loaded_before<'a>(parts: &'a Parts, part: &str) -> Result<Vec<&'a String>> {
     Ok(loaded_before(parts, name)?.into_iter().chain(pieces).collect())
 }
 
-/// Modules in one file: a line of JSON with the name and the length of each, followed by the modules.
-fn packed(modules: &[(String, Vec<u8>)]) -> Vec<u8> {
-    let lengths: Vec<_> = modules.iter().map(|(name, bytes)| (name, bytes.len())).collect();
-    let mut whole = format!("{}\n", serde_json::json!(lengths)).into_bytes();
-    modules.iter().for_each(|(_, bytes)| whole.extend_from_slice(bytes));
-    whole
+/// The file for these pieces: a line of JSON with the address and the length of each data segment,
+/// then the segments, and then the module.
+fn packed(pieces: &[&[u8]]) -> Result<Vec<u8>> {
+    let segments = merge::data(pieces)?;
+    let list = Vec::from_iter(segments.iter().map(|(address, bytes)| (address, bytes.len())));
+
+    let mut file = format!("{}\n", serde_json::json!(list)).into_bytes();
+    file.extend(segments.into_values().flatten());
+    file.extend(merge::code(pieces)?);
+    Ok(file)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::merge::tests::{contents, piece};
+    use std::collections::BTreeMap;
 
-    /// The slots that a file fills, and the name of the module that writes each byte of its data.
-    fn unpacked(file: &[u8]) -> (Vec<i32>, BTreeMap<u8, String>) {
+    /// The slots that a file fills, and the address of each byte of its data.
+    fn unpacked(file: &[u8]) -> (Vec<i32>, BTreeMap<u8, i32>) {
         let (list, mut rest) = file.split_at(file.iter().position(|it| *it == b'\n').unwrap() + 1);
-        let (mut slots, mut data) = (Vec::new(), BTreeMap::new());
-        for (name, length) in serde_json::from_slice::<Vec<(String, usize)>>(list).unwrap() {
-            let (own_slots, bytes) = contents(rest.split_off(..length).unwrap());
-            slots.extend(own_slots);
-            data.extend(bytes.into_iter().map(|byte| (byte, name.clone())));
+        let mut data = BTreeMap::new();
+        for (address, length) in serde_json::from_slice::<Vec<(i32, usize)>>(list).unwrap() {
+            data.extend(rest.split_off(..length).unwrap().iter().copied().zip(address..));
         }
-        (slots, data)
+        (contents(rest).0, data)
     }
 
     #[test]
@@ -120,8 +107,7 @@ mod tests {
         assert!(script.contains("__wasm_split_load_other = load(\"./other.bin\");"));
         let slots = ["other", "scenarios", "one", "two_after_one"].map(|it| files[it].0.clone());
         assert_eq!(slots, [vec![1, 2], vec![1, 3], vec![4], vec![5]]);
-        let (other, scenarios) = (&files["other"].1, &files["scenarios"].1);
-        assert_eq!(other[&1], scenarios[&1], "shared data has one name");
-        assert!(other[&2] != other[&1] && other[&2] != scenarios[&3]);
+        assert_eq!(files["other"].1, [(1, 1), (2, 2)].into());
+        assert_eq!(files["scenarios"].1, [(1, 1), (3, 3)].into());
     }
 }

@@ -1,5 +1,4 @@
-// Loads the parts of the program that come later. A file holds several modules, and a module that is in several files is
-// instantiated only once.
+// Loads the parts of the program that come later. `bundles.rs` describes their files.
 import { initSync } from "{{main}}";
 
 let imports;
@@ -11,19 +10,27 @@ const shared = () => {
   return imports;
 };
 
-// The modules of a file: a line of JSON tells the name and the length of each.
-const unpack = bytes => {
-  let at = new Uint8Array(bytes).indexOf(10);
-  const list = JSON.parse(new TextDecoder().decode(bytes.slice(0, at++)));
-  return list.map(([name, length]) => [name, bytes.slice(at, (at += length))]);
-};
+/**
+ * The addresses of the data segments in memory. Writing one again would reset its variables.
+ * @type {Set<number>}
+ */
+const written = new Set();
 
-const instances = {};
 const instantiate = async file => {
   const answer = await fetch(new URL(file, import.meta.url));
   if (!answer.ok) throw new Error(`${file}: ${answer.status}`);
-  for (const [name, bytes] of unpack(await answer.arrayBuffer())) {
-    await (instances[name] ??= WebAssembly.instantiate(bytes, shared()));
+  const bytes = new Uint8Array(await answer.arrayBuffer());
+
+  let at = bytes.indexOf(10);
+  const list = JSON.parse(new TextDecoder().decode(bytes.subarray(0, at++)));
+  const segments = list.map(([address, length]) => [address, bytes.subarray(at, (at += length))]);
+  // A truncated file fails here, before any of its data counts as written.
+  await WebAssembly.instantiate(bytes.subarray(at), shared());
+
+  const memory = new Uint8Array(shared().__wasm_split.memory.buffer);
+  for (const [address, data] of segments) {
+    if (!written.has(address)) memory.set(data, address);
+    written.add(address);
   }
 };
 

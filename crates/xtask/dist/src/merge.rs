@@ -9,12 +9,12 @@ use std::convert::Infallible;
 use anyhow::{Context, Result, bail};
 use wasm_encoder::reencode::{Error, Reencode, RoundtripReencoder};
 use wasm_encoder::{
-    CodeSection, ConstExpr, DataSection, ElementSection, Elements, FunctionSection, ImportSection,
-    Module, TypeSection,
+    CodeSection, ConstExpr, ElementSection, Elements, FunctionSection, ImportSection, Module,
+    TypeSection,
 };
 use wasmparser::{
-    Data, ElementItems, ElementKind, FuncType, FunctionBody, Import, Operator, Parser, Payload,
-    TypeRef,
+    Data, DataKind, ElementItems, ElementKind, FuncType, FunctionBody, Import, Operator, Parser,
+    Payload, TypeRef,
 };
 
 /// A module that puts the functions of all these pieces into the program's table.
@@ -49,17 +49,23 @@ pub fn code(pieces: &[&[u8]]) -> Result<Vec<u8>> {
     Ok(module.finish())
 }
 
-/// A module that writes the data of all these pieces into the program's memory, if they have any.
-pub fn data(pieces: &[&[u8]]) -> Result<Option<Vec<u8>>> {
-    let (pieces, mut section) = (read(pieces)?, DataSection::new());
-    for segment in pieces.iter().flat_map(|it| &it.data).filter(|it| !it.data.is_empty()) {
-        RoundtripReencoder.parse_data(&mut section, segment.clone())?;
+/// The data segments of all these pieces, by their addresses in the program's memory.
+pub fn data<'a>(pieces: &[&'a [u8]]) -> Result<BTreeMap<i32, &'a [u8]>> {
+    let mut segments = BTreeMap::new();
+    for segment in read(pieces)?.iter().flat_map(|it| &it.data).filter(|it| !it.data.is_empty()) {
+        let DataKind::Active { offset_expr, .. } = &segment.kind else {
+            bail!("a piece of the program has data without an address");
+        };
+        segments.insert(constant(offset_expr)?, segment.data);
     }
-    let mut imports = pieces.iter().flat_map(|it| it.imports.iter().copied());
-    let memory = imports.find(|it| matches!(it.ty, TypeRef::Memory(_)));
-    let mut module = Module::new();
-    module.section(&import_section(memory.as_slice())?).section(&section);
-    Ok((!section.is_empty()).then(|| module.finish()))
+    Ok(segments)
+}
+
+fn constant(offset: &wasmparser::ConstExpr) -> Result<i32> {
+    match offset.get_operators_reader().read()? {
+        Operator::I32Const { value } => Ok(value),
+        other => bail!("a segment has a computed offset: {other:?}"),
+    }
 }
 
 fn distinct<T: PartialEq>(all: impl Iterator<Item = T>) -> Vec<T> {
@@ -123,12 +129,7 @@ impl Piece<'_> {
                         else {
                             bail!("it has elements that are not table entries");
                         };
-                        let Operator::I32Const { value: first } =
-                            offset_expr.get_operators_reader().read()?
-                        else {
-                            bail!("it has table entries at a computed position");
-                        };
-                        for (slot, function) in (first..).zip(items) {
+                        for (slot, function) in (constant(&offset_expr)?..).zip(items) {
                             piece.slots.push((slot, function? as usize));
                         }
                     }
@@ -232,7 +233,7 @@ impl Reencode for Renumber<'_> {
 #[cfg(test)]
 pub mod tests {
     use super::*;
-    use wasm_encoder::{Function, MemoryType, RefType, TableType};
+    use wasm_encoder::{DataSection, Function, MemoryType, RefType, TableType};
 
     /// A piece with one byte of data, and a function in `slot` that calls the slot `callee` through a stub.
     pub fn piece(slot: i32, callee: i32) -> Vec<u8> {
