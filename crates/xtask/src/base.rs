@@ -68,9 +68,16 @@ pub fn addresses<'a>(path: &str, text: &'a str) -> Vec<&'a str> {
     let starts: &[&str] = match path.rsplit_once('.') {
         Some((_, "html")) => &["href=\"", "src=\""],
         Some((_, "css")) => &["url("],
-        Some((_, "js")) => {
-            &["from \"", "from '", "import(\"", "import('", "new URL(\"", "new URL('"]
-        }
+        Some((_, "js")) => &[
+            "from \"",
+            "from '",
+            " from\"",
+            "}from\"",
+            "import(\"",
+            "import('",
+            "new URL(\"",
+            "new URL('",
+        ],
         _ => &[],
     };
     let after = |start: &&str| {
@@ -128,6 +135,8 @@ mod tests {
         assert_eq!(addresses("x.css", style), ["./f.woff2", "g.woff2"]);
         let script = "import a from \"./c.js\"\nnew URL('./d.wasm', import.meta.url)";
         assert_eq!(addresses("x.js", script), ["./c.js", "./d.wasm"]);
+        let minified = r#"import a from"./c.js";import{b}from"./d.js";a["from"]"#;
+        assert_eq!(addresses("x.js", minified), ["./c.js", "./d.js"]);
         assert!(addresses("x.json", "from \"./c.js\"").is_empty());
     }
 }

@@ -2,7 +2,7 @@
 //! area, and a learner's code cannot run.
 
 use std::env;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
@@ -49,7 +49,7 @@ pub struct Package {
     wasm: Option<&'static str>,
 }
 
-pub const PACKAGES: [Package; 4] = [
+pub const PACKAGES: [Package; 3] = [
     Package {
         name: "codemirror",
         library: Library::CodeMirror,
@@ -60,12 +60,6 @@ pub const PACKAGES: [Package; 4] = [
         name: "codemirror-js",
         library: Library::CodeMirror,
         without: "the JavaScript editor will be a plain text area",
-        wasm: None,
-    },
-    Package {
-        name: "codemirror-tools",
-        library: Library::CodeMirror,
-        without: "the JavaScript editor will have no completions and no search",
         wasm: None,
     },
     Package {
@@ -130,8 +124,7 @@ impl Package {
     fn bundle(&self, project: &Project) -> Result<Option<Bundle>> {
         let Package { name, library, without, wasm } = self;
         let folder = project.root.join(FOLDER);
-        let node = on_path("node").context("Node.js is not on the PATH");
-        let node = match node.and_then(|node| install_packages(&folder).map(|()| node)) {
+        let node = match prepare(project) {
             Ok(node) => node,
             Err(error) if env::var("CI").is_ok_and(|it| it == "true") => return Err(error),
             Err(error) => {
@@ -151,13 +144,16 @@ impl Package {
     }
 }
 
-fn install_packages(folder: &Path) -> Result<()> {
+/// Installs the npm packages unless they are up to date, and returns the path of Node.js.
+pub fn prepare(project: &Project) -> Result<PathBuf> {
+    let node = on_path("node").context("Node.js is not on the PATH")?;
+
     if NPM_FAILURE.get().is_none()
-        && let Err(error) = install::packages(folder)
+        && let Err(error) = install::packages(&project.root.join(FOLDER))
     {
         NPM_FAILURE.get_or_init(|| format!("{error:#}"));
     }
-    NPM_FAILURE.get().map_or(Ok(()), |failure| Err(anyhow::Error::msg(failure)))
+    NPM_FAILURE.get().map_or(Ok(node), |failure| Err(anyhow::Error::msg(failure)))
 }
 
 /// True if the page in `dist/` was built with all bundles.

@@ -40,14 +40,10 @@ impl Output {
         Ok(name)
     }
 
-    /// Copies a file or a folder, and minifies its scripts.
+    /// Copies a file or a folder.
     pub fn copy(&mut self, source: &Path, name: &str) -> Result<()> {
         if !source.is_dir() {
-            let bytes = read(source)?;
-            return match name.strip_suffix(".js") {
-                Some(_) => self.write(name, slim(&String::from_utf8(bytes)?).as_bytes()),
-                None => self.write(name, &bytes),
-            };
+            return self.write(name, &read(source)?);
         }
         let entries = fs::read_dir(source)
             .with_context(|| format!("could not read the folder {}", source.display()))?;
@@ -135,20 +131,4 @@ pub fn remove_folder(folder: &Path) -> Result<()> {
         return Ok(());
     }
     fs::remove_dir_all(folder).with_context(|| format!("could not remove {}", folder.display()))
-}
-
-/// Minifies a script by removing indentation, empty lines and whole-line comments.
-pub fn slim(script: &str) -> String {
-    let mut slim = String::new();
-    let mut in_comment = false;
-    for line in script.lines().map(str::trim) {
-        in_comment |= line.starts_with("/*");
-        let is_code = !in_comment && !line.is_empty() && !line.starts_with("//");
-        in_comment &= !line.ends_with("*/");
-        if is_code {
-            slim += line;
-            slim += "\n";
-        }
-    }
-    slim
 }

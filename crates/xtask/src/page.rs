@@ -6,6 +6,7 @@ use anyhow::{Context, Result, bail};
 
 use crate::generator::Generator;
 use crate::links::{self, Kind, Link};
+use crate::npm_bundles::Addresses;
 use crate::output::{Output, file_name, read_text};
 use crate::project::{Project, printed};
 
@@ -27,6 +28,9 @@ pub const STYLED: &str = "style-src 'self'; font-src 'self'; img-src 'self' data
 
 /// The placeholder in index.html for the picture that is shown while the app loads.
 const FIRST_PICTURE: &str = "<!-- the first picture -->";
+
+/// The list of first screens for a program in one file, which has no chunks to preload.
+pub const NO_SCREENS: &str = "{}";
 
 /// `index.html` as it is in the repository.
 pub struct Template<'a> {
@@ -113,15 +117,27 @@ pub struct Program<'a> {
 }
 
 impl Program<'_> {
-    /// The script that starts the program in the page. `screens` is a JSON object with the title and the files of each address.
-    pub fn boot_script(&self, screens: &str) -> String {
+    /// Writes the scripts that start the program in the page and in a worker, and returns the tags
+    /// for them and for the bundles. The boot script runs after the preceding styles have loaded,
+    /// and before the first paint.
+    ///
+    /// `screens` is a JSON object with the title and the files of each address. `write` gets the
+    /// stem and the text of a script, and returns the name of its file.
+    pub fn write_scripts(
+        &self,
+        screens: &str,
+        bundles: &Addresses,
+        mut write: impl FnMut(&str, String) -> Result<String>,
+    ) -> Result<String> {
         let first_screen = include_str!("first_screen.js").replace("{/* screens */}", screens);
-        self.linked(include_str!("boot.js")) + include_str!("early_picture.js") + &first_screen
-    }
+        let boot = self.linked(include_str!("boot.js")) + include_str!("early_picture.js");
+        let boot = write("boot", boot + &first_screen)?;
+        let worker = write("worker", self.linked(include_str!("worker.js")) + &bundles.imports)?;
 
-    /// The script that starts the program in a worker.
-    pub fn worker_script(&self) -> String {
-        self.linked(include_str!("worker.js"))
+        Ok(format!(
+            "{}<meta name=\"worker\" content=\"./{worker}\">\n<script src=\"./{boot}\"></script>",
+            bundles.tags
+        ))
     }
 
     fn linked(&self, script: &str) -> String {

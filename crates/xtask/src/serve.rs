@@ -59,11 +59,6 @@ pub fn development(project: &Project, port: u16) -> Result<()> {
     let folder = &project.root.join("target/serve/page");
     let page = &DevPage::build_labs(project, folder.clone())?;
     let answer = |request, path: &str| {
-        if path == "/quorarium.html" {
-            eprintln!(
-                "warning: the offline copy needs a release build: run `cargo xtask single-file`"
-            );
-        }
         if !path.starts_with("/__") && files::locate(folder, path).is_none() {
             page.wait_for_content();
         }

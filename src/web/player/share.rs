@@ -308,7 +308,9 @@ fn text(shared: &Shared) -> Html {
                     { offer.more_text.clone() }
                     if has_downloads {
                         <div class="ways">
-                            <a class="btn" href="./quorarium.html" download="quorarium.html">{ tr!("Download for offline use") }</a>
+                            if browser::find("meta[name=offline-copy]").is_some() {
+                                <a class="btn" href="./quorarium.html" download="quorarium.html">{ tr!("Download for offline use") }</a>
+                            }
                             <a class="btn" href="./reference.html" target="_blank">{ tr!("Scenario language reference") }</a>
                         </div>
                     }

@@ -8,8 +8,8 @@ mod build;
 mod bundles;
 mod digest;
 mod early_pictures;
+mod esbuild;
 mod first_screen;
-mod join_scripts;
 mod keep_deployed;
 mod licenses;
 mod link_crates;
@@ -17,6 +17,7 @@ mod merge;
 mod npm;
 mod pack_page;
 mod package;
+mod program;
 mod project_urls;
 mod public_api;
 mod public_links;
@@ -33,6 +34,8 @@ use std::process::ExitCode;
 use anyhow::{Result, bail};
 use wasm_bindgen_cli::wasm_bindgen_test_runner;
 use xtask::cli::{self, Task};
+use xtask::install::{self, Tool};
+use xtask::npm_bundles;
 use xtask::project::{self, Project};
 
 fn main() -> ExitCode {
@@ -41,6 +44,15 @@ fn main() -> ExitCode {
 
 fn run(task: Task) -> Result<()> {
     let project = &Project::find()?;
+
+    // A page that is given to others must have its editors and its offline copy.
+    if let Task::Dist { .. } | Task::SingleFile { .. } | Task::Release { .. } | Task::Scorm { .. } =
+        task
+    {
+        install::tools(&[Tool::Node, Tool::Npm])?;
+        npm_bundles::prepare(project)?;
+    }
+
     match task {
         Task::Build { debug: false } => build::build(project),
         Task::Dist { base, out } => {

@@ -8,6 +8,7 @@ use xtask::output;
 use xtask::project::{Project, printed, run};
 
 use crate::archive::Entry;
+use crate::esbuild::Esbuild;
 use crate::{archive, build, licenses, package, single};
 
 /// The largest crate that crates.io accepts, in bytes.
@@ -28,7 +29,12 @@ pub fn pack_page(project: &Project) -> Result<PathBuf> {
     files.retain(|file| file.name != size::OFFLINE);
     // The program arrives at once there, too.
     package::leave_out(&mut files, size::EARLY);
-    files.push(Entry::new(single::offline::TEMPLATE, single::template(&project.dist())?));
+
+    let esbuild = Esbuild::find(project);
+    if esbuild.is_available() {
+        let template = single::template(&project.dist(), &esbuild)?;
+        files.push(Entry::new(single::offline::TEMPLATE, template));
+    }
     files.extend(licenses::entries(project, "")?);
     output::write_into(&project.root, "page.zip.br", &archive::zip_br(&files)?)
 }

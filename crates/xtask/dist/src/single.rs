@@ -20,8 +20,9 @@ use xtask::project::Project;
 use xtask::tags::{Tag, tags};
 use xtask::{files, output, page};
 
+use crate::build;
 use crate::digest::{base64, sha256};
-use crate::{build, join_scripts};
+use crate::esbuild::Esbuild;
 
 /// Builds the page unless it is there, and writes it as one file.
 pub fn single_file(project: &Project, out: &Path) -> Result<()> {
@@ -41,16 +42,17 @@ pub fn single_file(project: &Project, out: &Path) -> Result<()> {
 }
 
 /// The page of a folder, with everything that it loads.
-pub fn of_folder(dist: &Path) -> Result<String> {
-    let page = offline::filled(&template(dist)?, |name| fs::read(dist.join(name)));
+pub fn of_folder(dist: &Path, esbuild: &Esbuild) -> Result<String> {
+    let page = offline::filled(&template(dist, esbuild)?, |name| fs::read(dist.join(name)));
     page.context("could not pack the files of the single-file version")
 }
 
 /// The same with only the names of the files that its scripts fetch.
-pub fn template(dist: &Path) -> Result<String> {
+pub fn template(dist: &Path, esbuild: &Esbuild) -> Result<String> {
     let html =
         page::unlinked(&page::unlinked(&read_text(dist, "index.html")?, STATIC_PAGES), EARLY);
-    let mut inlined = Inlined { page: String::new(), policy: Vec::new(), scripts: Vec::new() };
+    let mut inlined =
+        Inlined { esbuild, page: String::new(), policy: Vec::new(), scripts: Vec::new() };
     let mut at = 0;
     for tag in tags(&html)? {
         inlined.page += &html[at..tag.span.start];
@@ -64,14 +66,15 @@ pub fn template(dist: &Path) -> Result<String> {
 }
 
 /// The page as far as it is written, and the needs of its policy.
-struct Inlined {
+struct Inlined<'a> {
+    esbuild: &'a Esbuild,
     page: String,
     policy: Vec<String>,
     /// The digests of the scripts that may run.
     scripts: Vec<String>,
 }
 
-impl Inlined {
+impl Inlined<'_> {
     /// Puts the file that a tag loads in the place of the tag, and everything else as it stands.
     fn put(&mut self, dist: &Path, tag: &Tag, text: &str) -> Result<()> {
         let href = tag.get("href").or(tag.get("src")).unwrap_or_default().trim_start_matches("./");
@@ -113,14 +116,24 @@ impl Inlined {
     }
 
     fn script(&mut self, dist: &Path, name: &str) -> Result<()> {
-        let scripts = join_scripts::joined(name, |path| read_text(dist, path))?;
-        let script = output::slim(&format!("{}{scripts}", include_str!("single.js")));
+        let modules = self.esbuild.bundle(&with_plain_import(&read_text(dist, name)?)?, dist)?;
+        let script = self.esbuild.minify(include_str!("single.js"))? + &modules;
         let script = contained(&script, name)?;
         self.scripts.push(sha256(script));
         // The tag that ends it stands in the page already.
         self.page += &format!("<script type=\"module\">{script}");
         Ok(())
     }
+}
+
+/// Turns the boot script's `import(new URL("./a.js", base))` into an import that esbuild follows.
+fn with_plain_import(boot: &str) -> Result<String> {
+    let rewritten = boot.split_once("import(new URL(").and_then(|(before, call)| {
+        let (module, rest) = call.split_once(',')?;
+        let (_base, after) = rest.split_once(')')?;
+        Some(format!("{before}import({module}{after}"))
+    });
+    rewritten.context("the boot script does not import the program")
 }
 
 /// A text that can stand in a page: one that ends its element early is refused.
@@ -168,9 +181,7 @@ fn fetched_files(dist: &Path) -> Result<Vec<String>> {
 }
 
 fn read_text(dist: &Path, name: &str) -> Result<String> {
-    let path = dist.join(name);
-    String::from_utf8(output::read(&path)?)
-        .with_context(|| format!("{} is not UTF-8", path.display()))
+    output::read_text(&dist.join(name))
 }
 
 #[cfg(test)]
@@ -200,8 +211,8 @@ mod tests {
             ("s.css", "@font-face{src:url(./f.woff2)}"),
             ("f.woff2", "font"),
             ("i.svg", "<svg/>"),
-            ("a.js", "import { b } from './b.js'\nb();"),
-            ("b.js", "export const b = () => 0;"),
+            ("a.js", "import(new URL('./b.js', document.baseURI)).then(it => it.b());"),
+            ("b.js", "export const b = () => alert(7);"),
             ("p.wasm", "program"),
             ("fonts/f.woff2", "font"),
             ("later/l.bin", "later"),
@@ -218,13 +229,13 @@ mod tests {
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(path, text).unwrap();
         }
-        let whole = of_folder(&dist);
+        let whole = of_folder(&dist, &Esbuild::find(&Project::find().unwrap()));
         fs::remove_dir_all(&dist).unwrap();
         let whole = whole.unwrap();
         let policy = between(&whole, "content=\"", "\"");
         let script = between(&whole, "<script type=\"module\">", "</script>");
         let style = between(&whole, "<style>", "</style>");
-        assert!(script.contains("const fetch = ") && script.contains("const b = () => 0;"));
+        assert!(script.contains("fetch=async") && script.contains("alert(7)"));
         assert_eq!(style, "@font-face{src:url(data:font/woff2;base64,Zm9udA==)}");
         assert!(policy.contains(&format!("style-src '{}'", sha256(style))), "{policy}");
         let scripts = format!("script-src '{}' '{}'", sha256("editor"), sha256(script));

@@ -5,18 +5,28 @@ use std::path::PathBuf;
 use anyhow::Result;
 use size::STATIC_PAGES;
 use xtask::generator::Generator;
-use xtask::output::{Output, file_name, slim, write_into};
+use xtask::output::{Output, file_name, write_into};
 use xtask::project::run;
 
 use crate::archive;
+use crate::esbuild::Esbuild;
 use crate::first_screen::Screens;
 use crate::keep_deployed::is_hashed;
 
 /// Writes the pages, and returns the paths of all files in their folder. `built` has the files of the web app.
-pub fn write(generator: &Generator, built: &Output, screens: Screens) -> Result<Vec<PathBuf>> {
+pub fn write(
+    generator: &Generator,
+    esbuild: &Esbuild,
+    built: &Output,
+    screens: Screens,
+) -> Result<Vec<PathBuf>> {
     let folder = built.folder.join(STATIC_PAGES);
     run(generator.command().args(["static-pages", "lessons", "content/languages"]).arg(&folder))?;
-    write_into(&folder, "prefetch.js", prefetch_script(built, screens)?.as_bytes())?;
+    write_into(
+        &folder,
+        "prefetch.js",
+        esbuild.minify(&prefetch_script(built, screens)?)?.as_bytes(),
+    )?;
     Ok(archive::entries(&folder, "")?.iter().map(|file| folder.join(&file.name)).collect())
 }
 
@@ -26,7 +36,7 @@ fn prefetch_script(built: &Output, mut lessons: Screens) -> Result<String> {
     let files = built.written.iter().filter(|path| path.parent() == Some(&built.folder));
     let program: Vec<String> =
         files.map(|path| file_name(path)).filter(|name| is_hashed(name)).collect();
-    Ok(slim(include_str!("prefetch.js"))
+    Ok(include_str!("prefetch.js")
         .replace("[/* program */]", &serde_json::to_string(&program)?)
         .replace("{/* lessons */}", &serde_json::to_string(&lessons)?))
 }

@@ -35,7 +35,7 @@ pub const FONT_CAP: u64 = 60 * 1024;
 pub const EMBED_CAP: u64 = 4 * 1024;
 
 /// The script that other people's pages load; ours never does.
-const EMBED: &str = "embed.js";
+pub const EMBED: &str = "embed.js";
 
 /// The places in `dist/` of the files that the page fetches when they are first needed.
 pub const LATER: [&str; 8] = [

@@ -19,7 +19,7 @@ use crate::npm_bundles::{self, Addresses};
 use crate::output::{
     Output, file_name, read, read_text, remove_folder, replace_folder, write_into,
 };
-use crate::page::{self, MANUAL, Parts, Program, STATIC_PAGES, Template};
+use crate::page::{self, MANUAL, NO_SCREENS, Parts, Program, STATIC_PAGES, Template};
 use crate::project::{Project, WASM, run};
 use crate::{data, files, install, progress, sources};
 
@@ -195,15 +195,14 @@ impl<'a> DevPage<'a> {
             output.copy(&sheet, &name)?;
             styles += &format!("<link rel=\"stylesheet\" href=\"./{name}\">\n");
         }
+
         let live = format!("self.liveFiles = {};\n", live_files(&self.project.root)?);
-        // The program is a single file, so no address has chunks to preload.
-        output.write("boot.js", (live.clone() + &PROGRAM.boot_script("{}")).as_bytes())?;
-        output
-            .write("worker.js", (PROGRAM.worker_script() + &bundles.imports + &live).as_bytes())?;
-        let program = &format!(
-            "{}<meta name=\"worker\" content=\"./worker.js\">\n<script src=\"./boot.js\"></script>",
-            bundles.tags
-        );
+        let program = &PROGRAM.write_scripts(NO_SCREENS, bundles, |stem, script| {
+            let name = format!("{stem}.js");
+            output.write(&name, format!("{live}{script}").as_bytes())?;
+            Ok(name)
+        })?;
+
         let index =
             template.fill(Parts { styles: &styles, program, first_picture }, &mut output)?;
         output.write("index.html", index.as_bytes())
