@@ -1,6 +1,6 @@
 //! Serves the files of one folder as a static host would, with the right content type and no access outside the folder.
 //!
-//! The browser tests include this file too, to serve `dist/` under a sub-path.
+//! The browser tests use it too, to serve `dist/` under a sub-path.
 
 #[path = "../../../src/cli/serve/http.rs"]
 mod http;
@@ -8,6 +8,8 @@ mod http;
 use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
+
+use percent_encoding::percent_decode_str;
 
 pub use http::{Request, answer, mime, serve};
 
@@ -42,7 +44,7 @@ pub fn respond(request: Request, root: &Path, path: &str, more: &str) -> io::Res
 /// The file for an address. A folder resolves to its index.html.
 pub fn locate(root: &Path, path: &str) -> Option<PathBuf> {
     let path = path.split(['?', '#']).next().unwrap_or_default();
-    let decoded = percent_decoded(path)?;
+    let decoded = percent_decode_str(path).decode_utf8().ok()?;
     let mut file = root.to_owned();
     for part in decoded.split('/').filter(|part| !part.is_empty() && *part != ".") {
         // Reject `..` and any component that the OS would treat as a path, because they could escape the folder.
@@ -59,21 +61,6 @@ pub fn locate(root: &Path, path: &str) -> Option<PathBuf> {
     (is_inside && file.is_file()).then_some(file)
 }
 
-fn percent_decoded(path: &str) -> Option<String> {
-    let mut bytes = Vec::new();
-    let mut rest = path.bytes();
-    while let Some(byte) = rest.next() {
-        if byte == b'%' {
-            let digit = |byte: Option<u8>| char::from(byte?).to_digit(16);
-            let (high, low) = (digit(rest.next())?, digit(rest.next())?);
-            bytes.push(u8::try_from(high * 16 + low).ok()?);
-        } else {
-            bytes.push(byte);
-        }
-    }
-    String::from_utf8(bytes).ok()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -84,7 +71,6 @@ mod tests {
         let outside =
             ["../Cargo.toml", "/%2e%2e/Cargo.toml", "a/../../Cargo.toml", "..\\Cargo.toml"];
         assert!(outside.iter().all(|path| locate(&root, path).is_none()));
-        // The file is compiled into two packages, and both have a src/main.rs.
         let inside = ["main.rs?x=1", "/./main.rs", "%6dain.rs"];
         assert!(inside.iter().all(|path| locate(&root, path).is_some()));
     }

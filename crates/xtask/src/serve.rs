@@ -40,10 +40,10 @@ pub fn build_for_debugging(project: &Project) -> Result<()> {
 /// Serves the release build, and repeats all of it after every change.
 pub fn release(project: &Project, port: u16) -> Result<()> {
     npm_bundles::install_node();
-    let mut watcher = Watcher::new(project);
+    let watcher = Watcher::new(&project.root)?;
     let build = || run(dist::command(project)?.arg("build"));
     build()?;
-    let watch = || {
+    let watch = move || {
         loop {
             watcher.wait();
             update(build);
@@ -55,7 +55,7 @@ pub fn release(project: &Project, port: u16) -> Result<()> {
 /// Serves the development build, and after a change repeats only the work that depends on it.
 pub fn development(project: &Project, port: u16) -> Result<()> {
     npm_bundles::install_node();
-    let watcher = Watcher::new(project);
+    let watcher = Watcher::new(&project.root)?;
     let folder = &project.root.join("target/serve/page");
     let page = &DevPage::build_labs(project, folder.clone())?;
     let answer = |request, path: &str| {
@@ -72,7 +72,7 @@ pub fn development(project: &Project, port: u16) -> Result<()> {
 }
 
 /// The compiler has a thread of its own, so that an edit to the content never waits for it.
-fn follow_edits(mut watcher: Watcher, page: &DevPage) {
+fn follow_edits(watcher: Watcher, page: &DevPage) {
     let (compiler, requests) = mpsc::channel();
     thread::scope(|scope| {
         scope.spawn(|| compile_on_request(page, requests));

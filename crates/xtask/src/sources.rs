@@ -1,14 +1,13 @@
-//! The page's source files, and the times at which they changed.
+//! The page's source files.
 //!
 //! The browser tests include this file too, to tell whether `dist/` is older than what it was built from.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::fs::{self, Metadata};
 use std::path::{Path, PathBuf};
-use std::time::SystemTime;
 
 /// The files and folders of the workspace that affect the page.
-const SOURCES: &[&str] = &[
+pub const SOURCES: &[&str] = &[
     "bundles/codemirror",
     "bundles/build.js",
     "bundles/package-lock.json",
@@ -33,18 +32,11 @@ const SOURCES: &[&str] = &[
 /// The marker at the end of a debug build of the page, which must be neither distributed nor tested.
 pub const DEBUG_MARK: &str = "<!-- built for debugging -->\n";
 
-/// The time at which each source file was last written, by its path below the root.
-pub type Times = BTreeMap<PathBuf, SystemTime>;
-
-/// Reads the times of all sources under `root`.
-pub fn times(root: &Path) -> Times {
-    let mut times = Times::new();
-    visit_all(root, |path, metadata| {
-        if let (true, Ok(time)) = (metadata.is_file(), metadata.modified()) {
-            times.insert(path.to_owned(), time);
-        }
-    });
-    times
+/// The paths of all source files, relative to `root`.
+pub fn files(root: &Path) -> BTreeSet<PathBuf> {
+    let mut files = BTreeSet::new();
+    visit_all(root, |path, metadata| files.extend(metadata.is_file().then(|| path.to_owned())));
+    files
 }
 
 /// True if `dist/` holds a release build that is newer than all its sources.

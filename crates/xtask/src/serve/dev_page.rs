@@ -241,7 +241,7 @@ fn tool_build(project: &Project, binary: &str) -> Command {
 /// The text of each file that `crates/core/src/live.rs` may ask for, by its path.
 fn live_files(root: &Path) -> Result<Value> {
     let mut files = Map::new();
-    for path in sources::times(root).into_keys() {
+    for path in sources::files(root) {
         let is_text = path.extension().is_some_and(|it| it == "css" || it == "scenario");
         if is_text && LIVE_FOLDERS.iter().any(|folder| path.starts_with(folder)) {
             let text = read_text(&root.join(&path))?;

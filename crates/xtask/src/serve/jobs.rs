@@ -85,7 +85,7 @@ mod tests {
 
     #[test]
     fn lessons_scenarios_languages_and_styles_need_no_rust_build() {
-        let paths = sources::times(&Project::find().unwrap().root).into_keys();
+        let paths = sources::files(&Project::find().unwrap().root).into_iter();
         let paths: Vec<String> = paths.map(|it| it.to_string_lossy().replace('\\', "/")).collect();
         for ending in [".md", ".scenario", "/de.toml", ".css"] {
             let content =
