@@ -81,6 +81,7 @@ mod style_leaks;
 mod teach;
 mod touch;
 mod transaction;
+mod trunk;
 mod typed;
 mod uses;
 mod write;

@@ -92,7 +92,7 @@ pub enum Task {
         #[arg(long, value_name = "FILE")]
         out: Option<PathBuf>,
     },
-    /// Add the lessons and the rules' source code to a Trunk build.
+    /// Add the content, the editors and the workers to a Trunk build.
     Data {
         /// The folder of the built web app. By default, it is the one that Trunk names in TRUNK_STAGING_DIR.
         #[arg(long, value_name = "FOLDER")]

@@ -1,13 +1,13 @@
 //! The `quorarium` command line as a tool of the build: it compiles the content and draws the static pages.
 
 use std::env;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use anyhow::Result;
 
 use crate::compile;
-use crate::project::Project;
+use crate::project::{Project, run};
 
 /// The package that builds the command line without the web app. Its binary has the same name.
 pub const PACKAGE: &str = "generator";
@@ -45,6 +45,13 @@ impl Generator {
         cargo.args(["build", "-p", package, "--bin", package]);
         let built = compile::artifacts("the generator", cargo, &[])?;
         Ok(Generator::new(project, built.executable(package)?))
+    }
+
+    /// Writes the lessons into a folder as plain pages: all of them, or `only` one.
+    pub fn write_static_pages(&self, folder: &Path, only: Option<&str>) -> Result<()> {
+        let mut command = self.command();
+        command.arg("static-pages").args(only.map(|name| format!("--only={name}")));
+        run(command.args(["lessons", "content/languages"]).arg(folder))
     }
 
     /// A command that runs it in the root of the repository.

@@ -22,6 +22,7 @@ pub mod serve;
 pub mod sources;
 pub mod tags;
 pub mod test_stages;
+pub mod trunk;
 
 mod links;
 mod python;

@@ -47,7 +47,15 @@ fn kind(tag: &Tag) -> Result<Kind> {
         _ => bail!("the tag needs {name}=\"…\""),
     };
     for (name, _) in &tag.attributes {
-        let known = ["data-trunk", "rel", "href", "data-bin", "data-wasm-opt"];
+        let known = [
+            "data-trunk",
+            "rel",
+            "href",
+            "data-bin",
+            "data-wasm-opt",
+            "data-cargo-profile-dev",
+            "data-cargo-profile-release",
+        ];
         if !known.contains(&name.as_str()) {
             bail!("xtask does not support the attribute {name}; it supports {}", known.join(", "));
         }

@@ -6,9 +6,8 @@ use std::process::ExitCode;
 
 use anyhow::{Context, Result};
 use xtask::cli::{self, Task};
-use xtask::generator::Generator;
 use xtask::project::Project;
-use xtask::{bench, data, dist, serve, test_stages};
+use xtask::{bench, dist, serve, test_stages, trunk};
 
 fn main() -> ExitCode {
     cli::main(run)
@@ -24,7 +23,7 @@ fn run(task: Task) -> Result<ExitCode> {
             let out = out
                 .or_else(|| env::var_os("TRUNK_STAGING_DIR").map(PathBuf::from))
                 .context("use `--out` to give the folder that contains the built web app")?;
-            data::write(project, &Generator::build(project)?, &project.root.join(out))?;
+            trunk::complete(project, &project.root.join(out))?;
         }
         Task::Check => test_stages::check(project)?,
         Task::Test(options) => test_stages::test(project, options.full, &options.stages())?,

@@ -89,10 +89,8 @@ impl<'a> Template<'a> {
             at = link.span.end;
         }
         page += &self.html[at..];
-        if !page.contains(FIRST_PICTURE) {
-            bail!("could not insert the first picture: index.html must contain `{FIRST_PICTURE}`");
-        }
-        let page = page.replacen(FIRST_PICTURE, parts.first_picture.trim_end(), 1);
+
+        let page = with_first_picture(&page, parts.first_picture)?;
         with_policy(&page, &format!("{NOTHING_ELSE}; {STYLED}; {OWN_FILES}"))
     }
 
@@ -108,6 +106,14 @@ impl<'a> Template<'a> {
 /// The picture of the start page's cluster, which is shown while the program loads.
 pub fn first_picture(generator: &Generator) -> Result<String> {
     printed(generator.command().arg("first-picture"))
+}
+
+/// Puts the first picture into its place in the start page.
+pub(crate) fn with_first_picture(page: &str, picture: &str) -> Result<String> {
+    if !page.contains(FIRST_PICTURE) {
+        bail!("could not insert the first picture: index.html must contain `{FIRST_PICTURE}`");
+    }
+    Ok(page.replacen(FIRST_PICTURE, picture.trim_end(), 1))
 }
 
 /// The files of the compiled program.

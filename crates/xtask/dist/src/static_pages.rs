@@ -6,7 +6,6 @@ use anyhow::Result;
 use size::STATIC_PAGES;
 use xtask::generator::Generator;
 use xtask::output::{Output, file_name, write_into};
-use xtask::project::run;
 
 use crate::archive;
 use crate::esbuild::Esbuild;
@@ -21,7 +20,7 @@ pub fn write(
     screens: Screens,
 ) -> Result<Vec<PathBuf>> {
     let folder = built.folder.join(STATIC_PAGES);
-    run(generator.command().args(["static-pages", "lessons", "content/languages"]).arg(&folder))?;
+    generator.write_static_pages(&folder, None)?;
     write_into(
         &folder,
         "prefetch.js",

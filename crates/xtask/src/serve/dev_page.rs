@@ -153,10 +153,7 @@ impl<'a> DevPage<'a> {
         if MANUAL.strip_prefix(STATIC_PAGES) == Some(name) {
             Data::Manual.write(self.project, &self.tools.generator, &self.folder)?;
         } else {
-            let (mut command, only) = (self.tools.generator.command(), format!("--only={name}"));
-            run(command
-                .args(["static-pages", &only, "lessons", "content/languages"])
-                .arg(&folder))?;
+            self.tools.generator.write_static_pages(&folder, Some(name))?;
         }
         read_text(
             &files::locate(&folder, address)
