@@ -1,4 +1,4 @@
-//! The engine's figures, natively: events a second, bytes a kept step, and seeking. `cargo bench --bench engine`.
+//! The engine's figures, natively: events a second, bytes a kept step, and seeking. `cargo bench -p benchmarks`.
 
 // A bench may look at a clock; the engine may not.
 #![allow(clippy::disallowed_types)]

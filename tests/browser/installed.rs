@@ -11,7 +11,7 @@ const LESSON: &str = include_str!("../data/input/lessons/clean/mine.md");
 
 /// Starts the program, and returns it with the root of its site and the rest of the address that it printed.
 fn start(arguments: &[&str]) -> (Serving, String, String) {
-    let serving = Serving::start(arguments, &site::built_page().to_string_lossy());
+    let serving = Serving::start(site::program(), arguments, &site::built_page().to_string_lossy());
     let (root, rest) = serving.address.split_at(serving.address.find('#').unwrap());
     let (root, rest) = (root.to_string(), rest.to_string());
     (serving, root, rest)

@@ -7,6 +7,7 @@ use thirtyfour::prelude::*;
 use crate::coverage::first_and;
 use crate::harness::Browser;
 use crate::page::Page;
+use crate::site;
 
 /// The texts of a translated page that contain a common English word, except for code and for text that is marked as English.
 const ENGLISH: &str = "[...document.querySelectorAll('body :not(script,style,noscript,code,pre,kbd,textarea)')]
@@ -50,7 +51,8 @@ async fn collect_wrong_texts(
 /// The wording of the rows that a language has not translated yet, which the page shows in English. Placeholders split a row
 /// into several pieces, and short pieces are left out because they would match too much.
 fn untranslated_wording(tag: &str) -> Vec<String> {
-    let Ok(text) = std::fs::read_to_string(format!("content/languages/{tag}.toml")) else {
+    let path = site::root().join(format!("content/languages/{tag}.toml"));
+    let Ok(text) = std::fs::read_to_string(path) else {
         return Vec::new();
     };
     let file = File::read(&text).unwrap();

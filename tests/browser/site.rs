@@ -1,13 +1,5 @@
 //! The page on a server: `dist/` as built, under a sub-path, so that no address in it may begin at the root.
 
-// Included from xtask, which uses more of them than the tests do.
-#[allow(dead_code)]
-#[path = "../../crates/xtask/src/files.rs"]
-pub mod files;
-#[allow(dead_code)]
-#[path = "../../crates/xtask/src/sources.rs"]
-mod sources;
-
 use std::fs;
 use std::io;
 use std::net::TcpListener;
@@ -16,14 +8,18 @@ use std::process::Command;
 use std::sync::OnceLock;
 use std::thread;
 
-use files::Request;
+pub use xtask::files;
+use xtask::files::Request;
+use xtask::generator::Generator;
+use xtask::project::Project;
+use xtask::sources;
 
 /// The folder of the page on its host.
 const FOLDER: &str = "/a/b/";
 
-/// The folder of the package.
+/// The root of the repository. Cargo runs the tests two folders below it.
 pub fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
+    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).expect("the package is in tests/")
 }
 
 pub fn origin(address: &str) -> String {
@@ -136,9 +132,18 @@ fn cargo(arguments: &[&str]) {
     succeed(cargo_in(root()).args(arguments));
 }
 
+/// Our command line, in the root of the repository. It is built first, unless xtask has lent the
+/// program that it tested.
+pub fn program() -> Command {
+    static BUILT: OnceLock<Generator> = OnceLock::new();
+    let project = Project { root: root().to_owned() };
+    let build = || Generator::build_for_release(&project).expect("the command line compiles");
+    BUILT.get_or_init(build).command()
+}
+
 /// Runs our command line in a folder.
 pub fn quorarium(folder: &Path, arguments: &[&str]) {
-    succeed(Command::new(env!("CARGO_BIN_EXE_quorarium")).args(arguments).current_dir(folder));
+    succeed(program().args(arguments).current_dir(folder));
 }
 
 /// Shows the command's output only if it fails, so that it does not bury the results of the tests.

@@ -69,12 +69,7 @@ impl Page {
 
 /// Fails unless the command line grades a saved solution of `quorums/5` with its first goal reached.
 fn assert_first_goal_counts(solution: &Path) {
-    let output = std::process::Command::new(env!("CARGO_BIN_EXE_quorarium"))
-        .args(["grade", "--csv"])
-        .arg(solution)
-        .current_dir(site::root())
-        .output()
-        .unwrap();
+    let output = site::program().args(["grade", "--csv"]).arg(solution).output().unwrap();
     let table = String::from_utf8_lossy(&output.stdout).replace('"', "");
     assert!(table.contains(",quorums,5,1,2,"), "{table}");
 }

@@ -2,7 +2,6 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use quorarium::link::Link;
 use serde_json::json;
@@ -102,12 +101,8 @@ fn an_exercise_is_solved_by_keyboard_alone_and_its_solution_is_graded() {
         page.tab_to_label("Save solution").await?;
         page.keys(Key::Enter + "").await?;
         let file = downloads.file("fix-raft-3.js").await;
-        let graded = Command::new(env!("CARGO_BIN_EXE_quorarium"))
-            .arg("grade")
-            .arg(file)
-            .arg("--lessons")
-            .arg(&source)
-            .output()?;
+        let graded =
+            site::program().arg("grade").arg(file).arg("--lessons").arg(&source).output()?;
         assert!(graded.status.success(), "{graded:?}");
 
         page.viewport(390, 844).await?;

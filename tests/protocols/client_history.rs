@@ -1,77 +1,12 @@
-//! The picture of the clients' history: its orders against a replay, its verdicts against Stateright, and real runs.
+//! The picture of the clients' history: its orders against a replay, its verdicts, and real runs.
 
-use crate::full_run::is_full;
-use proptest::collection::vec;
-use proptest::option::{of, weighted};
-use proptest::prelude::*;
-use proptest::strategy::ValueTree;
-use proptest::test_runner::TestRunner;
-use quorarium::protocol::cluster::ClientId;
-use quorarium::protocol::command::{Operation, Reply};
+use crate::histories::{PORCUPINE, PUBLISHED, Store, WITH_REASONS, calls, random_histories};
+use quorarium::protocol::command::Reply;
 use quorarium::render::client_history::{Drawn, draw, text};
 use quorarium::render::{Form, Shape};
 use quorarium::session::client_history::ClientHistory;
 use quorarium::session::runner::play;
 use quorarium::sim::linearize::{CallRecord, Finding, Verdict, check};
-use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
-use std::collections::BTreeMap;
-
-/// Reads calls such as `1 x=1 0 9` and `2 x?1 3 4`: the client, a write or a read with its result, and the steps of the
-/// request and the reply. `x?` is a read of a key without a value, and a call with one step has no reply.
-fn calls(text: &str) -> Vec<CallRecord> {
-    let call = |text: &str| {
-        let words: Vec<&str> = text.split_whitespace().collect();
-        let (operation, reply) = match words[1].split_once('?') {
-            Some((key, value)) => {
-                let value = Some(value.to_string()).filter(|value| !value.is_empty());
-                (Operation::Get { key: key.to_string() }, Reply::Value(value))
-            }
-            None => (words[1].parse().unwrap(), Reply::Done),
-        };
-        let (client, invoked) = (ClientId(words[0].parse().unwrap()), words[2].parse().unwrap());
-        let answered = words.get(3).map(|step| (step.parse().unwrap(), reply));
-        CallRecord { client, sequence: 1, operation, invoked, answered }
-    };
-    let mut calls: Vec<CallRecord> = text.split(',').map(call).collect();
-    calls.sort_by_key(|call| call.invoked);
-    calls
-}
-
-/// A map from keys to values, as the specification that the replay and Stateright use.
-#[derive(Clone, Default)]
-struct Store(BTreeMap<String, String>);
-
-impl SequentialSpec for Store {
-    type Op = Operation;
-    type Ret = Reply;
-
-    fn invoke(&mut self, operation: &Operation) -> Reply {
-        match operation {
-            Operation::Put { key, value } => {
-                self.0.insert(key.clone(), value.clone());
-                Reply::Done
-            }
-            Operation::Get { key } => Reply::Value(self.0.get(key).cloned()),
-            _ => unreachable!("the histories have only reads and writes"),
-        }
-    }
-}
-
-/// Stateright's verdict on everything up to a step. Each call is a thread, because a client may abandon a call.
-fn stateright_accepts(calls: &[CallRecord], last_step: u64) -> bool {
-    let mut tester = LinearizabilityTester::new(Store::default());
-    for step in 0..=last_step {
-        for (thread, call) in calls.iter().enumerate().filter(|(_, it)| it.invoked == step) {
-            tester.on_invoke(thread, call.operation.clone()).unwrap();
-        }
-        for (thread, call) in calls.iter().enumerate() {
-            if let Some((_, reply)) = call.answered.as_ref().filter(|(at, _)| *at == step) {
-                tester.on_return(thread, reply.clone()).unwrap();
-            }
-        }
-    }
-    tester.is_consistent()
-}
 
 /// A call as the shapes show it, in tenths of a pixel.
 #[derive(Debug)]
@@ -127,13 +62,13 @@ fn assert_dots_replay(calls: &[CallRecord], mut bars: Vec<Bar>) {
         let ((x, number), call) = (bar.dot.unwrap(), &calls[bar.call]);
         assert!(last < x && number == place + 1, "{bars:?}");
         assert!(bar.from <= x && bar.to.is_none_or(|to| x <= to), "{bars:?}");
-        let reply = store.invoke(&call.operation);
+        let reply = store.apply(&call.operation);
         assert!(call.answered.as_ref().is_none_or(|(_, heard)| *heard == reply), "{calls:?}");
         last = x;
     }
 }
 
-/// Draws a history, checks the picture against the replay and Stateright, and returns the picture's first sentence.
+/// Draws a history, checks the picture against the replay, and returns the picture's first sentence.
 fn judged(calls: &[CallRecord]) -> String {
     let history = ClientHistory::new(calls.to_vec());
     let finding = history.judge();
@@ -148,7 +83,6 @@ fn judged(calls: &[CallRecord]) -> String {
     );
     match finding {
         Finding::Order(points) => {
-            assert!(stateright_accepts(calls, 100), "{calls:?}");
             assert!(points.is_sorted_by_key(|point| point.event));
             for point in points {
                 let interval = calls[point.call].invoked..=end(point.call).unwrap_or(u64::MAX);
@@ -157,10 +91,7 @@ fn judged(calls: &[CallRecord]) -> String {
             assert_dots_replay(calls, bars);
         }
         Finding::Unexplained(culprit) => {
-            let step = end(culprit).unwrap();
-            assert!(!stateright_accepts(calls, 100), "{calls:?}");
-            assert!(!stateright_accepts(calls, step), "{calls:?}");
-            assert!(step == 0 || stateright_accepts(calls, step - 1), "{calls:?}");
+            assert!(end(culprit).is_some(), "{calls:?}");
             assert!(
                 bars.iter().all(|bar| bar.dot.is_none() && bar.is_red == (bar.call == culprit))
             );
@@ -170,39 +101,14 @@ fn judged(calls: &[CallRecord]) -> String {
     drawn.words.lines().next().unwrap().to_string()
 }
 
-/// Up to seven calls to a real store with two keys and three values, in which some reads then get a random result.
-fn random_history() -> impl Strategy<Value = Vec<CallRecord>> {
-    let times = (0..16_u64, 0..4_u64, weighted(0.8, 0..4_u64));
-    let call =
-        (1..4_u16, prop::bool::weighted(0.7), of(0..3_u8), times, weighted(0.3, of(0..3_u8)));
-    vec(call, 3..=7).prop_map(|mut plans| {
-        plans.sort_by_key(|(_, _, _, (invoked, effect, _), _)| invoked + effect);
-        let (mut store, mut calls) = (Store::default(), Vec::new());
-        for (client, is_x, write, (invoked, effect, answer), lie) in plans {
-            let key = if is_x { "x" } else { "y" }.to_string();
-            let operation = match write {
-                Some(value) => Operation::Put { key, value: value.to_string() },
-                None => Operation::Get { key },
-            };
-            let reply = match (store.invoke(&operation), lie) {
-                (Reply::Value(_), Some(lie)) => Reply::Value(lie.map(|it| it.to_string())),
-                (reply, _) => reply,
-            };
-            let answered = answer.map(|more| (invoked + effect + more, reply));
-            let client = ClientId(client);
-            calls.push(CallRecord { client, sequence: 1, operation, invoked, answered });
-        }
-        calls.sort_by_key(|call| call.invoked);
-        calls
-    })
-}
-
 #[test]
-fn the_picture_of_a_random_history_agrees_with_a_replay_and_with_stateright() {
-    let (count, mut runner) = (if is_full() { 20_000 } else { 2_000 }, TestRunner::deterministic());
-    let (mut broken, mut with_pending_dot, strategy) = (0, 0, random_history());
-    for _ in 0..count {
-        let calls = strategy.new_tree(&mut runner).unwrap().current();
+fn the_picture_of_a_random_history_agrees_with_a_replay() {
+    let histories = random_histories();
+    let count = histories.len();
+
+    let mut broken = 0;
+    let mut with_pending_dot = 0;
+    for calls in histories {
         broken += usize::from(judged(&calls).starts_with("Not linearizable"));
         if let Finding::Order(points) = ClientHistory::new(calls.clone()).judge() {
             with_pending_dot +=
@@ -217,55 +123,27 @@ fn the_picture_of_a_random_history_agrees_with_a_replay_and_with_stateright() {
 
 const VALID: &str = "Linearizable: the dots show one valid order.";
 
-/// `TestRegisterModel` and `TestZeroDuration` in Porcupine's `porcupine_test.go` at 012101c. The former takes its histories
-/// from section VII of MIT 6.824's second quiz of 2017. Porcupine's initial value 0 is a key without a value here.
 #[test]
 fn porcupines_histories_get_its_verdicts() {
-    assert_eq!(judged(&calls("1 x=100 0 100, 2 x?100 25 75, 3 x? 30 60")), VALID);
+    assert_eq!(judged(&calls(PORCUPINE[0])), VALID);
     assert_eq!(
-        judged(&calls("1 x=200 0 100, 2 x?200 10 30, 3 x? 40 90")),
+        judged(&calls(PORCUPINE[1])),
         "Not linearizable: no order explains c3's get x → none, because c2 had already read 200."
     );
-    assert_eq!(judged(&calls("1 x=100 0 100, 2 x?100 25 75, 3 x? 30 30, 4 x? 30 30")), VALID);
-    assert_ne!(judged(&calls("1 x=200 0 100, 2 x?200 10 10, 3 x?200 10 10, 4 x? 40 90")), VALID);
+    assert_eq!(judged(&calls(PORCUPINE[2])), VALID);
+    assert_ne!(judged(&calls(PORCUPINE[3])), VALID);
 }
 
-/// The six examples in the notes of MIT 6.5840's lecture "Consistency, Linearizability" (2026), whose times are the columns of
-/// the drawings, and Herlihy and Wing's H5 and H6 as the repository `mwhittaker/linearizability` gives them.
 #[test]
 fn published_histories_get_their_published_verdicts() {
-    for (history, is_linearizable) in [
-        ("1 x=1 2 10, 1 x=2 12 20, 2 x?2 5 17, 3 x?1 7 15", true),
-        ("1 x=1 2 8, 1 x=2 10 22, 2 x?1 18 24", true),
-        ("1 x=1 2 8, 1 x=2 10 22, 2 x?2 4 14, 3 x?1 16 22", false),
-        (
-            "1 x=0 0 8, 1 x=1 11 19, 2 x=2 12 20, 3 x?2 9 15, 3 x?1 17 23, 4 x?1 9 15, 4 x?2 17 23",
-            false,
-        ),
-        ("1 x=1 0 6, 2 x=2 8 14, 3 x?1 16 22", false),
-        ("1 x=1 4 25, 2 x=2 11 17, 3 x?1 6 12, 3 x?2 14 20, 3 x?1 23 29", false),
-        ("1 x=0 1 2, 2 x=1 3 8, 1 x?1 4 5, 3 x=0 6 7, 2 x?0 9 10", true),
-        ("1 x=0 1 2, 2 x=1 3 8, 1 x?1 4 5, 3 x=0 6 7, 2 x?1 9 10", false),
-    ] {
+    for &(history, is_linearizable) in PUBLISHED {
         assert_eq!(judged(&calls(history)) == VALID, is_linearizable, "{history}");
     }
 }
 
 #[test]
 fn the_verdict_gives_a_reason_only_if_one_call_shows_it() {
-    for (history, ending) in [
-        ("1 x=1 1 2, 1 x=2 3 4, 2 x?1 5 6", "c2's get x → 1, because x←2 had already completed."),
-        ("2 x?7 1 2, 1 x=7 3 4", "c2's get x → 7, because no client had written 7."),
-        (
-            "1 x=1 1 2, 1 x=2 3, 2 x?2 4 5, 3 x?1 6 7",
-            "c3's get x → 1, because c2 had already read 2.",
-        ),
-        ("1 x=1 1, 2 x=2 2, 3 x?1 3 4, 3 x?2 5 6, 3 x?1 7 8", "no order explains c3's get x → 1."),
-        (
-            "1 a=1 1 2, 1 z=1 3 4, 2 z? 5 6, 2 a? 7 8",
-            "c2's get z → none, because z←1 had already completed.",
-        ),
-    ] {
+    for &(history, ending) in WITH_REASONS {
         let verdict = judged(&calls(history));
         assert!(verdict.ends_with(ending), "{verdict}");
     }

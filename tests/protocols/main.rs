@@ -7,6 +7,8 @@ mod files;
 mod full_run;
 #[path = "../support/generated.rs"]
 mod generated;
+#[path = "../support/histories.rs"]
+mod histories;
 #[path = "../support/json_digests.rs"]
 mod json_digests;
 

@@ -5,6 +5,7 @@
 //! off, the test shows that its assertion turns without it.
 
 mod cluster;
+mod configurations;
 mod harness;
 
 mod figure2_1_state;
@@ -18,6 +19,4 @@ mod disks;
 mod invariants;
 mod membership;
 mod tables;
-#[cfg(target_os = "linux")]
-mod tikv;
 mod wording;

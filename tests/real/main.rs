@@ -1,4 +1,23 @@
-//! Our machines beside the real programs, which have to be there: `cargo xtask test --only real` installs them.
+//! Compares our implementations with etcd, ZooKeeper, TiKV's Raft and Stateright.
+//! `cargo xtask test --only real` provides the servers, and runs these tests.
+
+#[path = "../support/full_run.rs"]
+mod full_run;
+#[path = "../support/histories.rs"]
+mod histories;
+#[path = "../support/stateright_paxos.rs"]
+mod stateright_paxos;
+
+// The comparison with TiKV needs only a part of the harness of the Raft tests.
+#[allow(dead_code)]
+#[path = "../protocols/raft/configurations.rs"]
+mod configurations;
+#[allow(dead_code)]
+#[path = "../protocols/raft/harness.rs"]
+mod harness;
+#[allow(dead_code)]
+#[path = "../protocols/single_node.rs"]
+mod single_node;
 
 mod etcd;
 mod etcd_cluster;
@@ -7,9 +26,10 @@ mod etcd_membership;
 mod etcd_model;
 mod etcd_recovery;
 mod etcd_sequence;
-#[path = "../support/full_run.rs"]
-mod full_run;
 mod ports;
+mod stateright_checkers;
+#[cfg(target_os = "linux")]
+mod tikv;
 mod zookeeper;
 mod zookeeper_server;
 

@@ -9,8 +9,6 @@ mod counts;
 mod exams;
 mod reductions;
 mod searches;
-#[path = "../support/stateright_paxos.rs"]
-mod stateright_paxos;
 
 use quorarium::sim::explore::{End, Limits, Search};
 

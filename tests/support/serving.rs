@@ -12,12 +12,7 @@ pub struct Serving {
 
 impl Serving {
     /// Starts the program on a free port, with the web app from a folder.
-    pub fn start(arguments: &[&str], page: &str) -> Serving {
-        Serving::start_with(Command::new(env!("CARGO_BIN_EXE_quorarium")), arguments, page)
-    }
-
-    /// The same, with a command whose environment is already set.
-    pub fn start_with(mut command: Command, arguments: &[&str], page: &str) -> Serving {
+    pub fn start(mut command: Command, arguments: &[&str], page: &str) -> Serving {
         command.args(arguments).args(["--port", "0", "--page", page]).stdout(Stdio::piped());
         let mut serving = Serving { process: command.spawn().unwrap(), address: String::new() };
         let lines = BufReader::new(serving.process.stdout.take().unwrap()).lines();

@@ -72,7 +72,7 @@ fn start_server(line: &str, folder: &Path) {
     let line = line.replace(" --page site", "");
     let mut command = Command::new(PROGRAM);
     command.current_dir(folder).env("PATH", folder);
-    Serving::start_with(command, &Vec::from_iter(line.split_whitespace().skip(1)), "site");
+    Serving::start(command, &Vec::from_iter(line.split_whitespace().skip(1)), "site");
 }
 
 fn run(step: &Step, folder: &Path) {

@@ -11,6 +11,8 @@ use clap::{Args, ValueEnum};
 use crate::project::{Project, WASM, describe, printed, run};
 use crate::{dist, install};
 
+const PACKAGE: &str = "benchmarks";
+
 /// The most seconds that the benchmarks may take in Chromium.
 const PATIENCE: &str = "600";
 
@@ -60,7 +62,7 @@ pub fn bench(project: &Project, options: &Options) -> Result<()> {
             Group::Page => {
                 run(dist::command(project)?.arg("build"))?;
                 let mut page = project.cargo();
-                page.args(["test", "-p", "quorarium", "--test", "bench_page", "--", "--nocapture"]);
+                page.args(["test", "-p", PACKAGE, "--test", "bench_page", "--", "--nocapture"]);
                 // Measurements that run at the same time would slow each other down.
                 run(page.arg("--test-threads=1"))?;
             }
@@ -71,14 +73,18 @@ pub fn bench(project: &Project, options: &Options) -> Result<()> {
 
 fn native(project: &Project) -> Command {
     let mut command = project.cargo();
-    command.args(["bench", "-p", "quorarium", "--bench", "engine"]);
+    command.args(["bench", "-p", PACKAGE, "--bench", "engine"]);
     command
 }
 
 /// Compiles a checkout's benchmarks for Chromium, and returns the path of the program.
 fn build_for_chromium(checkout: &Project) -> Result<PathBuf> {
+    // In the first releases, the benchmarks were part of the main package.
+    let has_package = checkout.root.join("tests/bench/Cargo.toml").is_file();
+    let package = if has_package { PACKAGE } else { "quorarium" };
+
     let mut cargo = checkout.cargo();
-    cargo.args(["test", "-p", "quorarium", "--profile", "page", "--target", WASM]);
+    cargo.args(["test", "-p", package, "--profile", "page", "--target", WASM]);
     cargo.args(["--test", "bench_wasm", "--no-run", "--message-format=json-render-diagnostics"]);
     let program = |line: &str| {
         let artifact: serde_json::Value = serde_json::from_str(line).ok()?;

@@ -1,7 +1,6 @@
 //! The search breadth first: golden counts, its two models against each other, and the shortest ways.
 
 use super::finish;
-use super::stateright_paxos::{our_count, their_count};
 use quorarium::protocols::theory;
 use quorarium::session::open::open_scenario;
 use quorarium::session::runner::run_scenario;
@@ -189,10 +188,4 @@ fn more_threads_visit_the_same_states_and_find_the_same_counterexample() {
     let alone = outcome(1);
     assert!(alone.1 > 30_000, "too few states to fill the threads: {}", alone.1);
     assert_eq!(outcome(3), alone);
-}
-
-#[test]
-fn both_count_what_stateright_has_published() {
-    assert_eq!([our_count(2), their_count(2)], [16_668; 2]);
-    assert_eq!(our_count(3), 1_194_428);
 }

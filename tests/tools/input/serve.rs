@@ -12,7 +12,7 @@ use std::process::Command;
 fn start(arguments: &[&str], name: &str) -> Serving {
     let page = folder(name);
     written(&page, "index.html", "<head></head>");
-    Serving::start(arguments, &page.to_string_lossy())
+    Serving::start(Command::new(PROGRAM), arguments, &page.to_string_lossy())
 }
 
 fn get(serving: &Serving, path: &str) -> Option<Vec<u8>> {
@@ -47,7 +47,7 @@ fn a_folder_is_served_by_its_index_with_or_without_the_final_slash() {
     written(&page, "index.html", "<head></head>");
     std::fs::create_dir_all(page.join("learn/quorums")).unwrap();
     written(&page.join("learn/quorums"), "index.html", "a lesson");
-    let serving = Serving::start(&["serve"], &page.to_string_lossy());
+    let serving = Serving::start(Command::new(PROGRAM), &["serve"], &page.to_string_lossy());
     for path in ["learn/quorums/", "learn/quorums?from=mail", "learn/quorums/index.html"] {
         assert_eq!(get(&serving, path), Some(b"a lesson".to_vec()), "{path}");
     }
@@ -61,7 +61,7 @@ fn the_single_file_is_assembled_from_its_template() {
     written(&page, "index.html", "<head></head>");
     written(&page, "a.wasm", "program");
     written(&page, "quorarium.template", format!("{head}[\"a.wasm\"]{tail}"));
-    let serving = Serving::start(&["serve"], &page.to_string_lossy());
+    let serving = Serving::start(Command::new(PROGRAM), &["serve"], &page.to_string_lossy());
     let file = String::from_utf8(get(&serving, "quorarium.html").unwrap()).unwrap();
     let packed = file.strip_prefix(head).and_then(|it| it.strip_suffix(tail)).unwrap();
     let packed = BASE64_STANDARD.decode(packed).unwrap();
@@ -85,7 +85,7 @@ fn only_local_names_and_allowed_hosts_are_served() {
     written(&page, "index.html", "<head></head>");
     let mut command = Command::new(PROGRAM);
     command.env("QUORARIUM_ALLOWED_HOSTS", "proxy.example, .Tunnel.example,");
-    let serving = Serving::start_with(command, &["serve"], &page.to_string_lossy());
+    let serving = Serving::start(command, &["serve"], &page.to_string_lossy());
     let response = |host: &str| {
         let mut connection =
             TcpStream::connect(serving.address.split('/').nth(2).unwrap()).unwrap();
@@ -138,7 +138,8 @@ fn a_link_is_followed_only_inside_the_page() {
     ] {
         std::os::unix::fs::symlink(target, top.join(link)).unwrap();
     }
-    let serving = Serving::start(&["serve"], &top.join("current").to_string_lossy());
+    let serving =
+        Serving::start(Command::new(PROGRAM), &["serve"], &top.join("current").to_string_lossy());
     let is_served = |path| get(&serving, path).is_some();
     assert_eq!(["type/a.txt", "b.txt"].map(is_served), [true; 2]);
     assert_eq!(["out.txt", "up/private.txt", "fonts/circle/b.txt"].map(is_served), [false; 3]);

@@ -3,8 +3,8 @@
 //!
 //! Its servers are numbered from 1: A is 1.
 
+use super::configurations::{asks, candidate, everybody_answers, held, leader, members};
 use super::harness::*;
-use super::membership::{asks, candidate, everybody_answers, held, leader, members};
 use proptest::collection::vec;
 use proptest::option::of;
 use proptest::prelude::*;
