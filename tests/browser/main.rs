@@ -5,6 +5,7 @@
 #![allow(clippy::disallowed_types)]
 
 mod actions;
+mod budgets;
 mod byzantine;
 mod controls;
 mod coverage;

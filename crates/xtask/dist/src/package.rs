@@ -38,9 +38,6 @@ pub fn package(
     build::build_unless_fresh(project)?;
     let weights = build::weigh(project, &project.dist())?;
     print!("{}", size::report(&weights));
-    if size::is_over(&weights) {
-        bail!("the web app exceeds its size limit, so it was not packaged: see above");
-    }
     refuse_what_is_not_ours(out)?;
     let mut package = Package { folder: out.to_owned(), written: BTreeSet::new() };
     for weight in &weights {
