@@ -1,25 +1,18 @@
-//! Sorting, with one copy of the code for all types.
+//! Sorting by a number.
 //!
-//! The standard library's sorts are monomorphized for every type, which would take about a third of the engine's download.
-//! The lists here are short, so this is fast enough.
-
-use std::collections::BinaryHeap;
+//! The standard library's sort is compiled again for every type and key, at a few kilobytes each.
+//! This module sorts indexes instead, so all of its callers share one copy.
 
 /// Sorts items by a number. The sort is stable.
 pub fn sort_by_number<T>(items: &mut Vec<T>, number: impl Fn(&T) -> u64) {
-    let indexes: Vec<(u64, usize)> = items.iter().map(number).zip(0..).collect();
+    let mut indexes: Vec<(u64, usize)> = items.iter().map(number).zip(0..).collect();
     if indexes.is_sorted() {
         return;
     }
-    let indexes = sorted(indexes);
+    indexes.sort_unstable();
+
     let mut slots: Vec<Option<T>> = items.drain(..).map(Some).collect();
     items.extend(indexes.iter().filter_map(|(_, index)| slots[*index].take()));
-}
-
-/// A heapsort, because it takes a fraction of the code of `sort_unstable`.
-#[inline(never)]
-fn sorted(indexes: Vec<(u64, usize)>) -> Vec<(u64, usize)> {
-    BinaryHeap::from(indexes).into_sorted_vec()
 }
 
 #[cfg(test)]

@@ -47,11 +47,10 @@ impl Board {
             Shape::new(format!("layer{layer}"), "", Point::default(), Form::Group { parts: pen.0 })
         };
         let mut shapes: Vec<Shape> = layers.map(group).collect();
-        // A chip glides to its new box only if its element keeps its position among the others. Selecting the chips in order
-        // takes less code than the standard library's sort.
-        while let Some(first) = (0..self.chips.len()).min_by_key(|it| &self.chips[*it].key) {
-            shapes.push(self.chips.swap_remove(first));
-        }
+
+        // A chip glides to its new box only if its element keeps its position among the others.
+        self.chips.sort_by(|left, right| left.key.cmp(&right.key));
+        shapes.extend(self.chips);
         shapes
     }
 

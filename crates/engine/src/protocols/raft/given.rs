@@ -29,10 +29,10 @@ struct Claims<'a> {
 
 impl<'a> Claims<'a> {
     fn new(disks: &[Persistent], stated: &'a Stated, cluster: &'a Cluster) -> Self {
-        let mut leaders = Vec::new();
-        for node in leaders::given(stated, cluster).iter() {
-            insert_sorted(&mut leaders, (disks[node.index()].current_term, node));
-        }
+        let with_term = |node: NodeId| (disks[node.index()].current_term, node);
+        let mut leaders: Vec<_> = leaders::given(stated, cluster).iter().map(with_term).collect();
+        leaders.sort_unstable();
+
         let horizon = if leaders.is_empty() { u64::MAX } else { highest_term(disks) };
         Claims { stated, cluster, leaders, horizon }
     }
@@ -45,13 +45,6 @@ impl<'a> Claims<'a> {
     /// The highest term that a server can have reached.
     fn latest_term(&self, node: NodeId) -> u64 {
         self.leads(node).or(self.stated.number(node, "currentTerm")).unwrap_or(self.horizon)
-    }
-}
-
-/// Adds an item to a sorted list, unless the list has it. The lists are short, and a sort would add code to the download.
-fn insert_sorted<T: Ord>(list: &mut Vec<T>, item: T) {
-    if let Err(at) = list.binary_search(&item) {
-        list.insert(at, item);
     }
 }
 

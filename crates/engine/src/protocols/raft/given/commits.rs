@@ -1,7 +1,7 @@
 //! Given commit indexes. An entry is committed only if some leader replicated it, or a later entry, to a quorum in the term
 //! in which it created that entry (§5.4.2). That quorum keeps the entry, and every later leader has it.
 
-use super::{Claims, before_term, has, insert_sorted, is_log_stated, up_to};
+use super::{Claims, before_term, has, is_log_stated, up_to};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::command::{Command, Operation};
 use crate::protocol::quorum_sizes::QuorumKind;
@@ -22,9 +22,10 @@ fn stated(disks: &[Persistent], claims: &Claims) -> impl Iterator<Item = (u64, N
     for node in claims.cluster.founders().iter() {
         let index = claims.stated.number(node, "commitIndex");
         if let Some(index) = index.filter(|index| *index != disks[node.index()].log.start().index) {
-            insert_sorted(&mut all, (index, node));
+            all.push((index, node));
         }
     }
+    all.sort_unstable();
     all.into_iter().rev()
 }
 

@@ -11,7 +11,7 @@
 //! can still have replicated older ones, as in Figure 8. A stated currentTerm limits when a server last received entries, but
 //! not when it voted, because exercises such as Figure 7 print no current terms and people take them from the logs.
 
-use super::{Claims, before_term, has, insert_sorted};
+use super::{Claims, before_term, has};
 use crate::protocol::cluster::{NodeId, NodeSet};
 use crate::protocol::quorum_sizes::QuorumKind::Election;
 use crate::protocols::raft::log::{Log, Position};
@@ -73,11 +73,13 @@ impl<'a> Past<'a> {
                 all.filter(|it| log.term(it.index + 1) != Some(it.term)).collect();
             for end in &own {
                 if terms.iter().all(|known| known.0 != end.term) {
-                    insert_sorted(&mut terms, (end.term, node));
+                    terms.push((end.term, node));
                 }
             }
             ends.push(own);
         }
+        terms.sort_unstable();
+
         let last_change = servers.iter().map(|node| claims.latest_term(node)).collect();
         let quorum = claims.cluster.quorums().election(servers.len());
         let mut past = Past { servers, quorum, disks, ends, terms, last_change };

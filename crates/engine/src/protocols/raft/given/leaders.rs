@@ -130,8 +130,10 @@ pub fn complete_votes(disks: &mut [Persistent], claims: &Claims) -> Result<(), S
                     continue;
                 }
             };
-            super::insert_sorted(&mut ranked, (rank, voter));
+            ranked.push((rank, voter));
         }
+        ranked.sort_unstable();
+
         for (rank, voter) in ranked {
             let disk = &mut disks[voter.index()];
             if rank > 0 && config.has_quorum(Election, votes, cluster.quorums()) {
