@@ -1,11 +1,10 @@
-//! The chunk `scenarios`, which holds what a new lab does not need: the parser, conditions, the checks of `given` lines, the
-//! marks of consequences, the titles of rules, and the stage of a membership change.
+//! The chunk `scenarios`, which holds what a new lab does not need: the parser, conditions and the
+//! checks of `given` lines.
 
 use crate::protocol::deferred::Deferred;
 use crate::protocols::{self, Missing};
-use crate::render::stage;
 use crate::scenario::evaluate;
-use crate::session::{reader, rule_titles};
+use crate::session::reader;
 
 /// It is provided once the chunk itself has arrived, and not by [`include_parser`].
 static WHOLE_CHUNK: Deferred<()> = Deferred::new(());
@@ -32,8 +31,6 @@ async fn scenarios() -> Result<(), Missing> {
 
 fn provide() -> Result<(), Missing> {
     include_parser();
-    stage::provide_members();
-    rule_titles::provide_deferred();
     WHOLE_CHUNK.provide(());
     Ok(())
 }
@@ -42,6 +39,5 @@ fn provide() -> Result<(), Missing> {
 pub fn include_parser() {
     protocols::provide_deferred();
     evaluate::provide_deferred();
-    stage::provide_marks();
     reader::provide_deferred();
 }

@@ -16,7 +16,6 @@ use crate::render::stylesheet::{Theme, stylesheet};
 use crate::scenario::phrase::MULTI_RAFT;
 use crate::scenario::statement::AnnotationKind;
 use crate::session::fleet::FleetSession;
-use crate::session::rule_titles;
 use crate::web::action::{Commands, Sheet, UiAction};
 use crate::web::browser::{self, location};
 use crate::web::keys::Key;
@@ -70,7 +69,6 @@ pub struct FleetPage {
 
 impl FleetPage {
     fn new(remote: &Remote) -> FleetPage {
-        rule_titles::include_multi_raft();
         FleetPage {
             handle: remote.handle(),
             act: remote.dispatch(),

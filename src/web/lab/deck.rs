@@ -29,10 +29,7 @@ use crate::web::present::visit_presenting;
 /// text is smaller than 24.
 const ZOOM: f64 = 2.0;
 
-lazy!(CODE: NewPresenter, present_after_scenarios, "", {
-    super::drawing::include_emphasis();
-    start
-});
+lazy!(CODE: NewPresenter, present_after_scenarios, "", start);
 
 pub fn start(remote: &Remote) -> Box<dyn Presenter> {
     presenter::present(remote, Box::new(LabDeck))

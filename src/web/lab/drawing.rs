@@ -6,7 +6,6 @@ use super::state::LabState;
 use super::turns::{Part, Turns};
 use super::views::{Look, ViewCache};
 use crate::link::View;
-use crate::protocol::deferred::Deferred;
 use crate::render::emphasis::Emphasis;
 use crate::render::layout::Beside;
 use crate::render::selection::{self, Mark};
@@ -73,21 +72,10 @@ type BesideInputs = (Rc<Scene>, Frame, Option<Target>, Beside, Highlights);
 /// row on a phone.
 type Room = (View, bool, u32, [bool; 6]);
 
-/// Only a lesson, a slide and the outlines of quorums emphasize anything, so each brings this code with its own.
-static APPLY_EMPHASIS: Deferred<fn(&Emphasis, &mut Rc<Scene>)> = Deferred::new(apply_emphasis);
-
-pub(crate) fn include_emphasis() {
-    APPLY_EMPHASIS.provide(apply_emphasis);
-}
-
-fn apply_emphasis(emphasis: &Emphasis, scene: &mut Rc<Scene>) {
-    emphasis.apply(Rc::make_mut(scene));
-}
-
 fn emphasized(scene: &Rc<Scene>, emphasis: &Emphasis) -> Rc<Scene> {
     let mut scene = scene.clone();
     if *emphasis != Emphasis::default() {
-        APPLY_EMPHASIS.expect()(emphasis, &mut scene);
+        emphasis.apply(Rc::make_mut(&mut scene));
     }
     scene
 }
@@ -161,11 +149,9 @@ impl Drawing {
             kind => kind,
         };
         let emphasis = &mut emphasis.clone();
-        if APPLY_EMPHASIS.get().is_some() {
-            emphasis.favors_logs |= state.view_options.is_presenting;
-            emphasis.is_on_slide = state.view_options.is_presenting;
-            emphasis.has_outlines = state.view_options.shows_quorums;
-        }
+        emphasis.favors_logs |= state.view_options.is_presenting;
+        emphasis.is_on_slide = state.view_options.is_presenting;
+        emphasis.has_outlines = state.view_options.shows_quorums;
         let (stage, (scene, clock)) = (state.stage(), state.on_stage());
         let scene = &self.emphasize(scene, emphasis);
         if let Some(look) = look {

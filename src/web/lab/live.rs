@@ -12,7 +12,6 @@ use super::{LabParts, client_history, console, deck, links, sheets, views};
 use crate::chunks::has_scenarios;
 use crate::language::{lookup, tr};
 use crate::link::View;
-use crate::render::stage;
 use crate::web::action::{Panel, Sheet, UiAction};
 use crate::web::browser::lazy::{Lazy, NOT_LOADED};
 use crate::web::browser::{self, SizeWatch};
@@ -285,11 +284,8 @@ impl Playable for LiveLab {
     }
 
     fn refresh(&mut self) {
-        // The code for links is in the same file as the parser and the marks of consequences.
-        let lacks_marks = stage::lacks_marks(&self.state.run.shown.scene);
-        if (lacks_marks || !self.state.waiting.is_empty())
-            && self.handle.load(links::CODE).is_some()
-        {
+        // The code for links is in the same file as the parser.
+        if !self.state.waiting.is_empty() && self.handle.load(links::CODE).is_some() {
             std::mem::take(&mut self.state.waiting)
                 .into_iter()
                 .for_each(|action| drop(self.apply(action)));

@@ -40,10 +40,7 @@ pub struct Look {
 
 pub const STYLE: &str = style_sheets!("views.css");
 
-lazy!(CODE: Look, views, STYLE, {
-    super::drawing::include_emphasis();
-    Look { prepare, view, panel: panels::panel }
-});
+lazy!(CODE: Look, views, STYLE, Look { prepare, view, panel: panels::panel });
 
 fn prepare(views: &mut ViewCache, state: &mut LabState, frame: Frame, layout: &Layout) {
     state.explain();

@@ -18,7 +18,6 @@ use crate::web::browser::lazy::Lazy;
 use crate::web::browser::{self, location};
 use crate::web::keys::Key;
 use crate::web::lab::client_history::Reveals;
-use crate::web::lab::drawing::include_emphasis;
 use crate::web::lab::live::LiveLab;
 use crate::web::lab::sharing::FromLesson;
 use crate::web::lab::state::LabState;
@@ -46,7 +45,6 @@ pub fn page(
     protocol: &str,
     speed: Option<Speed>,
 ) -> Result<Html, String> {
-    include_emphasis();
     let here = Destination::Lesson(page.lesson_address(&source, at));
     let back =
         page.take_over::<LabState>(&here).filter(|it| it.run.session().protocol() == protocol);

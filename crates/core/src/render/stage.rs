@@ -14,7 +14,6 @@ use super::target::Target;
 use super::timeline::Lane;
 use super::{Form, Frame, Point, Shape, figures, links};
 use crate::language::tr;
-use crate::protocol::deferred::Deferred;
 use crate::protocol::headline::in_words;
 use crate::protocol::time::Micros;
 use crate::session::scene::{NodeScene, Scene};
@@ -61,27 +60,6 @@ pub(super) fn describe_service(scene: &Scene) -> String {
     scene.service.as_ref().map_or_else(String::new, ToString::to_string)
 }
 
-/// Draws the marks of a scene's consequences, away from the given shapes.
-type Marks = fn(&Scene, &Layout, &[&Shape]) -> Vec<Shape>;
-
-// A new lab has neither consequences nor membership changes, so it does not download the code that draws them.
-static MARKS: Deferred<Marks> = Deferred::new(super::consequences::marks);
-static MEMBERS_STAGE: Deferred<&Stage> = Deferred::new(&MEMBERS);
-
-pub(crate) fn provide_marks() {
-    MARKS.provide(super::consequences::marks);
-}
-
-/// True if a scene has consequences, and the code that marks them has not been downloaded yet.
-#[doc(hidden)]
-pub fn lacks_marks(scene: &Scene) -> bool {
-    !scene.consequences.marks.is_empty() && MARKS.get().is_none()
-}
-
-pub(crate) fn provide_members() {
-    MEMBERS_STAGE.provide(&MEMBERS);
-}
-
 /// Picks the stage for a scene: a service's, a transaction's, the ballot stage, the one with certificates, or one for nodes without member roles.
 pub fn of(scene: &Scene) -> &'static Stage {
     if scene.service.is_some() {
@@ -91,7 +69,7 @@ pub fn of(scene: &Scene) -> &'static Stage {
         true if scene.has_transaction() => fetched::transaction(),
         true => fetched::ballots(),
         false if scene.nodes.iter().any(NodeScene::signs) => fetched::certificates(),
-        false if scene.members.is_some() => MEMBERS_STAGE.get().unwrap_or(&RING),
+        false if scene.members.is_some() => &MEMBERS,
         false => &RING,
     }
 }
@@ -133,9 +111,7 @@ impl Stage {
         beside: &[Shape],
     ) -> Vec<Shape> {
         let layout = (self.layout)(scene, look.frame, look.beside);
-        let marks = |fixed: &[&Shape]| {
-            MARKS.get().map(|marks| marks(scene, &layout, fixed)).unwrap_or_default()
-        };
+        let marks = |fixed: &[&Shape]| super::consequences::marks(scene, &layout, fixed);
         compose(scene, &layout, look, (board, flights), (beside, &marks))
     }
 }

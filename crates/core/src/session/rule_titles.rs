@@ -1,31 +1,13 @@
 //! The rules that can be turned off, each with a title of a few words.
-//!
-//! These are not fields of `Rule`, because a new lab does not need them. They are downloaded together with the parser.
 
 use crate::language::msg;
-use crate::protocol::deferred::Deferred;
 
 /// The id of a rule, and its English title.
 type Titles = [(&'static str, &'static str)];
 
-const OF_LABS: [&Titles; 2] = [SAFETY, LIVENESS_AND_EFFICIENCY];
-
-static LAB_TITLES: Deferred<[&Titles; 2]> = Deferred::new(OF_LABS);
-static MULTI_RAFT_TITLES: Deferred<&Titles> = Deferred::new(MULTI_RAFT);
-
-pub(crate) fn provide_deferred() {
-    LAB_TITLES.provide(OF_LABS);
-}
-
-/// Makes the titles of Multi-Raft's rules part of the caller's own download.
-#[doc(hidden)]
-pub fn include_multi_raft() {
-    MULTI_RAFT_TITLES.provide(MULTI_RAFT);
-}
-
-/// The English title of a rule, if it has one and the titles have been downloaded.
+/// The English title of a rule, if it has one.
 pub fn rule_title(id: &str) -> Option<&'static str> {
-    let tables = LAB_TITLES.get().into_iter().flatten().chain(MULTI_RAFT_TITLES.get());
+    let tables = [SAFETY, LIVENESS_AND_EFFICIENCY, MULTI_RAFT].into_iter();
     tables.flatten().find(|it| it.0 == id).map(|it| it.1)
 }
 

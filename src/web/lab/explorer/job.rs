@@ -5,7 +5,6 @@ use crate::find::reach::{Query, Reach, Report};
 use crate::language::tr;
 use crate::web::browser::lazy::load_protocols;
 use crate::web::browser::worker::{Job, Supervised, run_slices};
-use crate::web::lab::drawing::include_emphasis;
 use crate::web::lab::live::LiveLab;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -50,7 +49,6 @@ pub fn update(LiveLab { state, handle, appearance, .. }: &mut LiveLab) {
         reports.into_iter().for_each(|report| state.hear_report(report));
     }
     asking::update(state);
-    include_emphasis();
     appearance.emphasis = state.answer_emphasis();
     let explorer = &mut state.explorer;
     let query = explorer.asking.query.take();
