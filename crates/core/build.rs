@@ -1,5 +1,6 @@
-//! Writes down the course and the languages in `OUT_DIR`, so that the page knows them without fetching a list. For the command
-//! line, it adds the experiments. It also minifies the style sheets.
+//! Writes down the course, the lectures and the languages in `OUT_DIR`, so that the page knows them
+//! without fetching a list. For the command line, it adds the experiments. It also minifies the
+//! style sheets.
 //!
 //! The files in `lists/` are the only ones that the page compiles in from the content. The development server compares them to
 //! decide whether an edit needs a Rust build.
@@ -14,11 +15,25 @@ const LESSONS: &str = "lessons";
 const LANGUAGES: &str = "content/languages";
 const EXERCISES: &str = "content/exercises";
 const EXPERIMENTS: &str = "content/experiments";
+const SCENARIOS: &str = "content/scenarios";
 const STYLES: &str = "static";
 const HARNESS: &str = "src/custom/quickjs";
 
 /// The ids of the lessons in `content/exercises/`, in the order in which a learner takes them.
 const EXERCISE_LESSONS: &[&str] = &["fix-raft", "write-raft", "own-protocol"];
+
+/// The protocol and the name of each lecture in `content/scenarios/`, in the order of the course.
+const LECTURES: &[(&str, &str)] = &[
+    ("quorum-register", "lecture"),
+    ("paxos", "lecture"),
+    ("multi-paxos", "lecture"),
+    ("raft", "lecture-elections"),
+    ("raft", "lecture-replication"),
+    ("zab", "lecture"),
+    ("two-phase-commit", "lecture"),
+    ("two-phase-commit-raft", "lecture"),
+    ("pbft", "lecture"),
+];
 
 fn main() {
     println!("cargo::rustc-env=QUORARIUM_FILES={}", root().display());
@@ -87,6 +102,7 @@ fn main() {
     write("lists/experiment_titles.rs", &format!("&{:?}", titles.collect::<Vec<_>>()));
     write("experiments.rs", &format!("&{experiments:?}"));
     write_exercises();
+    write_lectures();
     write("harness.js", &harness());
     write("lists/languages.rs", &format!("&{:?}", languages()));
 }
@@ -101,9 +117,9 @@ fn root() -> PathBuf {
     own.ancestors().nth(if is_packaged { 0 } else { 2 }).unwrap_or(&own).to_owned()
 }
 
-/// The path of a folder of content. Cargo runs this script again when the folder changes.
-fn watched(folder: &str) -> PathBuf {
-    let path = root().join(folder);
+/// The path of a file or a folder of content. Cargo runs this script again when it changes.
+fn watched(name: &str) -> PathBuf {
+    let path = root().join(name);
     println!("cargo::rerun-if-changed={}", path.display());
     path
 }
@@ -188,6 +204,37 @@ fn write_exercises() {
     write("exercise_files.rs", &format!("&{files:?}"));
     let tests = texts(&folder.join("tests"), &["", "rules/", "stories/"]);
     write("exercise_tests.rs", &format!("&{tests:?}"));
+}
+
+/// Writes the lectures with their texts, and the cards by which pages list them.
+fn write_lectures() {
+    let mut presets = String::new();
+    let mut cards = String::new();
+    for (protocol, name) in LECTURES {
+        let path = watched(&format!("{SCENARIOS}/{protocol}/{name}.scenario"));
+        let text =
+            fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        let _ =
+            write!(presets, "Preset {{ protocol: {protocol:?}, name: {name:?}, text: {text:?} }},");
+
+        let title = statements(&text, "title ").next().unwrap_or_default();
+        let about = statements(&text, "note ").next().unwrap_or_default();
+        let questions = statements(&text, "question ").count();
+        let stops = statements(&text, "note ").count() + questions;
+        let _ = write!(
+            cards,
+            "LectureCard {{ protocol: {protocol:?}, name: {name:?}, title: {title:?}, \
+             about: {about:?}, stops: {stops}, questions: {questions} }},"
+        );
+    }
+
+    write("lectures.rs", &format!("&[{presets}]"));
+    write("lists/lecture_cards.rs", &format!("&[{cards}]"));
+}
+
+/// The rest of each line of a scenario that starts with a keyword.
+fn statements<'a>(text: &'a str, keyword: &'a str) -> impl Iterator<Item = &'a str> {
+    text.lines().filter_map(move |line| line.trim().strip_prefix(keyword))
 }
 
 /// The scripts that run inside QuickJS, in order. The page downloads them, so their comments and indentation are left out.
