@@ -17,7 +17,6 @@ const EXERCISES: &str = "content/exercises";
 const EXPERIMENTS: &str = "content/experiments";
 const SCENARIOS: &str = "content/scenarios";
 const STYLES: &str = "static";
-const HARNESS: &str = "src/custom/quickjs";
 
 /// The ids of the lessons in `content/exercises/`, in the order in which a learner takes them.
 const EXERCISE_LESSONS: &[&str] = &["fix-raft", "write-raft", "own-protocol"];
@@ -103,7 +102,6 @@ fn main() {
     write("experiments.rs", &format!("&{experiments:?}"));
     write_exercises();
     write_lectures();
-    write("harness.js", &harness());
     write("lists/languages.rs", &format!("&{:?}", languages()));
 }
 
@@ -235,24 +233,6 @@ fn write_lectures() {
 /// The rest of each line of a scenario that starts with a keyword.
 fn statements<'a>(text: &'a str, keyword: &'a str) -> impl Iterator<Item = &'a str> {
     text.lines().filter_map(move |line| line.trim().strip_prefix(keyword))
-}
-
-/// The scripts that run inside QuickJS, in order. The page downloads them, so their comments and indentation are left out.
-fn harness() -> String {
-    let script = |name| {
-        let path = format!("{HARNESS}/{name}.js");
-        println!("cargo::rerun-if-changed={path}");
-        fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"))
-    };
-    let text =
-        ["realm", "values", "logs", "lines", "advice", "node", "harness"].map(script).concat();
-    let is_comment = |line: &str| {
-        let has_code = line.split_once("*/").is_some_and(|(_, after)| !after.is_empty());
-        line.starts_with("//")
-            || (["/*", "* ", "*/"].iter().any(|it| line.starts_with(it)) && !has_code)
-    };
-    let lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !is_comment(line));
-    lines.flat_map(|line| [line, "\n"]).collect()
 }
 
 /// The path and the text of each file in some folders below a root.

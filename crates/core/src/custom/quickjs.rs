@@ -22,7 +22,13 @@ use std::rc::Rc;
 /// A script whose value is the harness's function `respond`.
 const HARNESS: &str = concat!(
     "(() => { 'use strict';",
-    include_str!(concat!(env!("OUT_DIR"), "/harness.js")),
+    include_str!("quickjs/realm.js"),
+    include_str!("quickjs/values.js"),
+    include_str!("quickjs/logs.js"),
+    include_str!("quickjs/lines.js"),
+    include_str!("quickjs/advice.js"),
+    include_str!("quickjs/node.js"),
+    include_str!("quickjs/harness.js"),
     "return respond; })()"
 );
 
