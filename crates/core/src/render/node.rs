@@ -193,6 +193,7 @@ pub fn latest_view(node: &NodeScene) -> Option<&NodeView> {
 }
 
 /// The width of the widest badge.
+#[deprecated(note = "no layout depends on this width any more")]
 pub fn badge_width(scene: &Scene) -> i32 {
     let badges = scene.nodes.iter().filter_map(latest_view).map(|view| view.badge.chars().count());
     2 * half_badge(badges.max().unwrap_or_default().max(scene.vocabulary.sample.len()))

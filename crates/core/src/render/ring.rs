@@ -24,6 +24,7 @@ pub static RING: Stage = Stage {
 };
 
 /// The least width with room for a large count.
+#[deprecated(note = "no layout depends on this constant any more")]
 pub const WIDE: u32 = 1_100;
 
 /// The least and the greatest radius of a node.

@@ -36,12 +36,13 @@ struct Final<'s> {
     warnings: Vec<Warning>,
 }
 
-/// The last line of `--json`.
+/// The last line of `--json` for a scenario without warnings.
+#[deprecated(note = "use `final_json_with`")]
 pub fn final_json(state: &State) -> String {
     final_json_with(state, &[])
 }
 
-/// The same for a scenario that has warnings.
+/// The last line of `--json`.
 pub fn final_json_with(state: &State, warnings: &[Diagnostic]) -> String {
     let warnings = warnings.iter().map(Warning::from).collect();
     // Printing fails only for a table with a key that is no text, and there is none.

@@ -251,6 +251,7 @@ impl<'a, P: Protocol> Moment<'a, P> {
     }
 
     /// True if this node can reach a majority of the voters.
+    #[deprecated(note = "a quorum need not be a majority")]
     pub fn reaches_majority(&self, node: NodeId) -> bool {
         self.reaches(node, self.voters().len() / 2 + 1)
     }

@@ -34,6 +34,7 @@ struct RecoveryPoint {
 
 impl World {
     /// True if there is a backup to restore.
+    #[deprecated(note = "use `check_backup(None)`")]
     pub fn has_backup(&self) -> bool {
         !self.operator.backups.is_empty()
     }
