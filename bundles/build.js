@@ -13,14 +13,6 @@ const { argv } = Reflect.get(globalThis, "process");
 const BUNDLES = {
   "codemirror": { entryPoints: ["codemirror/scenario.js"], globalName: "quorariumCodeMirror" },
   "codemirror-js": { entryPoints: ["codemirror/javascript.js"], globalName: "quorariumCodeMirrorJs" },
-  // The JavaScript editor calls this function with its own copies of the external modules.
-  "codemirror-tools": {
-    entryPoints: ["codemirror/tools.js"],
-    format: "cjs",
-    external: ["@codemirror/lang-javascript", "@codemirror/language", "@codemirror/state", "@codemirror/view", "@lezer/common"],
-    banner: { js: "var quorariumCodeMirrorTools = require => { const module = {};" },
-    footer: { js: "return module.exports; };" },
-  },
   // It has no imports or exports, so a worker can import it too.
   "quickjs": { entryPoints: ["quickjs/interpreter.js"] },
 };

@@ -1,25 +1,26 @@
 // The entry point of the bundle that edits a node's JavaScript.
 import { closeBrackets, closeBracketsKeymap } from "@codemirror/autocomplete";
-import { standardKeymap, toggleComment } from "@codemirror/commands";
+import { defaultKeymap } from "@codemirror/commands";
 import { javascriptLanguage } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput } from "@codemirror/language";
+import { search, searchKeymap } from "@codemirror/search";
 import { EditorState } from "@codemirror/state";
 import { keymap } from "@codemirror/view";
 import { createEditor } from "./editor.js";
 import { helpPanel } from "./help.js";
+import { completions } from "./javascript/completions.js";
 import { hangingIndent, tabKey } from "./javascript/indentation.js";
 import { marks, reveal, setMarks } from "./javascript/marks.js";
 import { memberAtCursor, readMembers } from "./javascript/node.js";
 import { theme } from "./javascript/theme.js";
-import { toolsOnDemand } from "./javascript/tools-on-demand.js";
 import { topLevelVariables } from "./javascript/top-level.js";
 
-/** @import { CodeEvents, CodeSettings, Mark } from "./types.js" */
+/** @import { CodeSettings, Events, Mark } from "./types.js" */
 
 /**
  * @param {HTMLElement} host
  * @param {CodeSettings} settings
- * @param {CodeEvents} page
+ * @param {Events} page
  */
 export function mount(host, settings, page) {
   const members = readMembers(settings.nodeTypes);
@@ -35,11 +36,13 @@ export function mount(host, settings, page) {
     topLevelVariables(settings.topLevelWarning),
     // An on-screen keyboard leaves no room for help.
     matchMedia("(pointer: coarse)").matches ? [] : helpPanel(state => memberAtCursor(members, state), settings.helpHint),
+    completions(members, settings),
+    search({ top: true }),
     // Search closes on Escape before `tabKey` sees that key.
-    toolsOnDemand(page.loadTools, members, settings),
+    keymap.of(searchKeymap),
     keymap.of(closeBracketsKeymap),
     tabKey(settings.helpHint),
-    keymap.of([{ key: "Mod-/", run: toggleComment }, ...standardKeymap]),
+    keymap.of(defaultKeymap),
   ]);
   return {
     ...calls,

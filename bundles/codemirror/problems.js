@@ -1,4 +1,5 @@
 // Shows each error below its line, underlines the word that it is about, and colors the line's number.
+import { completionStatus } from "@codemirror/autocomplete";
 import { Facet, RangeSet, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, GutterMarker, WidgetType, gutterLineClass } from "@codemirror/view";
 import { element, withCode } from "./dom.js";
@@ -19,12 +20,6 @@ export const setProblems = StateEffect.define();
  * @type {Facet<(state: EditorState) => Placed[]>}
  */
 export const problemFinders = Facet.define();
-
-/**
- * Functions that tell whether the completions are open. An editor may download its completions later.
- * @type {Facet<(state: EditorState) => unknown>}
- */
-export const isCompleting = Facet.define();
 
 /**
  * @param {Text} doc
@@ -57,7 +52,7 @@ const placed = StateField.define({
  * @param {EditorState} state
  */
 function visible(state) {
-  const unfinished = state.facet(isCompleting).some(isOpen => isOpen(state)) && state.doc.lineAt(state.selection.main.head).number;
+  const unfinished = completionStatus(state) !== null && state.doc.lineAt(state.selection.main.head).number;
   const all = [...state.field(placed), ...state.facet(problemFinders).flatMap(find => find(state))];
   return all.filter(({ from }) => state.doc.lineAt(from).number !== unfinished);
 }

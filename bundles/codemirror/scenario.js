@@ -1,9 +1,7 @@
 // The entry point of the bundle that edits scenarios.
-import { completionStatus } from "@codemirror/autocomplete";
 import { insertNewline, standardKeymap } from "@codemirror/commands";
 import { keymap } from "@codemirror/view";
 import { createEditor } from "./editor.js";
-import { isCompleting } from "./problems.js";
 import { completions, help, highlighting } from "./scenario/language.js";
 import { singleLine } from "./scenario/single-line.js";
 import { stops } from "./scenario/stops.js";
@@ -20,7 +18,6 @@ export function mount(host, settings, page) {
     page.stops ? stops(page.stops) : [],
     highlighting(page),
     completions(page, settings),
-    isCompleting.of(completionStatus),
     settings.isLine ? singleLine(page) : help(page, settings),
     keymap.of([{ key: "Enter", run: insertNewline, shift: insertNewline }, ...standardKeymap]),
   ]).calls;

@@ -42,16 +42,6 @@
  */
 
 /**
- * The bundle `codemirror-tools`. It gets the modules that it shares with the editor through `require`.
- * @typedef {(require: (name: string) => object) => typeof import("./tools.js")} Tools
- */
-
-/**
- * The JavaScript editor can also ask the page for its tools. The result is undefined if the download fails.
- * @typedef {Events & { loadTools: () => Promise<Tools | undefined> }} CodeEvents
- */
-
-/**
  * The editor's own words in the language of the page. `phrases` pairs CodeMirror's English phrases with their replacements.
  * `isLine` is true if the text is a single line, which Enter submits.
  * @typedef {{ isLine: boolean, label: string, insertHint: string, helpHint: string, phrases: [string, string][] }} Settings

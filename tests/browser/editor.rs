@@ -87,7 +87,6 @@ fn the_javascript_editor_completes_indents_and_lets_the_keyboard_out() {
 
         page.evaluate("document.querySelector('#code').value = ''").await?;
         page.give_focus("#code").await?;
-        page.until("the tools", "globalThis.quorariumCodeMirrorTools").await?;
         page.keys("let timers = [\"retry\"];\nfunction start(node) {\nnode.setT").await?;
         page.until("the methods of node", &has("[role=option]")).await?;
         page.keys(Key::Tab + "(\"r").await?;

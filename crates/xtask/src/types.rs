@@ -24,7 +24,6 @@ const TYPED_SCRIPTS: &[&str] = &[
     "bundles/build.js",
     "bundles/codemirror/javascript.js",
     "bundles/codemirror/scenario.js",
-    "bundles/codemirror/tools.js",
     "bundles/quickjs/context.js",
     "bundles/quickjs/interpreter.js",
     "src/web/storage/local.js",

@@ -6,8 +6,6 @@ use super::code_mirror::{self, Setup};
 use super::field::Field;
 use crate::language::tr;
 use crate::web::browser::lazy::Loading;
-use js_sys::futures::future_to_promise;
-use wasm_bindgen::JsValue;
 use yew::prelude::*;
 
 /// The editor completes and explains the members of `node` from these declarations.
@@ -50,8 +48,7 @@ fn download((): ()) -> Loading<Option<Setup>> {
         let bundle = code_mirror::load("codemirror-js", "quorariumCodeMirrorJs").await?;
         let hint =
             tr!("While you edit, `Tab` indents. To leave the editor, press `Esc` and then `Tab`.");
-        let mut setup = Setup::new(bundle, hint, &search_phrases());
-        setup.define("loadTools", Box::new(|_, _| future_to_promise(load_tools()).into()));
+        let setup = Setup::new(bundle, hint, &search_phrases());
         setup.set("nodeTypes", NODE_TYPES);
         let warning = tr!(
             "This variable is reset before every step, because the top level runs again each time. Keep state in `node.state`, or use `const` for a constant."
@@ -59,12 +56,6 @@ fn download((): ()) -> Loading<Option<Setup>> {
         setup.set("topLevelWarning", warning);
         Some(setup)
     })
-}
-
-/// Downloads the editor's completions and search. The result is undefined if that fails.
-async fn load_tools() -> Result<JsValue, JsValue> {
-    let tools = code_mirror::load("codemirror-tools", "quorariumCodeMirrorTools").await;
-    Ok(tools.map_or(JsValue::UNDEFINED, JsValue::from))
 }
 
 /// CodeMirror's phrases for searching, each with the page's wording. CodeMirror replaces `$` with a number.
