@@ -14,6 +14,7 @@ use crate::protocol::command::{Operation, Reply};
 use crate::protocol::sort::sort_by_number;
 use litemap::LiteMap;
 use search::Search;
+use std::collections::BTreeMap;
 
 /// One call of a client and its outcome. Instants are numbers of events.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -109,7 +110,8 @@ struct KeyHistory<'r> {
     /// The reads that were answered, with their records, so that one that nothing explains can be named.
     reads: Vec<(Call, &'r CallRecord)>,
     unanswered_writes: Vec<Call>,
-    values: LiteMap<&'r str, Value>,
+    /// This is a tree, because inserting into a sorted vector would take quadratic time.
+    values: BTreeMap<&'r str, Value>,
     /// A reply that no register gives.
     misfit: Option<String>,
 }
@@ -123,8 +125,7 @@ impl<'r> KeyHistory<'r> {
             _ => None,
         };
         let next = self.values.len() + 1;
-        let value =
-            write.or(heard).map_or(UNSET, |text| *self.values.entry(text).or_insert_with(|| next));
+        let value = write.or(heard).map_or(UNSET, |text| *self.values.entry(text).or_insert(next));
         match (write, answer) {
             (Some(_), None | Some((_, Reply::NotLeader(_) | Reply::Service(_)))) => self
                 .unanswered_writes
@@ -143,6 +144,10 @@ impl<'r> KeyHistory<'r> {
                     .map_or("a read must return a value", |_| "a write must not return a value");
                 let answer = format!("{client}'s {operation} completed at event {event}");
                 self.misfit = Some(format!("{answer} with the wrong kind of reply: {kind}"));
+
+                // Until that reply arrived, a write was still pending.
+                let pending = Call { index, write: true, value, invoked, answered: u64::MAX };
+                self.unanswered_writes.extend(write.and(Some(pending)));
             }
         }
     }

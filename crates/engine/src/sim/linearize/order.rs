@@ -1,8 +1,7 @@
 //! The evidence behind a verdict: one valid order of all calls, or the first reply that no order explains.
 
 use super::search::Search;
-use super::{Call, CallRecord, KeyHistory, UNSET, Value, access};
-use crate::protocol::command::Reply;
+use super::{CallRecord, KeyHistory, access};
 use crate::protocol::sort::sort_by_number;
 use std::collections::BTreeMap;
 
@@ -62,44 +61,21 @@ pub fn order(calls: &[CallRecord], budget: u64) -> Finding {
 }
 
 /// The history of each key, and the event and position of each reply that is of the wrong kind for its call.
-///
-/// Keys and values are numbered in trees, because inserting into a sorted vector would take quadratic time. `check` keeps to
-/// vectors, which add less code to the download that every scenario needs.
 fn by_key(calls: &[CallRecord]) -> (Vec<KeyHistory<'_>>, Vec<(u64, usize)>) {
-    let mut keys: Vec<(KeyHistory, BTreeMap<&str, Value>)> = Vec::new();
-    let (mut places, mut misfits) = (BTreeMap::new(), Vec::new());
+    let mut keys: Vec<KeyHistory> = Vec::new();
+    let mut places = BTreeMap::new();
+    let mut misfits = Vec::new();
     for (index, record) in calls.iter().enumerate() {
         let Some((key, write)) = access(&record.operation) else { continue };
-        let place = number(&mut places, key);
+        let place = *places.entry(key).or_insert(keys.len());
         if place == keys.len() {
-            keys.push(Default::default());
+            keys.push(KeyHistory::default());
         }
-        let (history, values) = &mut keys[place];
-        let mut call = |text: Option<_>, answered: u64| Call {
-            index,
-            write: write.is_some(),
-            value: text.map_or(UNSET, |text| number(values, text) + 1),
-            invoked: record.invoked,
-            answered: answered.max(record.invoked),
-        };
-        match (write, &record.answered) {
-            (Some(_), Some((event, Reply::Done))) => history.writes.push(call(write, *event)),
-            (None, Some((event, Reply::Value(text)))) => {
-                history.reads.push((call(text.as_deref(), *event), record))
-            }
-            (_, answer) => {
-                if let Some((event, Reply::Done | Reply::Value(_))) = answer {
-                    misfits.push((*event, index));
-                }
-                history.unanswered_writes.extend(write.map(|_| call(write, u64::MAX)));
-            }
+
+        keys[place].add(index, record, write);
+        if keys[place].misfit.take().is_some() {
+            misfits.extend(record.answered.as_ref().map(|(event, _)| (*event, index)));
         }
     }
-    (keys.into_iter().map(|(history, _)| history).collect(), misfits)
-}
-
-/// Numbers texts from 0, in order of their first appearance.
-fn number<'r>(numbers: &mut BTreeMap<&'r str, usize>, text: &'r str) -> usize {
-    let next = numbers.len();
-    *numbers.entry(text).or_insert(next)
+    (keys, misfits)
 }
