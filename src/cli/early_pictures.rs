@@ -1,7 +1,8 @@
 //! Draws the first frame of each lab and each lesson as HTML, which the page shows until the program has arrived.
 //!
-//! The markup repeats the part of the web app's markup that decides where the stage and the controls are. A control has its
-//! `data-do` text in `data-early`. The browser test `early_picture` compares the result with the program's first frame.
+//! A picture has the stage and the text, but no controls. Its markup repeats the part of the web
+//! app's markup that decides where those are. The browser test `early_picture` compares the result
+//! with the program's first frame.
 
 mod frame;
 mod stage;
@@ -90,7 +91,7 @@ fn lab(entry: &ProtocolEntry) -> Result<Picture, String> {
         "<div class=\"early app lab lab-page\">{}{}{}</div>",
         frame::lab_header(entry.title),
         frame::stagebox(&state, has_console, None),
-        frame::dock(&state, &frame::acts(&state, false), true)
+        frame::dock(true)
     );
     Ok(Picture {
         view: View { has_console, ..View::default() },
@@ -134,10 +135,8 @@ fn first_part(lesson: Rc<Lesson>) -> Result<Picture, String> {
     );
     html += &band;
     if !hides(Detail::Clock) {
-        let acts =
-            if part.controls().is_some() { frame::acts(&state, true) } else { String::new() };
-        html += &frame::dock(&state, &acts, !hides(Detail::Timeline));
-        html += "<p class=\"dock-note\">Paused for your prediction. The controls appear here after the run.</p>";
+        html += &frame::dock(part.controls().is_some());
+        html += &format!("<p class=\"dock-note\">{}</p>", frame::LOADING);
     }
     Ok(Picture {
         html: html + "</div>",
@@ -188,7 +187,6 @@ impl Picture {
         let file = |(layout, grid): (&str, &Grid)| {
             let grid = &if self.state.shows_history() { grid.above_history() } else { *grid };
             let picture = json!({
-                "fingerprint": format!("{:016x}", self.state.run.shown.fingerprint),
                 "recalls": self.recalls,
                 "style": self.style,
                 "html": self.html,

@@ -2,10 +2,12 @@
 
 use quorarium::catalog::entries;
 use quorarium::lesson::course::lessons;
+use serde_json::json;
 use thirtyfour::prelude::*;
 
 use crate::coverage::{first_and, sample};
 use crate::first_screen::Gate;
+use crate::harness::Browser;
 use crate::page::Page;
 
 const IS_SHOWN: &str = "document.querySelector('.early .node')";
@@ -13,13 +15,13 @@ const IS_SHOWN: &str = "document.querySelector('.early .node')";
 /// The windows of a laptop and of a phone, which has 390 pixels next to the scrollbar, and of a tablet and a desktop.
 const WINDOWS: [(u32, u32); 4] = [(1440, 900), (405, 844), (820, 1180), (1920, 950)];
 
-/// The headline, the lesson's text and the suggested actions, and the boxes of the stage and of its nodes.
+/// The headline and the lesson's text, and the boxes of the stage and of its nodes.
 async fn first_frame(page: &Page, root: &str) -> WebDriverResult<(Vec<String>, Vec<[f64; 4]>)> {
     page.settle().await?;
     let script = format!(
         "const all = selector => [...document.querySelectorAll(`{root} :is(${{selector}})`)];
         return [
-            all('.headline, .words > p, .ask, .acts-now, .clock').map(it => it.textContent),
+            all('.headline, .words > p, .ask').map(it => it.textContent),
             all('.stage, .node .body').map(it => it.getBoundingClientRect()).map(it => [it.x, it.y, it.width, it.height]),
         ]"
     );
@@ -30,7 +32,16 @@ async fn first_frame(page: &Page, root: &str) -> WebDriverResult<(Vec<String>, V
 async fn movement(gate: &Gate, page: &Page, address: &str) -> WebDriverResult<[f64; 2]> {
     gate.hold(page, address).await?;
     page.until("the early picture", IS_SHOWN).await?;
-    assert!(page.find(By::Css("#boot-status")).await?.text().await?.contains("Loading…"));
+    assert!(
+        page.find(By::Css("#boot-status[role=status]"))
+            .await?
+            .text()
+            .await?
+            .contains("Still loading…")
+    );
+    let has_no_controls = "!document.querySelector('.early :is(button, input)')";
+    assert!(page.is_true(has_no_controls).await?, "{address} has a control that cannot work");
+
     // Both frames use the same font, because the font decides where the text wraps.
     page.evaluate("document.documentElement.classList.remove('uncached')").await?;
     page.settle().await?;
@@ -71,28 +82,29 @@ fn the_early_picture_is_the_first_frame_of_the_program() {
     });
 }
 
-#[test]
-fn early_clicks_are_performed_once_the_program_has_arrived() {
-    let Some((gate, browser)) = Gate::with_browser() else { return };
-    browser.run(async |page| {
-        gate.hold(page, "#/lab/raft").await?;
-        page.until("the early picture", IS_SHOWN).await?;
-        page.keys(" ").await?;
-        page.sees("#boot-status", "queued").await?;
-        // The second request to play must not pause.
-        page.press(".early .play").await?;
-        page.press_button("Crash node A").await?;
-        gate.release(page).await?;
-        page.reach_control(".acts-now button", "Heal restart A").await?;
-        page.query(By::Css("[data-do=play][title^=Pause]")).first().await?;
+/// Holds back the program's download, which fails when the test calls `disconnect`.
+const FAILING_DOWNLOAD: &str = "{
+    const { fetch } = window;
+    const failed = new Promise((_, reject) => window.disconnect = reject);
+    window.fetch = address => String(address).endsWith('.wasm') ? failed : fetch(address);
+}";
 
-        gate.hold(page, "#/learn/raft-roles").await?;
+#[test]
+fn an_error_replaces_the_early_picture_if_the_program_fails_to_load() {
+    let Some(browser) = Browser::open() else { return };
+    browser.run(async |page| {
+        let script = json!({ "source": FAILING_DOWNLOAD });
+        page.devtools("Page.addScriptToEvaluateOnNewDocument", script).await?;
+        page.goto("about:blank").await?;
+        page.goto(format!("{}#/lab/raft", page.base())).await?;
         page.until("the early picture", IS_SHOWN).await?;
-        page.press_labeled(".opt", "stay idle").await?;
-        page.press_button("Run and see").await?;
-        gate.release(page).await?;
-        page.sees(".opt.on.other", "stay idle").await?;
-        page.assert_no_console_errors().await
+        page.sees(".early .dock", "still loading").await?;
+
+        page.evaluate("disconnect()").await?;
+        page.sees("#boot-status", "failed to load").await?;
+        page.reach_control("#boot-status button", "Retry").await?;
+        assert!(!page.is_true(&format!("{IS_SHOWN}.checkVisibility()")).await?);
+        Ok(())
     });
 }
 

@@ -1,10 +1,9 @@
-// Shows the first frame of a lab or a lesson on the loading screen, and passes the reader's clicks on to the program.
+// Shows the first frame of a lab or a lesson on the loading screen.
 // `src/cli/early_pictures.rs` draws the picture, and `early_fetch.js` starts its download.
 /* exported earlyPicture */
 
 /**
  * @typedef {object} Picture
- * @property {string} fingerprint The state that it shows.
  * @property {string[]} recalls The lessons whose readers get a review question before the first part.
  * @property {string} style
  * @property {string} html The page with an empty stage.
@@ -73,22 +72,6 @@ const earlyPicture = (() => {
   };
 
   /**
-   * Clicks the program's controls, provided that it has started in the state that the reader saw.
-   * @param {string[]} actions The `data-do` of each control, or the `data-key` of a node.
-   * @param {string} fingerprint
-   */
-  const replay = async (actions, fingerprint) => {
-    if (!document.querySelector(`#app [data-fingerprint="${fingerprint}"]`)) return;
-    for (const action of actions.map(it => CSS.escape(it))) {
-      // The previous click may still be downloading code.
-      do await new Promise(requestAnimationFrame);
-      while (document.querySelector("#app [aria-busy=true]"));
-      const control = document.querySelector(`#app :is([data-do=${action}], [data-key=${action}])`);
-      control?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
-    }
-  };
-
-  /**
    * False if the lesson opens with a review question, because the reader has started a lesson that it recalls.
    * @param {Picture} picture
    */
@@ -109,7 +92,11 @@ const earlyPicture = (() => {
     screen.insertAdjacentHTML("beforeend", picture.html);
     find(".early .site").replaceWith(find(".site").cloneNode(true));
     const [page, stage, status] = [".early", ".stage", "#boot-status > span"].map(find);
+
+    // The page now looks ready, so its status says that it is not. Screen readers announce the change.
     const waiting = status.textContent;
+    status.textContent = "Still loading…";
+
     let drawn = "";
     const redraw = () => {
       const size = `${stage.clientWidth} ${stage.clientHeight}`;
@@ -119,24 +106,7 @@ const earlyPicture = (() => {
     redraw();
     const sizes = new ResizeObserver(redraw);
     sizes.observe(stage);
-    /** @type {string[]} */
-    let actions = [];
-    page.onclick = ({ target }) => {
-      const control = /** @type {Element} */ (target).closest("[data-early]");
-      const action = control?.getAttribute("data-early");
-      if (!control || !action) return;
-      // A reader who clicks again because nothing has happened does not mean to undo the click. Steps do add up.
-      actions = [...actions.filter(it => it !== action || it === "step"), action];
-      control.classList.add("pending");
-      status.textContent = "Loading… Your click is queued.";
-    };
-    const playOnSpace = (/** @type {KeyboardEvent} */ event) => {
-      if (event.key !== " " || event.target !== document.body || !find(".play")) return;
-      event.preventDefault();
-      find(".play").click();
-    };
-    addEventListener("keydown", playOnSpace, { signal });
-    screen.addEventListener("close", () => replay(actions, picture.fingerprint), { signal });
+
     signal.onabort = () => {
       sizes.disconnect();
       page.remove();
@@ -160,8 +130,7 @@ const earlyPicture = (() => {
       shown.abort();
     };
     addEventListener("hashchange", hide);
-    // The picture's own listener has to run first.
-    screen.addEventListener("close", () => queueMicrotask(hide));
+    screen.addEventListener("close", hide);
     const link = await requested;
     // The pictures are in English.
     if (!link || !/^en\b/.test(document.documentElement.dataset.lang ?? "en")) return;

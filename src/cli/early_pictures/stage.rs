@@ -48,17 +48,11 @@ impl View {
             let params = StageParams { frame, clock, selected: None, beside };
             shapes.extend(stage.picture(&scene, seen, params));
             selection::mark(&mut shapes, &self.focus, Mark::Focus);
-            shapes.into_iter().filter_map(View::markup).collect()
+            shapes.into_iter().filter_map(Shape::inert).map(|shape| element(&shape)).collect()
         };
         let column =
             |&width| grid.heights.iter().map(|&height| draw(Frame { width, height })).collect();
         grid.widths.iter().map(column).collect()
-    }
-
-    fn markup(shape: Shape) -> Option<String> {
-        let is_node = matches!(shape.key.parse(), Ok(Target::Node(_)));
-        let action = if is_node { format!(" data-early=\"{}\"", shape.key) } else { String::new() };
-        Some(element(&shape.inert()?, &action))
     }
 }
 
@@ -66,7 +60,7 @@ impl View {
 const DEFAULTS: [(&str, &str); 4] =
     [("transform", "translate(0 0)"), ("text-anchor", "start"), ("cx", "0"), ("cy", "0")];
 
-fn element(shape: &Shape, more: &str) -> String {
+fn element(shape: &Shape) -> String {
     let mut attributes = svg::attributes(shape);
     attributes.retain(|(name, value)| !DEFAULTS.contains(&(name, value)));
     let attribute = |(name, value): (_, String)| format!(" {name}=\"{}\"", escaped(&value));
@@ -74,9 +68,9 @@ fn element(shape: &Shape, more: &str) -> String {
     let tag = svg::tag(&shape.form);
     let content = match &shape.form {
         Form::Group { parts } if parts.is_empty() => return String::new(),
-        Form::Group { parts } => parts.iter().map(|part| element(part, "")).collect(),
+        Form::Group { parts } => parts.iter().map(element).collect(),
         Form::Text { text, .. } => escaped(text),
-        _ => return format!("<{tag}{more}{attributes}/>"),
+        _ => return format!("<{tag}{attributes}/>"),
     };
-    format!("<{tag}{more}{attributes}>{content}</{tag}>")
+    format!("<{tag}{attributes}>{content}</{tag}>")
 }
