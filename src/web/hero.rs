@@ -86,14 +86,6 @@ pub(super) fn narration(scene: &crate::session::scene::Scene, is_disturbed: bool
     }
 }
 
-/// The statement for a click on "Crash" in the first picture, or `None` if that picture showed a different state.
-#[cfg(target_arch = "wasm32")]
-pub(super) fn early_crash(state: &LabState, pictured: &str) -> Option<String> {
-    let session = state.run.session();
-    let leader = hero::leader(session).filter(|_| pictured == hero::fingerprint(session));
-    leader.map(|name| format!("crash {name}"))
-}
-
 #[cfg(test)]
 mod tests {
     use super::{is_disturbed, narration, open};

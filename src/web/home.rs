@@ -27,9 +27,6 @@ const STYLE: &str = style_sheets!("start.css", "paths.css");
 
 lazy!(CODE: Draw, home, STYLE, |it, _, _| page(it));
 
-/// The attribute in which first_screen.js records a click on "Crash", as the fingerprint of the picture that was shown.
-const EARLY_CRASH: &str = "data-crash";
-
 /// The page's cluster, which plays by itself.
 struct Hero(LiveLab);
 
@@ -38,16 +35,13 @@ impl Hero {
         let mut state = hero::open()?;
         state.view_options.can_present = false;
         state.playback.reduced_motion = browser::prefers_reduced_motion();
-        let root = gloo_utils::document_element();
-        let pictured = root.get_attribute(EARLY_CRASH).unwrap_or_default();
-        let _ = root.remove_attribute(EARLY_CRASH);
-        let first = match hero::early_crash(&state, &pictured) {
-            Some(statement) => Some(UiAction::Statement(statement)),
-            None => (!state.playback.reduced_motion).then_some(UiAction::TogglePlay),
-        };
+        let should_play = !state.playback.reduced_motion;
+
         let mut hero = Hero(LiveLab::new(remote, state));
         hero.0.appearance.beside = Beside::Writes;
-        first.map_or(Ok(()), |action| hero.apply(action))?;
+        if should_play {
+            hero.apply(UiAction::TogglePlay)?;
+        }
         Ok(hero)
     }
 }

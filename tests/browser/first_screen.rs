@@ -1,9 +1,8 @@
-//! What a reader sees and can do before the program has arrived, and what is downloaded in the meantime.
+//! What a reader sees before the program has arrived, and what is downloaded in the meantime.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Condvar, Mutex};
 
-use quorarium::web::hero;
 use serde_json::json;
 use thirtyfour::prelude::*;
 
@@ -126,50 +125,18 @@ fn an_address_shows_its_own_title_and_downloads_its_files_alongside_the_program(
     });
 }
 
-/// The nodes of the start page's cluster that have crashed.
-const CRASHED: &str =
-    "[...document.querySelectorAll('.hero-lab .node.down')].map(it => it.dataset.key)";
-
 #[test]
-fn a_click_on_crash_before_the_program_has_arrived_crashes_the_leader_once() {
+fn the_start_page_says_that_it_is_loading_until_its_button_works() {
     let Some((gate, browser)) = Gate::with_browser() else { return };
-    let scene = hero::open().expect("the start page's cluster").run.shown.scene;
-    let leader = scene.leader().expect("a leader");
-    let name = &scene.nodes[leader].name;
     browser.run(async |page| {
         gate.hold(page, "").await?;
-        page.press_button("Crash the leader").await?;
-        page.sees("#boot-status", &format!("{name} will crash")).await?;
-        page.press_button("Crash the leader").await?;
+        page.sees("#boot-status", "Still loading…").await?;
+        assert!(page.is_true("!document.querySelector('button')").await?);
+
         gate.release(page).await?;
-        assert_eq!(set_of(page, CRASHED).await?, [format!("node-{leader}")].into());
-        page.reach_control("button", &format!("Restart {name}")).await?;
-
-        page.press_button("Learn").await?;
-        page.until("the lessons", "!document.querySelector('.hero-lab')").await?;
-        page.press(".brand").await?;
-        page.reach_control(".ways button", "Crash").await?;
-        assert!(set_of(page, CRASHED).await?.is_empty(), "the click was applied again");
+        page.press_button("Crash the leader").await?;
+        page.reach_control(".ways button", "Restart").await?;
         page.assert_no_console_errors().await
-    });
-}
-
-#[test]
-fn no_node_crashes_unless_the_reader_clicked_on_the_state_that_the_program_starts_in() {
-    let Some((gate, browser)) = Gate::with_browser() else { return };
-    browser.run(async |page| {
-        let other_state = "document.querySelector('.first-picture').dataset.fingerprint = '0'";
-        for (before, is_clicked) in [("", false), (other_state, true)] {
-            gate.hold(page, "").await?;
-            page.evaluate(before).await?;
-            if is_clicked {
-                page.press_button("Crash").await?;
-            }
-            gate.release(page).await?;
-            page.reach_control(".ways button", "Crash").await?;
-            assert!(set_of(page, CRASHED).await?.is_empty(), "{before}");
-        }
-        Ok(())
     });
 }
 

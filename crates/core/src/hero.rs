@@ -64,22 +64,7 @@ pub fn first_picture() -> Result<String, String> {
         let shapes: Vec<Shape> = shapes.into_iter().filter_map(Shape::inert).collect();
         format!("<div class=\"stage {class}\">{}</div>", svg::document(&shapes, frame, ""))
     });
-    let leader = leader(&session).ok_or("The start page's cluster has no leader.")?;
-    let data = format!("data-leader=\"{leader}\" data-fingerprint=\"{}\"", fingerprint(&session));
+
     // The picture is hidden from screen readers, because the text next to it says the same thing.
-    Ok(format!(
-        "<div class=\"first-picture\" {data} aria-hidden=\"true\">{}</div>",
-        pictures.concat()
-    ))
-}
-
-/// The name of the current leader.
-pub fn leader(session: &Session) -> Option<String> {
-    let scene = session.scene();
-    Some(scene.nodes.get(scene.leader()?)?.name.clone())
-}
-
-/// Identifies a state, so that the page can tell whether the static picture showed the state that it starts from.
-pub fn fingerprint(session: &Session) -> String {
-    format!("{:016x}", session.fingerprint())
+    Ok(format!("<div class=\"first-picture\" aria-hidden=\"true\">{}</div>", pictures.concat()))
 }

@@ -1,5 +1,5 @@
-// Runs after boot.js, while the program is still on its way. It starts the other downloads that the address needs, shows
-// that address's loading screen, and records a click on "Crash" for the program to apply.
+// Runs after boot.js, while the program is still on its way. It starts the other downloads that the
+// address needs, and shows that address's loading screen.
 /* global earlyPicture */
 {
   /**
@@ -89,26 +89,6 @@
     if (title) document.title = `${title} | Quorarium`;
   };
 
-  /** Enables the start page's button. The program crashes the leader only if it starts in the state with this fingerprint. */
-  const offerCrash = () => {
-    const picture = find(".first-picture").dataset;
-    const button = find("#early-crash");
-    button.hidden = false;
-    const status = find("#boot-status > span");
-    const waiting = status.textContent;
-    addEventListener("hashchange", () => {
-      delete root.dataset.crash;
-      button.removeAttribute("aria-disabled");
-      status.textContent = waiting;
-    });
-    button.onclick = () => {
-      if (root.dataset.crash) return;
-      button.setAttribute("aria-disabled", "true");
-      root.dataset.crash = picture.fingerprint;
-      status.textContent = `${picture.leader} will crash as soon as the simulator has loaded.`;
-    };
-  };
-
   // Fonts wait for the program so that they do not compete with it. If this script came from the cache, so will they.
   const [own] = performance.getEntriesByName(/** @type {HTMLScriptElement | null} */ (document.currentScript)?.src ?? "");
   const isUncached = own instanceof PerformanceResourceTiming && own.transferSize > 0;
@@ -119,8 +99,9 @@
   if (isUncached) earlyPicture.download.then(preload);
   else preload();
   // This must happen before DOMContentLoaded, when boot.js may write an error into the screen.
-  const prepare = root.classList.contains("elsewhere") ? showLoadingScreen : offerCrash;
-  if (document.readyState === "loading") document.addEventListener("readystatechange", prepare, { once: true });
-  else prepare();
+  if (root.classList.contains("elsewhere")) {
+    if (document.readyState === "loading") document.addEventListener("readystatechange", showLoadingScreen, { once: true });
+    else showLoadingScreen();
+  }
   addEventListener("hashchange", preload);
 }
