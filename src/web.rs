@@ -57,6 +57,8 @@ pub(crate) mod player;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod practice;
 #[cfg(any(test, target_arch = "wasm32"))]
+mod problem_report;
+#[cfg(any(test, target_arch = "wasm32"))]
 mod search;
 #[cfg(any(test, target_arch = "wasm32"))]
 mod site;

@@ -37,7 +37,7 @@ const LAYERS: Layers = &[
 
 /// Inside `src/web`, a module may import only lower layers, so there can be no cycle.
 const WEB_LAYERS: Layers = &[
-    &["crash.rs", "icons", "pace", "site", "topics"],
+    &["crash.rs", "icons", "pace", "problem_report", "site", "topics"],
     &["browser", "search", "action"],
     &["crash/", "keys", "language", "storage"],
     &["dom_events"],

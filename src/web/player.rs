@@ -16,6 +16,7 @@ pub mod page;
 mod playable;
 pub mod presenter;
 mod recovery;
+pub mod report_sheet;
 pub mod search;
 pub mod share;
 pub mod sheets;

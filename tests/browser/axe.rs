@@ -27,6 +27,7 @@ const LOOKS: &[(&str, &[&str])] = &[
     ("invariants", &["sheet invariants"]),
     ("about", &["sheet about"]),
     ("keys", &["sheet keys"]),
+    ("report", &["sheet report"]),
     ("lab menu", &["sheet cluster"]),
     ("last menu", &["sheet menu"]),
     ("partition", &["sheet partition"]),

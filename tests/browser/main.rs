@@ -63,6 +63,7 @@ mod partition;
 mod pasting;
 mod practice;
 mod present;
+mod problem_report;
 mod random_typing;
 mod recall;
 mod replay;

@@ -46,7 +46,7 @@ impl Page {
     }
 
     /// Clicks a Copy button, and returns what is on the clipboard.
-    async fn clipboard_after(&self, button: &str) -> WebDriverResult<String> {
+    pub async fn clipboard_after(&self, button: &str) -> WebDriverResult<String> {
         let permissions = ["clipboardReadWrite", "clipboardSanitizedWrite"];
         self.devtools("Browser.grantPermissions", json!({ "permissions": permissions })).await?;
         self.until("no earlier outcome", "!document.querySelector('.done')?.textContent").await?;

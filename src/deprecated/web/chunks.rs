@@ -10,6 +10,7 @@ use crate::web::lab::views::Look;
 use crate::web::lab::{self, Lab};
 use crate::web::player::page::Page;
 use crate::web::player::presenter::NewPresenter;
+use crate::web::player::report_sheet::report;
 use crate::web::player::share::{Shared, share};
 use crate::web::player::{keys_sheet, menus, search};
 use crate::web::widgets::sheet::{STYLE, frame};
@@ -81,6 +82,11 @@ fn sheet(state: &LabState) -> Html {
             let (url, stills) = (sharing.address.text.clone(), Some(stills));
             let shared = Shared { url, offer, stills, has_file: true, ..Shared::default() };
             (tr!("Share"), share(shared, teaching))
+        }
+        (Sheet::Report, _) => {
+            let url = sharing.address.text.clone();
+            let shared = Shared { url, has_file: true, ..Shared::default() };
+            (tr!("Report a problem"), report(&shared))
         }
         _ => menus::menu(
             sheet,

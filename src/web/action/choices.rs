@@ -64,6 +64,8 @@ names! {
         Write = "write",
         /// The list of faults that can be repaired.
         Heal = "heal",
+        /// The version and the link with which to report a problem.
+        Report = "report",
     }
 }
 
@@ -115,7 +117,10 @@ names! {
 impl Sheet {
     /// True if the sheet shows the page's address or leaves the page, so that playback stops and the address is updated.
     pub(crate) fn needs_address(self) -> bool {
-        matches!(self, Sheet::Share | Sheet::Presets | Sheet::Language | Sheet::Teach)
+        matches!(
+            self,
+            Sheet::Share | Sheet::Report | Sheet::Presets | Sheet::Language | Sheet::Teach
+        )
     }
 
     /// True for a menu that opens below a button of the header.

@@ -91,6 +91,7 @@ pub(crate) fn sheet(state: &LabState, sheet: Sheet, has_story: bool) -> Option<C
         Sheet::Code => code::code(state, has_story),
         Sheet::Keys
         | Sheet::Share
+        | Sheet::Report
         | Sheet::Labs
         | Sheet::Language
         | Sheet::Menu

@@ -84,6 +84,7 @@ fn everything_else(own: Html, has_teach_menu: bool) -> Html {
                 { item(icon::TABLES, tr!("Keyboard shortcuts"), "?", "sheet keys") }
                 { item(icon::GLOBE, tr!("Language"), language::name(), "sheet language") }
                 { item(icon::THEME, tr!("Toggle dark mode"), "", "theme") }
+                { item(icon::FLAG, tr!("Report a problem"), "", "sheet report") }
             </div>
             { manual() }
         </>

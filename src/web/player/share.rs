@@ -260,7 +260,7 @@ fn copy_button(shared: &Shared, text: &str, advice: &'static str) -> Html {
 }
 
 /// A text of several lines, with its Copy button.
-fn copyable(shared: &Shared, label: &'static str, text: &str) -> Html {
+pub(super) fn copyable(shared: &Shared, label: &'static str, text: &str) -> Html {
     let advice =
         msg!("The browser blocked access to the clipboard. Select the code and copy it yourself.");
     html! {

@@ -4,6 +4,7 @@ use super::Playable;
 use super::component::Player;
 use super::keys_sheet::keys;
 use super::menus::{Teaching, menu};
+use super::report_sheet::report;
 use super::search::{self, search};
 use super::share::{Offer, Shared, share, studio_address};
 use crate::language::{msg, tr};
@@ -60,6 +61,7 @@ fn sheet(player: &Player) -> Html {
     let (Some(sheet), page) = (player.shown.sheet, &player.page) else { return Html::default() };
     let (title, body) = match (sheet, page.sheet(sheet)) {
         (Sheet::Share, _) => (tr!("Share"), shared(player)),
+        (Sheet::Report, _) => (tr!("Report a problem"), report(&linked(player))),
         (Sheet::Search, own) => {
             let (query, remote) = (&player.shown.search, &player.remote);
             let results = remote.loaded(search::CODE).map(|it| it(query, Some((&**page, remote))));
@@ -101,6 +103,17 @@ fn shortcuts(page: &dyn Playable) -> Vec<(&'static str, &'static str)> {
     groups.iter().filter(|(applies, _)| *applies).flat_map(|it| it.1).copied().collect()
 }
 
+/// The link to the current position, and the means to copy it or to save the run instead.
+fn linked(player: &Player) -> Shared {
+    let remote = player.remote.clone();
+    Shared {
+        url: player.address.current.clone().map(|address| address.map(|it| location::page() + &it)),
+        has_file: player.opens_texts(),
+        report: Callback::from(move |outcome| remote.report(outcome)),
+        ..Shared::default()
+    }
+}
+
 fn shared(player: &Player) -> Html {
     let (page, address) = (&player.page, &player.address.current);
     let offer = page.offer(!matches!(address, Some(Err(_))));
@@ -110,18 +123,16 @@ fn shared(player: &Player) -> Html {
         // A picture of a page that is moving would have to be drawn again in every frame.
         None => (!page.is_moving()).then(|| page.stills()).flatten(),
     };
-    let (caption, remote) = (page.caption().unwrap_or_default(), player.remote.clone());
+    let caption = page.caption().unwrap_or_default();
     let words = || format!("{}\n{}\n{}", caption.title, caption.headline, caption.why);
     let text = page.steps().is_none().then(|| page.script().unwrap_or_else(words));
     let shared = Shared {
-        url: address.clone().map(|address| address.map(|it| location::page() + &it)),
         story_url: player.address.story().map(|it| location::page() + it),
         title: caption.title,
         offer,
         stills,
         text,
-        has_file: player.opens_texts(),
-        report: Callback::from(move |outcome| remote.report(outcome)),
+        ..linked(player)
     };
     share(shared, teaching(player))
 }

@@ -119,6 +119,7 @@ const WISHES: &[(&str, &str)] = &[
     ("dark mode", "Toggle dark mode"),
     ("switch to German", "Change the language"),
     ("hotkeys", "Keyboard shortcuts"),
+    ("report a bug", "Report a problem"),
     ("make the leader fail", "Crash a node"),
     ("go one step backwards", "Undo, or step back"),
     ("everything moves too quickly", "Slow down the animation"),

@@ -24,7 +24,7 @@ pub struct ExercisePage {
     desk: Desk,
     lab: LiveLab,
     callbacks: Callbacks,
-    /// What the Share sheet links to, as it was when the sheet opened.
+    /// What Share or Report a problem links to, as it was when the sheet opened.
     snapshot: Option<Snapshot>,
     steps: NodeRef,
     /// The step and the fingerprint that the list of steps was last scrolled to, and the list's height.
@@ -132,7 +132,7 @@ impl Playable for ExercisePage {
                     Menu::Files => ".file-menu>.btn",
                 });
             }
-            UiAction::Sheet(Sheet::Share) => {
+            UiAction::Sheet(Sheet::Share | Sheet::Report) => {
                 self.snapshot = Some(desk.snapshot(state));
                 return self.lab.apply(action);
             }

@@ -663,4 +663,12 @@ pub static ACTIONS: &[Action] = &[
         does: "sheet keys",
         ..IN_A_LAB
     },
+    Action {
+        title: msg!("Report a problem"),
+        how: msg!("Open the menu at the right of the header, and choose Report a problem."),
+        phrases: "report a bug, report an issue, give feedback, contact the maintainers",
+        needs: Needs::Nothing,
+        does: "sheet report",
+        ..IN_A_LAB
+    },
 ];
