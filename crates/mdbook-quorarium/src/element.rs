@@ -6,6 +6,7 @@
 
 use crate::block::Block;
 use crate::moment::{Moment, Twin};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use quorarium_core::link::Kind;
 use quorarium_core::text::escaped;
 use std::fmt::Write;
@@ -89,19 +90,20 @@ fn fenced(kind: &str, text: &str) -> Vec<String> {
 
 /// An SVG as a data URL. Percent-encoding is longer than base64, but it compresses better.
 fn data(svg: &str) -> String {
-    let mut address = "data:image/svg+xml,".to_string();
-    for byte in svg.trim_end().bytes() {
-        match byte {
-            b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' => address.push(char::from(byte)),
-            b'-' | b'_' | b'.' | b'~' | b'!' | b'*' | b':' | b';' | b'=' | b',' | b'/' | b'@' => {
-                address.push(char::from(byte));
-            }
-            _ => {
-                let _ = write!(address, "%{byte:02X}");
-            }
-        }
-    }
-    address
+    const ENCODED: &AsciiSet = &NON_ALPHANUMERIC
+        .remove(b'-')
+        .remove(b'_')
+        .remove(b'.')
+        .remove(b'~')
+        .remove(b'!')
+        .remove(b'*')
+        .remove(b':')
+        .remove(b';')
+        .remove(b'=')
+        .remove(b',')
+        .remove(b'/')
+        .remove(b'@');
+    format!("data:image/svg+xml,{}", utf8_percent_encode(svg.trim_end(), ENCODED))
 }
 
 /// Escapes a text for HTML on one line, because a blank line would end the HTML block in Markdown. Tabs are kept.

@@ -1,5 +1,6 @@
 //! Query strings: the part of an address after the `?`. Every page reads and writes its parameters through [`Query`].
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use std::fmt;
 
 /// The parameters of an address, in order. Each one keeps its original spelling, so error messages can quote it.
@@ -100,33 +101,21 @@ pub(super) fn pairs(text: &str) -> impl Iterator<Item = &str> {
 
 /// Percent-encodes every byte except letters, digits and `-_.~/`.
 pub(super) fn percent_encode(text: &str) -> String {
-    let mut all = String::new();
-    for byte in text.bytes() {
-        match byte {
-            b'0'..=b'9' | b'A'..=b'Z' | b'a'..=b'z' | b'-' | b'_' | b'.' | b'~' | b'/' => {
-                all.push(char::from(byte));
-            }
-            _ => all.push_str(&format!("%{byte:02X}")),
-        }
-    }
-    all
+    const ENCODED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~').remove(b'/');
+    utf8_percent_encode(text, ENCODED).to_string()
 }
 
 /// Decodes a percent-encoded text. A `+` is a space, as in HTML forms.
 pub(super) fn percent_decode(text: &str) -> Option<String> {
-    let mut all = Vec::with_capacity(text.len());
-    let mut bytes = text.bytes();
-    while let Some(byte) = bytes.next() {
-        all.push(match byte {
-            b'%' => {
-                let mut digit = || char::from(bytes.next()?).to_digit(16);
-                u8::try_from(digit()? * 16 + digit()?).ok()?
-            }
-            b'+' => b' ',
-            other => other,
-        });
+    // The library would keep a malformed escape as it is, which would hide that a link is damaged.
+    let has_digits = |rest: &str| rest.bytes().take(2).filter(u8::is_ascii_hexdigit).count() == 2;
+    if !text.split('%').skip(1).all(has_digits) {
+        return None;
     }
-    String::from_utf8(all).ok()
+
+    let spaced = text.replace('+', " ");
+    String::from_utf8(percent_decode_str(&spaced).collect()).ok()
 }
 
 #[cfg(test)]
@@ -140,6 +129,14 @@ mod tests {
         let value = |name| query.get(name).and_then(Parameter::value);
         assert_eq!(["b", "flag", "k"].map(value), ["a b c", "", "1=2"].map(|it| Some(it.into())));
         assert_eq!(Query::parse("b=%zz").get("b").map(Parameter::value), Some(None));
+    }
+
+    #[test]
+    fn a_malformed_escape_is_rejected() {
+        for text in ["%", "a%2", "%+1", "%%41", "%ä", "%FF", "%C3"] {
+            assert_eq!(percent_decode(text), None, "{text}");
+        }
+        assert_eq!(percent_decode("%c3%A4+%2B%2541").unwrap(), "ä +%41");
     }
 
     #[test]

@@ -281,23 +281,8 @@ const WORD_MAX: usize = 64;
 /// not count. All words of the language are ASCII, and Unicode's tables of cases would be a twentieth of the page.
 #[doc(hidden)]
 pub fn distance(left: &str, right: &str) -> usize {
-    let left: Vec<char> = left.to_ascii_lowercase().chars().collect();
-    let right: Vec<char> = right.to_ascii_lowercase().chars().take(2 * WORD_MAX).collect();
-    let mut before: Vec<usize> = Vec::new();
-    let mut above: Vec<usize> = (0..=right.len()).collect();
-    for (i, &l) in left.iter().enumerate() {
-        let mut row = vec![i + 1];
-        for (j, &r) in right.iter().enumerate() {
-            let changed = above[j] + usize::from(l != r);
-            let mut least = changed.min(above[j + 1] + 1).min(row[j] + 1);
-            if i > 0 && j > 0 && l == right[j - 1] && left[i - 1] == r {
-                least = least.min(before[j - 1] + 1);
-            }
-            row.push(least);
-        }
-        before = std::mem::replace(&mut above, row);
-    }
-    above[right.len()]
+    let right: String = right.chars().take(2 * WORD_MAX).collect();
+    strsim::osa_distance(&left.to_ascii_lowercase(), &right.to_ascii_lowercase())
 }
 
 #[cfg(test)]
