@@ -1,17 +1,13 @@
-//! Enforces the architecture: which module may import which, what the simulation may not use, and that every rule and
+//! Enforces the architecture: which module may import which, what the simulation may not use, and that
 //! every file says what it is for. `docs/architecture.md` gives the reasons.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "support/source.rs"]
 mod source;
 
-use quorarium::catalog;
 use quorarium::protocols::all_protocols;
-use quorarium::session::runner::run_scenario;
-use source::{Source, files_below, sources};
+use source::{Source, sources};
 use std::collections::BTreeSet;
-use std::fs;
-use std::path::Path;
 
 /// Modules from the lowest layer to the highest. `a` is the file `a.rs` and its folder, `a.rs` is the file alone, and `a/` is
 /// the folder alone.
@@ -304,37 +300,4 @@ fn every_file_says_what_belongs_in_it_and_keeps_to_one_subject() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-#[test]
-fn every_rule_is_listed_once_cited_in_code_and_reached_by_a_scenario() {
-    let mut files = Vec::new();
-    files_below(Path::new("tests/data/scenarios"), "scenario", &mut files);
-    let reached: BTreeSet<String> = files.iter().flat_map(|file| cited(file)).collect();
-    let mut wrong = Vec::new();
-    for entry in catalog::entries() {
-        let kind = entry.protocol().unwrap();
-        let rules = catalog::own_rules(kind);
-        for (index, rule) in rules.iter().enumerate() {
-            if entry.on.is_none() && !rule.id.starts_with(&format!("{}.", entry.name)) {
-                wrong.push(format!("{} does not begin with its protocol's name", rule.id));
-            }
-            if rules[..index].iter().any(|other| other.id == rule.id) {
-                wrong.push(format!("{} is listed twice", rule.id));
-            }
-            if rule.says.is_empty() || rule.section.is_empty() || rule.pseudocode.is_empty() {
-                wrong.push(format!("{} lacks its section, its words or its pseudocode", rule.id));
-            }
-            if !reached.contains(rule.id) {
-                wrong.push(format!("{} is cited in no scenario", rule.id));
-            }
-        }
-    }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
-}
-
-fn cited(file: &Path) -> Vec<String> {
-    let text = fs::read_to_string(file).unwrap();
-    let outcome = run_scenario(&text, &file.display().to_string(), true);
-    outcome.steps.iter().flat_map(|step| &step.cited).map(|id| id.to_string()).collect()
 }

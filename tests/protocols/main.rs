@@ -23,6 +23,7 @@ mod multi_paxos;
 mod mutants;
 mod paxos;
 mod pbft;
+mod played;
 mod raft;
 mod scenarios;
 mod sentences;

@@ -1,12 +1,10 @@
 //! Steps and rules fit together: every name in a rule's sentences has a value, and every fact of a step is used by a rule
 //! that is cited with it.
 
-use crate::files::files_below;
+use crate::played::RUNS;
 use quorarium::protocol::fact::names;
 use quorarium::protocol::rule::Rule;
-use quorarium::session::runner::end_of_scenario;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
 
 /// True if translations of an earlier wording of the rule's sentences use this fact.
 fn is_translated(rule: &Rule, name: &str) -> bool {
@@ -24,32 +22,23 @@ fn every_name_has_a_value_and_every_fact_is_used() {
     // A step that cites one of several rules hands all of them the same facts: so facts are told apart by their protocol
     // and by what stands beside them.
     let mut unused: BTreeMap<Vec<&str>, BTreeSet<&str>> = BTreeMap::new();
-    for file in files_below("tests/data/scenarios", "scenario") {
-        let name = file.display().to_string();
-        let session = end_of_scenario(&fs::read_to_string(&file).unwrap(), &name)
-            .unwrap_or_else(|outcome| panic!("{}", outcome.complaint));
-        for line in session.tell(1, u64::MAX) {
-            for citation in &line.event.citations {
-                let rule = citation.rule;
-                let sentences =
-                    [rule.what, rule.why, rule.counts.map_or("", |counts| counts.decides)];
-                let counted = rule.counts.map(|counts| counts.nodes);
-                let used: BTreeSet<&str> =
-                    sentences.into_iter().flat_map(names).chain(counted).collect();
-                let facts: Vec<&str> = citation.facts.iter().map(|(name, _)| *name).collect();
-                if facts.is_empty() {
-                    continue;
-                }
-                let lacking = used.iter().filter(|name| !facts.contains(name));
-                wrong.extend(lacking.map(|name| format!("{}: {{{name}}} has no value", rule.id)));
-                let protocol = rule.id.split('.').next().unwrap();
-                let place = [protocol].into_iter().chain(facts[1..].iter().copied()).collect();
-                let left =
-                    unused.entry(place).or_insert_with(|| facts[1..].iter().copied().collect());
-                left.retain(|name| !used.contains(name) && !is_translated(rule, name));
-            }
+    for (rule, facts) in RUNS.values().flat_map(|run| &run.citations) {
+        let sentences = [rule.what, rule.why, rule.counts.map_or("", |counts| counts.decides)];
+        let counted = rule.counts.map(|counts| counts.nodes);
+        let used: BTreeSet<&str> = sentences.into_iter().flat_map(names).chain(counted).collect();
+        if facts.is_empty() {
+            continue;
         }
+
+        let lacking = used.iter().filter(|name| !facts.contains(name));
+        wrong.extend(lacking.map(|name| format!("{}: {{{name}}} has no value", rule.id)));
+
+        let protocol = rule.id.split('.').next().unwrap();
+        let place = [protocol].into_iter().chain(facts[1..].iter().copied()).collect();
+        let left = unused.entry(place).or_insert_with(|| facts[1..].iter().copied().collect());
+        left.retain(|name| !used.contains(name) && !is_translated(rule, name));
     }
+
     for (place, names) in unused {
         wrong.extend(names.iter().map(|name| format!("no rule uses `{name}` of {place:?}")));
     }

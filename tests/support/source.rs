@@ -105,7 +105,7 @@ fn expand(text: &str) -> Vec<String> {
     paths
 }
 
-pub fn files_below(folder: &Path, ending: &str, found: &mut Vec<PathBuf>) {
+fn files_below(folder: &Path, ending: &str, found: &mut Vec<PathBuf>) {
     for entry in fs::read_dir(folder).unwrap() {
         let path = entry.unwrap().path();
         if path.is_dir() {

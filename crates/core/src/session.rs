@@ -306,7 +306,8 @@ impl Session {
         self.context.cited.clear();
     }
     /// The history, for code that replays it.
-    pub(crate) fn history(&self) -> &History {
+    #[doc(hidden)]
+    pub fn history(&self) -> &History {
         &self.context.history
     }
     /// The present step of the current branch.

@@ -100,7 +100,7 @@ pub fn run_scenario(text: &str, file: &str, wants_json: bool) -> Outcome {
 /// The same with the steps listed, and with a limit to them: a move beyond it is refused.
 pub fn run_within(text: &str, file: &str, steps: u64) -> Outcome {
     with_steps(file, |on_step| {
-        play_reviewed(text, |session| session.limit(Some(steps)), Some(on_step))
+        play_reviewed(text, |session| session.limit(Some(steps)), Some(on_step), &mut |_, _, _| {})
     })
 }
 
@@ -114,7 +114,13 @@ pub fn end_of_scenario(text: &str, file: &str) -> Result<Session, Outcome> {
 
 /// Runs a scenario, and passes its steps on without keeping them. `max_events` replaces the default limit to its events.
 pub fn play(text: &str, max_events: Option<u64>, on_step: Option<OnStep>) -> Played {
-    play_reviewed(text, |session| session.limit_scenario(max_events), on_step)
+    play_reviewed(text, |session| session.limit_scenario(max_events), on_step, &mut |_, _, _| {})
+}
+
+/// Runs a scenario as [`play`] does, and shows the session to `observe` after each statement.
+#[doc(hidden)]
+pub fn play_observed(text: &str, observe: Observer) -> Played {
+    play_reviewed(text, |session| session.limit_scenario(None), None, observe)
 }
 
 fn with_steps(file: &str, play: impl FnOnce(OnStep) -> Played) -> Outcome {
@@ -125,10 +131,16 @@ fn with_steps(file: &str, play: impl FnOnce(OnStep) -> Played) -> Outcome {
 }
 
 /// Runs a scenario, finds its warnings, and names the rejected requests in its error.
-fn play_reviewed(text: &str, limit: impl FnOnce(&mut Session), on_step: Option<OnStep>) -> Played {
+fn play_reviewed(
+    text: &str,
+    limit: impl FnOnce(&mut Session),
+    on_step: Option<OnStep>,
+    observe: Observer,
+) -> Played {
     let mut review = Review::default();
     let mut played = play_limited(text, limit, on_step, &mut |line, it, session| {
-        review.observe(line, it, session)
+        review.observe(line, it, session);
+        observe(line, it, session);
     });
     if let Some(session) = &played.session {
         played.warnings = review.finish(text, session, &mut played.errors);
