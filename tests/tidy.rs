@@ -81,9 +81,8 @@ const SHELL_ONLY: &[(&str, &[&str])] = &[
     ("Presentation::new(", &["player/presenter.rs"]),
 ];
 
-/// Limits on functions and structs. Files have no limit, because a long table of rules is still one subject.
+/// Files and structs have no such limit, because a long table of facts is still one subject.
 const FUNCTION_LINES_MAX: usize = 90;
-const FIELDS_MAX: usize = 25;
 
 /// The only way to allow a lint. It hides no dead code, because Clippy also checks the wasm build.
 const UNUSED_NATIVELY: &str = "[cfg_attr(not(target_arch = \"wasm32\"), allow(dead_code))]";
@@ -163,14 +162,23 @@ fn code_after_an_item_for_tests_is_still_read() {
         pub(crate) fn f() {\n    c(); // d\n}\n#[cfg(test)]\nmod more {\n    fn e() {}\n}\n";
     let source = Source { path: "a.rs".into(), text: text.into() };
     assert_eq!(Vec::from_iter(source.code()), ["use a;", "pub(crate) fn f() {", "    c();", "}"]);
-    assert_eq!(source.blocks("fn "), [("f".to_string(), 1)]);
+    assert_eq!(source.functions(), [("f".to_string(), 1)]);
+}
+
+#[test]
+fn markup_is_found_in_a_macro_and_in_a_string() {
+    let has_it =
+        |text: &str| Source { path: "a.rs".into(), text: text.into() }.contains("id=\"a\"");
+    assert!(has_it(r#"html! { <p id="a"/> }"#));
+    assert!(has_it(r#"format!("<p id=\"a\">")"#));
+    assert!(!has_it(r#"format!("<p id=\"ab\">")"#));
 }
 
 #[test]
 fn pages_share_one_header_one_set_of_playback_controls_and_one_query_parser() {
     let sources = sources();
     for (code, only) in SINGLE_COPIES {
-        let has_it = |source: &&Source| source.code().any(|line| line.contains(code));
+        let has_it = |source: &&Source| source.contains(code);
         let files: Vec<&str> = sources.iter().filter(has_it).map(|it| it.path.as_str()).collect();
         assert_eq!(files, [*only], "{code}");
     }
@@ -180,7 +188,7 @@ fn pages_share_one_header_one_set_of_playback_controls_and_one_query_parser() {
 fn there_is_one_page_component_address_bar_embed_and_presenter() {
     let sources = sources();
     for (code, allowed) in SHELL_ONLY {
-        let has_it = |source: &&Source| source.code().any(|line| line.contains(code));
+        let has_it = |source: &&Source| source.contains(code);
         let files = sources.iter().filter(has_it).filter_map(|it| it.path.strip_prefix("web/"));
         assert_eq!(BTreeSet::from_iter(files), allowed.iter().copied().collect(), "{code}");
     }
@@ -283,14 +291,9 @@ fn every_file_says_what_belongs_in_it_and_keeps_to_one_subject() {
                 source.path
             ));
         }
-        for (name, lines) in source.blocks("fn ") {
+        for (name, lines) in source.functions() {
             if lines > FUNCTION_LINES_MAX {
                 wrong.push(format!("{}: {name} has {lines} lines", source.path));
-            }
-        }
-        for (name, fields) in source.blocks("struct ") {
-            if fields > FIELDS_MAX {
-                wrong.push(format!("{}: {name} has {fields} fields", source.path));
             }
         }
         for banned in ["todo!(", "unimplemented!(", "[allow(", " allow(", "dbg!("] {

@@ -26,14 +26,20 @@ impl Source {
         })
     }
 
-    /// The items that start with a keyword such as `fn `, each with its name and the number of lines in its body.
-    pub fn blocks(&self, word: &str) -> Vec<(String, usize)> {
+    /// True if the code has this text, even inside a string, where its quotes are escaped.
+    pub fn contains(&self, text: &str) -> bool {
+        let escaped = text.replace('"', "\\\"");
+        self.code().any(|line| line.contains(text) || line.contains(&escaped))
+    }
+
+    /// The functions, each with its name and the number of lines in its body.
+    pub fn functions(&self) -> Vec<(String, usize)> {
         let indent = |line: &str| line.len() - line.trim_start().len();
         let lines: Vec<&str> = self.code().collect();
         let begins = |line: &str| {
             let rest = without_visibility(line.trim_start());
             let rest = rest.trim_start_matches("const ").trim_start_matches("async ");
-            rest.strip_prefix(word)
+            rest.strip_prefix("fn ")
                 .map(|name| name.split(['(', '<', ' ', ';']).next().unwrap().to_string())
         };
         let blocks = lines.iter().enumerate().filter_map(|(at, line)| {
