@@ -373,11 +373,13 @@ fn a_plain_frame_needs_no_script_and_says_what_is_wrong_with_its_address() {
     in_browser(async |page| {
         page.elsewhere("frame.html").await?;
         for (id, step, says) in [
-            ("good", "5", ""),
+            ("good", "5", None),
             (
                 "bad",
                 "0",
-                "Ignored the value \"many\" for controls, which must be set to full, step or none.",
+                Some(
+                    "Ignored the value \"many\" for controls, which must be set to full, step or none.",
+                ),
             ),
         ] {
             page.find(By::Id(id)).await?.enter_frame().await?;
@@ -385,14 +387,15 @@ fn a_plain_frame_needs_no_script_and_says_what_is_wrong_with_its_address() {
                 "document.querySelector('main:has(.stop-count)')?.dataset.step === '{step}'"
             );
             page.until(id, &is_there).await?;
-            page.until(
-                says,
-                &format!(
-                    "(document.querySelector('.notice p')?.textContent ?? '').includes({})",
-                    json!(says)
+
+            let expected = match says {
+                Some(text) => format!(
+                    "document.querySelector('.notice p')?.textContent.includes({})",
+                    json!(text)
                 ),
-            )
-            .await?;
+                None => "!document.querySelector('.notice')".to_string(),
+            };
+            page.until(says.unwrap_or("no notice"), &expected).await?;
             page.enter_default_frame().await?;
         }
         page.screenshot("embed-plain").await
