@@ -1,5 +1,8 @@
-name: Test
-on: [push, pull_request]
+name: Test and deploy
+# A new fork has had no push, so its owner starts the first deployment by hand.
+on: [push, pull_request, workflow_dispatch]
+# The runs of a branch take turns, so that an older commit is never deployed over a newer one.
+concurrency: test-${{ github.ref }}
 permissions:
   contents: read
 jobs:
@@ -18,3 +21,42 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: cargo xtask test --only find
+  pages:
+    needs: [test, find]
+    if: >-
+      github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
+      && (github.event_name == 'workflow_dispatch'
+      || (github.event_name == 'push' && github.event.repository.has_pages))
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    env:
+      RUSTUP_TOOLCHAIN: '1.95'
+    steps:
+      - uses: actions/checkout@v7
+      - run: rustup toolchain install 1.95 --profile minimal
+      - uses: actions/setup-node@v7
+        with:
+          node-version: '24'
+          package-manager-cache: false
+      - id: pages
+        uses: actions/configure-pages@v6
+      - run: cargo xtask dist --base "$FOLDER/"
+        env:
+          FOLDER: ${{ steps.pages.outputs.base_path }}
+          QUORARIUM_URL: ${{ steps.pages.outputs.base_url }}/
+      # A deployment replaces the whole site, but open tabs still fetch the files of the version that they loaded.
+      - run: cargo xtask keep-deployed
+        env:
+          QUORARIUM_URL: ${{ steps.pages.outputs.base_url }}/
+      - uses: actions/upload-pages-artifact@v5
+        with:
+          path: site
+      - id: deployment
+        uses: actions/deploy-pages@v5
