@@ -6,6 +6,67 @@
 //! language that both accept, [`render`] draws the result, and [`protocol`] is what a new protocol implements.
 //!
 //! `docs/architecture.md` in the repository describes the layout and the design.
+//!
+//! ## Check a scenario
+//!
+//! A scenario says what happens to a cluster, and what you expect as a result.
+//!
+//! ```
+//! use quorarium::session::runner::run_scenario;
+//!
+//! let text = "
+//!     cluster raft A B C
+//!     timeout A
+//!     settle
+//!     crash B
+//!     restart B
+//!     expect B.votedFor = A
+//! ";
+//! let outcome = run_scenario(text, "vote.scenario", false);
+//! assert_eq!(outcome.code, 0, "{}", outcome.complaint);
+//!
+//! // A server that does not persist its vote forgets the vote in a crash.
+//! let forgetful = text.replace("timeout A", "rule off raft.persist-vote\ntimeout A");
+//! assert_eq!(run_scenario(&forgetful, "vote.scenario", false).code, 1);
+//! ```
+//!
+//! ## Step through a run, and rewind it
+//!
+//! ```
+//! use quorarium::scenario::parse::parse_statement;
+//! use quorarium::session::open::open_scenario;
+//!
+//! let mut session = open_scenario("cluster raft 3")?.session;
+//! while session.world().leader().is_none() {
+//!     let step = session.step_traced().expect("an election timer is running");
+//!     println!("{} ({})", step.says, step.section);
+//! }
+//! let elected = session.position();
+//!
+//! session.perform(&parse_statement("crash leader")?)?;
+//! assert!(session.world().leader().is_none());
+//!
+//! session.seek(elected);
+//! assert!(session.world().leader().is_some());
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! ## Draw a step as SVG
+//!
+//! ```
+//! use quorarium::presets;
+//! use quorarium::render::still;
+//! use quorarium::render::stylesheet::{Theme, stylesheet};
+//! use quorarium::session::open::open_scenario;
+//!
+//! let figure = presets::named("raft", "figure-8").expect("a built-in scenario");
+//! let mut session = open_scenario(figure.text)?.session;
+//! session.seek(56);
+//!
+//! let svg = still::picture(&session, 960, &stylesheet(Theme::Light));
+//! assert!(svg.starts_with("<svg") && svg.contains("x←2"));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 #![forbid(unsafe_code)]
 
 mod deprecated;
