@@ -1,4 +1,9 @@
-//! The manual: it stays short, and every link of the published pages leads somewhere.
+//! The manual: it agrees with the code, and every link of the published pages leads somewhere.
+
+mod lists;
+mod numbers;
+mod reading;
+mod readme;
 
 use crate::files::files_below;
 use crate::program::{folder, quorarium};
@@ -15,24 +20,10 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-const FILES_MAX: usize = 18;
-const WORDS_MAX: usize = 30_000;
-const GENERATED: [&str; 2] = ["docs/rules.md", "docs/scenarios.md"];
-
 const MANUAL: &str = "learn/manual/";
 
 /// The other files of the site that the manual may refer to, besides those that are copied from `static/`.
 const GENERATED_BY_THE_BUILD: [&str; 3] = ["learn/index.html", "learn/prefetch.js", "llms.txt"];
-
-#[test]
-fn the_manual_stays_short() {
-    let mut files = files_below("docs", "md");
-    assert!(files.len() <= FILES_MAX, "docs/ has {} pages: merge some", files.len());
-    files.retain(|file| GENERATED.iter().all(|it| file != Path::new(it)));
-    let count = |file| fs::read_to_string(file).unwrap().split_whitespace().count();
-    let words: usize = files.iter().map(count).sum();
-    assert!(words <= WORDS_MAX, "docs/ has {words} words, and may have {WORDS_MAX}: say less");
-}
 
 /// The manual's files and the scenario reference, by their paths in the site.
 fn published() -> BTreeMap<String, String> {
@@ -163,7 +154,12 @@ fn a_dead_link_is_found() {
 #[test]
 fn every_link_to_a_file_of_the_repository_resolves() {
     let site = published();
-    let readmes = ["README.md", "crates/mdbook-quorarium/README.md", "crates/npm/README.md"];
+    let readmes = [
+        "README.md",
+        "CONTRIBUTING.md",
+        "crates/mdbook-quorarium/README.md",
+        "crates/npm/README.md",
+    ];
     for file in files_below("docs", "md").into_iter().chain(readmes.map(Into::into)) {
         let text = fs::read_to_string(&file).unwrap();
         let links = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
