@@ -19,8 +19,9 @@ fn the_scenario_passes_and_fails_without_its_partition() {
     assert_eq!(outcome.complaint, "");
     assert_eq!(outcome.warnings, []);
 
-    lines.retain(|line| !line.starts_with("partition"));
-    assert_eq!(run_scenario(&lines.join("\n"), "README.md", false).code, 1);
+    lines.retain(|line| !line.starts_with("partition") && *line != "heal");
+    let complaint = run_scenario(&lines.join("\n"), "README.md", false).complaint;
+    assert!(complaint.contains("committed"), "{complaint}");
 }
 
 #[test]
